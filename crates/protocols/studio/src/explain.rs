@@ -1,7 +1,8 @@
 //! The one sentence that says what matters most at the cursor.
 //!
 //! Rules are tried in order, causes before their symptoms, and the first that applies speaks. They
-//! quote only rounded figures from whole seconds, so the sentence can be read during playback.
+//! quote rounded rates from whole seconds, so the sentence can be read during playback. A count is
+//! always the total at the cursor, and those that never stop rising are left to the results.
 
 mod data;
 mod faults;
@@ -21,6 +22,9 @@ use crate::follow::{Category, Subject};
 
 /// Beyond this utilisation, queues grow quickly.
 pub(crate) const NEAR_LIMIT: f64 = 0.85;
+
+/// A sentence takes no remark that would make it longer than this, in characters.
+const ROOM: usize = 220;
 
 const RULES: &[fn(&Moment) -> Option<Explanation>] = &[
     faults::outage,
@@ -138,6 +142,14 @@ impl Explanation {
             severity,
             topic,
         }
+    }
+
+    /// Adds a remark, if a phone has room for it.
+    fn remarking(mut self, remark: Option<String>) -> Self {
+        let length = self.text.chars().count();
+        self.text
+            .extend(remark.filter(|remark| length + remark.chars().count() <= ROOM));
+        self
     }
 
     fn following(self, subject: Subject) -> Self {

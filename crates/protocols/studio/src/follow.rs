@@ -6,6 +6,7 @@
 
 mod causes;
 mod faults;
+mod remedy;
 mod replay;
 mod report;
 mod subject;
@@ -173,6 +174,14 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
         title: words::title(request, anomaly.as_ref()),
         summary: words::summary(&trail, replay.run().config()),
         causes,
+        remedy: anomaly.and_then(|anomaly| {
+            remedy::of(
+                &anomaly,
+                &trail,
+                &replay.run().system,
+                replay.run().config(),
+            )
+        }),
         waterfall,
     })
 }

@@ -1,6 +1,6 @@
 //! What happened to the data: lost writes, duplicate payments and stale reads.
 
-use faultline_runtime::text::{counted, grouped};
+use faultline_runtime::text::{counted, grouped, listed};
 use faultline_sim::Span;
 
 use super::words::{duration, time};
@@ -71,12 +71,9 @@ pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
         0 | 1 => ".".to_owned(),
         count => format!(", along with {}.", counted(count - 1, "other", "others")),
     };
-    match (
-        moment.so_far(|second| second.failed),
-        moment.second().failed,
-    ) {
+    match (totals.failed, moment.has_fresh_failures()) {
         (0, _) => {}
-        (failed, 0) => {
+        (failed, false) => {
             rest += &format!(
                 " Requests are succeeding again, after {} failed.",
                 grouped(failed)
@@ -114,11 +111,11 @@ pub(super) fn duplicates(moment: &Moment) -> Option<Explanation> {
         let AnomalyKind::Duplicate { first, .. } = anomaly.kind else { return None };
         let (id, first, again) = (anomaly.request.id, time(first), time(anomaly.at));
         let story = format!("Payment {id} was applied at {first} and arrived again at {again}. Nothing recognised the repeat, so ");
-        let rest = match moment.so_far(|second| second.duplicates) {
-            0 | 1 => ".".to_owned(),
-            count => format!(". There have been {} duplicates so far.", grouped(count)),
+        let rest = match moment.status.totals.duplicate_writes {
+            0 | 1 => ".",
+            _ => ". It is not the only duplicate.",
         };
-        Some(about(moment, Topic::Duplicates, anomaly, [&story, "the customer was charged twice", &rest]))
+        Some(about(moment, Topic::Duplicates, anomaly, [&story, "the customer was charged twice", rest]))
     })
 }
 
@@ -141,11 +138,11 @@ pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
         let why = match cause {
             StaleCause::Cache => format!("{name} still held the old value"),
             StaleCause::SharedFetch => format!("{name} reused the answer to an earlier read"),
-            StaleCause::Replica => format!("{name} had not copied it yet"),
+            StaleCause::Replica => format!("{name} had not copied the write yet"),
             StaleCause::OldPrimary => format!("{name} did not know that it had been replaced"),
-            StaleCause::Queued => "it was still in the queue".to_owned(),
+            StaleCause::Queued => "the write was still in the queue".to_owned(),
             StaleCause::Overwritten => {
-                "an older write had arrived late and overwritten it".to_owned()
+                "an older write had arrived late and replaced the newer one".to_owned()
             }
         };
         let write = if own {
@@ -158,15 +155,38 @@ pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
             anomaly.request.id,
             duration(age)
         );
-        Some(about(
-            moment,
-            Topic::StaleReads,
-            anomaly,
-            [
-                "So far ",
-                &format!("{} reads have been stale", grouped(count)),
-                &example,
-            ],
-        ))
+        Some(
+            about(
+                moment,
+                Topic::StaleReads,
+                anomaly,
+                ["", "Some reads have been stale", &example],
+            )
+            .remarking(
+                stale_sources(moment, Some(cause))
+                    .map(|sources| format!(" Others came from {sources}.")),
+            ),
+        )
     })
+}
+
+/// Where the first and the latest stale reads came from, apart from a cause that has been `told`.
+pub(super) fn stale_sources(moment: &Moment, told: Option<StaleCause>) -> Option<String> {
+    let is_seen = |wanted| {
+        let mut kinds = moment.status.anomalies.iter().map(|anomaly| anomaly.kind);
+        kinds.any(|kind| matches!(kind, AnomalyKind::Stale { cause, .. } if cause == wanted))
+    };
+    let sources: Vec<_> = [
+        (StaleCause::Cache, "old values in the cache"),
+        (StaleCause::SharedFetch, "shared fetches"),
+        (StaleCause::Replica, "replication lag"),
+        (StaleCause::OldPrimary, "a replaced primary"),
+        (StaleCause::Queued, "writes waiting in the queue"),
+        (StaleCause::Overwritten, "writes applied out of order"),
+    ]
+    .into_iter()
+    .filter(|(cause, _)| Some(*cause) != told && is_seen(*cause))
+    .map(|(_, words)| words)
+    .collect();
+    (!sources.is_empty()).then(|| listed(sources, "and"))
 }

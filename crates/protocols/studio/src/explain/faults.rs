@@ -254,11 +254,17 @@ pub(super) fn survived(moment: &Moment) -> Option<Explanation> {
             Some(format!("{} cannot reach {}", other.name, primary.name))
         };
         let cause = format!("{}, but ", fault(moment, part).or_else(apart)?);
-        let failed = match moment.so_far(|second| second.failed) {
+        let failed = match moment.status.totals.failed {
             0 => "no request has failed".to_owned(),
             count => format!("{} failed", counted(count, "request has", "requests have")),
         };
+        // Once the old primary of a pair has rejoined as a replica, writes wait for it again.
+        let is_alone = machines.len() == 2 && machines.iter().any(|machine| machine.role == Role::OldPrimary);
         let (effect, rest) = match primary {
+            Some(new) if is_alone && is_synchronous(moment, part) => (
+                format!("{} has taken over", new.name),
+                format!(", and no confirmed write was lost. {} now confirms writes alone, with no second copy. So far {failed}.", new.name),
+            ),
             Some(new) if new.role == Role::NewPrimary => (
                 format!("{} has taken over", new.name),
                 match is_synchronous(moment, part) {

@@ -1,12 +1,13 @@
 //! Bottlenecks and their causes, or else the part that is nearest to becoming one.
 
-use faultline_design::Kind;
+use faultline_design::{Kind, settings};
 use faultline_runtime::text::{counted, listed};
 use faultline_sim::Span;
 
+use super::data::stale_sources;
 use super::faults::fault;
 use super::words::{availability, duration, percent, rounded};
-use super::{Explanation, Moment, Topic};
+use super::{Explanation, Moment, NEAR_LIMIT, Topic};
 use crate::status::Role;
 
 /// Retries are a storm once they are this share of the attempts on a connection.
@@ -19,6 +20,9 @@ const POOR_HITS: f64 = 0.7;
 const WARMING: u64 = 15;
 /// A queue whose oldest message is older than this has a backlog.
 const BEHIND: Span = Span::from_secs(1);
+/// Two parts are tied if the less busy has these shares of the other's utilisation: over the whole
+/// run, and in the last second, which is much noisier.
+const TIED: (f64, f64) = (0.75, 0.5);
 
 fn has_workers(moment: &Moment, part: usize) -> bool {
     matches!(moment.kind(part), Kind::Service | Kind::Database)
@@ -66,16 +70,31 @@ pub(super) fn overload(moment: &Moment) -> Option<Explanation> {
     let storm = moment.upstream(part).into_iter().find_map(|connection| {
         let flow = &moment.status.connections[connection];
         let share = flow.retries / flow.rate.max(1.0);
-        (share >= STORM).then_some((moment.design.connections[connection].from, share))
+        (share >= STORM).then_some((connection, share))
     });
     let name = moment.subject(part);
     Some(match storm {
-        Some((caller, share)) => {
-            let rest = format!(
-                ": {effect}. Retries make up {} of the calls from {}.",
-                percent(share),
-                moment.called(caller)
+        Some((connection, share)) => {
+            let (ends, flow) = (
+                &moment.design.connections[connection],
+                &moment.status.connections[connection],
             );
+            let (caller, retries) = (moment.called(ends.from), percent(share));
+            let timeouts = flow.timeouts / flow.rate.max(1.0);
+            let rest = if timeouts >= 0.01 {
+                format!(
+                    ": {} of the calls from {caller} time out after {}, and {retries} are retries. {name} still works on calls that have timed out{}.",
+                    percent(timeouts),
+                    duration(settings::Link::read(&ends.settings).timeout),
+                    match rejected(moment, part) {
+                        share if share >= 0.01 =>
+                            format!(", and rejects {} of new ones", percent(share)),
+                        _ => String::new(),
+                    }
+                )
+            } else {
+                format!(": {effect}. Retries make up {retries} of the calls from {caller}.")
+            };
             Explanation::new(
                 Topic::RetryStorm,
                 part,
@@ -184,23 +203,46 @@ pub(super) fn backlog(moment: &Moment) -> Option<Explanation> {
                 ", because {behind} cannot keep up, so it rejects {} of new writes.",
                 percent(rejected(moment, queue))
             );
-            return Some(Explanation::new(
-                Topic::Overload,
-                consumer,
-                ["", &format!("{name} is full"), &rest],
-            ));
+            return Some(
+                Explanation::new(
+                    Topic::Overload,
+                    consumer,
+                    ["", &format!("{name} is full"), &rest],
+                )
+                .remarking(
+                    prefetch_limit(moment, queue, consumer).map(|limit| format!(" {limit}.")),
+                ),
+            );
         }
         let lag = moment.load(queue).lag.filter(|lag| *lag > BEHIND)?;
         let rest = format!(
             ": writes are accepted at once, but wait over {} s for {behind} to apply them. {}.",
             lag.as_secs_f64() as u64,
-            nearest_limit(moment)?
+            prefetch_limit(moment, queue, consumer).or_else(|| nearest_limit(moment))?
         );
         Some(Explanation::new(
             Topic::Backlog,
             queue,
             ["", &format!("{name} has a backlog"), &rest],
         ))
+    })
+}
+
+/// Names the prefetch if it is used up while everything behind the queue is well and has time to spare.
+fn prefetch_limit(moment: &Moment, queue: usize, consumer: usize) -> Option<String> {
+    let delivery = moment.design.connection(queue, consumer)?;
+    let is_busy = |part: usize| moment.load(part).utilisation >= Some(NEAR_LIMIT);
+    let mut behind = moment
+        .parts()
+        .filter(|part| moment.upstream(*part).contains(&delivery));
+    let is_limit = is_busy(queue)
+        && moment.status.connections[delivery].errors == 0.0
+        && behind.all(|part| !is_busy(part) && fault(moment, part).is_none());
+    is_limit.then(|| {
+        format!(
+            "The limit is the queue's prefetch: each instance gets only {} at a time",
+            settings::Queue::read(moment.settings(queue)).prefetch
+        )
     })
 }
 
@@ -226,7 +268,7 @@ pub(super) fn moving_keys(moment: &Moment) -> Option<Explanation> {
     ))
 }
 
-/// Names the busiest part, if any has workers.
+/// Names the busiest part, if any has workers, or both of two that would otherwise take turns.
 pub(super) fn nearest_limit(moment: &Moment) -> Option<String> {
     let busy = |part: usize| match moment.kind(part) {
         // The idle instances' capacity is of no use without a balancer.
@@ -236,11 +278,32 @@ pub(super) fn nearest_limit(moment: &Moment) -> Option<String> {
     let parts = moment
         .parts()
         .filter(|part| has_workers(moment, *part) && moment.machines(*part)[0].role != Role::Spare);
-    let (part, share) = parts
-        .filter_map(|part| Some((part, busy(part)?)))
-        .max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let mut parts: Vec<_> = parts.filter_map(|part| Some((part, busy(part)?))).collect();
+    let (part, share) = *parts.iter().max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let lacks_balancer = |part: usize| {
+        moment.kind(part) == Kind::Service
+            && moment.machines(part).len() > 1
+            && !moment.is_balanced(part)
+    };
+    let usual = &moment.usually_busy;
+    parts.sort_by(|a, b| usual[b.0].total_cmp(&usual[a.0]));
+    if let [a, b, ..] = parts[..]
+        && [a.0, b.0].contains(&part)
+        && usual[b.0] > TIED.0 * usual[a.0]
+        && a.1.min(b.1) > TIED.1 * share
+        && !(lacks_balancer(a.0) || lacks_balancer(b.0))
+    {
+        let (a, b) = if a.0 < b.0 { (a, b) } else { (b, a) };
+        return Some(format!(
+            "{} and {} are nearest their limits, at {} and {} busy",
+            moment.subject(a.0),
+            moment.called(b.0),
+            percent(a.1),
+            percent(b.1)
+        ));
+    }
     let name = match moment.machines(part) {
-        [first, _, ..] if moment.kind(part) == Kind::Service && !moment.is_balanced(part) => {
+        [first, ..] if lacks_balancer(part) => {
             format!(
                 "Without a load balancer, {} gets every request and",
                 first.name
@@ -269,7 +332,7 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
             ["The first requests are on their way.", "", ""],
         );
     }
-    let failed = moment.so_far(|second| second.failed);
+    let failed = totals.failed;
     let verdict = match (second.succeeded, second.failed, failed) {
         (0, ..) => {
             return Explanation::new(
@@ -291,6 +354,7 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
             );
         }
         (_, 0, 0) => "Every request is being answered".to_owned(),
+        (_, 0, _) if moment.has_fresh_failures() => "A request has just failed".to_owned(),
         (_, 0, _) => "Requests are succeeding again".to_owned(),
         _ => format!(
             "{} of the last second's requests were answered",
@@ -299,24 +363,17 @@ pub(super) fn healthy(moment: &Moment) -> Explanation {
     };
     let mut rest = ".".to_owned();
     rest.extend(nearest_limit(moment).map(|nearest| format!(" {nearest}.")));
-    let stale = moment.so_far(|second| second.stale);
-    let own = if totals.own_writes_missed > 0 {
-        " (a user has missed their own write)"
-    } else {
-        ""
-    };
-    let mut past = Vec::new();
-    past.extend(
-        (failed > 0).then(|| format!("{} failed", counted(failed, "request has", "requests have"))),
-    );
-    past.extend((stale > 0).then(|| {
-        format!(
-            "{} been stale{own}",
-            counted(stale, "read has", "reads have")
-        )
-    }));
-    if !past.is_empty() {
-        rest += &format!(" So far {}.", listed(past, "and"));
+    let own =
+        (totals.own_writes_missed > 0).then(|| " A user has missed their own write.".to_owned());
+    if failed > 0 {
+        rest += &format!(
+            " So far {} failed.",
+            counted(failed, "request has", "requests have")
+        );
     }
+    let stale = stale_sources(moment, None)
+        .map(|sources| format!(" Stale reads have come from {sources}."));
     Explanation::new(Topic::Healthy, None, ["", &verdict, &rest])
+        .remarking(stale)
+        .remarking(own)
 }

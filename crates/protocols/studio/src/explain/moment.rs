@@ -25,6 +25,8 @@ pub(crate) struct Moment {
     pub loss: Vec<f64>,
     /// The parts, callers first.
     pub order: Vec<usize>,
+    /// For each part, the utilisation of its busiest machine over all whole seconds.
+    pub usually_busy: Vec<f64>,
     cut_off: Vec<NodeId>,
     /// For each node, its part and its place there.
     places: Vec<(usize, usize)>,
@@ -69,7 +71,13 @@ impl Moment {
         let (parts, tiers) = (0..design.parts.len(), design.tiers());
         let mut order: Vec<usize> = parts.clone().collect();
         order.sort_by_key(|part| tiers[*part]);
+        let meters = run.system.meters.at(run.now(), &run.system.audit.findings);
+        let busy = |node: NodeId| meters.machines[node.index()].past.utilisation();
         let mut moment = Self {
+            usually_busy: parts
+                .clone()
+                .map(|part| nodes(part).map(busy).fold(0.0, f64::max))
+                .collect(),
             design: design.clone(),
             cuts,
             slow: parts
@@ -269,7 +277,12 @@ impl Moment {
         f64::from(failed) / f64::from((succeeded + failed).max(1))
     }
 
-    /// A total up to the end of that second.
+    /// Whether any request has failed since that second began.
+    pub fn has_fresh_failures(&self) -> bool {
+        self.second().failed > 0 || self.status.totals.failed > self.so_far(|second| second.failed)
+    }
+
+    /// A total up to the end of that second. It lags behind the results, so it is never quoted.
     pub fn so_far(&self, count: fn(&Second) -> u32) -> u64 {
         self.status
             .seconds

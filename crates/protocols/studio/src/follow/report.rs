@@ -15,6 +15,8 @@ pub struct Report {
     pub summary: String,
     /// For an anomaly, the events that caused it, in order.
     pub causes: Vec<Step>,
+    /// The setting that would prevent the anomaly, and its price, if there is one.
+    pub remedy: Option<String>,
     /// Where its time went.
     pub waterfall: Waterfall,
 }

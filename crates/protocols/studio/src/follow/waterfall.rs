@@ -1,13 +1,16 @@
 //! Turning a trail into stretches of time.
 
-use faultline_design::Kind;
-use faultline_sim::{MessageId, NodeId, Time};
+use faultline_design::{Kind, settings};
+use faultline_sim::{Fault, MessageId, NodeId, Span, Time};
 
 use super::faults::Faults;
 use super::replay::Replay;
 use super::trail::{Attempt, Trail, Visit};
 use super::{Phase, Segment, Waterfall, words};
 use crate::message::{Failure, Outcome};
+
+/// Work that takes so many times its mean needs explaining.
+const LONG_WORK: f64 = 3.0;
 
 pub(super) fn of(trail: &Trail, replay: &Replay) -> Waterfall {
     let mut builder = Builder {
@@ -169,7 +172,8 @@ impl Builder<'_> {
                 }
                 None => visit
                     .is_deduplicated
-                    .then(|| "recognised as a repeat".into()),
+                    .then(|| "recognised as a repeat".into())
+                    .or_else(|| self.long_work(node, worked, done)),
             };
             self.stay(
                 Phase::Work,
@@ -190,6 +194,34 @@ impl Builder<'_> {
         if let Some(at) = visit.ended.filter(|_| !is_answered) {
             self.push(Phase::Lost, at, at, format!("{name} crashes"), None);
         }
+    }
+
+    /// Why work took far longer than its setting says.
+    fn long_work(&self, node: NodeId, worked: Span, done: Time) -> Option<String> {
+        let run = self.replay.run();
+        let values = &run.system.design().parts[run.system.part_of(node)].settings;
+        let mean = match self.kind(node) {
+            Kind::Service => settings::Service::read(values).service_time,
+            Kind::Database if self.trail.request.is_read() => {
+                settings::Database::read(values).read_time
+            }
+            Kind::Database => settings::Database::read(values).write_time,
+            _ => return None,
+        };
+        let slows =
+            |fault: &Fault| matches!(*fault, Fault::Slow { node: slow, .. } if slow == node);
+        let why = match self.faults.latest(done - worked, slows) {
+            Some((_, Fault::Slow { factor, .. })) if factor > 1.0 => {
+                "the machine is running slowly"
+            }
+            _ => "service times vary",
+        };
+        (worked > mean.scaled(LONG_WORK)).then(|| {
+            format!(
+                "far above the mean of {}, because {why}",
+                words::duration(mean)
+            )
+        })
     }
 
     /// A visit's attempts, and the waits around them.

@@ -102,7 +102,7 @@ pub(crate) struct MachineMeter {
     /// The second that is under way, the last whole one, and all whole ones.
     pub(super) current: Counts,
     pub last: Counts,
-    past: Counts,
+    pub past: Counts,
     /// How many workers have been busy, of how many, since `sampled`.
     occupancy: (u32, u32),
     sampled: Time,

@@ -100,7 +100,8 @@ impl Painter<'_, '_> {
             .add_target(TargetKind::Cut, Bounds::Line { from, to }, "heal", say);
     }
 
-    /// Says what the colours mean, beside each troubled connection that has room for it.
+    /// Says what the colours mean, beside each troubled connection that has room for it, and then
+    /// which way reads and writes go.
     pub(super) fn connection_labels(&mut self) {
         let (routes, radius) = (&self.layout.routes, self.layout.plus_radius());
         for route in routes {
@@ -125,6 +126,23 @@ impl Painter<'_, '_> {
                 };
                 if !self.label(route.plus, &[&format!("{share} {noun}")], tone) {
                     self.label(route.plus, &[&share, noun], tone);
+                }
+            }
+        }
+        for part in moment.design.parts_of(Kind::Service) {
+            if let (Some(writes), Some(reads)) =
+                (moment.design.queue(part), moment.design.next(part))
+            {
+                for (route, word) in [(&routes[writes], "writes"), (&routes[reads], "reads")] {
+                    let places = [
+                        route.plus,
+                        route.at(0.5).0,
+                        route.at(0.25).0,
+                        route.at(0.75).0,
+                    ];
+                    _ = places
+                        .into_iter()
+                        .any(|at| self.label(at, &[word], Tone::Muted));
                 }
             }
         }

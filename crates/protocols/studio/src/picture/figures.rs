@@ -86,11 +86,7 @@ fn overload(moment: &Moment, part: usize) -> Option<Figure> {
     if rejected >= 0.01 && moment.kind(part) != Kind::Breaker {
         return Some(figure(
             Tone::Bad,
-            &[
-                &format!("{} rejected", percent(rejected)),
-                &format!("{} shed", percent(rejected)),
-                "rejecting",
-            ],
+            &[&format!("{} rejected", percent(rejected)), "rejecting"],
         ));
     }
     let is_saturated = moment

@@ -26,7 +26,7 @@ impl Trend {
     }
 }
 
-/// Throughput, latency and any anomalies, with the previous design's results faintly behind them.
+/// Throughput, latency and any anomalies, with the previous design's results dotted over them.
 pub fn charts(lab: &Lab, previous: Option<&Trend>) -> Vec<Chart> {
     let run = lab.scene::<Studio>();
     all(
@@ -78,18 +78,14 @@ fn all(
                 .map(|(index, value)| (index as f64 + 0.5, value))
                 .collect()
         };
-    let faint = |label: &str, points| Line::new(label, Tone::Area(6), points).dashed(Dash::Dotted);
+    let now = seconds.len() as f64;
 
     let mut answered = |second: &Second| f64::from(second.succeeded);
     let mut p99 = |second: &Second| milliseconds(second, second.p99);
     let mut throughput = empty(Axis::new("Requests", "per second")).placeholder("No results yet");
-    let mut latency = empty(Axis::new("Latency", "ms"))
+    let latency = empty(Axis::new("Latency", "ms"))
         .unlabelled_shades()
         .placeholder("No results yet");
-    if let Some(previous) = previous {
-        throughput = throughput.line(faint("Before", points(previous, &mut answered)));
-        latency = latency.line(faint("p99 before", points(previous, &mut p99)));
-    }
     if seconds.iter().any(|second| second.retries > 0) {
         throughput = throughput.line(Line::new(
             "Retries",
@@ -116,6 +112,17 @@ fn all(
             ))
             .line(Line::new("p99", Tone::Series(3), points(seconds, &mut p99))),
     ];
+    if let Some(previous) = previous {
+        let lines = [
+            ("Answered", points(previous, &mut answered)),
+            ("p99", points(previous, &mut p99)),
+        ];
+        charts = charts
+            .into_iter()
+            .zip(lines)
+            .map(|(chart, (name, points))| with_previous(chart, name, points, now, |line| line))
+            .collect();
+    }
 
     let mut anomalies = empty(Axis::new("Anomalies", "so far").whole()).unlabelled_shades();
     for (kind, (label, tone)) in [
@@ -134,17 +141,36 @@ fn all(
             });
             (points, total > 0.0)
         };
-        let (now, has_any) = running_total(seconds);
+        let (current, has_any) = running_total(seconds);
         let before = previous.map(running_total).filter(|(_, had_any)| *had_any);
         if has_any || before.is_some() {
+            anomalies = anomalies.line(Line::new(label, tone, current).steps());
             if let Some((before, _)) = before {
-                anomalies = anomalies.line(faint(&format!("{label} before"), before).steps());
+                anomalies = with_previous(anomalies, label, before, now, Line::steps);
             }
-            anomalies = anomalies.line(Line::new(label, tone, now).steps());
         }
     }
     charts.extend((!anomalies.lines().is_empty()).then_some(anomalies));
     charts
+}
+
+/// Adds a previous result on top, so that it shows even where nothing has changed.
+fn with_previous(
+    chart: Chart,
+    name: &str,
+    mut points: Vec<(f64, f64)>,
+    now: f64,
+    join: fn(Line) -> Line,
+) -> Chart {
+    points.retain(|point| point.0 < now);
+    let label = format!("{name} before");
+    let end = points.iter().copied().rfind(|point| point.1.is_finite());
+    let line = |label: &str| join(Line::new(label, Tone::Ink, points).dashed(Dash::Dotted));
+    match end {
+        // Lines are labelled at the cursor, which is too far from one that ended earlier.
+        Some(end) if end.0 + 2.0 < now => chart.line(line("")).note(end, &label, Tone::Ink),
+        _ => chart.line(line(&label)),
+    }
 }
 
 /// A second in which nothing succeeded has no latency, and leaves a gap.

@@ -165,7 +165,7 @@ pub(super) fn summary(run: &Scene<Studio>) -> String {
     let percent =
         |share: Option<f64>| share.map_or("-".into(), |share| format!("{:.0}%", 100.0 * share));
     lines.push(row(
-        ["up", "requests", "shed", "busy", "hits", "part"].map(String::from)
+        ["up", "requests", "rejected", "busy", "hits", "part"].map(String::from)
     ));
     for (index, part) in parts.iter().enumerate() {
         let nodes = plan.parts[index].nodes();

@@ -24,7 +24,7 @@ starter | A.replicas=2 | 1s crash A1; 1s crash A2 | 6s | A | too few machines to
 starter | A.replication=sync | 1s crash A1 | 6s | A | no confirmed write was lost
 starter | A.replication=sync | 1s crash A2 | 3s | A | cannot confirm writes
 starter | A.replicas=0 | 1s crash A1; 3s restart A1 | 3s | A | A1 is running again
-starter | A.replica_reads=true Customers.read_back=100 | | 4s | A | A2 had not copied it yet
+starter | A.replica_reads=true Customers.read_back=100 | | 4s | A | A2 had not copied the write yet
 starter | Shop.A.loss=10 | | 3s | A | drops 10% of messages
 starter | Shop.A.loss=20 | 1s crash A2 | 4s | A | drops 20% of messages
 starter | Shop.A.timeout=1ms | | 3s | A | no longer than a round trip
@@ -32,6 +32,13 @@ shop | | 2s partition A1 | 3s | A | A1 is cut off
 shop | Customers.popularity=hot Customers.hot_share=90 Customers.writes=80 | | 3s | B | a hot shard
 shop | B.joins_at=3s | | 3s | B | keys are moving to Database B
 retry-storm | | | 20s | Shop | of the calls from Customers
+retry-storm | | | 20s | Shop | time out after 300 ms
+starter | A.replication=sync | 1s crash A1 | 6s | A | A2 now confirms writes alone, with no second copy
+starter | A.replication=sync A.replicas=2 | 1s crash A1 | 6s | A | with synchronous replication no
+starter | A.replica_reads=true A.replicate_every=100ms | | 9s | | Stale reads have come from replication lag
+flash-sale | Orders.prefetch=1 | | 13s | Orders | prefetch: each instance gets only 1 at a time
+flash-sale | Fulfilment.workers=1 Fulfilment.service_time=15ms | | 13s | Orders | Fulfilment is nearest its limit
+flash-sale | Customers.read_back=100 | | 3s | A | the write was still in the queue
 duplicate-payments | | | 8s | A | charged twice
 cold-cache | | 16s crash Cache1; 17s restart Cache1 | 18s | A | still warming up
 flash-sale | | | 15s | Orders | Orders has a backlog
@@ -140,5 +147,33 @@ fn random_faults_never_get_false_comfort() {
                 assert!(last.failed * 99 <= last.succeeded, "{said:?}");
             }
         }
+    }
+}
+
+#[test]
+fn counts_are_those_at_the_cursor() {
+    let mut lab = play(&variant("starter", "Shop.A.loss=0.2"), "", "2s");
+    let mut quoted = 0;
+    for tenth in 20..100 {
+        seek(&mut lab, &format!("{tenth}00ms"));
+        if let Some((_, rest)) = explain(&lab).text.split_once("So far ") {
+            assert!(
+                rest.starts_with(&format!("{} request", number(&lab, "failed"))),
+                "{rest}"
+            );
+            quoted += 1;
+        }
+    }
+    assert!(quoted > 10);
+}
+
+#[test]
+fn two_parts_that_are_nearly_tied_do_not_take_turns() {
+    let settings = "Users.rate=200 Shop.service_time=10ms A.read_time=10ms";
+    let mut lab = crate::parts::play("Users>Shop>A", settings, "", "2s");
+    for second in 2..20 {
+        seek(&mut lab, &format!("{second}s"));
+        let text = explain(&lab).text;
+        assert!(text.contains("Shop and Database A are nearest"), "{text}");
     }
 }

@@ -421,3 +421,85 @@ fn a_number_that_no_request_has_is_refused() {
         );
     }
 }
+
+#[test]
+fn long_work_is_put_down_to_chance_or_to_a_slow_machine() {
+    for (faults, why) in [
+        ("", "service times vary"),
+        ("0s slow Shop1 3", "running slowly"),
+    ] {
+        let phrases = format!("Work at Shop1: far above the mean of 10.0 ms | {why}");
+        expect_told(
+            &play("Users>Shop", "", faults, "3s"),
+            Category::Slow,
+            &phrases,
+        );
+    }
+}
+
+#[test]
+fn a_remedy_is_named_only_where_it_works() {
+    let remedy = |lab: &Lab, category| follow(lab, Subject::Case(category, 0)).remedy;
+    let count = |lab: &Lab, category| Follower::new(lab, Subject::TYPICAL).count(category);
+    for (routes, faults, category, [before, after], words) in [
+        (
+            PLAIN,
+            "1s crash A1",
+            Category::Lost,
+            ["A.replicate_every=10s", "A.replication=sync"],
+            "one replica has it too",
+        ),
+        (
+            PLAIN,
+            "1s duplication 10",
+            Category::Duplicate,
+            ["Shop.idempotency=false", "Shop.idempotency=true"],
+            "Idempotency keys",
+        ),
+        (
+            PLAIN,
+            "",
+            Category::Stale,
+            ["A.replica_reads=true", "A.replica_reads=false"],
+            "Read from replicas",
+        ),
+        (
+            CACHED,
+            "",
+            Category::Stale,
+            ["Cache.invalidate=false", "Cache.invalidate=true"],
+            "Invalidate on write",
+        ),
+    ] {
+        let [before, after] = [before, after].map(|set| {
+            play(
+                routes,
+                &format!("Users.keys=10 Users.writes=30 Users.payments=30 {set}"),
+                faults,
+                "5s",
+            )
+        });
+        assert!(remedy(&before, category).unwrap().contains(words));
+        // The cache's remedy admits that races remain.
+        let allowed = if routes == CACHED {
+            count(&before, category) / 10
+        } else {
+            0
+        };
+        assert!(count(&after, category) <= allowed, "{words}");
+    }
+    let lab = play(
+        QUEUED,
+        "",
+        "0s crash Worker1; 1s restart Queue --empty",
+        "3s",
+    );
+    assert_eq!(remedy(&lab, Category::Lost), None);
+    let lab = play(
+        CACHED,
+        "Users.keys=3 Users.writes=30 Shop.A.latency=50ms",
+        "",
+        "3s",
+    );
+    assert_eq!(remedy(&lab, Category::Stale), None);
+}

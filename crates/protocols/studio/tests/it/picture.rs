@@ -317,5 +317,31 @@ fn the_previous_design_stays_on_the_charts() {
         .map(|line| (line.label(), line.points().last().unwrap().1))
         .collect();
     let lost = faultline_runtime::testing::number(&before, "lost_writes");
-    assert_eq!(ends, [("Lost before", lost), ("Lost", 0.0)]);
+    assert_eq!(ends, [("Lost", 0.0), ("Lost before", lost)]);
+}
+
+#[test]
+fn the_previous_result_is_on_top_and_is_not_labelled_far_from_its_end() {
+    let run = |until| play(&variant("starter", ""), "", until);
+    for (until, label, length) in [("9s", "p99 before", 7), ("3s", "", 3)] {
+        let charts = charts(&run("7s"), Some(&Trend::of(&run(until))));
+        let top = charts[1].lines().last().unwrap();
+        assert_eq!((top.label(), top.points().len()), (label, length));
+    }
+}
+
+#[test]
+fn reads_and_writes_are_labelled_where_they_part() {
+    let list = paint(&play(&variant("flash-sale", ""), "", "2s"), LAPTOP, &[]);
+    assert_eq!([says(&list, "reads"), says(&list, "writes")], [true; 2]);
+}
+
+#[test]
+fn rejection_has_one_name_at_every_size() {
+    let design = variant("starter", "Customers.rate=900");
+    let lab = play(&design, "", "3s");
+    for room in ROOMS {
+        let list = paint(&lab, needed(&design, room), &[]);
+        assert!(says(&list, "reject") && !says(&list, "shed"), "{room:?}");
+    }
 }

@@ -43,6 +43,7 @@ pub(super) fn panel(following: &Following, now: Time, send: Callback<FollowInten
         .child(chooser(following, &send))
         .child(summary)
         .child_some(steps.map(|steps| causes(steps, now, &send)))
+        .child_some(report.and_then(|report| report.remedy.clone()).map(remedy))
         .child_some(report.map(|report| waterfall(&report.waterfall, now, &send)))
         .into()
 }
@@ -137,6 +138,13 @@ fn causes(steps: &[Step], now: Time, send: &Callback<FollowIntent>) -> El {
             .class("follow-causes")
             .children(steps.iter().map(item)),
     )
+}
+
+fn remedy(text: String) -> El {
+    el("div")
+        .id("follow-remedy")
+        .child(el("h3").text("How to prevent it"))
+        .child(el("p").text(text))
 }
 
 fn waterfall(waterfall: &Waterfall, now: Time, send: &Callback<FollowIntent>) -> El {

@@ -64,9 +64,8 @@ pub fn Inspector(props: &Props) -> Html {
     });
     let body = el("div")
         .class("item-body")
-        .child_some(part.is_none().then(|| props.offers()).flatten())
+        .child_some(part.map_or_else(|| props.offers(), |part| props.additions(part)))
         .children(main.iter().map(|setting| props.setting(setting)))
-        .child_some(part.and_then(|part| props.additions(part)))
         .child_some(more);
     el("section")
         .id("item-settings")

@@ -95,15 +95,12 @@ impl Component for Palette {
                     .text(held.kind.label()),
             )
         });
-        // Every design has clients already.
-        let mut kinds = Kind::ALL;
-        kinds.rotate_left(1);
         el("div")
             .class("palette")
             .set("role", "group")
             .set("aria-label", "Add a part")
             .child(el("b").text("Add"))
-            .children(kinds.map(button))
+            .children(Kind::ALL.map(button))
             .child_some(ghost)
             .into()
     }

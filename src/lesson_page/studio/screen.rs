@@ -90,13 +90,20 @@ impl StudioView<'_> {
             .class("studio-sentence")
             .set("aria-label", "What is happening")
             .child(words)
+            .child_some(
+                self.continue_button("btn resume")
+                    .filter(|_| self.is_untouched()),
+            )
             .child(self.actions())
+    }
+
+    fn is_untouched(&self) -> bool {
+        self.studio.last_selected().is_none() && !self.page.state.session().can_undo()
     }
 
     /// A phone has no room for *Things to try*.
     fn phone_hint(&self) -> Option<El> {
-        let is_new = self.studio.last_selected().is_none() && !self.page.state.session().can_undo();
-        is_new.then(|| {
+        self.is_untouched().then(|| {
             el("p")
                 .class("muted narrow-only")
                 .text("Tap a part to change it or to crash it.")

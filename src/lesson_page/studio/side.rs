@@ -48,7 +48,7 @@ impl StudioView<'_> {
                 "The charts show \u{201c}{}\u{201d} as \u{201c}before\u{201d}.",
                 names[0]
             )),
-            _ => self.studio.baseline_description().map(str::to_owned),
+            _ => self.studio.baseline_description(),
         };
         let [reference, own] = names.map(|name| {
             el("th")
@@ -112,12 +112,19 @@ impl StudioView<'_> {
         html! { <Inspector key={format!("{item:?}")} {design} {item} {faults} {invalid} {sender} /> }
     }
 
+    pub fn continue_button(&self, class: &'static str) -> Option<El> {
+        let (design, text) = self.studio.library().to_continue()?;
+        let label = format!("Continue with \u{201c}{}\u{201d}", design.title);
+        Some(button_of(class, label).on_click(self.sender.sends(StudioMessage::Open(text.into()))))
+    }
+
     fn introduction(&self) -> El {
         let note = &self.studio.design().note;
         // An example's advice may not suit what the reader has made of it.
         let has_note = !note.is_empty() && !self.studio.library().is_own();
         el("section")
             .class("introduction")
+.child_some(self.continue_button("btn resume"))
             .child(el("h2").text("Things to try"))
             .child_some(has_note.then(|| el("p").text(note.clone())))
             .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there. The layout is automatic."))

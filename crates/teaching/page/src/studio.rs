@@ -80,6 +80,7 @@ impl Studio {
         let lab = session.lab(pane);
         let design = design_of(lab.values());
         let mut library = Library::new(Rc::clone(&storage));
+        library.read_list();
         // The one that is shown is opened last.
         for one in (0..session.pane_count()).chain([pane]) {
             library.open(&design_of(session.lab(one).values()));
@@ -184,7 +185,7 @@ impl Studio {
     }
 
     /// What *Before* means, while the results have that column.
-    pub fn baseline_description(&self) -> Option<&'static str> {
+    pub fn baseline_description(&self) -> Option<String> {
         self.baseline.as_ref().map(Baseline::description)
     }
 

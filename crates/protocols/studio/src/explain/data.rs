@@ -3,9 +3,9 @@
 use faultline_runtime::text::{counted, grouped, listed};
 use faultline_sim::Span;
 
-use super::words::{duration, time};
+use super::words::duration;
 use super::{Explanation, Moment, Topic};
-use crate::follow::Subject;
+use crate::follow::{Subject, moment as time};
 use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause};
 
 /// For this long, a loss is bigger news than requests that are failing.
@@ -44,7 +44,7 @@ pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
             successor,
             crashed: true,
         } => format!(
-            "{} crashed before copying it to {}",
+            "{} crashed and {} took over without it",
             name(machine),
             name(successor)
         ),
@@ -92,7 +92,7 @@ pub(super) fn loss(moment: &Moment) -> Option<Explanation> {
         .iter()
         .find(|one| matches!(one.kind, AnomalyKind::Ghost { .. }));
     rest.extend(
-        ghost.map(|read| format!(" {} has since served a lost value.", name(read.machine))),
+        ghost.map(|read| format!(" {} still had a copy of a lost write.", name(read.machine))),
     );
     Some(about(
         moment,

@@ -4,9 +4,14 @@ use faultline_design::{Kind, settings};
 use faultline_runtime::text::{counted, listed};
 use faultline_sim::Status as State;
 
-use super::words::{percent, rounded};
+use super::words::{duration, percent, rounded};
 use super::{Explanation, Moment, Topic, is_primary};
 use crate::status::Role;
+
+/// A shard's keys are called popular if they get so many times an even share of requests.
+const POPULAR: f64 = 1.15;
+/// Only very long names make a sentence longer than this, and it then leaves out the takeover.
+const LONGEST: usize = 260;
 
 /// What has happened to a part's machines, such as "A1 has crashed"; none if all can answer.
 pub(super) fn fault(moment: &Moment, part: usize) -> Option<String> {
@@ -99,15 +104,70 @@ fn no_primary(moment: &Moment, part: usize) -> Explanation {
         (_, true) => " The other shards are unaffected.",
         (_, false) => " Requests for other keys are failing too.",
     };
-    Explanation::new(
-        Topic::Outage,
-        part,
-        [
-            &cause,
-            &format!("{name} {state}"),
-            &format!("{remark}. {effect}.{elsewhere}"),
-        ],
-    )
+    let say = |remark: &str| {
+        Explanation::new(
+            Topic::Outage,
+            part,
+            [
+                &cause,
+                &format!("{name} {state}"),
+                &format!("{remark}. {effect}.{elsewhere}"),
+            ],
+        )
+    };
+    takeover(moment, part)
+        .map(|remark| say(&remark))
+        .filter(|said| said.text.chars().count() <= LONGEST)
+        .unwrap_or_else(|| say(remark))
+        .remarking(
+            popular_keys(moment, part, others().count() + 1).filter(|_| others().all(is_well)),
+        )
+}
+
+/// Promises a failover only if nothing but the detection delay stands in its way.
+fn takeover(moment: &Moment, part: usize) -> Option<String> {
+    let (machines, database) = (
+        moment.machines(part),
+        settings::Database::read(moment.settings(part)),
+    );
+    let running = || machines.iter().filter(|machine| machine.state == State::Up);
+    let voters: Vec<_> = running()
+        .filter(|machine| moment.in_sync.contains(&machine.node))
+        .collect();
+    let has_witness = moment.callers(part).any(|caller| !moment.is_out(caller));
+    let successor = match voters[..] {
+        [only] if machines.len() == 2 && has_witness => &*only.name,
+        _ if 2 * voters.len() > machines.len() => "a replica",
+        _ => return None,
+    };
+    let is_waiting = running().count() < machines.len()
+        && running().all(|machine| machine.role == Role::Replica);
+    (database.failover && is_waiting && moment.cuts.is_empty()).then(|| {
+        format!(
+            " until {successor} takes over after the {} detection delay",
+            duration(database.failover_after)
+        )
+    })
+}
+
+/// Why the loss of one of so many shards costs more than its even share of requests.
+fn popular_keys(moment: &Moment, part: usize, shards: usize) -> Option<String> {
+    let (keys, second) = (&moment.status.parts[part].keys, moment.second());
+    let own =
+        keys.cached_reads + keys.other_reads + keys.failed_reads + keys.writes + keys.failed_writes;
+    let all = f64::from(second.succeeded + second.failed);
+    // The share means little in light traffic, or while many requests have yet to time out.
+    let is_steady = all >= 100.0 && (all - f64::from(second.requests)).abs() < 0.1 * all;
+    let is_skewed = moment.design.parts_of(Kind::Clients).any(|clients| {
+        settings::Clients::read(moment.settings(clients)).popularity
+            != settings::Popularity::Uniform
+    });
+    (is_steady && is_skewed && own * shards as f64 > POPULAR * all).then(|| {
+        format!(
+            " Popular keys give this one {} of requests.",
+            percent(own / all)
+        )
+    })
 }
 
 /// What becomes of the requests for the keys of a database that has no primary.
@@ -150,7 +210,7 @@ fn fate_of_requests(moment: &Moment, part: usize) -> String {
         true => percent(keys.cached_reads / reads),
         false => "some".to_owned(),
     };
-    format!("The cache still answers {share} of the reads of its keys, but the rest {fail}, {also}")
+    format!("The cache still answers {share} of its reads, but the rest {fail}, {also}")
 }
 
 fn is_synchronous(moment: &Moment, part: usize) -> bool {

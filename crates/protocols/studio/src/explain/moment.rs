@@ -27,6 +27,8 @@ pub(crate) struct Moment {
     pub order: Vec<usize>,
     /// For each part, the utilisation of its busiest machine over all whole seconds.
     pub usually_busy: Vec<f64>,
+    /// The database machines whose logs an election can rely on.
+    pub in_sync: Vec<NodeId>,
     cut_off: Vec<NodeId>,
     /// For each node, its part and its place there.
     places: Vec<(usize, usize)>,
@@ -87,6 +89,11 @@ impl Moment {
                 .collect(),
             loss: loss.collect(),
             order,
+            in_sync: design
+                .parts_of(Kind::Database)
+                .flat_map(nodes)
+                .filter(|node| run.disk(*node).store.in_sync)
+                .collect(),
             cut_off: Vec::new(),
             places: parts
                 .flat_map(|part| (0..nodes(part).len()).map(move |index| (part, index)))

@@ -1,7 +1,7 @@
 //! Figures, rounded so that they are quick to read and seldom change.
 
 use faultline_runtime::text::grouped;
-use faultline_sim::{Span, Time};
+use faultline_sim::Span;
 
 /// A whole number with two significant digits: "7", "84" or "1,200".
 pub fn rounded(value: f64) -> String {
@@ -29,12 +29,6 @@ pub fn duration(span: Span) -> String {
     }
 }
 
-/// "20.02 s", rounded down so that what happened before a fault never seems to follow it.
-pub fn time(at: Time) -> String {
-    let hundredths = at.as_nanos() / 10_000_000;
-    format!("{}.{:02} s", hundredths / 100, hundredths % 100)
-}
-
 fn tenths(count: u64) -> String {
     match count % 10 {
         0 => grouped(count / 10),
@@ -58,6 +52,7 @@ mod tests {
         );
         let spans = [20, 84_400, 999_000, 1_240_000].map(Span::from_micros);
         assert_eq!(spans.map(duration), ["0.1 ms", "84 ms", "1 s", "1.2 s"]);
-        assert_eq!(time(Time::from_millis(19_999)), "19.99 s");
+        let at = faultline_sim::Time::from_nanos(19_999_900_000);
+        assert_eq!(crate::follow::moment(at), "19.999\u{a0}s");
     }
 }

@@ -1,6 +1,6 @@
 //! Connections: as wide as their traffic, with the shares that fail and that are retries.
 
-use faultline_design::Kind;
+use faultline_design::{Kind, settings};
 use faultline_view::Tone;
 use faultline_view::display::{Bounds, Dash, Point, Rect, Stroke, TargetKind};
 
@@ -28,6 +28,21 @@ fn troubles(flow: &ConnectionStatus) -> [(Option<f64>, Tone, &'static str); 2] {
         (share(flow.errors), Tone::Bad, "fail"),
         (share(flow.retries), STRAIN, "retries"),
     ]
+}
+
+/// Whether a request may still succeed after it has failed on this connection.
+fn has_second_chance(moment: &Moment, connection: usize) -> bool {
+    let connections = &moment.design.connections;
+    let mut path = moment
+        .upstream(connections[connection].from)
+        .into_iter()
+        .chain([connection]);
+    path.any(|index| {
+        let link = &connections[index];
+        settings::Link::read(&link.settings).retries > 0
+            || moment.kind(link.from) == Kind::Queue
+            || moment.kind(link.to) == Kind::Cache
+    })
 }
 
 impl Painter<'_, '_> {
@@ -124,7 +139,12 @@ impl Painter<'_, '_> {
                 let Some(share) = share.map(percent) else {
                     continue;
                 };
-                if !self.label(route.plus, &[&format!("{share} {noun}")], tone) {
+                if tone == Tone::Bad && has_second_chance(moment, index) {
+                    let share = format!("{share} of");
+                    _ = self.label(route.plus, &[&format!("{share} attempts fail")], tone)
+                        || self.label(route.plus, &[&share, "attempts", "fail"], tone)
+                        || self.label(route.plus, &[&share, "tries", "fail"], tone);
+                } else if !self.label(route.plus, &[&format!("{share} {noun}")], tone) {
                     self.label(route.plus, &[&share, noun], tone);
                 }
             }
@@ -197,7 +217,12 @@ pub(super) fn describe(moment: &Moment, connection: usize) -> String {
     );
     let (from, to) = (moment.label(ends.from), moment.label(ends.to));
     let mut words = format!("From {from} to {to}: {} req/s", rounded(flow.rate));
-    for (share, _, noun) in troubles(flow) {
+    for (share, tone, noun) in troubles(flow) {
+        let noun = if tone == Tone::Bad {
+            "of attempts fail"
+        } else {
+            noun
+        };
         words.extend(share.map(|share| format!(", {} {noun}", percent(share))));
     }
     words

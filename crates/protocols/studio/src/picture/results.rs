@@ -1,9 +1,9 @@
 //! The results over time: throughput, latency and anomalies.
 
 use faultline_runtime::{Lab, Scene, SharedVec};
-use faultline_sim::Span;
+use faultline_sim::{Span, Time};
 use faultline_view::Tone;
-use faultline_view::chart::{Axis, Chart, Line};
+use faultline_view::chart::{Axis, Chart, Line, Stretch};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, chart, column, either, figure, row};
 
@@ -33,6 +33,44 @@ pub fn charts(lab: &Lab, previous: Option<&Trend>) -> Vec<Chart> {
         run,
         &Status::of(run).seconds,
         previous.map(|trend| &trend.0),
+        outages(lab).as_deref(),
+    )
+}
+
+/// Each machine's time down, unless the run has other faults too. The usual marks begin afresh
+/// whenever any machine restarts, which looks as if those that are still down had just crashed.
+fn outages(lab: &Lab) -> Option<Vec<Stretch>> {
+    let (names, commands) = (lab.node_names(), lab.commands());
+    let mut spells: Vec<(&str, Time, Option<Time>)> = Vec::new();
+    for command in commands.iter().filter(|command| command.at <= lab.now()) {
+        let (verb, name) = command.text.split_once(' ')?;
+        names.iter().find(|known| ***known == *name)?;
+        let open = spells
+            .iter()
+            .position(|(own, _, to)| *own == name && to.is_none());
+        match (verb, open) {
+            ("crash", None) => spells.push((name, command.at, None)),
+            ("restart", Some(open)) => spells[open].2 = Some(command.at),
+            _ => return None,
+        }
+    }
+    let together = spells.chunk_by(|a, b| (a.1, a.2) == (b.1, b.2));
+    Some(
+        together
+            .map(|group| {
+                let (name, from, to) = group[0];
+                let label = match group.len() {
+                    1 => format!("{name} down"),
+                    count => format!("{count} nodes down"),
+                };
+                Stretch::new(
+                    from.as_secs_f64(),
+                    to.unwrap_or(lab.now()).as_secs_f64(),
+                    &label,
+                    Tone::Bad,
+                )
+            })
+            .collect(),
     )
 }
 
@@ -46,7 +84,7 @@ pub(super) fn headline(status: &Status) -> Block {
 }
 
 pub(super) fn picture(run: &Scene<Studio>, status: &Status) -> Picture {
-    let charts: Vec<Block> = all(run, &status.seconds, None)
+    let charts: Vec<Block> = all(run, &status.seconds, None, None)
         .into_iter()
         .map(chart)
         .collect();
@@ -63,8 +101,16 @@ fn all(
     run: &Scene<Studio>,
     seconds: &SharedVec<Second>,
     previous: Option<&SharedVec<Second>>,
+    outages: Option<&[Stretch]>,
 ) -> Vec<Chart> {
-    let empty = |axis: Axis| run.time_chart(axis, 30.0..=LONGEST as f64);
+    let empty = |axis: Axis| {
+        let end = run.now().as_secs_f64().max(30.0);
+        let chart = Chart::new(Axis::time((end - LONGEST as f64).max(0.0), end), axis);
+        match outages {
+            Some(outages) => outages.iter().cloned().fold(chart, Chart::shade),
+            None => run.mark_faults(chart),
+        }
+    };
     let skipped = seconds.len().saturating_sub(LONGEST + 1);
     let points =
         |seconds: &SharedVec<Second>, value: &mut dyn FnMut(&Second) -> f64| -> Vec<(f64, f64)> {
@@ -98,7 +144,7 @@ fn all(
             .line(
                 Line::new(
                     "Offered",
-                    Tone::Ink,
+                    Tone::Muted,
                     points(seconds, &mut |second| second.requests.into()),
                 )
                 .dashed(Dash::Dashed),

@@ -19,6 +19,9 @@ starter | Customers.rate=280 | 1s crash Shop1 | 8s | Shop | leaves more for the 
 starter | Shop.instances=5 | 1s crash Shop1 | 6s | Shop | with 4 of its 5 instances
 starter | LoadBalancer.health_checks=false | 1s crash Shop1 | 6s | Shop | it has no health checks
 starter | | 1s crash LoadBalancer | 3s | Load balancer | The load balancer has crashed
+starter | | 1s crash A1 | 2s | A | until A2 takes over after the 2 s detection delay
+starter | A.replicas=2 | 1s crash A1 | 2s | A | until a replica takes over
+starter | | 1s crash A1; 5s crash A2; 6s restart A1 | 7s | A | has no primary for now
 starter | A.failover=false | 1s crash A1 | 6s | A | failover is off
 starter | A.replicas=2 | 1s crash A1; 1s crash A2 | 6s | A | too few machines to elect one
 starter | A.replication=sync | 1s crash A1 | 6s | A | no confirmed write was lost
@@ -67,7 +70,7 @@ fn a_dead_shard_is_told_during_the_outage_and_afterwards() {
     assert!(
         explain(&lab)
             .text
-            .contains("still answers some of the reads")
+            .contains("still answers some of its reads")
     );
 
     seek(&mut lab, "6s");
@@ -77,7 +80,7 @@ fn a_dead_shard_is_told_during_the_outage_and_afterwards() {
     let during = explain(&lab);
     assert_eq!(during.pieces()[1], "Database A has no primary");
     let fate = format!(
-        "answers {share}% of the reads of its keys, but the rest fail, as do its writes. The other shard is unaffected."
+        "answers {share}% of its reads, but the rest fail, as do its writes. The other shard is unaffected."
     );
     assert!(during.text.ends_with(&fate), "{}", during.text);
 
@@ -88,7 +91,7 @@ fn a_dead_shard_is_told_during_the_outage_and_afterwards() {
         number(&lab, "failed"),
     );
     let toll = format!(
-        "A1 crashed before copying it to A2, so the write is gone, along with {others} others. Requests are succeeding again, after {failed} failed."
+        "A1 crashed and A2 took over without it, so the write is gone, along with {others} others. Requests are succeeding again, after {failed} failed."
     );
     assert!(after.text.contains(&toll), "{}", after.text);
     assert_eq!(after.follow, Some(Subject::Case(Category::Lost, 0)));
@@ -175,5 +178,32 @@ fn two_parts_that_are_nearly_tied_do_not_take_turns() {
         seek(&mut lab, &format!("{second}s"));
         let text = explain(&lab).text;
         assert!(text.contains("Shop and Database A are nearest"), "{text}");
+    }
+}
+
+#[test]
+fn popular_keys_explain_why_one_of_two_shards_takes_most_requests_with_it() {
+    for (popularity, shares) in [("zipf", 0.575..0.75), ("uniform", 0.4..0.575)] {
+        let design = variant("starter", &format!("Customers.popularity={popularity}"));
+        let design = design.add(Kind::Router).unwrap().0;
+        let mut lab = play(&design, "1s crash B1; 1s crash B2", "2s");
+        let (mut failed, mut sent, mut is_told) = (0.0, 0.0, false);
+        for second in 3..10 {
+            seek(&mut lab, &format!("{second}s"));
+            let status = Status::of(lab.scene::<Studio>());
+            let (flow, keys) = (
+                status.connections[0],
+                status.parts[design.find("B").unwrap()].keys,
+            );
+            assert_eq!(flow.errors, keys.failed_reads + keys.failed_writes);
+            failed += flow.errors;
+            sent += flow.rate;
+            is_told |= explain(&lab).text.contains("Popular keys");
+        }
+        assert!(
+            shares.contains(&(failed / sent)),
+            "{popularity}: {failed} of {sent}"
+        );
+        assert_eq!(is_told, popularity == "zipf");
     }
 }

@@ -345,3 +345,36 @@ fn rejection_has_one_name_at_every_size() {
         assert!(says(&list, "reject") && !says(&list, "shed"), "{room:?}");
     }
 }
+
+#[test]
+fn failures_that_retries_hide_are_called_attempts() {
+    let lab = play(
+        &variant("duplicate-payments", "Customers.LoadBalancer.loss=10"),
+        "",
+        "4s",
+    );
+    for size in [LAPTOP, PHONE] {
+        let list = paint(&lab, size, &[]);
+        assert!(
+            says(&list, "% of") && !says(&list, "% fail"),
+            "{:?}",
+            list.texts()
+        );
+    }
+}
+
+#[test]
+fn a_machine_is_marked_as_down_from_its_own_crash() {
+    let lab = play(
+        &variant("starter", ""),
+        "1s crash A1; 2s crash A2; 4s restart A1; 5s restart A2",
+        "6s",
+    );
+    let words = charts(&lab, None)[0].describe().join(" ");
+    let after = words.split_once("A2 down").unwrap().1;
+    assert_eq!(
+        after.chars().find(char::is_ascii_digit),
+        Some('2'),
+        "{words}"
+    );
+}

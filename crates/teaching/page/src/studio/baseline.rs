@@ -1,9 +1,10 @@
 //! The design before the last edit. It keeps running unseen, with the same faults and to the same
 //! cursor, so that any difference in the results is due to the edit.
 
-use faultline_design::Item;
+use faultline_design::{Design, Item, Part};
 use faultline_sim::{Span, Time};
-use faultline_systems::{Lab, PlacedCommand};
+use faultline_systems::text::listed;
+use faultline_systems::{Lab, ParamKind, PlacedCommand, Value};
 
 /// A few milliseconds of work.
 const SLICE_EVENTS: u64 = 8_000;
@@ -16,14 +17,19 @@ pub(super) struct Baseline {
     lab: Lab,
     /// The setting in which it differs, if that is all that has been changed since.
     setting: Option<SettingId>,
+    /// How it differs, such as "without Cache".
+    difference: String,
     lacks_faults: bool,
 }
 
 impl Baseline {
-    pub fn of(lab: &Lab, setting: Option<SettingId>) -> Self {
+    pub fn of(lab: &Lab, [old, new]: [&Design; 2], setting: Option<SettingId>) -> Self {
         Self {
             lab: lab.untraced(),
             setting,
+            difference: setting
+                .and_then(|setting| describe_setting(old, setting))
+                .unwrap_or_else(|| describe_structure(old, new)),
             lacks_faults: false,
         }
     }
@@ -33,12 +39,13 @@ impl Baseline {
         setting.is_some() && setting == self.setting
     }
 
-    pub fn description(&self) -> &'static str {
+    pub fn description(&self) -> String {
         match self.lacks_faults {
-            true => {
-                "Before is this run without your last change or the faults on its new machines."
-            }
-            false => "Before is this run without your last change.",
+            true => format!(
+                "Before: {}, so no faults on the new machines",
+                self.difference
+            ),
+            false => format!("Before: {}", self.difference),
         }
     }
 
@@ -79,5 +86,52 @@ impl Baseline {
 
     pub fn is_near(&self, time: Time) -> bool {
         self.lab.now() + NEAR >= time
+    }
+}
+
+fn describe_setting(old: &Design, (item, name): SettingId) -> Option<String> {
+    let (spec, value) = old
+        .values(item)
+        .iter()
+        .find(|(spec, _)| spec.name == name)?;
+    let value = match (value, &spec.kind) {
+        (Value::Bool(true), _) => "on".to_owned(),
+        (Value::Bool(false), _) => "off".to_owned(),
+        (Value::Choice(chosen), ParamKind::Choice { options, .. }) => options
+            .iter()
+            .find(|option| option.0 == chosen)?
+            .1
+            .to_owned(),
+        _ if matches!(spec.unit, "" | "%") => format!("{value}{}", spec.unit),
+        _ => format!("{value} {}", spec.unit),
+    };
+    // Such a label begins a sentence, which its value completes.
+    let link = if spec.label.ends_with(" when") {
+        ""
+    } else {
+        " set to"
+    };
+    Some(format!("{}{link} {value}", spec.label))
+}
+
+fn describe_structure(old: &Design, new: &Design) -> String {
+    let only_in = |one: &Design, other: &Design| -> Vec<String> {
+        let parts = one
+            .parts
+            .iter()
+            .filter(|part| other.find(&part.name).is_none());
+        parts.map(Part::label).collect()
+    };
+    let (added, removed) = (only_in(new, old), only_in(old, new));
+    match (added.len(), removed.len()) {
+        (1..=3, 0) => format!("without {}", listed(added, "and")),
+        (0, 1..=3) => format!("with {}", listed(removed, "and")),
+        (0, 0) if new.connections.len() == old.connections.len() + 1 => {
+            "without the new connection".to_owned()
+        }
+        (0, 0) if new.connections.len() + 1 == old.connections.len() => {
+            "with the removed connection".to_owned()
+        }
+        _ => "without your last edit to the design".to_owned(),
     }
 }

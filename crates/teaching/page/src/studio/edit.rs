@@ -59,10 +59,15 @@ impl Studio {
         let before = self.design.clone();
         self.follow_run(page);
         if let Some(part) = added.map(Item::Part) {
-            (self.selected, self.last_selected) = (Some(part), Some(part));
+            // On a phone, the settings would cover the palette and much of what was added.
+            self.selected = (!self.board.is_narrow()).then_some(part);
+            self.last_selected = Some(part);
             page.status
                 .announce(format!("Added {}.", design.label(part)));
-            page.emit(Effect::Focus(Control::Inspector));
+            page.emit(Effect::Focus(
+                self.selected
+                    .map_or(Control::SelectedItem, |_| Control::Inspector),
+            ));
         } else if let Edit::Remove(item) = *edit {
             let gone = before
                 .parts
@@ -114,7 +119,11 @@ impl Studio {
         setting: Option<SettingId>,
     ) -> Outcome {
         let panes = self.edited_panes(page.session());
-        let before = Baseline::of(page.session().lab(self.pane), setting);
+        let before = Baseline::of(
+            page.session().lab(self.pane),
+            [&self.design, design],
+            setting,
+        );
         let dropped = page
             .playback
             .change(|session| session.set_design(panes, &design.to_toml()))?;

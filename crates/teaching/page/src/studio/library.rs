@@ -63,6 +63,16 @@ impl Library {
         &self.entries
     }
 
+    /// The latest saved design and its text, until the reader edits or opens one.
+    pub fn to_continue(&self) -> Option<(&Design, &str)> {
+        if self.versions.len() > 1 || self.is_own() {
+            return None;
+        }
+        self.entries
+            .iter()
+            .find_map(|entry| Some((entry.design.as_ref()?, entry.saved.text.as_str())))
+    }
+
     /// Whether an entry is the design on the stage.
     pub fn is_open(&self, entry: &Entry) -> bool {
         self.versions

@@ -45,6 +45,10 @@ impl Board {
             .map(|(needed, room)| (needed > room).then_some(needed.ceil()))
     }
 
+    pub(super) fn is_narrow(&self) -> bool {
+        self.room.is_some_and(|room| room.width < PHONE.width)
+    }
+
     /// Whether a design is legible beside another.
     pub(super) fn fits_in_half(&self, design: &Design) -> bool {
         let room = self.room.filter(|room| room.width >= PHONE.width);

@@ -66,7 +66,7 @@ impl Studio {
         {
             return;
         }
-        let enough = RANDOM_RUNS + 2 * u64::from(self.design.machines());
+        let enough = runs_needed(&self.design);
         match progress {
             Ok(explored)
                 if explored.is_over || explored.found.is_none() && explored.runs >= enough =>
@@ -111,6 +111,10 @@ impl Studio {
     }
 }
 
+fn runs_needed(design: &Design) -> u64 {
+    RANDOM_RUNS + 2 * u64::from(design.machines())
+}
+
 fn describe(found: &Counterexample) -> String {
     let fault =
         |(at, text): &(u64, String)| format!("\u{201c}{text}\u{201d} at {}", clock::seconds(*at));
@@ -132,13 +136,18 @@ fn describe_pass(design: &Design, runs: u64) -> String {
             .any(|part| design.parts[part].settings.int(setting) > 0)
     };
     let has_database = design.parts_of(Kind::Database).next().is_some();
+    // A test that was cut short may not have reached every kind of fault.
+    let extent = match runs >= runs_needed(design) {
+        true => "with crashes, partitions, pauses and message loss",
+        false => "before the test stopped",
+    };
     let runs = counted(runs, "run", "runs");
     match (has_database, sends("writes"), sends("payments")) {
         (true, _, true) => {
-            format!("In {runs} with faults, no write was lost and no payment was duplicated.")
+            format!("In {runs} {extent}, no write was lost and no payment was duplicated.")
         }
         (true, true, false) => format!(
-            "In {runs} with faults, no write was lost. The clients send no payments, so duplicates were not tested."
+            "In {runs} {extent}, no write was lost. The clients send no payments, so duplicates were not tested."
         ),
         _ => "This design stores no writes, so the test had nothing to check.".to_owned(),
     }

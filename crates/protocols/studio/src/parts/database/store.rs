@@ -8,7 +8,7 @@ pub(crate) struct Store {
     /// The latest epoch that it knows of. It refuses the primaries of earlier ones.
     pub epoch: u32,
     /// Whether an election can rely on this log; see [`election`](super::election).
-    pub(super) in_sync: bool,
+    pub in_sync: bool,
     /// By position, from 1.
     log: Table<LogEntry>,
     /// The position of each key's latest record.

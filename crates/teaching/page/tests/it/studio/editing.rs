@@ -162,6 +162,7 @@ fn a_passed_test_says_what_it_did_not_exercise() {
     let mut tab = open();
     for (writes, payments, words) in [
         ("10", "5", "no payment was duplicated"),
+        ("10", "4", "crashes, partitions, pauses and message loss"),
         ("10", "0", "were not tested"),
         ("0", "0", "nothing to check"),
     ] {
@@ -208,4 +209,34 @@ fn machines_that_crash_together_are_undone_together() {
     let times: Vec<_> = commands.iter().map(|one| one.at).collect();
     assert_eq!(times, [1_000_000_000; 2]);
     assert_eq!(tab.press("z").commands(), "");
+}
+
+#[test]
+fn the_caption_names_the_edit_even_after_a_fault() {
+    let caption = |tab: &mut Tab| tab.rest().studio().baseline_description().unwrap();
+    let mut tab = open();
+    crash(tab.send(Edit::Add(Kind::Cache, None)), "A1");
+    assert_eq!(caption(&mut tab), "Before: without Cache");
+    tab.send(Edit::Remove(Item::Part(tab.part("Cache"))));
+    assert_eq!(caption(&mut tab), "Before: with Cache");
+    tab.set("Shop", "instances", "3")
+        .set("Shop", "instances", "4");
+    assert_eq!(caption(&mut tab), "Before: Instances set to 2");
+    tab.set("A", "replication", "sync");
+    assert_eq!(
+        caption(&mut tab),
+        "Before: Confirm a write when the primary has it"
+    );
+}
+
+#[test]
+fn adding_a_part_on_a_phone_leaves_the_settings_closed() {
+    let mut tab = open();
+    tab.send(StudioMessage::Room(Size::new(390.0, 380.0)))
+        .send(Edit::Add(Kind::Cache, None));
+    assert_eq!(tab.studio().selected(), None);
+    assert_eq!(
+        tab.studio().last_selected(),
+        Some(Item::Part(tab.part("Cache")))
+    );
 }

@@ -151,6 +151,19 @@ fn typed_and_opened_comments_outlast_edits_and_a_reload() {
     }
 }
 
+#[test]
+fn the_opening_screen_offers_to_continue_saved_work() {
+    let mut tab = open();
+    assert!(tab.studio().library().to_continue().is_none());
+    tab.set("Shop", "instances", "5");
+    let mut again = open_on(&tab.device, "#/studio");
+    let file = again.studio().library().to_continue().unwrap().1.into();
+    again.send(StudioMessage::Open(file));
+    assert_eq!(again.studio().design(), tab.studio().design());
+    assert!(again.studio().library().to_continue().is_none());
+    assert_eq!(saved(again.set("Shop", "instances", "6")), [6]);
+}
+
 struct NoRoom;
 
 impl Store for NoRoom {

@@ -207,10 +207,10 @@ fn fate_of_requests(moment: &Moment, part: usize) -> String {
         - (began + timeouts.max().unwrap_or_default()).as_secs_f64();
     let reads = keys.cached_reads + keys.failed_reads + keys.other_reads;
     let share = match failing_for > 0.85 && keys.failed_reads > 10.0 * keys.other_reads {
-        true => percent(keys.cached_reads / reads),
-        false => "some".to_owned(),
+        true => percent(keys.cached_reads / reads) + " of the reads of its keys",
+        false => "some of its reads".to_owned(),
     };
-    format!("The cache still answers {share} of its reads, but the rest {fail}, {also}")
+    format!("The cache still answers {share}, but the rest {fail}, {also}")
 }
 
 fn is_synchronous(moment: &Moment, part: usize) -> bool {

@@ -80,7 +80,7 @@ fn a_dead_shard_is_told_during_the_outage_and_afterwards() {
     let during = explain(&lab);
     assert_eq!(during.pieces()[1], "Database A has no primary");
     let fate = format!(
-        "answers {share}% of its reads, but the rest fail, as do its writes. The other shard is unaffected."
+        "answers {share}% of the reads of its keys, but the rest fail, as do its writes. The other shard is unaffected."
     );
     assert!(during.text.ends_with(&fate), "{}", during.text);
 

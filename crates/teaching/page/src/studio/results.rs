@@ -32,7 +32,7 @@ enum Figure {
 #[rustfmt::skip]
 const FIGURES: [(&str, [&str; 2], Figure); 6] = [
     ("availability_percent", ["Requests answered", "Answered"], Figure::Answered),
-    ("latency_ms_p99", ["p99 when answered", "Their p99"], Figure::Latency),
+    ("latency_ms_p99", ["p99 when answered", "p99"], Figure::Latency),
     ("lost_writes", ["Lost writes", "Lost"], Figure::Anomalies(Category::Lost)),
     ("duplicate_writes", ["Duplicate payments", "Duplicate"], Figure::Anomalies(Category::Duplicate)),
     ("stale_reads", ["Stale reads", "Stale"], Figure::Anomalies(Category::Stale)),

@@ -107,10 +107,15 @@ impl ActiveGoal {
         records: Rc<dyn Records>,
     ) -> Option<Self> {
         let (run, is_link) = (page.session().run(), matches!(entry, Entry::Link));
+        // Settings hold for the whole run, so their link outlives a change to the goal's first moment.
+        let period = match goal.kind() {
+            Kind::Tune => Time::ZERO..=goal.until,
+            _ => goal.period(),
+        };
         let play = page.playback.change(|session| {
             if !is_link {
                 session.go_to(&goal.start).ok()?;
-            } else if !goal.period().contains(&Time::from_nanos(run.at)) {
+            } else if !period.contains(&Time::from_nanos(run.at)) {
                 return None;
             }
             Play::new(Rc::clone(&goal), session).ok()

@@ -1,5 +1,6 @@
 //! Playing goals, and what is kept of them.
 
+use faultline_course::Address;
 use faultline_page::goal::{Author, GoalMessage};
 use faultline_page::intent::Intent;
 use faultline_page::playback::HasPlayback as _;
@@ -68,6 +69,19 @@ fn quorums_are_tuned() {
     assert_eq!(marks(&tab), ["met", "missed"]);
     tab.choose("r=2").choose("w=2");
     assert_says(tab.finish_goal(), "Solved: 3 of 3 runs passed.");
+}
+
+#[test]
+fn a_link_with_settings_wins_although_its_cursor_is_before_the_goal() {
+    let mut tab = Tab::open(DIALS);
+    let (start, _) = tab.moment();
+    tab.choose("r=2").choose("w=2").rest();
+    let mut saved = tab.session().saved();
+    (saved.run.at, saved.run.steps) = (start / 3, 0);
+
+    let mut other = Tab::open(&Address::of_saved(&saved, false).unwrap().to_string());
+    assert_eq!(other.moment().0, start);
+    assert_says(other.press("Enter").rest().verdict(), "Solved");
 }
 
 #[test]

@@ -78,6 +78,7 @@ fn a_link_with_settings_wins_although_its_cursor_is_before_the_goal() {
     tab.choose("r=2").choose("w=2").rest();
     let mut saved = tab.session().saved();
     (saved.run.at, saved.run.steps) = (start / 3, 0);
+    saved.fingerprint = None;
 
     let mut other = Tab::open(&Address::of_saved(&saved, false).unwrap().to_string());
     assert_eq!(other.moment().0, start);

@@ -161,6 +161,29 @@ fn the_work_stays_in_proportion_while_commands_keep_coming() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
+/// Bob's check sees his own write but not Alice's, although she must come before both. No two
+/// writers clash, so only the search of the whole history can name this anomaly.
+#[test]
+fn isolation_searches_no_further_after_a_read_only_anomaly() {
+    let mut scenario = typing("level=si busy=false", &["transact Bob check"]);
+    let anomaly = [
+        (0, "transact Alice leave"),
+        (2_000, "pause Alice"),
+        (4_000, "transact Bob join"),
+        (12_000, "resume Alice"),
+    ];
+    scenario
+        .commands
+        .extend(anomaly.map(|(ms, text)| (ms, text.to_owned())));
+    match protocols()
+        .iter()
+        .find(|one| one.name.ends_with("48-isolation"))
+    {
+        Some(protocol) => assert_eq!(excess(protocol, &scenario), None),
+        None => assert!(env::var("FAULTLINE_LESSONS").is_ok(), "no lesson 48"),
+    }
+}
+
 const TICKER: &str = r#""""A node ticks."""
 from faultline import *
 

@@ -1,6 +1,7 @@
 //! The studio, tested through its public interface.
 
 mod audit;
+mod choices;
 mod examples;
 mod explain;
 mod follow;

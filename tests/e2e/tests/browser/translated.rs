@@ -41,9 +41,9 @@ async fn a_translated_lesson_goes_on() -> Result<()> {
         );
         // Figures go on, too.
         translate(page).await?;
-        let before = metric(page, "run", "keys_misplaced").await?;
+        let before = metric(page, "restarted", "keys_misplaced").await?;
         lesson::seek(page, 1_050).await?;
-        let after = metric(page, "run", "keys_misplaced").await?;
+        let after = metric(page, "restarted", "keys_misplaced").await?;
         ensure!(before != after, "the figures are frozen at {before}");
         for one in ["#door-break", "#door-change", "#tab-log", "#tab-charts"] {
             door(page, one).await?;

@@ -12,6 +12,7 @@
 
 mod course_file;
 mod deeper;
+mod designs;
 mod draft;
 mod figures;
 mod glossary;
@@ -40,6 +41,7 @@ use faultline_parser::{Diagnostic, Diagnostics, Files, folder, manifest, prose, 
 use faultline_run::Engine;
 use faultline_session::Session;
 
+use designs::Designs;
 use draft::Draft;
 use glossary::Glossary;
 use protocol::Checks;
@@ -200,9 +202,16 @@ fn read<'a>(
             continue;
         }
         let prose = prose::read(&folder.md, &slugs, diagnostics);
-        let Some(manifest) = manifest else {
+        let Some(mut manifest) = manifest else {
             continue;
         };
+        let designs = Designs {
+            files,
+            slug: folder.slug,
+        };
+        if !designs.install(&mut manifest, &folder.toml, diagnostics) {
+            continue;
+        }
         if !protocol::install(folder, &manifest, &mut protocols, diagnostics) {
             continue;
         }

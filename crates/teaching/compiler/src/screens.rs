@@ -132,7 +132,9 @@ impl Screen {
         self.paint_focused(session, views, shown, &session.focus())
     }
 
-    pub(crate) fn paint_focused(
+    /// The same, with other marks and hidden parts than the step's.
+    #[doc(hidden)]
+    pub fn paint_focused(
         &self,
         session: &Session,
         views: &[View],

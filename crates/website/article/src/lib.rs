@@ -23,6 +23,8 @@ use faultline_goals::Goal;
 use faultline_parser::{Diagnostic, Files};
 
 pub use page::Edition;
+#[doc(hidden)]
+pub use page::compact_svg;
 use parts::Part;
 
 /// Whether an article may show solutions.

@@ -50,6 +50,7 @@ pub use course_file::title_problem;
 pub use deeper::deeper_step_of;
 #[cfg(feature = "python")]
 pub use goals::{
+    brief::{AnswerKey, Trick, answer_keys_of, brief_step_of, briefs_about, solution_in_words},
     goals_of,
     incident::{incident_of, incidents_about},
 };
@@ -251,6 +252,8 @@ fn read<'a>(
         let goals = Vec::new();
         #[cfg(feature = "python")]
         goals::incident::check(selection, &lesson, diagnostics);
+        #[cfg(feature = "python")]
+        goals::brief::check(selection, &lesson, diagnostics);
         questions::read(files, &lesson, diagnostics);
         sweeps::check(files, &lesson, diagnostics);
         glossary.link(&mut lesson);

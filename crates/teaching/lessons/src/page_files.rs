@@ -23,7 +23,7 @@
 use std::collections::BTreeMap;
 
 use faultline_compiler::{
-    Selection, arrange_options, goals_of, incident_of, questions_of, sweeps_of,
+    Selection, arrange_options, brief_step_of, goals_of, incident_of, questions_of, sweeps_of,
 };
 use faultline_curriculum::{Course, Lesson, plain};
 use faultline_parser::Files;
@@ -94,6 +94,11 @@ pub fn page_files_of(
         let sweeps = sweeps_of(sources, lesson);
         let incident = incident_of(sources, lesson);
         let charted: Vec<_> = sweeps.iter().map(|sweep| &sweep.step).collect();
+        // A brief's closing questions are about its answer, so its worksheet has none.
+        let printed = match brief_step_of(sources, lesson) {
+            Some(_) => &[],
+            None => &questions[..],
+        };
         let ids: Vec<_> = goals.iter().map(|goal| &goal.id).collect();
         files.push((
             format!("{}.bin", lesson.slug),
@@ -101,7 +106,7 @@ pub fn page_files_of(
                 shown,
                 order,
                 ids,
-                closing_questions(&questions, false),
+                closing_questions(printed, false),
                 charted,
                 incident.as_ref().map(|incident| &incident.diagnosis),
                 roadmap.main_part(&lesson.slug),
@@ -135,7 +140,8 @@ pub fn page_files_of(
     files.into_iter().collect()
 }
 
-/// Search results quote a lesson's text, so they get an incident's only up to its diagnosis.
+/// Search results quote a lesson's text, so they get an incident's only up to its diagnosis, and
+/// no debrief.
 fn without_spoilers(sources: &Files, course: &Course) -> Course {
     let mut course = course.clone();
     for lesson in &mut course.lessons {
@@ -146,6 +152,9 @@ fn without_spoilers(sources: &Files, course: &Course) -> Course {
                 .take_while(|step| step.id != incident.diagnosis)
                 .count();
             lesson.steps.truncate(early);
+            lesson.remember.clear();
+        } else if let Some(brief) = brief_step_of(sources, lesson) {
+            lesson.steps.truncate(brief + 1);
             lesson.remember.clear();
         }
     }

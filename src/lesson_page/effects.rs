@@ -9,7 +9,7 @@ use web_sys::Storage;
 use yew::Context;
 
 use super::tools::CodeTools;
-use super::{LessonPage, Msg, OpenLesson, goal, phone, top};
+use super::{LessonPage, Msg, OpenLesson, goal, phone, studio, top};
 use crate::app::part::Lazy as _;
 use crate::app::{dom, journey};
 use crate::content::{fetch, link};
@@ -126,6 +126,9 @@ impl LessonPage {
                 let console = goal::load_incident(&data.slug, page.callback(|()| Message::Changed));
                 spawn_local(async move { page.send_message(Msg::Activity(console.await.ok())) });
             }
+            Effect::LoadBriefs => spawn_local(async move {
+                page.send_message(Msg::Activity(studio::load_briefs(&data.slug).await.ok()));
+            }),
             Effect::LoadQuestions => spawn_local(async move {
                 let questions = fetch(&format!("{}.questions.bin", data.slug)).await;
                 page.send_message(Message::QuestionsLoaded(questions.ok()));

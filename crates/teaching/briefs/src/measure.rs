@@ -5,7 +5,7 @@ use faultline_goals::checklist::{self, Checklist};
 use faultline_goals::expr::{Expr, Function, Value};
 use faultline_goals::scope::{Memory, Scope};
 use faultline_goals::{Line, Mark};
-use faultline_runtime::{Lab, MetricValue, Value as Setting};
+use faultline_runtime::{Lab, MetricValue, Metrics, Value as Setting};
 use faultline_studio::Studio;
 
 use crate::terms::VARIABLES;
@@ -160,19 +160,21 @@ fn final_metric(lab: &Lab, name: &str) -> Option<Value> {
         return None;
     }
     let metrics = lab.metrics();
-    let count = |wanted: &str| match metrics
-        .iter()
-        .find(|(name, _)| name.strip_prefix(group) == Some(wanted))
-    {
-        Some((_, MetricValue::Int(count))) => Some(*count as f64),
-        _ => None,
-    };
+    let count = |wanted: &str| number(&metrics, &format!("{group}{wanted}"));
     let due = count("on_time")? + count("missed")?;
     let failed = due - count("succeeded")?;
     Some(match metric {
         "failed" => failed.into(),
         _ => (100.0 - 100.0 * failed / due.max(1.0)).into(),
     })
+}
+
+pub(crate) fn number(metrics: &Metrics, name: &str) -> Option<f64> {
+    match metrics.iter().find(|(known, _)| &**known == name)? {
+        (_, MetricValue::Int(count)) => Some(*count as f64),
+        (_, MetricValue::Float(measure)) => Some(*measure),
+        (_, MetricValue::Text(_)) => None,
+    }
 }
 
 fn false_part<'a>(condition: &'a Expr, scope: &Scope) -> &'a Expr {

@@ -3,17 +3,26 @@
 use faultline_design::Kind;
 use faultline_runtime::Lab;
 use faultline_runtime::text::counted;
-use faultline_sim::{NodeId, Span};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_studio::Studio;
 use faultline_studio::follow::{Subject, duration};
 use faultline_studio::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Status};
 
 use super::{Blame, Concern};
 use crate::announcement::seconds;
+use crate::measure::number;
 use crate::rules::called;
 
+/// The audit still has a stale read this long afterwards.
+const CLOSE: Span = Span::from_millis(200);
+
 pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
-    let run = lab.scene::<Studio>();
+    let earlier = match concern {
+        Some(Concern::Staleness) => at_peak(lab, "stale_age_ms_max", f64::MAX),
+        Some(Concern::OwnWrites) => at_peak(lab, "read_your_writes_violations", 1.0),
+        _ => None,
+    };
+    let run = earlier.as_ref().unwrap_or(lab).scene::<Studio>();
     let (design, status) = (run.system.design(), Status::of(run));
     let is_evidence = |one: &&Anomaly| {
         matches!(
@@ -48,17 +57,12 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
             follow: Some(Subject::of(anomaly)),
             ..Blame::at(
                 anomaly.at,
-                story(lab, anomaly),
+                story(lab, anomaly, concern),
                 Some(run.system.part_of(anomaly.machine)),
             )
         });
     }
     let (story, part) = match concern? {
-        // The audit keeps only some of the cases.
-        Concern::OwnWrites => {
-            let reads = counted(status.totals.own_writes_missed, "read", "reads");
-            (format!("{reads} missed the user's own write"), None)
-        }
         Concern::Backlog => {
             let backlog = |part: &usize| status.parts[*part].load.queue;
             let part = design
@@ -89,7 +93,23 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
     Some(Blame::at(status.now, story, part))
 }
 
-fn story(lab: &Lab, anomaly: &Anomaly) -> String {
+/// The run soon after a rising metric reached its final value, or `enough`. The audit keeps only the
+/// first and the latest stale reads, so the one that matters may be gone by the end.
+fn at_peak(end: &Lab, name: &str, enough: f64) -> Option<Lab> {
+    let peak = number(&end.metrics(), name)?.min(enough);
+    let (mut before, mut after) = (Time::ZERO, end.untraced());
+    while after.now().since(before) > CLOSE {
+        let mut middle = after.untraced();
+        middle.seek(Time(before.0.midpoint(after.now().0)), u64::MAX);
+        match number(&middle.metrics(), name)? < peak {
+            true => before = middle.now(),
+            false => after = middle,
+        }
+    }
+    Some(after)
+}
+
+fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
     let names = lab.node_names();
     let name = |node: NodeId| &names[node.index()];
     let machine = name(anomaly.machine);
@@ -134,7 +154,7 @@ fn story(lab: &Lab, anomaly: &Anomaly) -> String {
                 StaleCause::Queued => "it was still in the queue".to_owned(),
                 StaleCause::Overwritten => "an older write had replaced it".to_owned(),
             };
-            match own {
+            match own && concern == Some(Concern::OwnWrites) {
                 true => format!("{request} missed the user's own write because {why}"),
                 false => format!(
                     "{request} missed a write from {} earlier because {why}",

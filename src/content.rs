@@ -64,7 +64,17 @@ impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
 /// # Errors
 /// It did not load.
 pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
-    read(dom::window().fetch_with_str(&address(&format!("course/{file}")))).await
+    read(request(file)).await
+}
+
+/// `static/page/start.js` asks for the first files while the program loads. Each response serves once.
+fn request(file: &str) -> Promise {
+    let begun = Reflect::get(&dom::window(), &"courseFiles".into()).and_then(|files| {
+        let response = Reflect::get(&files, &file.into())?;
+        Reflect::set(&files, &file.into(), &JsValue::UNDEFINED)?;
+        response.dyn_into::<Promise>()
+    });
+    begun.unwrap_or_else(|_| dom::window().fetch_with_str(&address(&format!("course/{file}"))))
 }
 
 async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
@@ -168,7 +178,7 @@ lazy! { hosted:
 
 /// Loads a system that is written in Python: its declarations, and the code that hosts them all.
 async fn load_protocol(name: &str) -> Result<&'static SystemInfo, Unloaded> {
-    let file = dom::window().fetch_with_str(&address(&format!("course/{name}.protocol.bin")));
+    let file = request(&format!("{name}.protocol.bin"));
     installer().await?(file).await
 }
 
@@ -297,9 +307,7 @@ static INDEX: OnceLock<Index> = OnceLock::new();
 
 /// Loads the lessons without their prose: the page begins with this.
 pub async fn load_course() -> Result<(), Unloaded> {
-    // static/page/start.js has asked for it while the program loaded.
-    let begun = Reflect::get(&dom::window(), &"courseIndex".into()).and_then(JsCast::dyn_into);
-    let index = read(begun.map_err(|_| Unloaded::told())?).await?;
+    let index = fetch("index.bin").await?;
     INDEX.get_or_init(|| index);
     Ok(())
 }

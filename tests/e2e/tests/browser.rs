@@ -20,6 +20,7 @@ mod browser {
     mod every_lesson;
     mod explore;
     mod first_build;
+    mod first_frame;
     mod first_sight;
     mod glossary;
     mod goals;

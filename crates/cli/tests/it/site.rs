@@ -237,13 +237,17 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
     let list: BTreeMap<String, String> =
         serde_json::from_str(list.split_once(';').unwrap().0).unwrap();
     let is_listed = |name: &str| list.contains_key(&name.replace("/index.html", "/"));
-    let mut unlisted = site.files.keys().filter(|name| !is_listed(name));
-    assert!(
-        unlisted
-            .by_ref()
-            .eq([".faultline-site", "index.html", "sw.js"])
-    );
-    assert_eq!(list.len(), site.files.len() - 2);
+    let mut spare = Vec::from([".faultline-site", "index.html", "sw.js"].map(String::from));
+    for Lesson { slug, .. } in &index.lessons {
+        spare.extend([
+            format!("{slug}.html"),
+            format!("{}/course/{slug}.card.png", site.version),
+        ]);
+    }
+    spare.sort();
+    assert!(site.files.keys().filter(|name| !is_listed(name)).eq(&spare));
+    // The home page is listed as "./".
+    assert_eq!(list.len(), site.files.len() - spare.len() + 1);
 }
 
 #[test]
@@ -265,6 +269,20 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
         here.read("public/read/index.html")
             .contains("href=\"60-mine/\"")
     );
+
+    let (site, own) = (Published::read(&here), here.read("public/60-mine.html"));
+    let (title, version) = (site.lesson("60-mine").title, &site.version);
+    for part in [
+        format!("<title>{title} · Distributed systems</title>"),
+        format!("og:title\" content=\"{title}\""),
+        format!(
+            "og:image\" content=\"https://example.edu/r&amp;d/{version}/course/60-mine.card.png"
+        ),
+        format!("href=\"{version}/app.js\""),
+        "name=\"lessons\" content=\"60-mine\"".to_owned(),
+    ] {
+        assert!(own.contains(&part), "{own} lacks {part}");
+    }
 
     // Another site that is made from this one inherits neither its address nor its solutions.
     fs::rename(here.0.join("public"), here.0.join("first")).unwrap();

@@ -1,4 +1,4 @@
-//! A still as JSON. `static/page/still.d.ts` describes its fields, whose texts are all HTML.
+//! A still as JSON. `static/page/types.d.ts` describes its fields, whose texts are all HTML.
 
 use faultline_compiler::screens::views;
 use faultline_curriculum::{Lesson, Step};
@@ -38,7 +38,6 @@ pub fn of(
     let mut palette = Palette::default();
     let draw = |room: &Size| stage(opening, session, &views, *room, is_leading_in, &mut palette);
     let stages: Vec<_> = sizes.iter().map(draw).collect();
-    let times = [session.beginning(), session.now(), session.end()];
     Some(json!({
         "slug": escaped(&lesson.slug),
         "system": escaped(&lesson.opening.system),
@@ -50,7 +49,6 @@ pub fn of(
         "button": escaped(&step.action.label),
         "answers": Value::from_iter(step.options.iter().map(|option| escaped(option))),
         "stepCount": opening.step_count,
-        "times": times.map(|time| time.as_nanos() / 1_000_000),
         "isIncident": opening.is_incident,
         "hasProtocol": lesson.has_protocol,
         "hasCodePanel": lesson.code.is_some() && !lesson.shows_program(),

@@ -14,6 +14,7 @@ mod fuzz;
 mod goals;
 mod incident;
 mod incident_console;
+mod judge;
 mod lab;
 mod lessons;
 mod link;

@@ -5,7 +5,7 @@
 
 use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;
-use faultline_sim::{NodeId, Span, Time};
+use faultline_sim::{Span, Time};
 use faultline_studio::Studio;
 use faultline_studio::message::Operation;
 use faultline_studio::probe::write_in_progress;
@@ -128,9 +128,10 @@ impl Case {
                 plain.untraced(),
             );
             lab.seek(moment.within(threat.between, plain), u64::MAX);
-            let (machine, role) = target.machine(&lab);
+            let (machines, role) = target.machines(&lab, self.aims.len() == 1);
+            let (at, machine) = ambush(&mut lab, &machines, threat.between.1);
             Strike {
-                at: ambush(&mut lab, machine.node, threat.between.1),
+                at,
                 machine: machine.name.to_string(),
                 part: target.part,
                 role,
@@ -147,7 +148,8 @@ impl Case {
 }
 
 impl Target {
-    fn machine(self, lab: &Lab) -> (MachineStatus, &'static str) {
+    /// The machines of which any one will do, and their role.
+    fn machines(self, lab: &Lab, is_alone: bool) -> (Vec<MachineStatus>, &'static str) {
         let run = lab.scene::<Studio>();
         let mut machines = Status::of(run).parts.swap_remove(self.part).machines;
         let kind = run.system.design().parts[self.part].kind;
@@ -161,7 +163,11 @@ impl Target {
             (Kind::Database, _) => "replica",
             _ => "",
         };
-        (machines.swap_remove(self.rank), role)
+        // One instance among many may see no payment for a long time.
+        if kind != Kind::Service || !is_alone {
+            machines = vec![machines.swap_remove(self.rank)];
+        }
+        (machines, role)
     }
 }
 
@@ -199,15 +205,21 @@ impl Moment {
 
 /// The next instant at which a machine is in the middle of a payment, or else of a write. A fault
 /// there falls within the gap between storing and copying, or replying, however narrow that is.
-fn ambush(lab: &mut Lab, node: NodeId, latest: Time) -> Time {
+fn ambush<'a>(
+    lab: &mut Lab,
+    machines: &'a [MachineStatus],
+    latest: Time,
+) -> (Time, &'a MachineStatus) {
     let (start, mut write) = (lab.now(), None);
     let end = latest.min(start + AMBUSH);
     while lab.next_time().is_some_and(|next| next <= end) && lab.step() {
-        match write_in_progress(lab, node) {
-            Some(Operation::Payment) => return lab.now(),
-            Some(_) => write = write.or(Some(lab.now())),
-            None => {}
+        for machine in machines {
+            match write_in_progress(lab, machine.node) {
+                Some(Operation::Payment) => return (lab.now(), machine),
+                Some(_) => write = write.or(Some((lab.now(), machine))),
+                None => {}
+            }
         }
     }
-    write.unwrap_or(start)
+    write.unwrap_or((start, &machines[0]))
 }

@@ -33,6 +33,8 @@ pub struct Test {
     failure: Option<(Measured, Lab)>,
     /// The trials that were made in order to shrink it.
     shrunk: Vec<Trial>,
+    /// The same trial without the brief's events, if that fails too. They are then not blamed.
+    control: Option<Trial>,
     /// Those of the runs that have ended, and of the one that is running.
     events: (u64, u64),
     words: String,
@@ -51,6 +53,7 @@ impl Test {
             running: None,
             failure: None,
             shrunk: Vec::new(),
+            control: None,
             events: (0, 0),
             words: "Starting".to_owned(),
             report: None,
@@ -110,7 +113,7 @@ impl Test {
         if let Some((failure, _)) = &self.failure {
             let trial = failure
                 .trial
-                .simpler()
+                .simpler(&self.brief)
                 .into_iter()
                 .find(|one| !self.shrunk.contains(one))?;
             self.shrunk.push(trial.clone());
@@ -163,6 +166,7 @@ impl Test {
         let promise = |one: &Measured| one.broken.as_ref().map(|(promise, _)| *promise);
         match &self.failure {
             Some((failure, _)) if promise(failure) != promise(&measured) => {}
+            _ if measured.trial.is_control => self.control = Some(measured.trial),
             _ if measured.broken.is_some() => self.failure = Some((measured, lab)),
             _ => {
                 if measured.trial.strikes.is_empty() && !self.brief.terms().faults.is_empty() {
@@ -200,7 +204,8 @@ impl Test {
     fn lost(&self) -> Option<Report> {
         let (failure, lab) = self.failure.as_ref()?;
         let (promise, condition) = failure.broken.as_ref()?;
-        let found = blame(&self.brief, &failure.trial, lab, condition);
+        let blamed = self.control.as_ref().unwrap_or(&failure.trial);
+        let found = blame(&self.brief, blamed, lab, condition);
         let sentence = format!(
             "{}, which broke the promise “{}”.",
             found.story, failure.promises[*promise].says

@@ -26,6 +26,8 @@ pub(crate) struct Trial {
     pub seed: u64,
     /// In order of time.
     pub strikes: Vec<Strike>,
+    /// It leaves out the brief's events, to find out whether they are to blame for a failure.
+    pub is_control: bool,
 }
 
 /// A threat that is carried out on one machine.
@@ -45,6 +47,7 @@ impl Trial {
             scenario,
             seed,
             strikes: Vec::new(),
+            is_control: false,
         }
     }
 
@@ -54,7 +57,13 @@ impl Trial {
 
     pub fn events<'a>(&self, brief: &'a Brief) -> impl Iterator<Item = &'a Event> + use<'a> {
         let own = self.scenario(brief).into_iter().flat_map(|one| &one.events);
-        brief.terms().events.iter().chain(own)
+        let is_control = self.is_control;
+        brief
+            .terms()
+            .events
+            .iter()
+            .chain(own)
+            .filter(move |_| !is_control)
     }
 
     pub fn run(&self, brief: &Brief, design: &Design) -> Run {
@@ -120,7 +129,13 @@ impl Trial {
     }
 
     /// Simpler trials within the same threats, the simplest first.
-    pub fn simpler(&self) -> Vec<Self> {
+    pub fn simpler(&self, brief: &Brief) -> Vec<Self> {
+        if self.strikes.is_empty() && self.events(brief).next().is_some() {
+            return vec![Self {
+                is_control: true,
+                ..self.clone()
+            }];
+        }
         let (mut fewer, mut rounder) = (Vec::new(), Vec::new());
         for (index, strike) in self.strikes.iter().enumerate() {
             // The run without any strike has passed already.

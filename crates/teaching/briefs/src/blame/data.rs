@@ -136,10 +136,9 @@ fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
                 format!("no copy was left of {request} although it had been confirmed")
             }
         },
-        AnomalyKind::Duplicate { first, .. } => {
+        AnomalyKind::Duplicate { .. } => {
             format!(
-                "{request} was applied at {} and again when it was resent at {}",
-                seconds(first.0),
+                "{request} was resent and applied a second time at {}",
                 seconds(anomaly.at.0)
             )
         }

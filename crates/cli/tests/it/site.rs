@@ -131,6 +131,23 @@ fn a_course_written_for_release_84052046_is_published() {
 }
 
 #[test]
+fn a_briefs_answer_is_never_searched_and_can_be_withheld() {
+    let here = course("brief-site");
+    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    succeeds(here.call("new tickets --brief"));
+    for (option, is_shown) in [("", true), ("--no-solutions", false)] {
+        succeeds(here.call(&format!("{SITE} {option}")));
+        let site = Published::read(&here);
+        let search = String::from_utf8_lossy(site.versioned("course/search.bin"));
+        assert!(search.contains("copes easily"));
+        for secret in ["instances = 2", "checks each instance", "Redundancy needs"] {
+            assert_eq!(site.has(secret), is_shown, "{secret}");
+            assert!(!search.contains(secret), "{secret}");
+        }
+    }
+}
+
+#[test]
 fn a_course_written_for_release_0_3_0_is_published() {
     let here = course("released-templates");
     fs::remove_dir_all(here.0.join("lessons")).unwrap();

@@ -1,6 +1,7 @@
 //! Lessons, sessions, links and exports, with the script engine where a run has a program.
 
 mod algorithms;
+mod brief_lint;
 mod designs;
 mod driving;
 mod early_ends;

@@ -25,6 +25,8 @@ pub(super) fn summary(brief: &Brief, design: &Design) -> String {
     for (item, spec, value) in settings(brief, design) {
         words.push(format!("{}.{}={value}", design.id(item), spec.name));
     }
+    // Equal designs then have equal summaries, in whatever order their parts were added.
+    words.sort_by_key(|one| (one.contains('='), one.clone()));
     words.join(", ")
 }
 

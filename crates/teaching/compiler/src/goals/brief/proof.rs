@@ -187,3 +187,36 @@ fn must_lose(specimen: &Specimen, report: &Report) -> Finding {
         )),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use faultline_goals::{Line, Mark};
+
+    use super::*;
+
+    /// A real brief of this size would take too long to lint here.
+    #[test]
+    fn a_solution_that_takes_too_long_to_test_is_a_problem() {
+        let specimen = Specimen {
+            name: String::new(),
+            place: 0..0,
+            design: faultline_design::EXAMPLES[0].design(),
+        };
+        let win = |events| Report {
+            outcome: Outcome::Won,
+            heading: String::new(),
+            sentence: String::new(),
+            advice: String::new(),
+            promises: Vec::new(),
+            budget: Line::new(String::new(), String::new(), Mark::Met),
+            score: Some(Score::default()),
+            replay: None,
+            runs: 3,
+            events,
+            flaw: None,
+        };
+        assert!(must_win(&specimen, &win(MAX_EVENTS)).is_ok());
+        let (_, message) = must_win(&specimen, &win(MAX_EVENTS + 1)).unwrap_err();
+        assert!(message.contains("events to test"), "{message}");
+    }
+}

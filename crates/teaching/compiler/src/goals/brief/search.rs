@@ -6,7 +6,7 @@ use faultline_briefs::Brief;
 use faultline_design::{Design, Item};
 use faultline_run::Run;
 use faultline_sim::{Purpose, Span, Stream};
-use faultline_systems::{ParamKind, Value};
+use faultline_systems::{ParamKind, ParamSpec, Value};
 
 use super::enlarged::is_allowed;
 use super::proof::is_far_under_par;
@@ -32,6 +32,7 @@ impl AnswerKey {
     pub fn suspects(&self, seed: u64, count: usize) -> Vec<Design> {
         let (brief, mut dice) = (self.brief(), Stream::derive(seed, Purpose::Chaos, 0));
         let (mut found, mut seen, mut misses) = (Vec::new(), BTreeSet::new(), 0);
+        seen.insert(changes::summary(&brief, brief.starter()));
         while found.len() < count && misses < PATIENCE {
             let design = self.draw(&brief, &mut dice);
             misses += 1;
@@ -78,6 +79,15 @@ impl AnswerKey {
                 design = next;
             }
         }
+        // Some tricks take several settings at once, which a few edits would seldom hit together.
+        let share = [0.0, 0.5, 1.0][dice.index(3)];
+        for dial in dials(brief, &design) {
+            if dice.chance(share) {
+                design = turned(&design, &dial, dice)
+                    .filter(|next| is_allowed(brief, next))
+                    .unwrap_or(design);
+            }
+        }
         design
     }
 }
@@ -110,19 +120,30 @@ fn edited(brief: &Brief, design: &Design, dice: &mut Stream) -> Option<Design> {
             )
         }
         _ => {
-            let mut dials = Vec::new();
-            for item in design.items() {
-                for setting in design.settings(item) {
-                    let allowed = rules.allowed(design, item, setting.spec.name);
-                    dials.extend(allowed.map(|spec| (item, spec, setting.value)));
-                }
-            }
-            let (item, spec, now) = pick(&dials, dice)?;
-            design
-                .set(*item, spec.name, &value(spec.kind, *now, dice).to_string())
-                .ok()
+            let dials = dials(brief, design);
+            turned(design, pick(&dials, dice)?, dice)
         }
     }
+}
+
+/// A setting that the learner may change, with its range and its present value.
+type Dial = (Item, ParamSpec, Value);
+
+fn dials(brief: &Brief, design: &Design) -> Vec<Dial> {
+    let mut dials = Vec::new();
+    for item in design.items() {
+        for setting in design.settings(item) {
+            let allowed = brief.rules().allowed(design, item, setting.spec.name);
+            dials.extend(allowed.map(|spec| (item, spec, setting.value)));
+        }
+    }
+    dials
+}
+
+fn turned(design: &Design, (item, spec, now): &Dial, dice: &mut Stream) -> Option<Design> {
+    design
+        .set(*item, spec.name, &value(spec.kind, *now, dice).to_string())
+        .ok()
 }
 
 fn value(kind: ParamKind, now: Value, dice: &mut Stream) -> Value {

@@ -20,15 +20,17 @@ const MAX_PROMPT: usize = 140;
 impl Reader<'_> {
     /// A step's run as a brief begins with it: nothing but its design, with any overrides made.
     pub fn starter(&self, run: Run) -> Result<Run, Problem> {
+        self.require(
+            self.system.takes_design(),
+            "a design goal needs system = \"studio\" in lesson.toml",
+        )?;
         let mut params = run.params.clone();
         params.extend(run.panes.iter().flat_map(|pane| pane.set.clone()));
         let values = self
             .system
             .values(&params)
             .map_err(|why| self.problem(why))?;
-        let Some(design) = values.design() else {
-            return Err(self.problem("a design goal needs system = \"studio\" in lesson.toml"));
-        };
+        let design = values.design().expect("the studio always has one");
         let mut overrides = values.overrides();
         overrides.retain(|(name, _)| name != DESIGN);
         let design = Design::parse(&design.text).and_then(|one| one.with_parameters(&overrides));

@@ -132,14 +132,16 @@ func swap(service, key string, from, to int) bool {
 	return ok
 }
 
-// A read adds zero, since only a successful swap shows that a value is current.
 func counter(_ string, request body, reply object) {
+	if request.Type == "read" {
+		// seq-kv may answer from the past, but not from before our own write.
+		call("seq-kv", object{"type": "write", "key": self, "value": lastID})
+		reply["value"], _ = read("seq-kv", "total")
+		return
+	}
 	for isDone := false; !isDone; {
 		value, _ := read("seq-kv", "total")
 		isDone = swap("seq-kv", "total", value, value+request.Delta)
-		if request.Type == "read" {
-			reply["value"] = value
-		}
 	}
 }
 

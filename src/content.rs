@@ -23,8 +23,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
 
-use crate::app::dom;
-use crate::app::warm_up::warm_up;
+use crate::app::{dom, warm_up};
 use crate::lazy::lazy;
 
 #[wasm_bindgen]
@@ -140,11 +139,6 @@ impl From<Unloaded> for OpenError {
     }
 }
 
-/// While a run is computed up to where it opens, the browser gets its turn so often; and so many
-/// events are processed between two looks at the clock.
-const BITE_MS: f64 = 6.0;
-const BITE_EVENTS: u64 = 64;
-
 macro_rules! load_system {
     ($($system:ident)*) => {
         /// Loads the system of a name. Each is a part of the published program.
@@ -218,16 +212,7 @@ pub async fn open(
         run.unwrap_or_else(|| first_run(lesson.0, &extras.goals, &dom::fragment()).into());
     dom::yield_to_browser().await;
     let mut session = Session::open_among(&[system], &only, run)?;
-    dom::yield_to_browser().await;
-    let mut until = dom::clock_ms() + BITE_MS;
-    while !session.settle(BITE_EVENTS).reached {
-        if dom::clock_ms() >= until {
-            dom::yield_to_browser().await;
-            until = dom::clock_ms() + BITE_MS;
-        }
-    }
-    dom::yield_to_browser().await;
-    warm_up(&session).await;
+    warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older));
     Ok(((lesson, extras), session, expected))
 }

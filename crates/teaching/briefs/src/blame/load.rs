@@ -20,12 +20,14 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
         .strikes
         .first()
         .map_or(0, |one| one.at.as_secs_f64() as usize);
+    let last = last_second(condition);
     let seconds: Vec<_> = Status::of(end.scene::<Studio>())
         .seconds
         .iter()
+        .take(last)
         .copied()
         .collect();
-    let first = first_second(condition)
+    let first = first_second(condition, last)
         .max(struck)
         .min(seconds.len().checked_sub(1)?);
     let counts_lateness = metrics_in(condition)
@@ -91,12 +93,26 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
     })
 }
 
+/// How many seconds a condition can see: all of them, unless it reads metrics only through `at`.
+fn last_second(condition: &Expr) -> usize {
+    let Expr::Call(function, arguments) = condition else {
+        return 0;
+    };
+    match (function, arguments.first()) {
+        (Function::At, Some(Expr::Literal(time))) => time.number().map_or(0, |time| time as usize),
+        (Function::Metric, _) => usize::MAX,
+        _ => arguments.iter().map(last_second).max().unwrap_or(0),
+    }
+}
+
 /// The first second that a condition cares about, as one on recovery ignores the outage itself.
-fn first_second(condition: &Expr) -> usize {
+fn first_second(condition: &Expr, last: usize) -> usize {
     let start = |expr: &Expr| match expr {
         Expr::Call(Function::Rate, _) => Some(usize::MAX),
         Expr::Call(function, arguments) => match (function, arguments.first()?) {
-            (Function::At, Expr::Literal(time)) => Some(time.number()? as usize),
+            (Function::At, Expr::Literal(time)) => {
+                Some(time.number()? as usize).filter(|second| *second < last)
+            }
             (Function::Metric, Expr::Literal(name)) => {
                 name.name().starts_with("recent_").then_some(usize::MAX)
             }
@@ -164,6 +180,12 @@ impl Scene<'_> {
 
     fn failure(&self, failure: Failure, part: usize, trial: &Trial) -> (String, Option<usize>) {
         let name = self.name(part);
+        if failure == Failure::TimedOut
+            && trial.strikes.is_empty()
+            && let Some(loss) = self.message_loss()
+        {
+            return (format!("requests timed out while {loss}"), None);
+        }
         let story = match (failure, trial.strikes.last()) {
             (Failure::Shed, _) => format!("{name} had no room for more requests and rejected them"),
             (Failure::Limited, _) => format!("{name} rejected too many requests"),
@@ -186,6 +208,15 @@ impl Scene<'_> {
         (story, Some(part))
     }
 
+    /// Names a connection that both loses messages and has had timeouts.
+    fn message_loss(&self) -> Option<String> {
+        let mut links = self.design.connections.iter().zip(&self.status.connections);
+        let (link, _) =
+            links.find(|(link, flow)| link.settings.float("loss") > 0.0 && flow.timeouts > 0.0)?;
+        let [from, to] = [link.from, link.to].map(|part| self.name(part));
+        Some(format!("the network lost messages between {from} and {to}"))
+    }
+
     fn slowness(&self) -> (String, Option<usize>) {
         let (second, parts) = (self.second, self.status.parts.iter().enumerate());
         let took = format!("the slowest requests took {}", duration(second.p99));
@@ -197,7 +228,10 @@ impl Scene<'_> {
                 format!("a queue built up at {} and {took}", self.name(part)),
                 Some(part),
             ),
-            _ if has_timeouts => (format!("calls timed out and {took}"), None),
+            _ if has_timeouts => match self.message_loss() {
+                Some(loss) => (format!("{took} while {loss}"), None),
+                None => (format!("calls timed out and {took}"), None),
+            },
             _ => (took, None),
         }
     }

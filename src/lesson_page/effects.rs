@@ -184,7 +184,7 @@ fn reveal(region: Region) {
             dom::show_soon(".go");
         }
         Region::MainButton => {}
-        Region::Hint => dom::show_soon("#hint"),
+        Region::Hint => dom::show_soon("#hint, #prompt"),
         Region::Verdict => dom::show_soon("#verdict"),
         Region::Decision => dom::show_soon("#verdict, .offers"),
     }

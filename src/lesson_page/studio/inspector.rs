@@ -228,7 +228,9 @@ impl Props {
             .set("role", "group")
             .set("aria-label", "Machines")
             .children(self.faults.iter().map(fault))
-            .child_some((self.faults.len() > 1).then(|| self.all_machines()))
+            .child_some(
+                (self.faults.len() > 1 && self.rules.is_free()).then(|| self.all_machines()),
+            )
     }
 
     /// An instructor's own course may lack it.
@@ -245,7 +247,7 @@ impl Props {
     }
 }
 
-fn choices(name: &'static str, buttons: Vec<El>) -> Option<El> {
+pub fn choices(name: &'static str, buttons: Vec<El>) -> Option<El> {
     (!buttons.is_empty()).then(|| {
         el("div")
             .class("part-choices")

@@ -7,6 +7,7 @@ mod browser {
     mod article;
     mod backup_offer;
     mod break_it;
+    mod briefs;
     mod calm;
     mod canary;
     mod charts;

@@ -4,12 +4,14 @@ use faultline_exports::html::unbroken;
 use faultline_goals::{Line, Mark};
 use faultline_page::brief::{BriefMessage, Panel, ScoreRow};
 use faultline_page::goal::Author;
+use faultline_page::studio::StudioMessage;
 use faultline_sharing::Address;
 
 use super::BriefView;
 use crate::app::el::{El, button_of, el};
 use crate::content::LessonRef;
 use crate::lesson_page::goal::card::sign;
+use crate::lesson_page::studio::inspector::choices;
 
 impl BriefView<'_> {
     pub(super) fn card(&self) -> El {
@@ -20,6 +22,7 @@ impl BriefView<'_> {
                 _ => (
                     "The brief",
                     self.terms()
+                        .child_some(self.adjustable())
                         .child_some((!active.is_untouched()).then(|| self.task().class("muted"))),
                 ),
             };
@@ -71,7 +74,7 @@ impl BriefView<'_> {
     pub(super) fn terms(&self) -> El {
         let brief = self.active.brief();
         let facts = [
-            ("Traffic. ", brief.terms().traffic.clone()),
+            ("Demand. ", brief.terms().traffic.clone()),
             ("The test. ", brief.announcement().join(" ")),
             ("Good to know. ", brief.goal().rules.join(" ")),
         ];
@@ -83,6 +86,17 @@ impl BriefView<'_> {
         }))
     }
 
+    /// The picture does not show which of its parts and connections are open to change.
+    fn adjustable(&self) -> Option<El> {
+        let studio = self.active.studio();
+        let items = studio.rules().adjustable(studio.design());
+        let button = |item| {
+            button_of("btn", studio.design().label(item))
+                .on_click(self.editor.sender.sends(StudioMessage::Select(Some(item))))
+        };
+        choices("You can change", items.into_iter().map(button).collect())
+    }
+
     fn debrief(&self) -> El {
         let (active, brief) = (self.active, self.active.brief());
         let changes = (active.author() != Author::Learner).then(|| {
@@ -90,7 +104,7 @@ impl BriefView<'_> {
             el("p")
                 .id("changes")
                 .child(el("b").text("What changed. "))
-                .child(el("span").text(lines.join(" ")))
+                .children(lines.into_iter().map(|line| el("span").text(line)))
         });
         let headings = ["Design", "Cost", "p99", "Availability"]
             .map(|name| el("th").set("scope", "col").text(name));
@@ -103,17 +117,12 @@ impl BriefView<'_> {
             .lessons
             .iter()
             .filter_map(|slug| LessonRef::find(slug));
-        let next = self
-            .page
-            .lesson()
-            .following()
-            .filter(|next| next.0.opening.system == "studio");
+
         el("div")
             .child_some(changes)
             .child(table)
             .child_some(active.invitation().map(|words| el("p").text(words)))
             .child_some(links("Learn more:", lessons.collect()))
-            .child_some(links("Next brief:", Vec::from_iter(next)))
     }
 
     fn score(&self, row: ScoreRow) -> El {

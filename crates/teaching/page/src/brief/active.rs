@@ -14,7 +14,7 @@ use crate::activity::{Activity as _, Entry};
 use crate::goal::{Author, Hints, Records, take_stage};
 use crate::studio::library::Storage;
 use crate::studio::{Studio, without_cursor};
-use crate::{Control, Effect, LessonState};
+use crate::{Control, Effect, LessonState, Region};
 
 /// What the learner has opened beneath the promises. On a phone, it takes the picture's place.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -204,8 +204,9 @@ impl ActiveBrief {
         let announcement = page.status.announcement().to_owned();
         self.follow_failure_if_due(page);
         self.studio.sync(page);
-        // The running commentary is not on the screen then, and must not interrupt what is.
-        if self.is_untouched || self.test.is_some() || self.report().is_some() {
+        // The running commentary must not interrupt the task, a prompt or a verdict.
+        let is_guided = self.is_untouched || self.announced_prompt.is_some();
+        if is_guided || self.test.is_some() || self.report().is_some() {
             page.status.announce(announcement);
         }
         if without_cursor(page.session()) != self.current.run {
@@ -230,6 +231,10 @@ impl ActiveBrief {
             let earlier = self.announced_prompt.as_deref().unwrap_or_default();
             let news = page.status.announcement().replace(earlier, "");
             page.status.announce(format!("{news} {words}"));
+            page.emit(Effect::Reveal(Region::Hint));
+        }
+        if prompt != self.announced_prompt {
+            self.hints.hide();
         }
         self.announced_prompt = prompt;
     }

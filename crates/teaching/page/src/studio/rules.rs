@@ -9,7 +9,7 @@ use faultline_briefs::{Brief, Rules};
 use faultline_design::{Design, Item, Kind, Setting};
 use faultline_systems::ParamKind;
 
-use super::Edit;
+use super::{Edit, placing};
 
 /// See the module.
 #[derive(Clone, Default)]
@@ -49,6 +49,18 @@ impl EditRules {
             Some(rules) => Some(rules.allowed(design, item, setting.spec.name)?.kind),
             None => Some(setting.spec.kind),
         }
+    }
+
+    /// The parts and connections that have a setting to change.
+    pub fn adjustable(&self, design: &Design) -> Vec<Item> {
+        let mut items = placing::items(design);
+        items.retain(|&item| {
+            design
+                .settings(item)
+                .iter()
+                .any(|one| self.range(design, item, one).is_some())
+        });
+        items
     }
 
     /// Whether an edit would be accepted.

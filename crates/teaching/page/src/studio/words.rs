@@ -49,6 +49,18 @@ pub(super) fn only_in(one: &Design, other: &Design) -> Vec<String> {
         .collect()
 }
 
+/// A connection keeps its settings when a new part is put at its far end.
+fn predecessor(new: &Design, item: Item, old: &Design) -> Option<Item> {
+    same_item(new, item, old).or_else(|| {
+        let Item::Connection(index) = item else {
+            return None;
+        };
+        let from = new.connections[index].from;
+        let before = old.next(old.find(&new.parts[from].name)?)?;
+        (new.next(from) == Some(index)).then_some(Item::Connection(before))
+    })
+}
+
 impl super::Studio {
     /// What has been done to an earlier design, a line for each part or connection.
     pub fn changes_from(&self, old: &Design) -> Vec<String> {
@@ -58,7 +70,7 @@ impl super::Studio {
             .filter(|(_, labels)| !labels.is_empty())
             .map(|(verb, labels)| format!("{verb} {}.", listed(labels, "and")));
         let settings = new.items().filter_map(|item: Item| {
-            let before = same_item(new, item, old).map(|item| old.values(item));
+            let before = predecessor(new, item, old).map(|item| old.values(item));
             let mut settings = new.settings(item);
             settings.retain(|one| {
                 let is_same = match before {

@@ -89,6 +89,7 @@ fn only_what_the_brief_allows_can_be_done() {
     let mut tab = open(LAUNCH);
     let (starter, shop) = (tab.design(), tab.shop());
     assert_eq!(tab.brief().studio().rules().kinds(), [Kind::Balancer]);
+    assert_eq!(tab.brief().studio().rules().adjustable(&starter), [shop]);
     tab.send(Edit::Set(shop, "service_time", "1ms".into()));
     assert!(tab.state.status().invalid_parameter().is_some());
     for edit in [Edit::Add(Kind::Limiter, None), Edit::Remove(shop)] {

@@ -15,7 +15,6 @@ function prefetchCourse(file) {
   const response = fetch(new URL(`course/${file}`, site));
   response.catch(() => {}); // The program reports it.
   window.courseFiles = { ...window.courseFiles, [file]: response };
-  if (file == "index.bin") window.courseIndex = response; // TEMPORARY
 }
 
 let titlesRequest;

@@ -32,6 +32,11 @@ use faultline_reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
 
+/// A brief's closing questions are about its answer, so its worksheet has only this. The page takes
+/// an empty text to mean that a lesson has no questions.
+const WITHHELD_QUESTIONS: &str =
+    "<article class=handout><p>The closing questions follow the debrief.</p></article>";
+
 /// The contents of a site's `course` folder by name, for a course and the files that it was
 /// compiled from.
 pub fn page_files(
@@ -94,10 +99,9 @@ pub fn page_files_of(
         let sweeps = sweeps_of(sources, lesson);
         let incident = incident_of(sources, lesson);
         let charted: Vec<_> = sweeps.iter().map(|sweep| &sweep.step).collect();
-        // A brief's closing questions are about its answer, so its worksheet has none.
         let printed = match brief_step_of(sources, lesson) {
-            Some(_) => &[],
-            None => &questions[..],
+            Some(_) if !questions.is_empty() => WITHHELD_QUESTIONS.to_owned(),
+            _ => closing_questions(&questions, false),
         };
         let ids: Vec<_> = goals.iter().map(|goal| &goal.id).collect();
         files.push((
@@ -106,7 +110,7 @@ pub fn page_files_of(
                 shown,
                 order,
                 ids,
-                closing_questions(printed, false),
+                printed,
                 charted,
                 incident.as_ref().map(|incident| &incident.diagnosis),
                 roadmap.main_part(&lesson.slug),

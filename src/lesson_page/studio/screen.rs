@@ -129,11 +129,12 @@ impl StudioView<'_> {
         })
     }
 
-    pub fn follow_button(&self) -> El {
+    /// Its words refer to the commentary only if that is on the screen.
+    pub fn follow_button(&self, has_commentary: bool) -> El {
         let explanation = self.studio.explanation();
         let (label, subject) = match explanation.follow {
-            Some(subject) => (explanation.follow_label, subject),
-            None => ("Follow a request", Subject::TYPICAL),
+            Some(subject) if has_commentary => (explanation.follow_label, subject),
+            subject => ("Follow a request", subject.unwrap_or(Subject::TYPICAL)),
         };
         button_of("btn", label)
             .id("follow-request")
@@ -158,7 +159,7 @@ impl StudioView<'_> {
         });
         el("div")
             .class("studio-actions")
-            .child(self.follow_button())
+            .child(self.follow_button(true))
             .child(test)
             .child_some(search)
     }

@@ -135,7 +135,11 @@ impl BriefView<'_> {
             _ if active.is_won() && active.panel().is_some() => {
                 ("improve", "Improve it", BriefMessage::Show(None))
             }
-            _ => return self.editor.follow_button(),
+            _ => {
+                return self
+                    .editor
+                    .follow_button(!active.is_untouched() && active.report().is_none());
+            }
         };
         button_of("btn", words)
             .id(id)

@@ -49,11 +49,13 @@ pub(super) fn only_in(one: &Design, other: &Design) -> Vec<String> {
         .collect()
 }
 
-/// A connection keeps its settings when a new part is put at its far end.
+/// Where an item got its settings: a new part copies the first of its kind, and a connection keeps
+/// its own when a new part is put at its far end.
 fn predecessor(new: &Design, item: Item, old: &Design) -> Option<Item> {
     same_item(new, item, old).or_else(|| {
-        let Item::Connection(index) = item else {
-            return None;
+        let index = match item {
+            Item::Part(part) => return old.parts_of(new.parts[part].kind).next().map(Item::Part),
+            Item::Connection(index) => index,
         };
         let from = new.connections[index].from;
         let before = old.next(old.find(&new.parts[from].name)?)?;

@@ -104,7 +104,11 @@ impl BriefView<'_> {
             el("p")
                 .id("changes")
                 .child(el("b").text("What changed. "))
-                .children(lines.into_iter().map(|line| el("span").text(line)))
+                .children(
+                    lines
+                        .into_iter()
+                        .map(|line| el("span").text(unbroken(&line))),
+                )
         });
         let headings = ["Design", "Cost", "p99", "Availability"]
             .map(|name| el("th").set("scope", "col").text(name));

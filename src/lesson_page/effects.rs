@@ -46,6 +46,9 @@ impl LessonPage {
         lesson: &OpenLesson,
         effects: Vec<Effect>,
     ) -> bool {
+        // The lead-in plays while the browser is still busy with starting the page.
+        let is_leading_in = lesson.state.borrow().is_leading_in();
+        lesson.player.set_splits_frames(is_leading_in);
         lesson.player.refresh();
         let redraws = effects.contains(&Effect::Redraw);
         for effect in effects {

@@ -67,6 +67,7 @@ impl PageView<'_> {
             .main()
             .class_if(class, state.is_presenting(), "room")
             .flag("data-tools-hidden", is_plain && !state.shows_tools())
+            .flag("data-panel-open", state.panels().open().is_some())
             .flag("data-fills-phone", is_plain && self.fills_phone())
             .child_some(state.is_presenting().then(|| self.spoken_title()))
             .child(above)

@@ -23,6 +23,7 @@ use faultline_view::picture::Stage;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlCanvasElement, HtmlInputElement};
 use yew::Callback;
 
@@ -66,6 +67,7 @@ struct Inner {
     clock_face: Option<ClockFace>,
     /// Less motion was asked for when time began to run.
     is_stepped: bool,
+    splits_frames: bool,
     /// On screen, as far as the browser has told.
     visible: bool,
     dirty: bool,
@@ -107,6 +109,7 @@ impl Player {
             theme,
             clock_face: None,
             is_stepped: false,
+            splits_frames: false,
             visible: true,
             dirty: true,
             resized: true,
@@ -304,6 +307,12 @@ impl Player {
         inner.request();
     }
 
+    /// Has each picture drawn in a task after its frame, and so shown one frame later. Without a
+    /// graphics card, the frame's own task is long enough with rasterising it.
+    pub fn set_splits_frames(&self, splits_frames: bool) {
+        self.0.borrow_mut().splits_frames = splits_frames;
+    }
+
     /// The canvases may have another size. Browsers tell of the first one, too, after it was
     /// painted.
     pub fn resized(&self) {
@@ -322,17 +331,32 @@ impl Player {
     }
 }
 
-fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
-    let Some(inner) = inner.upgrade() else {
+fn frame(weak: &Weak<RefCell<Inner>>, now_ms: f64) {
+    let Some(inner) = weak.upgrade() else {
         return;
     };
+    inner.borrow_mut().frame = None;
+    if !inner.borrow().splits_frames {
+        return draw(&inner, now_ms);
+    }
+    inner.borrow_mut().request();
+    let weak = weak.clone();
+    spawn_local(async move {
+        dom::yield_to_browser().await;
+        // Once frames are whole again, the next one may have overtaken this task.
+        if let Some(inner) = weak.upgrade().filter(|inner| inner.borrow().splits_frames) {
+            draw(&inner, now_ms);
+        }
+    });
+}
+
+fn draw(inner: &RefCell<Inner>, now_ms: f64) {
     // What is called may read the player, so it is called after the borrow has ended.
     let (on_change, due, late_ms) = {
         let mut inner = inner.borrow_mut();
         let owner = Rc::clone(&inner.owner);
         let mut owner = owner.borrow_mut();
         let playback = owner.playback_mut();
-        inner.frame = None;
         if let Some(last_ms) = playback.last_frame_ms() {
             inner.lateness.begin(now_ms - last_ms);
         }

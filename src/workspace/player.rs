@@ -84,6 +84,8 @@ struct Inner {
 struct Surface {
     canvas: Option<Canvas>,
     list: DisplayList,
+    /// The list has yet to be painted on the canvas.
+    is_due: bool,
 }
 
 /// What a frame did to the stage.
@@ -295,7 +297,7 @@ impl Player {
         let owner = Rc::clone(&inner.owner);
         let owner = owner.borrow();
         if !owner.playback().session().needs_recording() {
-            inner.paint(owner.playback());
+            inner.paint(owner.playback(), false);
         }
     }
 
@@ -307,8 +309,8 @@ impl Player {
         inner.request();
     }
 
-    /// Has each picture drawn in a task after its frame, and so shown one frame later. Without a
-    /// graphics card, the frame's own task is long enough with rasterising it.
+    /// While time runs, has each canvas painted in a task of its own, and so shown one frame later.
+    /// Without a graphics card, a canvas is rasterised in the task that paints it.
     pub fn set_splits_frames(&self, splits_frames: bool) {
         self.0.borrow_mut().splits_frames = splits_frames;
     }
@@ -331,32 +333,17 @@ impl Player {
     }
 }
 
-fn frame(weak: &Weak<RefCell<Inner>>, now_ms: f64) {
-    let Some(inner) = weak.upgrade() else {
+fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
+    let Some(inner) = inner.upgrade() else {
         return;
     };
-    inner.borrow_mut().frame = None;
-    if !inner.borrow().splits_frames {
-        return draw(&inner, now_ms);
-    }
-    inner.borrow_mut().request();
-    let weak = weak.clone();
-    spawn_local(async move {
-        dom::yield_to_browser().await;
-        // Once frames are whole again, the next one may have overtaken this task.
-        if let Some(inner) = weak.upgrade().filter(|inner| inner.borrow().splits_frames) {
-            draw(&inner, now_ms);
-        }
-    });
-}
-
-fn draw(inner: &RefCell<Inner>, now_ms: f64) {
     // What is called may read the player, so it is called after the borrow has ended.
     let (on_change, due, late_ms) = {
         let mut inner = inner.borrow_mut();
         let owner = Rc::clone(&inner.owner);
         let mut owner = owner.borrow_mut();
         let playback = owner.playback_mut();
+        inner.frame = None;
         if let Some(last_ms) = playback.last_frame_ms() {
             inner.lateness.begin(now_ms - last_ms);
         }
@@ -367,6 +354,11 @@ fn draw(inner: &RefCell<Inner>, now_ms: f64) {
             inner.lateness.of(Extra::SidePictures),
         )
     };
+    for (index, surface) in inner.borrow().surfaces.iter().enumerate() {
+        if surface.is_due {
+            spawn_local(paint_later(Rc::downgrade(&inner), index));
+        }
+    }
     let mut did = Extra::None;
     for (slot, may_rest) in &due {
         if *may_rest && slot.is_resting(now_ms) {
@@ -389,6 +381,19 @@ fn draw(inner: &RefCell<Inner>, now_ms: f64) {
     }
     if let Some(on_change) = on_change {
         on_change.emit(());
+    }
+}
+
+/// Paints a surface in a task of its own, unless a later frame has done so by then.
+async fn paint_later(inner: Weak<RefCell<Inner>>, index: usize) {
+    dom::yield_to_browser().await;
+    let Some(inner) = inner.upgrade() else { return };
+    let inner = &mut *inner.borrow_mut();
+    let surface = &mut inner.surfaces[index];
+    if std::mem::take(&mut surface.is_due)
+        && let Some(canvas) = &surface.canvas
+    {
+        canvas.paint(&surface.list, inner.theme);
     }
 }
 
@@ -464,7 +469,7 @@ impl Inner {
                 is_update_due: self.take_update_if_due(now_ms),
             };
         }
-        self.paint(playback);
+        self.paint(playback, self.splits_frames && playback.is_playing());
         self.last_paint_ms = now_ms;
         let has_stopped = was_busy && !playback.is_busy();
         if has_stopped {
@@ -486,7 +491,7 @@ impl Inner {
         is_due
     }
 
-    fn paint(&mut self, playback: &Playback) {
+    fn paint(&mut self, playback: &Playback, is_split: bool) {
         self.dirty = false;
         // Asking for a size makes the browser lay the page out, so it is asked only when due.
         let resized = std::mem::take(&mut self.resized);
@@ -533,7 +538,10 @@ impl Inner {
             if let Some((_, overlay)) = overlays.find(|(first, _)| *first <= index) {
                 overlay(index, moving, list);
             }
-            canvas.paint(list, self.theme);
+            surface.is_due = is_split && is_shown;
+            if !surface.is_due {
+                canvas.paint(list, self.theme);
+            }
         }
         self.show_time(playback);
     }

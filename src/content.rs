@@ -211,11 +211,6 @@ pub async fn open(
     let SavedRun { run, fingerprint } =
         run.unwrap_or_else(|| first_run(lesson.0, &extras.goals, &dom::fragment()).into());
     dom::yield_to_browser().await;
-    if system.takes_design() {
-        // This warms up the design's parser, which is much of the cost of opening its run.
-        drop(std::hint::black_box(system.values(&run.params)));
-        dom::yield_to_browser().await;
-    }
     let mut session = Session::open_among(&[system], &only, run)?;
     warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older));

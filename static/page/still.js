@@ -135,7 +135,8 @@ function giveWay(host, root, still, former) {
   const [covering, following] = [new AbortController(), new AbortController()];
   const input = host.hidden ? null : new EarlyInput(root, covering.signal);
   let isPressed = false;
-  const observer = new MutationObserver(look);
+  // Looking lays the live page out, which must not prolong the task that has built it.
+  const observer = new MutationObserver(() => setTimeout(look, 0));
   const stop = () => {
     observer.disconnect();
     covering.abort();

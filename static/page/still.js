@@ -135,8 +135,15 @@ function giveWay(host, root, still, former) {
   const [covering, following] = [new AbortController(), new AbortController()];
   const input = host.hidden ? null : new EarlyInput(root, covering.signal);
   let isPressed = false;
-  // Looking lays the live page out, which must not prolong the task that has built it.
-  const observer = new MutationObserver(() => setTimeout(look, 0));
+  const observer = new MutationObserver(() => {
+    // Input goes to the live controls from the moment that they exist.
+    if (!isPressed && progress(former) !== "loading") {
+      covering.abort();
+      host.style.pointerEvents = "none";
+    }
+    // Looking lays the live page out, which must not prolong the task that has built it.
+    setTimeout(look, 0);
+  });
   const stop = () => {
     observer.disconnect();
     covering.abort();
@@ -146,7 +153,7 @@ function giveWay(host, root, still, former) {
     const now = progress(former);
     // A button that went away under the reader's finger would lose its click.
     if (now === "loading" || isPressed || following.signal.aborted) return;
-    if (!covering.signal.aborted) input?.toControls();
+    if (host.matches(".covering")) input?.toControls();
     covering.abort();
     underlay(host, root, still);
     if (now === "undrawn") return;

@@ -1,12 +1,12 @@
 //! The markup of goals and incidents. Everything below this module loads on demand.
 
 mod actions;
-pub(super) mod card;
+mod card;
 mod dials;
 mod incident;
-pub(super) mod load;
+mod load;
 mod menu;
-pub(super) mod screen;
+mod screen;
 
 use std::pin::Pin;
 
@@ -16,7 +16,7 @@ use super::view::LoadedActivity;
 use crate::content::Unloaded;
 use crate::lazy::lazy;
 
-pub(super) type Loading = Pin<Box<dyn Future<Output = Result<LoadedActivity, Unloaded>>>>;
+type Loading = Pin<Box<dyn Future<Output = Result<LoadedActivity, Unloaded>>>>;
 
 lazy! { goals:
     fn loader() -> Result<fn(Option<&'static str>) -> Loading, Unloaded> {

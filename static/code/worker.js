@@ -148,8 +148,6 @@ let latestId = 0;
 let cursor = 0;
 /** @type {Uint8Array | undefined} The latest request, once it has been answered. */
 let answered;
-/** @type {ReturnType<typeof tape> | undefined} */
-let latestTape;
 
 /**
  * @param {number} id
@@ -159,8 +157,7 @@ async function answer(id, request) {
   latestId = id;
   answered = undefined;
   // Tapes only save time, so the engine steps in when one cannot be read.
-  latestTape = tape(request).catch(() => undefined);
-  const recorded = await latestTape;
+  const recorded = await tape(request).catch(() => undefined);
   /** @param {Uint8Array<ArrayBuffer>} bytes */
   const reply = (bytes) => {
     postMessage({ id, bytes }, { transfer: [bytes.buffer] });
@@ -250,13 +247,7 @@ async function withEngine(id, work) {
 
 function preload() {
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  if (connection?.saveData) return;
-  setTimeout(async () => {
-    // On a slow link, the stage may still be waiting for its tape.
-    await latestTape;
-    await ensureEngine();
-    follow();
-  }, PRELOAD_DELAY_MS);
+  if (!connection?.saveData) setTimeout(() => ensureEngine().then(follow), PRELOAD_DELAY_MS);
 }
 
 addEventListener("message", ({ data }) => {

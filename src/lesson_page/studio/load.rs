@@ -28,7 +28,6 @@ pub fn start(session: &Session, page: &Scope<LessonPage>) -> LoadedActivity {
                     page,
                     studio,
                     sender,
-                    pointer: None,
                 }
                 .screen(),
             )

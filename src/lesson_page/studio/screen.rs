@@ -1,6 +1,5 @@
 //! The studio's parts of the page, and its sentence.
 
-use faultline_page::brief::Pointer;
 use faultline_page::studio::test::Test;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
 use faultline_studio::follow::Subject;
@@ -19,24 +18,10 @@ pub struct StudioView<'a> {
     pub page: &'a PageView<'a>,
     pub studio: &'a Studio,
     pub sender: Sender,
-    /// The control that a brief's prompt is about.
-    pub pointer: Option<Pointer>,
 }
 
 impl StudioView<'_> {
     pub fn screen(&self) -> Screen {
-        let sentence = html! { <>{ self.sentence() }{ self.dialog() }</> };
-        Screen {
-            class: "lesson playground studio",
-            top: Some(self.top().into()),
-            stage: Some(self.board().into()),
-            card: self.side().into(),
-            ..self.frame(sentence, self.tools())
-        }
-    }
-
-    /// What the free studio and a brief have in common.
-    pub fn frame(&self, sentence: Html, tools: El) -> Screen {
         let marks =
             marks::any(self.page.state.session()).then(|| marks::content(&self.page.workspace));
         let charts = self
@@ -44,37 +29,26 @@ impl StudioView<'_> {
             .shows_charts()
             .then(|| Html::from(self.charts()));
         Screen {
+            class: "lesson playground studio",
+            top: Some(self.top().into()),
             heading: html! { <UndoKeys sender={self.sender.clone()} /> },
-            sentence: html! { <>{ charts.unwrap_or_default() }{ sentence }</> },
-            strip: Some((marks.unwrap_or_default(), tools.into())),
-            ..Screen::default()
+            stage: Some(self.board().into()),
+            card: self.side().into(),
+            sentence: html! { <>{ charts.unwrap_or_default() }{ self.sentence() }{ self.dialog() }</> },
+            menu: Html::default(),
+            strip: Some((marks.unwrap_or_default(), self.tools().into())),
         }
     }
 
-    /// What matters most at the cursor.
-    pub fn commentary(&self) -> El {
-        let [before, marked, after] = self.studio.explanation().pieces().map(str::to_owned);
-        el("p")
+    fn sentence(&self) -> El {
+        let (studio, explanation) = (self.studio, self.studio.explanation());
+        let [before, marked, after] = explanation.pieces().map(str::to_owned);
+        let say = el("p")
             .class("say")
             .id("say")
             .child(el("span").text(before))
             .child_some((!marked.is_empty()).then(|| el("mark").text(marked)))
-            .child(el("span").text(after))
-    }
-
-    pub fn remark(&self) -> Option<El> {
-        let words = self.studio.remark()?.to_owned();
-        Some(
-            el("p")
-                .class("feedback")
-                .id("remark")
-                .set("role", "status")
-                .text(words),
-        )
-    }
-
-    fn sentence(&self) -> El {
-        let studio = self.studio;
+            .child(el("span").text(after));
         let verdict = studio.test().map(|test| {
             let class = match test {
                 Test::Searching(_) => "feedback",
@@ -87,6 +61,13 @@ impl StudioView<'_> {
                 .class(class)
                 .id("test-verdict")
                 .child(el("b").class("verdict").text(test.words()))
+        });
+        let remark = studio.remark().map(|words| {
+            el("p")
+                .class("feedback")
+                .id("remark")
+                .set("role", "status")
+                .text(words.to_owned())
         });
         let unsaved = studio.library().has_failed().then(|| {
             el("p")
@@ -101,9 +82,9 @@ impl StudioView<'_> {
             .set("tabindex", "0")
             .child_some(self.page.refusal().filter(|_| studio.dialog().is_none()))
             .child_some(unsaved)
-            .child_some(self.remark())
+            .child_some(remark)
             .child_some(verdict)
-            .child(self.commentary())
+            .child(say)
             .child_some(self.phone_hint());
         el("section")
             .class("studio-sentence")
@@ -129,19 +110,15 @@ impl StudioView<'_> {
         })
     }
 
-    /// Its words refer to the commentary only if that is on the screen.
-    pub fn follow_button(&self, has_commentary: bool) -> El {
+    fn actions(&self) -> El {
         let explanation = self.studio.explanation();
         let (label, subject) = match explanation.follow {
-            Some(subject) if has_commentary => (explanation.follow_label, subject),
-            subject => ("Follow a request", subject.unwrap_or(Subject::TYPICAL)),
+            Some(subject) => (explanation.follow_label, subject),
+            None => ("Follow a request", Subject::TYPICAL),
         };
-        button_of("btn", label)
+        let follow = button_of("btn", label)
             .id("follow-request")
-            .on_click(self.sender.sends(StudioMessage::Follow(subject)))
-    }
-
-    fn actions(&self) -> El {
+            .on_click(self.sender.sends(StudioMessage::Follow(subject)));
         let is_searching = matches!(self.studio.test(), Some(Test::Searching(_)));
         let test = button_of(
             "black",
@@ -159,22 +136,19 @@ impl StudioView<'_> {
         });
         el("div")
             .class("studio-actions")
-            .child(self.follow_button(true))
+            .child(follow)
             .child(test)
             .child_some(search)
     }
 
-    pub fn charts_button(&self) -> El {
-        button_of("btn", "Charts")
+    fn tools(&self) -> El {
+        let charts = button_of("btn", "Charts")
             .id("show-charts")
             .state("aria-expanded", self.studio.shows_charts())
-            .on_click(self.sender.sends(StudioMessage::ToggleCharts))
-    }
-
-    fn tools(&self) -> El {
+            .on_click(self.sender.sends(StudioMessage::ToggleCharts));
         el("div")
             .class("studio-tools")
-            .child(self.charts_button())
+            .child(charts)
             .child(self.page.what_if_button("btn wide-only"))
     }
 

@@ -14,37 +14,21 @@ use crate::{NodeId, Time, TimerId};
 
 #[derive(Clone, Debug)]
 struct Slot {
-    /// When the timer is due, with the order of its latest setting; `Order::NONE` in a free slot.
+    /// When the timer is due, with the order of its latest setting.
     due: Key,
     /// The good entry in the queue, `Order::NONE` when there is none. Never after `due`.
     queued: Key,
     /// When it was last set.
     since: Time,
-    /// The entry of the latest setting; always `Cause::NONE` in a run that records nothing.
+    /// The entry of the latest setting.
     cause: Cause,
     node: NodeId,
     generation: u32,
-    /// While the slot is free, the one that was freed before it, or `NO_SLOT`.
-    next_free: u32,
+    /// False while the slot is free.
+    armed: bool,
 }
 
-/// The end of the list of free slots.
-const NO_SLOT: u32 = u32::MAX;
-
 impl Slot {
-    #[inline(always)]
-    fn is_armed(&self) -> bool {
-        self.due.order != Order::NONE
-    }
-
-    /// Ends the timer, and makes its slot the head of the free list.
-    #[inline(always)]
-    fn release(&mut self, index: u32, free: &mut u32) {
-        self.next_free = std::mem::replace(free, index);
-        self.generation = self.generation.wrapping_add(1);
-        self.due.order = Order::NONE;
-    }
-
     /// Makes the timer due at a moment, with a new queue entry only if need be.
     /// True if an entry of an earlier setting is of no more use.
     #[inline(always)]
@@ -73,8 +57,7 @@ pub(crate) struct Fired {
 #[derive(Clone, Debug)]
 pub(crate) struct Timers {
     slots: Vec<Slot>,
-    /// The slot that was freed last, or `NO_SLOT`. Fingerprints depend on the order of reuse.
-    free: u32,
+    free: Vec<u32>,
     /// Entries in the queue that are of no more use.
     stale: usize,
 }
@@ -86,7 +69,7 @@ impl Timers {
     pub(crate) const fn new() -> Self {
         Self {
             slots: Vec::new(),
-            free: NO_SLOT,
+            free: Vec::new(),
             stale: 0,
         }
     }
@@ -99,15 +82,15 @@ impl Timers {
         queue: &mut Queue,
         (time, sequence): (Time, u64),
         node: NodeId,
-        now: Time,
     ) -> Option<TimerId> {
-        let (index, slot) = match self.slots.get_mut(self.free as usize) {
-            Some(slot) => (self.free, slot),
-            None => (self.grow(node)?, self.slots.last_mut()?),
+        let index = match self.free.pop() {
+            Some(index) => index,
+            None => self.grow(node)?,
         };
-        self.free = slot.next_free;
+        let slot = &mut self.slots[index as usize];
         slot.node = node;
-        slot.since = now;
+        slot.armed = true;
+        slot.cause = Cause::NONE;
         let generation = slot.generation;
         if slot.make_due(queue, index, time, sequence) {
             self.stale += 1;
@@ -124,13 +107,13 @@ impl Timers {
             return None;
         }
         self.slots.push(Slot {
-            due: Key::NONE,
-            queued: Key::NONE,
+            due: NO_KEY,
+            queued: NO_KEY,
             since: Time::ZERO,
             cause: Cause::NONE,
             node,
             generation: 0,
-            next_free: NO_SLOT,
+            armed: false,
         });
         Some(index)
     }
@@ -176,17 +159,19 @@ impl Timers {
     /// Cancels a timer; false if it fired or was cancelled before.
     #[inline]
     pub(crate) fn cancel(&mut self, id: TimerId) -> bool {
-        if self.armed(id).is_none() {
+        let Some(slot) = self.armed(id) else {
             return false;
-        }
-        self.slots[id.slot() as usize].release(id.slot(), &mut self.free);
+        };
+        slot.generation = slot.generation.wrapping_add(1);
+        slot.armed = false;
+        self.free.push(id.slot());
         true
     }
 
     #[inline]
     fn armed(&mut self, id: TimerId) -> Option<&mut Slot> {
         let slot = self.slots.get_mut(id.slot() as usize)?;
-        (slot.generation == id.generation() && slot.is_armed()).then_some(slot)
+        (slot.generation == id.generation() && slot.armed).then_some(slot)
     }
 
     /// Looks at the timer of an entry that was just taken off the queue: its node if it is due,
@@ -199,7 +184,7 @@ impl Timers {
             return None;
         }
         slot.queued.order = Order::NONE;
-        if !slot.is_armed() {
+        if !slot.armed {
             return None;
         }
         if slot.due.order == key.order {
@@ -214,24 +199,26 @@ impl Timers {
     pub(crate) fn is_due_entry(&self, order: Order) -> bool {
         self.slots
             .get(order.slot() as usize)
-            .is_some_and(|slot| slot.due.order == order)
+            .is_some_and(|slot| slot.due.order == order && slot.armed)
     }
 
     /// Takes out the timer of an entry that was just taken off the queue, if it is due.
     #[inline(always)]
     pub(crate) fn take_due(&mut self, order: Order) -> Option<Fired> {
         let slot = self.slots.get_mut(order.slot() as usize)?;
-        if slot.due.order != order {
+        if slot.due.order != order || !slot.armed {
             return None;
         }
-        let fired = Fired {
-            id: TimerId::new(order.slot(), slot.generation),
+        slot.armed = false;
+        slot.queued.order = Order::NONE;
+        let id = TimerId::new(order.slot(), slot.generation);
+        slot.generation = slot.generation.wrapping_add(1);
+        self.free.push(order.slot());
+        Some(Fired {
+            id,
             node: slot.node,
             cause: slot.cause,
-        };
-        slot.release(order.slot(), &mut self.free);
-        slot.queued.order = Order::NONE;
-        Some(fired)
+        })
     }
 
     /// Puts a timer that fell due on a paused node back into the queue.
@@ -240,7 +227,7 @@ impl Timers {
             return;
         };
         // While its node stood still, the timer cannot have been set again; it can only be gone.
-        if slot.due.order == order {
+        if slot.armed && slot.due.order == order {
             self.stale += usize::from(slot.make_due(queue, order.slot(), time, sequence));
         }
     }
@@ -248,8 +235,10 @@ impl Timers {
     /// Cancels all timers of a node that crashed.
     pub(crate) fn clear_node(&mut self, node: NodeId) {
         for (index, slot) in (0u32..).zip(&mut self.slots) {
-            if slot.node == node && slot.is_armed() {
-                slot.release(index, &mut self.free);
+            if slot.node == node && slot.armed {
+                slot.armed = false;
+                slot.generation = slot.generation.wrapping_add(1);
+                self.free.push(index);
             }
         }
     }
@@ -273,15 +262,20 @@ impl Timers {
     pub(crate) fn iter(&self) -> impl Iterator<Item = (TimerId, NodeId, Time)> {
         (0u32..).zip(&self.slots).filter_map(|(index, slot)| {
             let id = TimerId::new(index, slot.generation);
-            slot.is_armed().then_some((id, slot.node, slot.due.time))
+            slot.armed.then_some((id, slot.node, slot.due.time))
         })
     }
 
     /// Bytes held, in use or not.
     pub(crate) fn size_bytes(&self) -> usize {
-        self.slots.capacity() * size_of::<Slot>()
+        self.slots.capacity() * size_of::<Slot>() + self.free.capacity() * size_of::<u32>()
     }
 }
+
+const NO_KEY: Key = Key {
+    time: Time::ZERO,
+    order: Order::NONE,
+};
 
 #[cfg(test)]
 mod tests;

@@ -59,18 +59,9 @@ impl Play {
     /// # Errors
     /// How the session's run differs from any that the goal could lead to.
     pub fn new(goal: Rc<Goal>, session: &mut Session) -> Result<Self, String> {
-        let game = match goal.kind() {
-            Kind::Design => faultline_briefs::game(&goal, session)?,
-            _ => goal.game(session)?,
-        };
-        Ok(Self::with_game(goal, game, session))
-    }
-
-    /// The same with a given game, which keeps the briefs out of the page's code for other goals.
-    #[doc(hidden)]
-    pub fn with_game(goal: Rc<Goal>, game: Box<dyn Game>, session: &mut Session) -> Self {
+        let game = goal.game(session)?;
         session.confine(Some(goal.period().into_inner()));
-        Self {
+        Ok(Self {
             goal,
             game,
             judged: None,
@@ -78,7 +69,7 @@ impl Play {
             history: Vec::new(),
             destination: None,
             script: None,
-        }
+        })
     }
 
     /// What is being played.

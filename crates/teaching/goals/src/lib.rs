@@ -106,8 +106,6 @@ pub enum Kind {
     Decide,
     /// Names the cause of what has happened.
     Diagnose,
-    /// Builds a system that keeps its promises.
-    Design,
 }
 
 /// What is allowed and what wins, by kind.
@@ -118,8 +116,6 @@ pub enum Terms {
     Tune(tuning::Terms),
     Decide(deciding::Terms),
     Diagnose(Vec<diagnosing::Cause>),
-    /// Encoded by `faultline-briefs`, so that other goals do without its code.
-    Design(Vec<u8>),
 }
 
 impl Kind {
@@ -130,7 +126,6 @@ impl Kind {
             Self::Tune => "Tune it",
             Self::Decide => "Be the algorithm",
             Self::Diagnose => "Find the cause",
-            Self::Design => "Design it",
         }
     }
 }
@@ -143,7 +138,6 @@ impl Goal {
             Terms::Tune(_) => Kind::Tune,
             Terms::Decide(_) => Kind::Decide,
             Terms::Diagnose(_) => Kind::Diagnose,
-            Terms::Design(_) => Kind::Design,
         }
     }
 
@@ -161,8 +155,8 @@ impl Goal {
     /// Where the cursor can be during an attempt.
     pub fn period(&self) -> RangeInclusive<Time> {
         match self.kind() {
-            // The evidence lies in the past, and a design holds for the whole run.
-            Kind::Diagnose | Kind::Design => Time::ZERO..=self.until,
+            // The evidence lies in the past.
+            Kind::Diagnose => Time::ZERO..=self.until,
             _ => self.begins()..=self.until,
         }
     }
@@ -223,13 +217,11 @@ impl Goal {
             Terms::Decide(terms) => Box::new(deciding::Deciding::new(goal, terms)),
             Terms::Diagnose(causes) => Box::new(diagnosing::Diagnosing::new(goal, causes)),
             Terms::Tune(terms) => Box::new(tuning::Tuning::new(goal, terms, session)?),
-            Terms::Design(_) => return Err("a brief is played in the studio".to_owned()),
         })
     }
 
     /// Why an attempt has won or lost, in terms of its own run.
-    #[doc(hidden)]
-    pub fn explain(&self, is_won: bool, scope: &Scope) -> String {
+    fn explain(&self, is_won: bool, scope: &Scope) -> String {
         if is_won {
             return scope.fill(&self.won);
         }

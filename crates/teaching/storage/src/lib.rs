@@ -14,8 +14,6 @@
 pub mod backup;
 #[doc(hidden)]
 pub mod bookmarks;
-#[doc(hidden)]
-pub mod briefs;
 pub mod draft;
 pub mod history;
 pub mod incidents;

@@ -4,7 +4,6 @@
 
 mod address;
 pub mod http;
-mod lesson_page;
 pub mod live;
 mod offline;
 pub mod output;

@@ -79,7 +79,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 26] = [
+const CRATES: [&str; 25] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/design",
@@ -93,7 +93,6 @@ const CRATES: [&str; 26] = [
     "simulator/sim",
     "simulator/view",
     "teaching/attempts",
-    "teaching/briefs",
     "teaching/compiler",
     "teaching/curriculum",
     "teaching/exports",

@@ -16,7 +16,7 @@ use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;
 use faultline_view::display::Rect;
 
-use super::{Hints, Records, release_stage};
+use super::{Records, release_stage};
 use crate::activity::Entry;
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region, Timer, address_of};
@@ -68,7 +68,8 @@ pub struct ActiveGoal {
     saved_solution: Option<String>,
     /// The feedback on a right decision, which stays while the next one is asked.
     confirmation: Option<Verdict>,
-    hints: Hints,
+    hints_seen: usize,
+    shows_hint: bool,
     is_untouched: bool,
     /// A move or a setting has been chosen in this attempt, or may have come with its link.
     has_chosen: bool,
@@ -117,8 +118,7 @@ impl ActiveGoal {
             } else if !period.contains(&Time::from_nanos(run.at)) {
                 return None;
             }
-            let game = goal.game(session).ok()?;
-            Some(Play::with_game(Rc::clone(&goal), game, session))
+            Play::new(Rc::clone(&goal), session).ok()
         })?;
         take_stage(page, &goal);
 
@@ -142,7 +142,8 @@ impl ActiveGoal {
             unjudged: Some(run),
             saved_solution,
             confirmation: None,
-            hints: Hints::default(),
+            hints_seen: 0,
+            shows_hint: false,
             is_untouched: true,
             has_chosen,
             reminder: Reminder::Due,
@@ -327,8 +328,7 @@ impl ActiveGoal {
 
     fn conclude(&mut self, page: &mut LessonState) {
         self.play.stop_following();
-        self.hints.hide();
-        self.was_link_copied = None;
+        (self.shows_hint, self.was_link_copied) = (false, None);
         page.emit(Effect::Reveal(Region::Verdict));
         if self.goal.kind() == Kind::Break {
             self.start_timer(page, VERDICT_MS);
@@ -395,7 +395,7 @@ impl ActiveGoal {
     }
 }
 
-pub(crate) fn take_stage(page: &mut LessonState, goal: &Goal) {
+fn take_stage(page: &mut LessonState, goal: &Goal) {
     page.playback.pause();
     page.playback.set_speed(goal.speed);
     page.clear_stage();

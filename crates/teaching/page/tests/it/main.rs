@@ -1,7 +1,6 @@
 //! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
 
 mod address;
-mod briefs;
 mod deeper;
 mod ending;
 mod exercises;

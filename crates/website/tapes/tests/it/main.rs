@@ -1,5 +1,4 @@
 //! Tapes and articles, made with the real engine.
 
 mod assembly;
-mod opening;
 mod sliders;

@@ -61,8 +61,7 @@ impl ActiveGoal {
     }
 
     pub(super) fn remind(&mut self, page: &mut LessonState) {
-        self.reminder = Reminder::Showing;
-        self.hints.hide();
+        (self.reminder, self.shows_hint) = (Reminder::Showing, false);
         if let Some((label, words)) = self.reminder() {
             page.status.announce(label + words);
         }

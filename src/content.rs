@@ -23,8 +23,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
 
-use crate::app::dom;
-use crate::app::warm_up::warm_up;
+use crate::app::{dom, warm_up};
 use crate::lazy::lazy;
 
 #[wasm_bindgen]
@@ -64,7 +63,17 @@ impl From<wasm_split_helpers::SplitLoaderError> for Unloaded {
 /// # Errors
 /// It did not load.
 pub async fn fetch<T: DeserializeOwned>(file: &str) -> Result<T, Unloaded> {
-    read(dom::window().fetch_with_str(&address(&format!("course/{file}")))).await
+    read(request(file)).await
+}
+
+/// `static/page/start.js` asks for the first files while the program loads. Each response serves once.
+fn request(file: &str) -> Promise {
+    let begun = Reflect::get(&dom::window(), &"courseFiles".into()).and_then(|files| {
+        let response = Reflect::get(&files, &file.into())?;
+        Reflect::set(&files, &file.into(), &JsValue::UNDEFINED)?;
+        response.dyn_into::<Promise>()
+    });
+    begun.unwrap_or_else(|_| dom::window().fetch_with_str(&address(&format!("course/{file}"))))
 }
 
 async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
@@ -130,11 +139,6 @@ impl From<Unloaded> for OpenError {
     }
 }
 
-/// While a run is computed up to where it opens, the browser gets its turn so often; and so many
-/// events are processed between two looks at the clock.
-const BITE_MS: f64 = 6.0;
-const BITE_EVENTS: u64 = 64;
-
 macro_rules! load_system {
     ($($system:ident)*) => {
         /// Loads the system of a name. Each is a part of the published program.
@@ -168,7 +172,7 @@ lazy! { hosted:
 
 /// Loads a system that is written in Python: its declarations, and the code that hosts them all.
 async fn load_protocol(name: &str) -> Result<&'static SystemInfo, Unloaded> {
-    let file = dom::window().fetch_with_str(&address(&format!("course/{name}.protocol.bin")));
+    let file = request(&format!("{name}.protocol.bin"));
     installer().await?(file).await
 }
 
@@ -208,16 +212,7 @@ pub async fn open(
         run.unwrap_or_else(|| first_run(lesson.0, &extras.goals, &dom::fragment()).into());
     dom::yield_to_browser().await;
     let mut session = Session::open_among(&[system], &only, run)?;
-    dom::yield_to_browser().await;
-    let mut until = dom::clock_ms() + BITE_MS;
-    while !session.settle(BITE_EVENTS).reached {
-        if dom::clock_ms() >= until {
-            dom::yield_to_browser().await;
-            until = dom::clock_ms() + BITE_MS;
-        }
-    }
-    dom::yield_to_browser().await;
-    warm_up(&session).await;
+    warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older));
     Ok(((lesson, extras), session, expected))
 }
@@ -297,9 +292,7 @@ static INDEX: OnceLock<Index> = OnceLock::new();
 
 /// Loads the lessons without their prose: the page begins with this.
 pub async fn load_course() -> Result<(), Unloaded> {
-    // static/page/start.js has asked for it while the program loaded.
-    let begun = Reflect::get(&dom::window(), &"courseIndex".into()).and_then(JsCast::dyn_into);
-    let index = read(begun.map_err(|_| Unloaded::told())?).await?;
+    let index = fetch("index.bin").await?;
     INDEX.get_or_init(|| index);
     Ok(())
 }

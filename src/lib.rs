@@ -24,14 +24,16 @@ pub fn start() {
     }
     app::panic::install();
     wasm_bindgen_futures::spawn_local(async {
+        app::dom::yield_to_browser().await;
         if content::load_course().await.is_err() {
             app::dom::say_progress("The lessons did not load. Reload the page to try again.");
             return;
         }
         app::prepare().await;
-        match app::dom::document().get_element_by_id("app") {
-            Some(root) => yew::Renderer::<app::App>::with_root(root).render(),
-            None => yew::Renderer::<app::App>::new().render(),
+        let renderer = match app::dom::document().get_element_by_id("app") {
+            Some(root) => yew::Renderer::<app::App>::with_root(root),
+            None => yew::Renderer::<app::App>::new(),
         };
+        app::splash::keep_during(|| drop(renderer.render()));
     });
 }

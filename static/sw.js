@@ -43,5 +43,12 @@ async function answer(request) {
   const isPage = request.mode === "navigate";
   const file = isPage ? origin + pathname.replace(/\/index\.html$/, "/") : request;
   if (isPage && (await cache.match(`${file}/`, { ignoreVary: true }))) return Response.redirect(`${file}/`);
-  return (await cache.match(file, { ignoreVary: true })) ?? fetch(request);
+  const kept = await cache.match(isPage && isLessonPage(file) ? "./" : file, { ignoreVary: true });
+  return kept ?? fetch(request);
+}
+
+// A lesson's own page differs from the home page only for chats, so one copy serves for all.
+function isLessonPage(address) {
+  const slug = address.slice(registration.scope.length).replace(/\.html$/, "");
+  return Object.keys(FILES).some((path) => path.endsWith(`/course/${slug}.wide.still.json`));
 }

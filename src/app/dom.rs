@@ -1,6 +1,7 @@
 //! The few things that are asked of the browser directly.
 
 use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
@@ -75,19 +76,42 @@ pub fn clock_ms() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
 }
 
+#[wasm_bindgen]
+extern "C" {
+    type MessageChannel;
+    type MessagePort;
+
+    #[wasm_bindgen(constructor)]
+    fn new() -> MessageChannel;
+    #[wasm_bindgen(method, getter)]
+    fn port1(this: &MessageChannel) -> MessagePort;
+    #[wasm_bindgen(method, getter)]
+    fn port2(this: &MessageChannel) -> MessagePort;
+    #[wasm_bindgen(method, setter)]
+    fn set_onmessage(this: &MessagePort, listener: &Function);
+    #[wasm_bindgen(method, js_name = postMessage)]
+    fn post_message(this: &MessagePort, message: u8);
+    #[wasm_bindgen(method)]
+    fn close(this: &MessagePort);
+}
+
 /// Lets the browser do what is due, such as painting and answering the reader, before the program
-/// goes on. Of a page that nobody sees nobody waits for that, and its timers are slow.
+/// goes on. It waits for a message, because timers in a row take 4 ms each.
 pub async fn yield_to_browser() {
-    if document().hidden() {
-        return;
-    }
-    let soon = Promise::new(&mut |resolve, _| {
-        // Where there are no timers, there is nothing to wait for.
-        if window().set_timeout_with_callback(&resolve).is_err() {
-            let _ = resolve.call0(&JsValue::NULL);
-        }
+    let channel = MessageChannel::new();
+    let (receiver, sender) = (channel.port1(), channel.port2());
+    let received = Promise::new(&mut |resolve, _| receiver.set_onmessage(&resolve));
+    sender.post_message(0);
+    let _ = JsFuture::from(received).await;
+    receiver.close();
+}
+
+/// Leaves the rest of an update of the page to a timer of 0 ms, as Yew does with a long one.
+pub async fn defer_update() {
+    let due = Promise::new(&mut |resolve, _| {
+        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, 0);
     });
-    let _ = JsFuture::from(soon).await;
+    let _ = JsFuture::from(due).await;
 }
 
 /// The part of the address after `#`, without it.

@@ -19,6 +19,7 @@ pub(crate) mod quiz;
 mod recovery;
 mod reminder;
 pub mod results;
+pub(crate) mod splash;
 pub mod storage;
 pub mod theme;
 pub(crate) mod warm_up;
@@ -374,7 +375,8 @@ pub async fn prepare() {
         Ok(address) => lesson_page::prepare(address).await,
         Err(_) => drop(error_pages::load().await),
     }
-    dom::yield_to_browser().await;
+    let any_button = button("dismiss", Icon::Cross, "Dismiss").on_click(Callback::noop());
+    warm_up::markup(any_button.into()).await;
 }
 
 fn stored_progress() -> Progress {
@@ -465,6 +467,9 @@ impl App {
         match &self.address {
             Ok(address) if course_page::serves(address) && !matches!(self.course, Some(Ok(_))) => {
                 spawn_local(async move {
+                    if splash::is_shown() {
+                        dom::yield_to_browser().await;
+                    }
                     link.send_message(Msg::Course(course_page::load().await));
                 });
             }
@@ -482,6 +487,7 @@ impl App {
     fn page(&self, ctx: &Context<Self>, site: &Site) -> Html {
         let known = match &self.address {
             Ok(Address::Speaker) => {
+                splash::dismiss();
                 let letters = site.letter_keys;
                 let content =
                     Callback::from(move |tools: &'static tools::Tools| (tools.speaker)(letters));
@@ -504,12 +510,16 @@ impl App {
             Err(why) => self.sorry(|pages| (pages.nowhere)(site, why)),
         };
         const TITLE: &str = "All lessons";
+        if known.is_some() {
+            splash::dismiss();
+        }
         match known {
             Some(Ok(page)) => page,
             Some(Err(Unloaded)) => {
                 let retry = ctx.link().callback(|_| Msg::Retry);
                 opening::unloaded(site, TITLE, retry)
             }
+            None if splash::is_shown() => Html::default(),
             None => opening::loading(site, TITLE),
         }
     }

@@ -14,7 +14,15 @@ const MINUTES_AFTER_DECLINING: u64 = 24 * 60;
 
 /// What a learner has written, as against progress and scores.
 const WRITING: [&str; 5] = ["code.", "history.", "ran.", "stories.", "studio."];
-const RESULTS: [&str; 5] = ["progress", "results.", "incident.", "puzzles.", "designs."];
+const RESULTS: [&str; 7] = [
+    "brief.",
+    "wins.",
+    "progress",
+    "results.",
+    "incident.",
+    "puzzles.",
+    "designs.",
+];
 
 /// Why the question comes up.
 #[derive(Clone, Copy, PartialEq)]

@@ -1,22 +1,85 @@
-//! Spreads the cost of a stage's first frame.
+//! Spreads the cost of a first frame over short tasks.
+//!
+//! Chromium compiles each WebAssembly function at its first call, on the main thread, so a first
+//! frame takes ten times as long as the next. A frame cannot be split, but its parts can be run
+//! beforehand, one task at a time, and their results thrown away.
+
+use std::hint::black_box;
 
 use faultline_session::Session;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;
+use faultline_view::theme::Theme;
 use faultline_view::{mechanism, sentences};
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
 
 use super::dom;
+use crate::workspace::canvas::Canvas;
 
-/// A browser compiles each WebAssembly function at its first call, so a first frame takes ten times
-/// as long as the next. Running its parts one task at a time keeps the page responsive meanwhile.
-pub async fn warm_up(session: &Session) {
+/// A phone takes several times as long over the last bite, and must still stay below 50 ms.
+const SLICE_MS: f64 = 5.0;
+const BITE_EVENTS_MAX: u64 = 64;
+
+/// Computes a run up to its cursor.
+pub async fn settle(session: &mut Session) {
+    // The first events are the dearest, because each calls a new handler.
+    let mut events = 1;
+    loop {
+        dom::yield_to_browser().await;
+        let until = dom::clock_ms() + SLICE_MS;
+        while dom::clock_ms() < until {
+            if session.settle(events).reached {
+                return;
+            }
+            events = BITE_EVENTS_MAX.min(events + 1);
+        }
+    }
+}
+
+/// Lays out, paints and describes a run's stage.
+pub async fn stage(session: &Session) {
     const ANY_SIZE: Size = Size::new(400.0, 340.0);
+    dom::yield_to_browser().await;
     let (view, mut list) = (session.view(0), DisplayList::new());
     dom::yield_to_browser().await;
     mechanism::paint(&view, ANY_SIZE, &session.focus(), &mut list);
     dom::yield_to_browser().await;
+    paint_unseen(&list);
+    dom::yield_to_browser().await;
     Stage::new([(&view, ANY_SIZE)], &[]).paint([&mut list]);
     dom::yield_to_browser().await;
-    std::hint::black_box((sentences::mechanism(&view), list));
+    paint_unseen(&list);
     dom::yield_to_browser().await;
+    black_box(sentences::mechanism(&view));
+    dom::yield_to_browser().await;
+}
+
+/// This also has the browser prepare the fonts.
+fn paint_unseen(list: &DisplayList) {
+    let element = dom::document().create_element("canvas").ok();
+    if let Some(canvas) = element.and_then(|element| Canvas::new(element.unchecked_into())) {
+        canvas.paint(list, &Theme::LIGHT);
+    }
+}
+
+/// Builds the elements of some markup outside the page. It must not bind the page's `NodeRef`s.
+pub async fn markup(children: Html) {
+    dom::yield_to_browser().await;
+    if let Ok(root) = dom::document().create_element("div") {
+        let app = yew::Renderer::<Unseen>::with_root_and_props(root, Props { children }).render();
+        dom::yield_to_browser().await;
+        app.destroy();
+    }
+    dom::yield_to_browser().await;
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    children: Html,
+}
+
+#[component]
+fn Unseen(props: &Props) -> Html {
+    props.children.clone()
 }

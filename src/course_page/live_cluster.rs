@@ -14,9 +14,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::app::dom;
 use crate::app::el::{El, button_of, el};
-use crate::app::warm_up::warm_up;
+use crate::app::{dom, warm_up};
 use crate::content::load_system;
 use crate::workspace::intent::{Intent, Selected, Workspace};
 use crate::workspace::player::Player;
@@ -55,11 +54,9 @@ async fn open() -> Option<Session> {
     dom::yield_to_browser().await;
     let run = playground::opening(system);
     let mut session = Session::open_among(&[system], &Course::default(), run).ok()?;
-    for at in [Time::ZERO, START] {
-        session.seek(at, u64::MAX);
-        dom::yield_to_browser().await;
-    }
-    warm_up(&session).await;
+    session.seek(START, 0);
+    warm_up::settle(&mut session).await;
+    warm_up::stage(&session).await;
     Some(session)
 }
 

@@ -16,6 +16,7 @@ use std::pin::Pin;
 use std::rc::Rc;
 
 use faultline_sharing::Address;
+use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -137,11 +138,19 @@ fn Home(props: &Props) -> Html {
     };
     let next = journey::of(&site.progress).next(outline());
     let next = next.or_else(|| course().syllabus().next()).map(LessonRef);
+    // The first screen is drawn first. The empty catalogue keeps what follows it out of sight.
+    let has_catalogue = use_state(|| false);
+    let shown = has_catalogue.setter();
+    use_memo((), |()| Timeout::new(0, move || shown.set(true)));
+    let catalogue = match *has_catalogue {
+        true => html! { <Catalogue site={site.clone()} {next} {review} {on_choose} /> },
+        false => el("div").class("catalogue").into(),
+    };
     html! {
         <>
             { hero(site, next) }
             { section }
-            <Catalogue site={site.clone()} {next} {review} {on_choose} />
+            { catalogue }
         </>
     }
 }

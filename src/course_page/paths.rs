@@ -10,6 +10,7 @@ use crate::app::dom;
 use crate::app::el::{El, el};
 use crate::app::journey::Journey;
 use crate::content::LessonRef;
+use crate::lesson_page::studio;
 
 /// A card for each path and one for the whole course; nothing if there is no choice.
 pub fn cards(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El> {
@@ -81,12 +82,24 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
             }),
         None => el("p").text("You have finished this path."),
     };
+    let is_in_studio = lessons.iter().all(|one| one.opening.system == "studio");
+    let about = el("div")
+        .child(el("h2").text("Your path"))
+        .child(way_in)
+        .child_some(is_in_studio.then(free_design));
     let tiles = lessons.into_iter().map(LessonRef).map(|lesson| {
         let is_next = next.map(LessonRef) == Some(lesson);
         tile(&props.site, &props.review, lesson, is_next, Some(path))
     });
     el("section")
         .class("track path")
-        .child(el("div").child(el("h2").text("Your path")).child(way_in))
+        .child(about)
         .child(el("ul").children(tiles))
+}
+
+fn free_design() -> El {
+    let link = el("a")
+        .set("href", studio::ADDRESS)
+        .text("Or design freely in the studio");
+    el("p").id("free-design").child(link)
 }

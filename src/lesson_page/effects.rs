@@ -9,7 +9,7 @@ use web_sys::Storage;
 use yew::Context;
 
 use super::tools::CodeTools;
-use super::{LessonPage, Msg, OpenLesson, goal, phone, top};
+use super::{LessonPage, Msg, OpenLesson, goal, phone, studio, top};
 use crate::app::part::Lazy as _;
 use crate::app::{dom, journey};
 use crate::content::{fetch, link};
@@ -46,6 +46,9 @@ impl LessonPage {
         lesson: &OpenLesson,
         effects: Vec<Effect>,
     ) -> bool {
+        // The lead-in plays while the browser is still busy with starting the page.
+        let is_leading_in = lesson.state.borrow().is_leading_in();
+        lesson.player.set_splits_frames(is_leading_in);
         lesson.player.refresh();
         let redraws = effects.contains(&Effect::Redraw);
         for effect in effects {
@@ -126,6 +129,9 @@ impl LessonPage {
                 let console = goal::load_incident(&data.slug, page.callback(|()| Message::Changed));
                 spawn_local(async move { page.send_message(Msg::Activity(console.await.ok())) });
             }
+            Effect::LoadBriefs => spawn_local(async move {
+                page.send_message(Msg::Activity(studio::load_briefs(&data.slug).await.ok()));
+            }),
             Effect::LoadQuestions => spawn_local(async move {
                 let questions = fetch(&format!("{}.questions.bin", data.slug)).await;
                 page.send_message(Message::QuestionsLoaded(questions.ok()));
@@ -181,7 +187,7 @@ fn reveal(region: Region) {
             dom::show_soon(".go");
         }
         Region::MainButton => {}
-        Region::Hint => dom::show_soon("#hint"),
+        Region::Hint => dom::show_soon("#hint, #prompt"),
         Region::Verdict => dom::show_soon("#verdict"),
         Region::Decision => dom::show_soon("#verdict, .offers"),
     }

@@ -1,12 +1,12 @@
 //! The markup of goals and incidents. Everything below this module loads on demand.
 
 mod actions;
-mod card;
+pub(super) mod card;
 mod dials;
 mod incident;
-mod load;
+pub(super) mod load;
 mod menu;
-mod screen;
+pub(super) mod screen;
 
 use std::pin::Pin;
 
@@ -16,7 +16,7 @@ use super::view::LoadedActivity;
 use crate::content::Unloaded;
 use crate::lazy::lazy;
 
-type Loading = Pin<Box<dyn Future<Output = Result<LoadedActivity, Unloaded>>>>;
+pub(super) type Loading = Pin<Box<dyn Future<Output = Result<LoadedActivity, Unloaded>>>>;
 
 lazy! { goals:
     fn loader() -> Result<fn(Option<&'static str>) -> Loading, Unloaded> {

@@ -59,13 +59,16 @@ impl PageView<'_> {
             };
             (class, self.heading(), self.sentence())
         };
-        let compare_bar = self.compare_bar().filter(|_| activity.stage.is_none());
+        // A stage in a frame of its own comes with its own tools and layout.
+        let is_plain = activity.stage.is_none();
+        let compare_bar = self.compare_bar().filter(|_| is_plain);
         let modal = state.panels().modal();
         let main = self
             .main()
             .class_if(class, state.is_presenting(), "room")
-            .flag("data-tools-hidden", !state.shows_tools())
-            .flag("data-fills-phone", self.fills_phone())
+            .flag("data-tools-hidden", is_plain && !state.shows_tools())
+            .flag("data-panel-open", state.panels().open().is_some())
+            .flag("data-fills-phone", is_plain && self.fills_phone())
             .child_some(state.is_presenting().then(|| self.spoken_title()))
             .child(above)
             .child(

@@ -22,6 +22,7 @@ mod phone;
 mod playground;
 mod program;
 mod recap;
+mod rehearsal;
 mod room_keys;
 mod scale;
 mod sentence;
@@ -41,7 +42,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use faultline_page::opening::Opening;
-use faultline_page::{Control, Environment, LessonState, Message};
+use faultline_page::{Control, Effect, Environment, LessonState, Message};
 use faultline_reader::walkthrough::Screens;
 use faultline_run::{RunError, SavedRun};
 use faultline_session::Session;
@@ -52,7 +53,7 @@ use web_sys::{Element, HtmlInputElement, Window};
 use yew::prelude::*;
 
 use crate::app::part::Lazy as _;
-use crate::app::{Site, dom, error_pages, journey, opening};
+use crate::app::{Site, dom, error_pages, journey, opening, splash, warm_up};
 use crate::content::{LessonRef, OpenError, Whole, open};
 use crate::workspace::door;
 use crate::workspace::intent::{Intent, Workspace};
@@ -61,6 +62,7 @@ use crate::workspace::player::Player;
 use address_bar::AddressBar;
 use effects::Timers;
 use paper::Paper;
+use rehearsal::Rehearsal;
 use speaker::SpeakerLink;
 use stages::Stages;
 use tools::CodeTools;
@@ -95,6 +97,7 @@ impl PartialEq for Guest {
 /// The component.
 pub struct LessonPage {
     lesson: Result<OpenLesson, Unopened>,
+    rehearsal: Option<Rehearsal>,
     /// Counts the updates, so that the workspace's parts know when to look again.
     revision: u64,
     /// What draws the activity, and what records programs, once they have loaded.
@@ -161,6 +164,11 @@ async fn opened(lesson: LessonRef, address: Address) -> Opened {
     match open(lesson, &address).await {
         Ok(opened) => {
             let ((whole, _), session, _) = &opened;
+            if session.needs_recording() {
+                // The stage will wait for this part, so it downloads while the page is prepared.
+                spawn_local(async { _ = CodeTools::load().await });
+            }
+            warm_up::stage(session).await;
             if is_studio(*whole, session, &address) {
                 studio::load().await.map_err(|_| Unopened::Unloaded)?;
             } else if !lesson.is_in_course() {
@@ -189,6 +197,8 @@ pub enum Msg {
     State(Message),
     /// The run is open, or cannot be.
     Opened(Box<Opened>),
+    /// The part of this index is to be drawn unseen.
+    Rehearse(usize),
     /// The lesson is to be loaded once more.
     Retry,
     /// What records programs has loaded, or did not.
@@ -231,6 +241,7 @@ impl Component for LessonPage {
         ];
         let mut page = Self {
             lesson: Err(Unopened::Loading),
+            rehearsal: None,
             revision: 0,
             draw_activity: None,
             code_tools: None,
@@ -252,7 +263,7 @@ impl Component for LessonPage {
         };
         let ready = READY.take();
         match ready.filter(|(address, _)| *address == ctx.props().address) {
-            Some((_, opened)) => page.open(ctx, opened, None),
+            Some((_, opened)) => send_later(ctx, Msg::Opened(Box::new(opened))),
             None => match &ctx.props().guest {
                 Some(Guest(open)) => open(&mut page, ctx),
                 None => page.load(ctx),
@@ -263,7 +274,8 @@ impl Component for LessonPage {
 
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
         let theme = ctx.props().site.theme;
-        if let Ok(lesson) = &self.lesson
+        let rehearsed = self.rehearsal.as_ref().map(|one| &one.lesson);
+        if let Some(lesson) = self.lesson.as_ref().ok().or(rehearsed)
             && old.site.theme != theme
         {
             lesson.player.set_theme(theme);
@@ -299,6 +311,7 @@ impl Component for LessonPage {
         match msg {
             Msg::State(message) => return self.send(ctx, message),
             Msg::Opened(opened) => self.open(ctx, *opened, None),
+            Msg::Rehearse(index) => return self.rehearse(ctx, index),
             Msg::Retry => self.load(ctx),
             Msg::CodeTools(tools) => {
                 self.code_tools = tools.or(self.code_tools);
@@ -348,6 +361,10 @@ impl Component for LessonPage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        if splash::is_shown() && matches!(self.lesson, Err(Unopened::Loading)) {
+            return Html::default();
+        }
+        splash::dismiss();
         let Props { site, lesson, .. } = ctx.props();
         let loading = || opening::loading(site, &lesson.0.title);
         let unloaded = || {
@@ -372,6 +389,15 @@ impl Component for LessonPage {
             lesson.state.borrow_mut().close();
         }
     }
+}
+
+/// Sends the component a message in a task of its own.
+fn send_later(ctx: &Context<LessonPage>, msg: Msg) {
+    let link = ctx.link().clone();
+    spawn_local(async move {
+        dom::yield_to_browser().await;
+        link.send_message(msg);
+    });
 }
 
 impl LessonPage {
@@ -423,13 +449,24 @@ impl LessonPage {
         } else if state.content().is_playground() {
             dom::set_title(&state.content().title());
         }
+        let has_steps = lesson.is_in_course() && !address.embeds() && !state.awaits_console();
         let state = Rc::new(RefCell::new(state));
         self.print_listener = Some(paper::listen(Rc::clone(&state)));
         let on_change = ctx.link().callback(|()| Message::Changed);
         let player = Player::new(state.clone(), site.theme, on_change);
         let lesson = OpenLesson { state, player };
-        (self.lesson, self.draw_activity) = (Ok(lesson.clone()), draw);
-        self.perform_all(ctx, &lesson, effects);
+        self.draw_activity = draw;
+        if has_steps && splash::is_shown() {
+            self.rehearsal = Some(Rehearsal { lesson, effects });
+            send_later(ctx, Msg::Rehearse(0));
+        } else {
+            self.show(ctx, &lesson, effects);
+        }
+    }
+
+    fn show(&mut self, ctx: &Context<Self>, lesson: &OpenLesson, effects: Vec<Effect>) {
+        self.lesson = Ok(lesson.clone());
+        self.perform_all(ctx, lesson, effects);
     }
 
     /// Gives the state machine a message; returns whether the page is to be drawn again.

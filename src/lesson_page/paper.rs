@@ -72,7 +72,11 @@ fn worksheet(state: &LessonState) -> String {
     let (lesson, extras) = (state.lesson(), state.content().extras());
     let opening = opening(lesson, state.session());
     let session = opening.as_ref().unwrap_or(state.session());
-    let sheet = handout::worksheet_with_goals(lesson, session, &dom::base_address(), &extras.goals);
+    // An address on paper has to be typed, so it does without the lesson's own page.
+    let page = dom::base_address();
+    let site = page.strip_suffix(&format!("{}.html", lesson.slug));
+    let sheet =
+        handout::worksheet_with_goals(lesson, session, site.unwrap_or(&page), &extras.goals);
     sheet + &extras.questions
 }
 

@@ -226,6 +226,7 @@ fn recap(props: &Props) -> El {
         .filter(|one| !one.questions.is_empty())
         .map(|_| el("h3").text("Recap"));
     let incidents = outline.and_then(|one| Link::to_incidents(&one.incidents));
+    let briefs = outline.and_then(|one| Link::to_briefs(&one.briefs));
     let playground = el("a")
         .set(
             "href",
@@ -240,6 +241,7 @@ fn recap(props: &Props) -> El {
         .child(el("h3").text("Further reading"))
         .child(blocks(&lesson.0.reading))
         .child(blocks(incidents.as_slice()))
+        .child(blocks(briefs.as_slice()))
         .child(el("p").child(playground))
         .child(onward(props))
 }

@@ -24,6 +24,8 @@ pub struct Stages {
     results: NodeRef,
     /// Of the results, then of the mechanisms, as the player numbers its surfaces.
     canvases: [Option<StageWatch>; 2],
+    /// The element that the observers were given.
+    watched: Option<Element>,
     observers: Option<(Option<SizeWatch>, Option<ScreenWatch>)>,
 }
 
@@ -80,6 +82,10 @@ impl Stages {
             .as_ref()
             .is_some_and(|watch| watch.is_of(&results, panes))
         {
+            // A brief moves the whole stage into its board, and back.
+            if self.watched.replace(whole.clone()).as_ref() != Some(&whole) {
+                self.observers = None;
+            }
             // The old ones let go of the canvases first.
             self.canvases = [None, None];
             self.canvases = [(results, 0), (mechanisms, panes)]

@@ -1,6 +1,7 @@
 //! The studio's markup. Everything below this module loads on demand.
 
 mod board;
+mod brief;
 mod charts;
 mod designs;
 mod follow;
@@ -19,11 +20,12 @@ mod undo_keys;
 use std::cell::Cell;
 
 use faultline_session::Session;
-use futures_util::future::join3;
+use futures_util::future::join;
 use web_sys::File;
 use yew::html::Scope;
 
 use super::LessonPage;
+use super::goal::Loading;
 use super::view::LoadedActivity;
 use crate::app::dom;
 use crate::content::{Unloaded, load_style};
@@ -45,16 +47,31 @@ lazy! { studio_page:
     }
 }
 
+lazy! { studio_brief:
+    fn brief_loader() -> Result<fn(&'static str) -> Loading, Unloaded> {
+        Ok(|slug| Box::pin(brief::load(slug)))
+    }
+}
+
 /// Loads the studio's code and style sheets.
 pub(super) async fn load() -> Result<(), Unloaded> {
-    let (start, style, follow) = join3(
-        starter(),
+    let (start, styles) = join(starter(), load_styles()).await;
+    START.set(Some(start?));
+    styles
+}
+
+async fn load_styles() -> Result<(), Unloaded> {
+    let (style, follow) = join(
         load_style("studio/style.css"),
         load_style("studio/follow.css"),
     )
     .await;
-    START.set(Some(start?));
     style.and(follow)
+}
+
+/// Loads what plays the design briefs of the lesson at a slug.
+pub(super) async fn load_briefs(slug: &'static str) -> Result<LoadedActivity, Unloaded> {
+    brief_loader().await?(slug).await
 }
 
 /// The studio around a session, provided that it has been loaded.

@@ -14,7 +14,7 @@ use super::{
 use crate::app::el::El;
 use crate::app::part::Lazy;
 use crate::app::progress::Progress;
-use crate::app::{Site, progress_dialog};
+use crate::app::{Site, dom, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
 use crate::workspace::door::{Door, Tab};
@@ -143,7 +143,10 @@ lazy! { code_tools:
 
 impl Lazy for CodeTools {
     async fn load() -> Result<&'static Self, Unloaded> {
-        load_code().await
+        let tools = load_code().await;
+        // The editor and the recorder each begin in a task of their own, after the page.
+        dom::defer_update().await;
+        tools
     }
 }
 

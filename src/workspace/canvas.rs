@@ -184,9 +184,13 @@ impl Canvas {
         if let Some(parent) = self.element.parent_element()
             && let Some(parent) = parent.dyn_ref::<HtmlElement>()
         {
-            let _ = parent
-                .style()
-                .set_property("--zoom", &self.zoom.to_string());
+            // Any change would have the page laid out again for the next canvas.
+            let _ = match self.zoom > 1.0 {
+                true => parent
+                    .style()
+                    .set_property("--zoom", &self.zoom.to_string()),
+                false => parent.style().remove_property("--zoom").map(drop),
+            };
         }
         self.resize(width, height, density());
     }

@@ -23,6 +23,7 @@ use faultline_view::picture::Stage;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlCanvasElement, HtmlInputElement};
 use yew::Callback;
 
@@ -66,6 +67,7 @@ struct Inner {
     clock_face: Option<ClockFace>,
     /// Less motion was asked for when time began to run.
     is_stepped: bool,
+    splits_frames: bool,
     /// On screen, as far as the browser has told.
     visible: bool,
     dirty: bool,
@@ -82,6 +84,8 @@ struct Inner {
 struct Surface {
     canvas: Option<Canvas>,
     list: DisplayList,
+    /// The list has yet to be painted on the canvas.
+    is_due: bool,
 }
 
 /// What a frame did to the stage.
@@ -107,6 +111,7 @@ impl Player {
             theme,
             clock_face: None,
             is_stepped: false,
+            splits_frames: false,
             visible: true,
             dirty: true,
             resized: true,
@@ -292,7 +297,7 @@ impl Player {
         let owner = Rc::clone(&inner.owner);
         let owner = owner.borrow();
         if !owner.playback().session().needs_recording() {
-            inner.paint(owner.playback());
+            inner.paint(owner.playback(), false);
         }
     }
 
@@ -302,6 +307,12 @@ impl Player {
         let mut inner = self.0.borrow_mut();
         inner.visible = visible;
         inner.request();
+    }
+
+    /// While time runs, has each canvas painted in a task of its own, and so shown one frame later.
+    /// Without a graphics card, a canvas is rasterised in the task that paints it.
+    pub fn set_splits_frames(&self, splits_frames: bool) {
+        self.0.borrow_mut().splits_frames = splits_frames;
     }
 
     /// The canvases may have another size. Browsers tell of the first one, too, after it was
@@ -343,6 +354,11 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
             inner.lateness.of(Extra::SidePictures),
         )
     };
+    for (index, surface) in inner.borrow().surfaces.iter().enumerate() {
+        if surface.is_due {
+            spawn_local(paint_later(Rc::downgrade(&inner), index));
+        }
+    }
     let mut did = Extra::None;
     for (slot, may_rest) in &due {
         if *may_rest && slot.is_resting(now_ms) {
@@ -365,6 +381,19 @@ fn frame(inner: &Weak<RefCell<Inner>>, now_ms: f64) {
     }
     if let Some(on_change) = on_change {
         on_change.emit(());
+    }
+}
+
+/// Paints a surface in a task of its own, unless a later frame has done so by then.
+async fn paint_later(inner: Weak<RefCell<Inner>>, index: usize) {
+    dom::yield_to_browser().await;
+    let Some(inner) = inner.upgrade() else { return };
+    let inner = &mut *inner.borrow_mut();
+    let surface = &mut inner.surfaces[index];
+    if std::mem::take(&mut surface.is_due)
+        && let Some(canvas) = &surface.canvas
+    {
+        canvas.paint(&surface.list, inner.theme);
     }
 }
 
@@ -440,7 +469,7 @@ impl Inner {
                 is_update_due: self.take_update_if_due(now_ms),
             };
         }
-        self.paint(playback);
+        self.paint(playback, self.splits_frames && playback.is_playing());
         self.last_paint_ms = now_ms;
         let has_stopped = was_busy && !playback.is_busy();
         if has_stopped {
@@ -462,7 +491,7 @@ impl Inner {
         is_due
     }
 
-    fn paint(&mut self, playback: &Playback) {
+    fn paint(&mut self, playback: &Playback, is_split: bool) {
         self.dirty = false;
         // Asking for a size makes the browser lay the page out, so it is asked only when due.
         let resized = std::mem::take(&mut self.resized);
@@ -509,7 +538,10 @@ impl Inner {
             if let Some((_, overlay)) = overlays.find(|(first, _)| *first <= index) {
                 overlay(index, moving, list);
             }
-            canvas.paint(list, self.theme);
+            surface.is_due = is_split && is_shown;
+            if !surface.is_due {
+                canvas.paint(list, self.theme);
+            }
         }
         self.show_time(playback);
     }

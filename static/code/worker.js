@@ -148,6 +148,8 @@ let latestId = 0;
 let cursor = 0;
 /** @type {Uint8Array | undefined} The latest request, once it has been answered. */
 let answered;
+/** @type {ReturnType<typeof tape> | undefined} */
+let latestTape;
 
 /**
  * @param {number} id
@@ -157,7 +159,8 @@ async function answer(id, request) {
   latestId = id;
   answered = undefined;
   // Tapes only save time, so the engine steps in when one cannot be read.
-  const recorded = await tape(request).catch(() => undefined);
+  latestTape = tape(request).catch(() => undefined);
+  const recorded = await latestTape;
   /** @param {Uint8Array<ArrayBuffer>} bytes */
   const reply = (bytes) => {
     postMessage({ id, bytes }, { transfer: [bytes.buffer] });
@@ -247,7 +250,13 @@ async function withEngine(id, work) {
 
 function preload() {
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  if (!connection?.saveData) setTimeout(() => ensureEngine().then(follow), PRELOAD_DELAY_MS);
+  if (connection?.saveData) return;
+  setTimeout(async () => {
+    // On a slow link, the stage may still be waiting for its tape.
+    await latestTape;
+    await ensureEngine();
+    follow();
+  }, PRELOAD_DELAY_MS);
 }
 
 addEventListener("message", ({ data }) => {

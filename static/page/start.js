@@ -1,25 +1,44 @@
 // Starts the page: loads the program, says so while it does, and says what went wrong if it fails.
 // A script of its own, because the page's security policy forbids inline ones.
 
+import { followFragment, home, lessons, route } from "./address.js";
+import { setting, showStill } from "./still.js";
+
 // The folder of this version of the site: program, lessons and looks.
 const site = new URL("..", import.meta.url);
 // Empty while one works on it.
 const published = document.querySelector("meta[name=version]").content;
 
-// The program begins with this file; see src/content.rs. A preload would do, but the browser warns
-// of one that a slow device has not used after three seconds.
-const courseIndex = fetch(new URL("course/index.bin", site));
-courseIndex.catch(() => {}); // The program reports it.
-Object.assign(window, { courseIndex });
+// Asks for a file that the program begins with; see src/content.rs. A preload would do, but the
+// browser warns of one that a slow device has not used after three seconds.
+function prefetchCourse(file) {
+  const response = fetch(new URL(`course/${file}`, site));
+  response.catch(() => {}); // The program reports it.
+  window.courseFiles = { ...window.courseFiles, [file]: response };
+}
 
-// Replaces the home page's introduction with a lesson's own, to be read while it loads.
+let titlesRequest;
+const allTitles = () => (titlesRequest ??= fetch(new URL("course/titles.json", site)).then((file) => file.json()));
+
+// Shows a still if the address is that of a lesson's first step, and says whether it did.
+async function showOpening() {
+  const [{ slug, query }, former] = [route(), document.getElementById("main")];
+  // Unlike a playground's name, a lesson's begins with its number.
+  if (query || !/^\d+-/.test(slug)) return false;
+  const isLesson = lessons.length ? lessons.includes(slug) : Object.hasOwn(await allTitles(), slug);
+  return isLesson && route().slug === slug && showStill(site, slug, former);
+}
+
+// Replaces the home page's introduction with a lesson's first step, or else with a few words on what
+// is loading.
 async function preview(lesson, isAtStart) {
   const starting = document.getElementById("starting");
   starting.classList.add("preview");
   const [heading, subtitle] = starting.querySelectorAll("h1, .lede");
   heading.textContent = subtitle.textContent = "";
-  const titles = await allTitles;
-  if (!Object.hasOwn(titles, lesson)) return;
+  if (await showOpening()) return;
+  const titles = await allTitles();
+  if (!Object.hasOwn(titles, lesson) || !starting.isConnected) return;
   [heading.textContent] = titles[lesson];
   if (!isAtStart) return;
   const response = await fetch(new URL(`course/${lesson}.txt`, site));
@@ -35,7 +54,7 @@ async function preview(lesson, isAtStart) {
 // What does not load may have gone with this version of the site, when there is a newer one. Then
 // the page begins again, once, with the run that its address holds.
 async function beginAgain() {
-  const now = await fetch(location.pathname, { cache: "no-store" });
+  const now = await fetch(home, { cache: "no-store" });
   const page = new DOMParser().parseFromString(await now.text(), "text/html");
   const newer = page.querySelector("meta[name=version]")?.content;
   if (!newer || newer === published || sessionStorage.getItem("faultline.newer") === newer) return;
@@ -93,21 +112,43 @@ async function guardStorage() {
 const isWebKit = /AppleWebKit\/(?!.*Chrom(e|ium)\/)/.test(navigator.userAgent) || navigator.vendor?.startsWith("Apple");
 if (isWebKit) guardStorage().catch(() => {}); // An error counts as a refusal.
 
-try {
-  const theme = localStorage.getItem("faultline.theme");
-  if (["light", "dark", "projector"].includes(theme)) document.documentElement.dataset.theme = theme;
-} catch {} // Nothing is kept here.
+const theme = setting("theme");
+if (["light", "dark", "projector"].includes(theme)) document.documentElement.dataset.theme = theme;
 
-const [, lesson, run] = /^#\/([\w-]+)(.*)/.exec(location.hash) ?? [];
-const allTitles = lesson && fetch(new URL("course/titles.json", site)).then((response) => response.json());
-if (lesson) preview(lesson, !run).catch(() => {}); // It only passes the time.
+followFragment();
+const { slug: lesson, query } = route();
+// The program works without either.
+if (lesson) preview(lesson, !query).catch(() => {});
+window.addEventListener("hashchange", () => showOpening().catch(() => {}));
+
+prefetchCourse("index.bin");
+if (lessons.includes(lesson)) prefetchCourse(`${lesson}.bin`);
+
+// Waits until the first words are on the screen, where the browser tells, but never for long.
+function firstPaint() {
+  const type = "largest-contentful-paint";
+  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes(type)) return;
+  return new Promise((resolve) => {
+    const observer = new PerformanceObserver((paints) => {
+      if (paints.getEntries().every(({ id }) => id === "progress")) return;
+      observer.disconnect();
+      resolve();
+    });
+    observer.observe({ type, buffered: true });
+    setTimeout(resolve, 700);
+  });
+}
 
 // The published program's main module, with the part that this address needs close behind it.
 async function downloadProgram() {
   const modules = ["loader.js", "app.js"].map((name) => import(new URL(name, site)));
+  const part = lesson ? allTitles().then((titles) => titles[lesson]?.[1], () => {}) : Promise.resolve("course_page");
+  // On a slow link, crates/xtask/src/head-start.js has requested it. On a fast one, unpacking it
+  // would hold up a page that can already be read.
+  const isReadable = !query && (!lesson || lessons.includes(lesson));
+  if (isReadable && !document.querySelector("link[href$='/app.bin']")) await firstPaint();
   const [{ download, prefetch }] = await Promise.all(modules);
   const main = download("app");
-  const part = lesson ? allTitles.then((titles) => titles[lesson]?.[1]) : Promise.resolve("course_page");
   // The first words go first. On a slow connection the main module is still arriving by then.
   part.then((name) => setTimeout(prefetch, 300, name)).catch(() => {});
   return main;

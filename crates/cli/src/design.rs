@@ -66,17 +66,22 @@ fn read(path: &Path) -> Result<String, Failure> {
             did_you_mean(name.trim_end_matches(".toml"), examples())
         )));
     }
+    Ok(in_file(path)?.to_toml())
+}
+
+/// The design in the file that `--design` names.
+pub fn in_file(path: &Path) -> Result<Design, Failure> {
+    let name = path.to_string_lossy();
     let text = input::text(path, "a design", FILE_BYTES_MAX)
         .map_err(|why| Failure::Refused(format!("--design: cannot read {name}: {why}")))?;
-    let design = Design::parse(&text).map_err(|error| {
+    Design::parse(&text).map_err(|error| {
         let line = error.line.map(|line| format!(":{line}"));
         Failure::Refused(format!(
             "{name}{}: {}",
             line.unwrap_or_default(),
             error.message
         ))
-    })?;
-    Ok(design.to_toml())
+    })
 }
 
 /// Refuses a design that stands where its system should, as in `faultline run shop.toml`.

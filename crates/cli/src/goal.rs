@@ -1,13 +1,17 @@
 //! `faultline goal`: lists a lesson's goals, or plays an attempt at one.
 
+mod brief;
 mod incident;
 
+pub use brief::link_to;
+
 use std::io::Write;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_course::Address;
 use faultline_course::author::{goals_of, incident_of};
-use faultline_course::goal::{Board, Goal, Headless, Subject};
+use faultline_course::goal::{Board, Goal, Headless, Kind, Line, Subject};
 use faultline_systems::Lab;
 use faultline_systems::text::readable;
 
@@ -20,6 +24,8 @@ use crate::lint::Engine;
 /// The list has a link that opens each goal, to set as homework. An attempt shows the checklist and
 /// the moves on offer wherever time waits, and then the verdict and a link. The exit code is 1 if
 /// the attempt does not win.
+///
+/// For a design brief, it tests the starter or the design of --design, with any settings changed.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
@@ -33,6 +39,17 @@ pub struct Args {
     /// Play the goal's own solution.
     #[arg(long, requires = "goal", conflicts_with = "moves")]
     solution: bool,
+    /// For a design brief: the file with the design to test.
+    #[arg(
+        long,
+        value_name = "FILE",
+        requires = "goal",
+        conflicts_with = "solution"
+    )]
+    design: Option<PathBuf>,
+    /// For a design brief: the output format.
+    #[arg(long, value_enum, default_value_t = Format::Text, requires = "goal")]
+    format: Format,
     /// Also show an expression's value wherever time waits.
     #[arg(long, value_name = "EXPRESSION", requires = "goal")]
     show: Vec<String>,
@@ -43,11 +60,18 @@ pub struct Args {
     lessons: LessonsFolder,
 }
 
+#[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
+enum Format {
+    Text,
+    Json,
+}
+
 const EXAMPLES: &str = "\
 Examples:
   faultline goal 09-bully
   faultline goal 09-bully pings \"crash 3\" \"crash 2\" --show leader
-  faultline goal 09-bully slow timeout=4s";
+  faultline goal 09-bully slow timeout=4s
+  faultline goal 81-launch-day design --design mine.toml";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = args
@@ -67,6 +91,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         return Ok(ExitCode::SUCCESS);
     };
     let goal = named(&goals, id)?;
+    if goal.kind() == Kind::Design {
+        return brief::command(args, &course, goal, out);
+    } else if args.design.is_some() || args.format != Format::Text {
+        return Err(Failure::Refused(format!(
+            "goal {id} is not a design brief, so --design and --format do not apply"
+        )));
+    }
     let mut attempt =
         Headless::open(&course, goal, &goal.start, Some(&Engine)).map_err(Failure::refused)?;
     let (script, mut written) = (
@@ -106,13 +137,7 @@ pub fn named<'a>(goals: &'a [Goal], id: &str) -> Result<&'a Goal, Failure> {
 fn write_moment(args: &Args, attempt: &Headless, out: &mut dyn Write) -> Result<(), Failure> {
     let (board, lab) = (attempt.board(), attempt.session().lab(0));
     writeln!(out, "At {}", readable(lab.now()))?;
-    for line in &board.checklist {
-        writeln!(
-            out,
-            "  {}",
-            format!("[{}] {}  {}", line.mark.name(), line.says, line.shows).trim_end()
-        )?;
-    }
+    write_checklist(board.checklist.iter(), out)?;
     for expression in &args.show {
         writeln!(
             out,
@@ -151,6 +176,17 @@ fn write_moment(args: &Args, attempt: &Headless, out: &mut dyn Write) -> Result<
         .filter(|_| !board.offers.is_empty() || !board.dials.is_empty());
     if let Some(next) = next.or(board.button.as_deref()) {
         writeln!(out, "> {next}")?;
+    }
+    Ok(())
+}
+
+fn write_checklist<'a>(
+    lines: impl Iterator<Item = &'a Line>,
+    out: &mut dyn Write,
+) -> Result<(), Failure> {
+    for line in lines {
+        let text = format!("[{}] {}  {}", line.mark.name(), line.says, line.shows);
+        writeln!(out, "  {}", text.trim_end())?;
     }
     Ok(())
 }

@@ -42,7 +42,8 @@ use crate::output::json;
 ///
 /// An exercise's tests are those of the web app, and only the program of a hand-in counts: a link's
 /// own parameters and faults are ignored. For a goal, a link's moves are replayed under the lesson's
-/// own rules. Each hand-in runs in a process of its own, so one that loops or cannot be read does
+/// own rules, and for a brief its design is tested.
+/// Each hand-in runs in a process of its own, so one that loops or cannot be read does
 /// not affect the others.
 ///
 /// The exit code is 0 if every hand-in passes, 1 if any does not, and 2 for an invalid call.
@@ -51,7 +52,7 @@ use crate::output::json;
 pub struct Args {
     #[command(flatten)]
     task: Task,
-    /// Programs (.py, .star), links, text files with links, run files, backup files, or folders or
+    /// Programs (.py, .star), links, text files with links, run files, design files, backup files, or folders or
     /// zip files of these, such as Canvas and Moodle export.
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<String>,

@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
+use faultline_compiler::{brief_step_of, solution_in_words};
 use faultline_course::author::{Files, goals_of, questions_of, sweeps_of};
 use faultline_course::sweep::Curves;
 use faultline_course::{Lesson, handout, html};
@@ -53,7 +54,10 @@ Examples:
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, sources) = args.lessons.only(&args.lesson)?;
     let lesson = &course.lessons[0];
-    let goals = goals_of(sources.files(), lesson);
+    let mut goals = goals_of(sources.files(), lesson);
+    for goal in &mut goals {
+        goal.solution = solution_in_words(goal);
+    }
     let ids: Vec<_> = goals.iter().map(|goal| goal.id.clone()).collect();
     let mut body = match args.key {
         true => handout::key_with_goals(lesson, &goals),
@@ -72,7 +76,10 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
                 &format!("<article class=handout><section>{heading}{figure}</section></article>");
         }
     }
-    body += &handout::closing_questions(&questions_of(sources.files(), lesson), args.key);
+    // A brief's closing questions are about its answer.
+    if args.key || brief_step_of(sources.files(), lesson).is_none() {
+        body += &handout::closing_questions(&questions_of(sources.files(), lesson), args.key);
+    }
     out.write_all(html::document(&lesson.title, CSS, &body).as_bytes())?;
     Ok(ExitCode::SUCCESS)
 }

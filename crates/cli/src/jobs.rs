@@ -86,6 +86,12 @@ pub struct Parallelism {
 }
 
 impl Parallelism {
+    /// How many jobs run at once.
+    pub fn count(&self) -> usize {
+        self.jobs
+            .map_or_else(rayon::current_num_threads, usize::from)
+    }
+
     /// Runs jobs, with a progress bar if standard error is a terminal. Results are in their order.
     pub fn run<W: Work>(&self, jobs: &[W]) -> Result<Vec<Result<W::Report, Aborted>>, Failure> {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.map_or(0, usize::from));

@@ -29,7 +29,21 @@ const INCIDENT: [(&str, &str); 5] = [
     ("incident.toml", include_str!("new/incident/incident.toml")),
     ("protocol.py", include_str!("new/incident/protocol.py")),
 ];
-/// The built-in track that is no place for an ordinary lesson.
+const BRIEF: [(&str, &str); 5] = [
+    ("lesson.toml", include_str!("new/brief/lesson.toml")),
+    ("lesson.md", include_str!("new/brief/lesson.md")),
+    ("goals.toml", include_str!("new/brief/goals.toml")),
+    (
+        "starter.design.toml",
+        include_str!("new/brief/starter.design.toml"),
+    ),
+    (
+        "solution.design.toml",
+        include_str!("new/brief/solution.design.toml"),
+    ),
+];
+/// The built-in tracks that are no place for an ordinary lesson.
+const BRIEFS_TRACK: &str = "briefs";
 const INCIDENTS_TRACK: &str = "incidents";
 const PROTOCOL_LESSON: [(&str, &str); 8] = [
     ("lesson.toml", include_str!("new/protocol/lesson.toml")),
@@ -44,7 +58,7 @@ const PROTOCOL_LESSON: [(&str, &str); 8] = [
     ("solution.py", include_str!("new/protocol/solution.py")),
     ("tests.toml", include_str!("new/protocol/tests.toml")),
 ];
-/// Numbers from here on are not used by built-in lessons.
+/// Numbers from here to 80 are not used by built-in lessons.
 const FIRST_NUMBER: u32 = 60;
 
 /// Start a lesson, with a goal, a small exercise and its tests.
@@ -67,6 +81,9 @@ pub struct Args {
     /// Start an incident, in which the learner is on call: a shop that does not recover.
     #[arg(long, conflicts_with = "protocol")]
     incident: bool,
+    /// Start a design brief, which is solved in the studio: a box office that must survive a crash.
+    #[arg(long, conflicts_with_all = ["protocol", "incident"])]
+    brief: bool,
 }
 
 const EXAMPLES: &str = "\
@@ -74,6 +91,7 @@ Examples:
   faultline new payments
   faultline new ring --protocol
   faultline new checkout --incident
+  faultline new tickets --brief
   faultline new \"Chain replication\" --lessons my-course";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
@@ -88,7 +106,11 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let selection = Selection::new(files, course::built_in()?);
     let (slug, title) = name(&args.name, &selection)?;
     let mut tracks = selection.tracks().into_iter().map(|track| track.id);
-    let track = tracks.rfind(|id| args.incident || id != INCIDENTS_TRACK);
+    let track = tracks.rfind(|id| match id.as_str() {
+        INCIDENTS_TRACK => args.incident,
+        BRIEFS_TRACK => args.brief,
+        _ => true,
+    });
 
     let system = numbered(&slug).map_or("", |(_, name)| name);
     if (args.protocol || args.incident) && faultline_systems::find(system).is_some() {
@@ -99,6 +121,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let templates: &[_] = match (args.incident, args.protocol) {
         (true, _) => &INCIDENT,
         (_, true) => &PROTOCOL_LESSON,
+        _ if args.brief => &BRIEF,
         _ => &LESSON,
     };
 

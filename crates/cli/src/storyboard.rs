@@ -3,6 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
+use faultline_compiler::solution_in_words;
 use faultline_course::author::{goals_of, questions_of};
 use faultline_course::goal::{Goal, Headless};
 use faultline_course::handout::closing_questions;
@@ -96,7 +97,10 @@ fn solved(course: &Course, goal: &Goal, size: Size) -> Result<String, Failure> {
         ));
     }
     lines.extend(goal.hints.iter().map(|hint| format!("Hint: {hint}")));
-    lines.push(format!("A solution: {}", goal.solution.join("; ")));
+    lines.push(format!(
+        "A solution: {}",
+        solution_in_words(goal).join("; ")
+    ));
     lines.extend(match board.verdict {
         Some(verdict) => Some(format!("{} {}", verdict.heading, verdict.reason)),
         None => played

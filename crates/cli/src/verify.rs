@@ -1,8 +1,11 @@
-//! `faultline verify`: tests the test suites.
+//! `faultline verify`: tests the test suites and the design briefs.
+
+mod briefs;
 
 use std::io::Write;
 use std::process::ExitCode;
 
+use faultline_compiler::answer_keys_of;
 use faultline_course::Lesson;
 use faultline_course::suite::{Harmless, Options, Report, Role, Specimen, Suite, Verdict};
 use faultline_script::{Mutant, mutants};
@@ -13,17 +16,18 @@ use crate::failure::{Failure, one_line};
 use crate::jobs::{Aborted, Job, Parallelism};
 use crate::program::UNNAMED;
 
-/// Test the exercises' test suites.
+/// Test the exercises' test suites, and the design briefs.
 ///
 /// Each suite must accept its solution and the right programs in `tests.toml`, and reject the
-/// starter and the wrong ones. The exit code is 0 if there are no problems, and 1 otherwise.
+/// starter and the wrong ones. A brief must be won by its solutions, and not without its idea.
+/// The exit code is 0 if there are no problems, and 1 otherwise.
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
 pub struct Args {
     /// The lessons to verify; defaults to all.
     #[arg(value_name = "LESSON")]
     slugs: Vec<String>,
-    /// Verify only this exercise.
+    /// Verify only this exercise or brief.
     #[arg(long, value_name = "ID", requires = "slugs")]
     step: Option<String>,
     /// Run the solution on this many seeds in every scenario.
@@ -32,10 +36,16 @@ pub struct Args {
     /// Also mutate the solution mechanically. Each mutant must fail, or be listed as harmless.
     #[arg(long)]
     mutants: bool,
+    /// Also search each brief for tricks among this many random designs; --mutants tries 200.
+    #[arg(long, value_name = "NUMBER", value_parser = clap::value_parser!(u32).range(1..=100_000))]
+    designs: Option<u32>,
+    /// Selects those random designs.
+    #[arg(long, value_name = "NUMBER", default_value_t = 1, requires = "designs")]
+    seed: u64,
     /// Try nothing but the solution, or with --mutants nothing but its mutants.
     #[arg(long)]
     solution_only: bool,
-    /// Print what happened to every program, not only the problems.
+    /// Print what happened to every program or design, not only the problems.
     #[arg(long, short)]
     verbose: bool,
     #[command(flatten)]
@@ -48,16 +58,25 @@ const EXAMPLES: &str = "\
 Examples:
   faultline verify
   faultline verify 34-cut-cable --mutants
-  faultline verify 34-cut-cable --seeds 200 --solution-only";
+  faultline verify 34-cut-cable --seeds 200 --solution-only
+  faultline verify 81-launch-day --designs 200";
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
-    let course = match &args.slugs[..] {
-        [slug] => args.lessons.course_with_lesson(slug)?.0,
-        _ => args.lessons.course_if_any()?,
+    let (course, sources) = match &args.slugs[..] {
+        [slug] => args.lessons.course_with_lesson(slug)?,
+        _ => args.lessons.course_and_sources()?,
     };
-    let mut suites = Vec::new();
+    let (mut suites, mut keys) = (Vec::new(), Vec::new());
+    let keys_of = |lesson: &Lesson| answer_keys_of(sources.files(), lesson);
     for slug in &args.slugs {
         let lesson = lesson_named(&course, slug)?;
+        let mut own = keys_of(lesson);
+        own.retain(|key| args.step.as_ref().is_none_or(|id| *id == key.goal.id));
+        // The studio runs no programs, so a lesson never has both briefs and exercises.
+        if !own.is_empty() {
+            keys.extend(own);
+            continue;
+        }
         // This also reports a lesson without exercises.
         let asked = suite_of(lesson, args.step.as_deref())?;
         let is_asked = |(_, suite): &(_, Suite)| args.step.is_none() || *suite == asked;
@@ -65,6 +84,7 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     }
     if args.slugs.is_empty() {
         suites.extend(course.lessons.iter().flat_map(suites_of));
+        keys.extend(course.lessons.iter().flat_map(keys_of));
     }
     let mut problems = 0;
     for (lesson, suite) in &suites {
@@ -76,38 +96,52 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         if args.mutants {
             findings.extend(try_mutants(args, lesson, suite)?);
         }
-        for finding in findings {
-            problems += usize::from(finding.is_err());
-            let line = match finding {
-                Err(problem) => format!("problem: {problem}"),
-                Ok(_) if !args.verbose => continue,
-                Ok(note) => note,
-            };
-            writeln!(
-                out,
-                "{}, step {}: {}",
-                lesson.slug,
-                suite.step,
-                one_line(&line)
-            )?;
-        }
-        out.flush()?;
+        problems += write_findings(args, &lesson.slug, &suite.step, &findings, out)?;
+    }
+    for key in &keys {
+        let findings = briefs::findings(args, &course, key)?;
+        problems += write_findings(args, &key.goal.start.lesson, &key.goal.id, &findings, out)?;
     }
     let summary = if problems == 0 {
         "no problems".to_owned()
     } else {
         pluralise(problems, "problem")
     };
-    writeln!(
-        out,
-        "{} verified: {summary}",
-        pluralise(suites.len(), "suite")
-    )?;
+    let verified = match (suites.len(), keys.len()) {
+        (suites, 0) => pluralise(suites, "suite"),
+        (0, briefs) => pluralise(briefs, "brief"),
+        (suites, briefs) => format!(
+            "{} and {}",
+            pluralise(briefs, "brief"),
+            pluralise(suites, "suite")
+        ),
+    };
+    writeln!(out, "{verified} verified: {summary}")?;
     Ok(ExitCode::from(u8::from(problems > 0)))
 }
 
-/// What happened to a program: as it should, or a problem.
+/// What happened to a program or a design: as it should, or a problem.
 type Finding = Result<String, String>;
+
+/// Returns how many of them are problems.
+fn write_findings(
+    args: &Args,
+    slug: &str,
+    step: &str,
+    findings: &[Finding],
+    out: &mut dyn Write,
+) -> Result<usize, Failure> {
+    for finding in findings {
+        let line = match finding {
+            Err(problem) => &format!("problem: {problem}"),
+            Ok(_) if !args.verbose => continue,
+            Ok(note) => note,
+        };
+        writeln!(out, "{slug}, step {step}: {}", one_line(line))?;
+    }
+    out.flush()?;
+    Ok(findings.iter().filter(|one| one.is_err()).count())
+}
 
 fn suites_of(lesson: &Lesson) -> impl Iterator<Item = (&Lesson, Suite)> {
     let steps = lesson.steps.iter();

@@ -21,7 +21,7 @@ const LAYERS: [&str; 6] = [
 /// The crates there that neither this one nor the engine builds on. A test in xtask checks that.
 const UNRELATED: &str = include_str!("unrelated.txt");
 /// The parts of a crate that are compiled into it.
-const PARTS: [&str; 4] = ["Cargo.toml", "build.rs", "python", "src"];
+const PARTS: [&str; 5] = ["Cargo.toml", "build.rs", "fonts", "python", "src"];
 
 fn main() -> io::Result<()> {
     let mut hash = XxHash64::with_seed(0);

@@ -7,7 +7,7 @@ mod sweep;
 mod usage;
 
 use std::fmt::Write as _;
-use std::path::PathBuf;
+use std::path::{self, Path, PathBuf};
 
 use anyhow::{Context as _, Result, bail, ensure};
 use clap::Args;
@@ -43,15 +43,25 @@ pub struct Options {
     /// Measure the studio on the finished page instead, and fail if it misses a budget.
     #[arg(long, conflicts_with_all = ["wasm", "page", "nodes", "long_runs"])]
     studio: bool,
-    /// Measure `faultline test` instead, with a Go node in real time and under WASI.
-    #[arg(long, conflicts_with_all = ["wasm", "page"])]
+    /// Measure `faultline test` instead, on every Gossip Glomers challenge.
+    #[arg(long, group = "command_line", conflicts_with_all = ["wasm", "page"])]
     nodes: bool,
     /// Measure these systems instead, or all, at one length and at ten times that length.
-    #[arg(long, value_name = "SYSTEM", num_args = 0.., conflicts_with_all = ["wasm", "page", "nodes"])]
+    #[arg(long, group = "command_line", value_name = "SYSTEM", num_args = 0.., conflicts_with_all = ["wasm", "page", "nodes"])]
     long_runs: Option<Vec<String>>,
-    /// With --long-runs, measure this `faultline` rather than build one.
-    #[arg(long, value_name = "FILE", requires = "long_runs")]
+    /// With --nodes or --long-runs, measure this `faultline` rather than build one.
+    #[arg(long, value_name = "FILE", requires = "command_line")]
     program: Option<PathBuf>,
+}
+
+/// The `faultline` to measure: the given one, or else a release build.
+fn command_line(context: &Context, given: Option<&Path>) -> Result<PathBuf> {
+    if let Some(program) = given {
+        return Ok(path::absolute(program)?);
+    }
+    let build = "cargo build --release -p faultline-cli";
+    process::run(&mut process::parsed(build, &context.root))?;
+    Ok(context.target().join("release/faultline"))
 }
 
 /// How long something takes on the page, as `tests/e2e/tests/figures.rs` prints it.
@@ -134,7 +144,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         return long_runs::run(context, systems, options.program.as_deref());
     }
     if options.nodes {
-        return nodes::run(context);
+        return nodes::run(context, options.program.as_deref());
     }
     if options.page {
         return report_page(&of_page(context, "figures", "six minutes")?);

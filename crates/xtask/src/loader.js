@@ -2,7 +2,8 @@
 
 import { XzReadableStream } from "xz-decompress";
 
-const SLICE_MS = 5;
+/** A pack has hundreds of chunks, and it takes a while just to hand one to the compiler. */
+const CHUNKS_PER_TASK = 64;
 
 /** @type {string[][]} The packs of each part, one of which has the part's name. */
 const parts = [];
@@ -35,26 +36,29 @@ export async function download(name) {
   prefetched.delete(name);
   const response = await pending;
   if (!response.ok || !response.body) throw new Error(`${response.url}: ${response.status}`);
-  return new Response(new XzReadableStream(response.body).pipeThrough(inSlices())).arrayBuffer();
+  // A prefetched file would otherwise be decoded in the task that asked for it.
+  await nextTask();
+  const reader = new XzReadableStream(response.body).getReader();
+  const blocks = [];
+  // Each read decodes 64 KB. A whole file at once would freeze a phone for 200 ms.
+  for (let block; (block = (await reader.read()).value); await nextTask()) blocks.push(block);
+  const bytes = new Uint8Array(blocks.reduce((sum, block) => sum + block.length, 0));
+  let at = 0;
+  for (const block of blocks) {
+    bytes.set(block, at);
+    at += block.length;
+  }
+  return bytes.buffer;
 }
 
-/** Passes a stream on, with pauses. Decoding it all at once would freeze a phone for 200 ms. */
-function inSlices() {
-  let since = performance.now();
-  return new TransformStream({
-    async transform(chunk, controller) {
-      controller.enqueue(chunk);
-      if (performance.now() - since < SLICE_MS) return;
-      // Unlike a timer, a message is not throttled in a background tab.
-      const { port1, port2 } = new MessageChannel();
-      await new Promise((resolve) => {
-        port1.onmessage = resolve;
-        port2.postMessage(null);
-      });
-      port1.close();
-      since = performance.now();
-    },
+/** Lets the browser do what is due. Unlike a timer, a message is not throttled in a background tab. */
+async function nextTask() {
+  const { port1, port2 } = new MessageChannel();
+  await new Promise((resolve) => {
+    port1.onmessage = resolve;
+    port2.postMessage(null);
   });
+  port1.close();
 }
 
 /** @type {Map<string | number, Promise<unknown>>} Packs by name, and chunks by number. */
@@ -86,6 +90,7 @@ async function loadPack(name, main) {
     const code = new Uint8Array(pack.buffer, at + 8, pack.getUint32(at + 4));
     chunks.push(once(pack.getUint32(at), () => WebAssembly.instantiate(code, { __wasm_split: main })));
     at += 8 + code.length;
+    if (chunks.length % CHUNKS_PER_TASK === 0) await nextTask();
   }
   await Promise.all(chunks);
 }

@@ -35,7 +35,7 @@ const PRELOAD: [&str; 2] = [
     r#"<link rel="preload" href="app_bg.wasm" as="fetch" type="application/wasm" crossorigin>"#,
     r#"<link rel="modulepreload" href="loader.js">
     <link rel="modulepreload" href="parts.js">
-    <link rel="preload" href="app.bin" as="fetch" crossorigin>"#,
+    <script type="module" src="head-start.js" async fetchpriority="high"></script>"#,
 ];
 
 /// Builds the site.
@@ -129,7 +129,7 @@ fn build_workers(toolchain: &Toolchain, site: &Site) -> Result<()> {
     executable::check_environment(&engine).map_err(|why| anyhow!("the Python engine {why}"))
 }
 
-/// Makes one style sheet of all, and every script small.
+/// Makes one style sheet and one script of those in `page`, and every script small.
 fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()> {
     let page = site.join("page");
     let looks = page.join("style.css");
@@ -140,8 +140,17 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
     }
     fs::rename(bundled, looks)?;
     packages.minify(context, &site.join("article/style.css"))?;
-    let loader = context.root.join("crates/xtask/src/loader.js");
-    packages.bundle_module(context, &loader, &site.join("loader.js"))?;
+    // The first paint waits for this script, and must not wait for its imports as well.
+    let (start, bundled) = (page.join("start.js"), site.join("start.js"));
+    packages.bundle_module(context, &start, &bundled)?;
+    for script in files(&page, "js")? {
+        fs::remove_file(script)?;
+    }
+    fs::rename(bundled, start)?;
+    for name in ["loader.js", "head-start.js"] {
+        let script = context.root.join("crates/xtask/src").join(name);
+        packages.bundle_module(context, &script, &site.join(name))?;
+    }
     for script in files(site, "js")? {
         if script != site.join(SERVICE_WORKER) {
             packages.minify(context, &script)?;

@@ -4,7 +4,7 @@
 //! | --- | --- |
 //! | `index.html`, and everything in `static/` | as it stands |
 //! | `app.js`, `app_bg.wasm` | the page's program |
-//! | `course/` | the lessons |
+//! | `course/` | the lessons, and for the tests their stills |
 //! | `code/` | the editor and the engine for learner code |
 //! | `code/tapes/`, `read/` | for the tests: the tapes and articles, which `serve` makes on demand |
 //! | `history/checker*` | the history checker |

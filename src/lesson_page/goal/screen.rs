@@ -88,14 +88,7 @@ impl GoalView<'_> {
     }
 
     pub fn hint(&self) -> Option<El> {
-        let (label, hint) = self.active.hint()?;
-        Some(
-            el("p")
-                .class("feedback")
-                .id("hint")
-                .child(el("b").text(label))
-                .child(el("span").text(unbroken(hint))),
-        )
+        self.active.hint().map(hint_line)
     }
 
     /// The task, and what has come of the attempt.
@@ -143,6 +136,14 @@ impl GoalView<'_> {
         let on_press = self.page.link.callback(Message::Press);
         Some(vote::view(&tally, &on_press))
     }
+}
+
+pub fn hint_line((label, hint): (String, &str)) -> El {
+    el("p")
+        .class("feedback")
+        .id("hint")
+        .child(el("b").text(label))
+        .child(el("span").text(unbroken(hint)))
 }
 
 fn verdict(heading: &str, verdict: &Verdict, was_only_watched: bool) -> El {

@@ -2,6 +2,7 @@
 
 use faultline_design::Item;
 use faultline_page::Message;
+use faultline_page::brief::Pointer;
 use faultline_page::state::ViewChoice;
 use faultline_page::studio::{StudioMessage, placing};
 use faultline_studio::picture::Layout;
@@ -56,6 +57,7 @@ impl StudioView<'_> {
             .child(edited)
             .child_some(other.map(edit_other))
             .child(self.page.stage());
+        let (kinds, pointer) = (studio.rules().kinds(), self.pointer);
         let viewport = el("div")
             .id("viewport")
             .flag("data-scrolls", overflow != [None; 2])
@@ -63,9 +65,13 @@ impl StudioView<'_> {
             .child(sheet);
         el("div")
             .class("board")
+            .key("board")
             .child_some(self.pane_switch())
             .child(viewport)
-            .child(html! { <Palette sender={sender.clone()} /> })
+            .child_some(
+                (!kinds.is_empty())
+                    .then(|| html! { <Palette {kinds} {pointer} sender={sender.clone()} /> }),
+            )
     }
 
     fn buttons(&self) -> Option<El> {
@@ -145,6 +151,7 @@ impl StudioView<'_> {
             .set("type", "button")
             .set("data-item", design.id(item))
             .set_some("data-drop", drop)
+            .flag("data-pointed", self.pointer == Some(Pointer::Item(item)))
             .set_some(
                 "id",
                 (studio.last_selected() == Some(item)).then_some("selected-item"),

@@ -14,7 +14,12 @@ use crate::app::icon::Icon;
 const ROWS_MAX: usize = 300;
 
 /// The whole panel, with the steps at the cursor marked.
-pub(super) fn panel(following: &Following, now: Time, send: Callback<FollowIntent>) -> Html {
+pub(super) fn panel(
+    following: &Following,
+    now: Time,
+    shows_remedy: bool,
+    send: Callback<FollowIntent>,
+) -> Html {
     let report = following.report();
     let title = report.map_or("Follow a request", |report| &report.title);
     let close = button("follow-close", Icon::Cross, "Stop following")
@@ -43,7 +48,12 @@ pub(super) fn panel(following: &Following, now: Time, send: Callback<FollowInten
         .child(chooser(following, &send))
         .child(summary)
         .child_some(steps.map(|steps| causes(steps, now, &send)))
-        .child_some(report.and_then(|report| report.remedy.clone()).map(remedy))
+        .child_some(
+            report
+                .and_then(|report| report.remedy.clone())
+                .filter(|_| shows_remedy)
+                .map(remedy),
+        )
         .child_some(report.map(|report| waterfall(&report.waterfall, now, &send)))
         .into()
 }

@@ -1,12 +1,13 @@
 //! The settings of a part or a connection, and what else can be done to it.
 
 use faultline_design::{Design, Item, Kind, Setting};
-use faultline_page::studio::{Edit, MachineFault, StudioMessage};
+use faultline_page::brief::Pointer;
+use faultline_page::studio::{Edit, EditRules, MachineFault, StudioMessage};
 use faultline_sharing::Address;
 use yew::prelude::*;
 
 use super::sender::Sender;
-use super::setting::{control, text_field};
+use super::setting::{control, fact, text_field};
 use crate::app::el::{El, button, button_of, el};
 use crate::app::icon::Icon;
 use crate::content::LessonRef;
@@ -19,6 +20,8 @@ pub struct Props {
     pub faults: Vec<MachineFault>,
     /// The setting that was given something that it does not allow, and why not.
     pub invalid: Option<(&'static str, AttrValue)>,
+    pub rules: EditRules,
+    pub pointer: Option<Pointer>,
     pub sender: Sender,
 }
 
@@ -39,7 +42,9 @@ pub fn Inspector(props: &Props) -> Html {
         Item::Part(part) => Some(part),
         Item::Connection(_) => None,
     };
-    let can_remove = !matches!(item, Item::Connection(index) if design.disconnect(index).is_err());
+    let is_free = props.rules.is_free();
+    // In the free studio, a part that cannot go says why not.
+    let can_remove = is_free && part.is_some() || props.allows(&Edit::Remove(item));
     let remove = can_remove.then(|| {
         button_of("btn quiet", "Remove")
             .id("remove-item")
@@ -51,46 +56,83 @@ pub fn Inspector(props: &Props) -> Html {
         .child_some(part.and_then(|part| props.lesson(part)))
         .child_some(remove)
         .child(close);
-    let (main, rest): (Vec<_>, Vec<_>) = design
-        .settings(item)
-        .into_iter()
-        .partition(|setting| setting.is_main);
-    let more = (part.is_some() || !rest.is_empty()).then(|| {
-        el("details")
-            .child(el("summary").id("more-settings").text("More settings"))
-            .child_some(part.map(|part| props.name(part)))
-            .children(rest.iter().map(|setting| props.setting(setting)))
-            .child_some(part.and_then(|part| props.targets(part)))
-    });
     let body = el("div")
         .class("item-body")
-        .child_some(part.map_or_else(|| props.offers(), |part| props.additions(part)))
-        .children(main.iter().map(|setting| props.setting(setting)))
-        .child_some(more);
+        .set_some("tabindex", (!is_free).then_some("0"));
+    let body = match is_free {
+        true => props.all_settings(body, part),
+        false => props.allowed_settings(body, part),
+    };
     el("section")
         .id("item-settings")
         .set("tabindex", "-1")
         .set("aria-labelledby", "item-title")
         .child(head)
         .child(body)
-        .child_some(part.map(|_| props.foot()))
+        .child_some((!props.faults.is_empty()).then(|| props.foot()))
         .into()
 }
 
 impl Props {
-    fn setting(&self, setting: &Setting) -> El {
+    fn allows(&self, edit: &Edit) -> bool {
+        self.rules.allows(&self.design, edit)
+    }
+
+    fn all_settings(&self, body: El, part: Option<usize>) -> El {
+        let (main, rest): (Vec<_>, Vec<_>) = self
+            .design
+            .settings(self.item)
+            .into_iter()
+            .partition(|setting| setting.is_main);
+        let more = (part.is_some() || !rest.is_empty()).then(|| {
+            el("details")
+                .child(el("summary").id("more-settings").text("More settings"))
+                .child_some(part.map(|part| self.name(part)))
+                .children(rest.iter().filter_map(|setting| self.setting(setting)))
+                .child_some(part.and_then(|part| self.targets(part)))
+        });
+        body.child_some(part.map_or_else(|| self.offers(), |part| self.additions(part)))
+            .children(main.iter().filter_map(|setting| self.setting(setting)))
+            .child_some(more)
+    }
+
+    /// A brief allows few settings, so none is folded away. The others can be read.
+    fn allowed_settings(&self, body: El, part: Option<usize>) -> El {
+        let (open, fixed): (Vec<_>, Vec<_>) = self
+            .design
+            .settings(self.item)
+            .into_iter()
+            .partition(|setting| self.rules.range(&self.design, self.item, setting).is_some());
+        let facts = (!fixed.is_empty()).then(|| {
+            el("details")
+                .id("fixed-settings")
+                .flag("open", open.is_empty())
+                .child(el("summary").text("Fixed by the brief"))
+                .child(el("dl").children(fixed.iter().map(fact)))
+        });
+        body.children(open.iter().filter_map(|setting| self.setting(setting)))
+            .child_some(part.map_or_else(|| self.offers(), |part| self.targets(part)))
+            .child_some(facts)
+    }
+
+    fn setting(&self, setting: &Setting) -> Option<El> {
+        let range = self.rules.range(&self.design, self.item, setting)?;
         let (item, name) = (self.item, setting.spec.name);
         let why = self
             .invalid
             .clone()
             .filter(|(invalid, _)| *invalid == name)
             .map(|(_, why)| why);
-        control(
+        let row = control(
             setting,
+            range,
             why,
             &self.sender.with(move |text| Edit::Set(item, name, text)),
+        );
+        Some(
+            row.key(name)
+                .flag("data-pointed", self.pointer == Some(Pointer::Setting(name))),
         )
-        .key(name)
     }
 
     fn name(&self, part: usize) -> El {
@@ -102,9 +144,10 @@ impl Props {
         let offer = |kind: Kind| self.offer(kind, kind.label(), Some(self.item));
         choices(
             "Add here",
-            self.design
-                .offers(self.item)
+            self.rules
+                .kinds()
                 .into_iter()
+                .filter(|kind| self.allows(&Edit::Add(*kind, Some(self.item))))
                 .map(offer)
                 .collect(),
         )
@@ -130,11 +173,8 @@ impl Props {
         let addition = |&(kind, label): &(Kind, &'static str)| {
             // A database's cache goes beside a service that reads from it.
             let place = (!is_database || kind != Kind::Cache).then_some(self.item);
-            let edited = match place {
-                Some(place) => self.design.insert(kind, place),
-                None => self.design.add(kind),
-            };
-            edited.is_ok().then(|| self.offer(kind, label, place))
+            self.allows(&Edit::Add(kind, place))
+                .then(|| self.offer(kind, label, place))
         };
         choices("Add", kinds.iter().filter_map(addition).collect()).map(|row| row.id("additions"))
     }
@@ -167,7 +207,10 @@ impl Props {
         };
         choices(
             "Connect to",
-            self.design.targets(part).into_iter().map(target).collect(),
+            (0..self.design.parts.len())
+                .filter(|to| self.allows(&Edit::Connect(part, *to)))
+                .map(target)
+                .collect(),
         )
     }
 
@@ -185,7 +228,9 @@ impl Props {
             .set("role", "group")
             .set("aria-label", "Machines")
             .children(self.faults.iter().map(fault))
-            .child_some((self.faults.len() > 1).then(|| self.all_machines()))
+            .child_some(
+                (self.faults.len() > 1 && self.rules.is_free()).then(|| self.all_machines()),
+            )
     }
 
     /// An instructor's own course may lack it.
@@ -202,7 +247,7 @@ impl Props {
     }
 }
 
-fn choices(name: &'static str, buttons: Vec<El>) -> Option<El> {
+pub fn choices(name: &'static str, buttons: Vec<El>) -> Option<El> {
     (!buttons.is_empty()).then(|| {
         el("div")
             .class("part-choices")

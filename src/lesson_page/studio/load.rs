@@ -28,6 +28,7 @@ pub fn start(session: &Session, page: &Scope<LessonPage>) -> LoadedActivity {
                     page,
                     studio,
                     sender,
+                    pointer: None,
                 }
                 .screen(),
             )

@@ -1,6 +1,7 @@
 //! The parts that can be added: each is pressed, or dragged onto the picture.
 
 use faultline_design::Kind;
+use faultline_page::brief::Pointer;
 use faultline_page::studio::{Edit, StudioMessage};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
@@ -16,6 +17,8 @@ const DRAG_FROM: i32 = 8;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
+    pub kinds: Vec<Kind>,
+    pub pointer: Option<Pointer>,
     pub sender: Sender,
 }
 
@@ -81,6 +84,10 @@ impl Component for Palette {
             button_of("btn", kind.label())
                 .id(format!("add-{}", kind.name()))
                 .set("title", kind.help())
+                .flag(
+                    "data-pointed",
+                    ctx.props().pointer == Some(Pointer::Add(kind)),
+                )
                 .set("aria-label", format!("Add {}", kind.label().to_lowercase()))
                 .on_pointer_down(ctx.link().callback(move |event| Msg::Grab(kind, event)))
                 .on_click(ctx.props().sender.sends(Edit::Add(kind, None)))
@@ -100,7 +107,7 @@ impl Component for Palette {
             .set("role", "group")
             .set("aria-label", "Add a part")
             .child(el("b").text("Add"))
-            .children(Kind::ALL.map(button))
+            .children(ctx.props().kinds.iter().copied().map(button))
             .child_some(ghost)
             .into()
     }

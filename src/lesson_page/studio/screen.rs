@@ -1,5 +1,6 @@
 //! The studio's parts of the page, and its sentence.
 
+use faultline_page::brief::Pointer;
 use faultline_page::studio::test::Test;
 use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
 use faultline_studio::follow::Subject;
@@ -18,10 +19,24 @@ pub struct StudioView<'a> {
     pub page: &'a PageView<'a>,
     pub studio: &'a Studio,
     pub sender: Sender,
+    /// The control that a brief's prompt is about.
+    pub pointer: Option<Pointer>,
 }
 
 impl StudioView<'_> {
     pub fn screen(&self) -> Screen {
+        let sentence = html! { <>{ self.sentence() }{ self.dialog() }</> };
+        Screen {
+            class: "lesson playground studio",
+            top: Some(self.top().into()),
+            stage: Some(self.board().into()),
+            card: self.side().into(),
+            ..self.frame(sentence, self.tools())
+        }
+    }
+
+    /// What the free studio and a brief have in common.
+    pub fn frame(&self, sentence: Html, tools: El) -> Screen {
         let marks =
             marks::any(self.page.state.session()).then(|| marks::content(&self.page.workspace));
         let charts = self
@@ -29,26 +44,37 @@ impl StudioView<'_> {
             .shows_charts()
             .then(|| Html::from(self.charts()));
         Screen {
-            class: "lesson playground studio",
-            top: Some(self.top().into()),
             heading: html! { <UndoKeys sender={self.sender.clone()} /> },
-            stage: Some(self.board().into()),
-            card: self.side().into(),
-            sentence: html! { <>{ charts.unwrap_or_default() }{ self.sentence() }{ self.dialog() }</> },
-            menu: Html::default(),
-            strip: Some((marks.unwrap_or_default(), self.tools().into())),
+            sentence: html! { <>{ charts.unwrap_or_default() }{ sentence }</> },
+            strip: Some((marks.unwrap_or_default(), tools.into())),
+            ..Screen::default()
         }
     }
 
-    fn sentence(&self) -> El {
-        let (studio, explanation) = (self.studio, self.studio.explanation());
-        let [before, marked, after] = explanation.pieces().map(str::to_owned);
-        let say = el("p")
+    /// What matters most at the cursor.
+    pub fn commentary(&self) -> El {
+        let [before, marked, after] = self.studio.explanation().pieces().map(str::to_owned);
+        el("p")
             .class("say")
             .id("say")
             .child(el("span").text(before))
             .child_some((!marked.is_empty()).then(|| el("mark").text(marked)))
-            .child(el("span").text(after));
+            .child(el("span").text(after))
+    }
+
+    pub fn remark(&self) -> Option<El> {
+        let words = self.studio.remark()?.to_owned();
+        Some(
+            el("p")
+                .class("feedback")
+                .id("remark")
+                .set("role", "status")
+                .text(words),
+        )
+    }
+
+    fn sentence(&self) -> El {
+        let studio = self.studio;
         let verdict = studio.test().map(|test| {
             let class = match test {
                 Test::Searching(_) => "feedback",
@@ -61,13 +87,6 @@ impl StudioView<'_> {
                 .class(class)
                 .id("test-verdict")
                 .child(el("b").class("verdict").text(test.words()))
-        });
-        let remark = studio.remark().map(|words| {
-            el("p")
-                .class("feedback")
-                .id("remark")
-                .set("role", "status")
-                .text(words.to_owned())
         });
         let unsaved = studio.library().has_failed().then(|| {
             el("p")
@@ -82,9 +101,9 @@ impl StudioView<'_> {
             .set("tabindex", "0")
             .child_some(self.page.refusal().filter(|_| studio.dialog().is_none()))
             .child_some(unsaved)
-            .child_some(remark)
+            .child_some(self.remark())
             .child_some(verdict)
-            .child(say)
+            .child(self.commentary())
             .child_some(self.phone_hint());
         el("section")
             .class("studio-sentence")
@@ -110,15 +129,19 @@ impl StudioView<'_> {
         })
     }
 
-    fn actions(&self) -> El {
+    /// Its words refer to the commentary only if that is on the screen.
+    pub fn follow_button(&self, has_commentary: bool) -> El {
         let explanation = self.studio.explanation();
         let (label, subject) = match explanation.follow {
-            Some(subject) => (explanation.follow_label, subject),
-            None => ("Follow a request", Subject::TYPICAL),
+            Some(subject) if has_commentary => (explanation.follow_label, subject),
+            subject => ("Follow a request", subject.unwrap_or(Subject::TYPICAL)),
         };
-        let follow = button_of("btn", label)
+        button_of("btn", label)
             .id("follow-request")
-            .on_click(self.sender.sends(StudioMessage::Follow(subject)));
+            .on_click(self.sender.sends(StudioMessage::Follow(subject)))
+    }
+
+    fn actions(&self) -> El {
         let is_searching = matches!(self.studio.test(), Some(Test::Searching(_)));
         let test = button_of(
             "black",
@@ -136,19 +159,22 @@ impl StudioView<'_> {
         });
         el("div")
             .class("studio-actions")
-            .child(follow)
+            .child(self.follow_button(true))
             .child(test)
             .child_some(search)
     }
 
-    fn tools(&self) -> El {
-        let charts = button_of("btn", "Charts")
+    pub fn charts_button(&self) -> El {
+        button_of("btn", "Charts")
             .id("show-charts")
             .state("aria-expanded", self.studio.shows_charts())
-            .on_click(self.sender.sends(StudioMessage::ToggleCharts));
+            .on_click(self.sender.sends(StudioMessage::ToggleCharts))
+    }
+
+    fn tools(&self) -> El {
         el("div")
             .class("studio-tools")
-            .child(charts)
+            .child(self.charts_button())
             .child(self.page.what_if_button("btn wide-only"))
     }
 

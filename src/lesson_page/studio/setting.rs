@@ -2,6 +2,7 @@
 
 use faultline_design::Setting;
 use faultline_page::studio::stepper::step;
+use faultline_page::studio::words::{number_text, value_text};
 use faultline_systems::{ParamKind, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -11,7 +12,12 @@ use crate::app::el::{El, button_of, el};
 type Options = &'static [(&'static str, &'static str)];
 
 /// A control with its label, and why what it was given last is not allowed.
-pub fn control(setting: &Setting, why: Option<AttrValue>, set: &Callback<String>) -> El {
+pub fn control(
+    setting: &Setting,
+    range: ParamKind,
+    why: Option<AttrValue>,
+    set: &Callback<String>,
+) -> El {
     let spec = setting.spec;
     let id = AttrValue::from(format!("setting-{}", spec.name));
     let unit = (!spec.unit.is_empty()).then(|| el("small").text(format!(" {}", spec.unit)));
@@ -46,10 +52,19 @@ pub fn control(setting: &Setting, why: Option<AttrValue>, set: &Callback<String>
         _ => row.child(label).child(stepper(
             field("input").state("aria-invalid", why.is_some()),
             setting,
+            range,
             set,
         )),
     };
     row.child_some(why.map(|why| el("p").class("fault").set("role", "alert").text(why)))
+}
+
+/// A setting that a brief does not let the learner change.
+pub fn fact(setting: &Setting) -> El {
+    el("div")
+        .set("title", setting.spec.help)
+        .child(el("dt").text(setting.spec.label))
+        .child(el("dd").text(value_text(setting.spec, setting.value)))
 }
 
 /// A name or a title, which is set when the reader leaves the field or presses Enter.
@@ -71,19 +86,16 @@ fn typed(field: El, name: &'static str, text: String, set: &Callback<String>) ->
         )
 }
 
-fn stepper(field: El, setting: &Setting, set: &Callback<String>) -> El {
+fn stepper(field: El, setting: &Setting, range: ParamKind, set: &Callback<String>) -> El {
     let (spec, value) = (setting.spec, setting.value);
     let button = |sign: &'static str, verb: &str, is_up| {
-        let next = step(&spec.kind, value, is_up);
+        let next = step(&range, value, is_up);
         button_of("", sign)
             .set("aria-label", format!("{verb}: {}", spec.label))
             .state("aria-disabled", next.is_none())
             .on_click(set.reform(move |_| next.unwrap_or(value).to_string()))
     };
-    let mut text = value.to_string();
-    if let Some(unit) = text.find(char::is_alphabetic) {
-        text.insert(unit, ' ');
-    }
+    let text = number_text(value);
     let mode = if matches!(value, Value::Span(_)) {
         "text"
     } else {

@@ -1,37 +1,61 @@
 //! The side panel: the results, and beneath them whatever is selected or followed.
 
+use faultline_curriculum::Lesson;
 use faultline_design::Item;
 use faultline_page::studio::results::Row;
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
+use faultline_sharing::Address;
 use yew::prelude::*;
 
 use super::follow;
 use super::inspector::Inspector;
 use super::screen::StudioView;
 use crate::app::el::{El, button_of, el};
+use crate::content::course;
 use crate::workspace::compare;
 
 impl StudioView<'_> {
     pub fn side(&self) -> El {
-        let detail = match (self.studio.following(), self.studio.selected()) {
-            (Some(following), _) => {
-                let now = self.page.state.session().now();
-                el("div")
-                    .class("following")
-                    .child(follow::panel(
-                        following,
-                        now,
-                        self.sender.with(StudioMessage::Following),
-                    ))
-                    .into()
-            }
-            (None, Some(item)) => self.inspector(item),
-            (None, None) => self.introduction().into(),
-        };
         el("div")
             .class("studio-side")
             .child(self.results())
-            .child(detail)
+            .child(self.detail().unwrap_or_else(|| self.introduction().into()))
+    }
+
+    /// Whatever is followed or selected.
+    pub fn detail(&self) -> Option<Html> {
+        let Some(following) = self.studio.following() else {
+            return self.studio.selected().map(|item| self.inspector(item));
+        };
+        // In a brief, the remedy is for the learner to find.
+        let shows_remedy = self.studio.rules().is_free();
+        let (now, send) = (
+            self.page.state.session().now(),
+            self.sender.with(StudioMessage::Following),
+        );
+        Some(
+            el("div")
+                .class("following")
+                .child(follow::panel(following, now, shows_remedy, send))
+                .into(),
+        )
+    }
+
+    /// The way to the first design brief that the reader has not finished, if the course has any.
+    pub fn brief_link(&self) -> Option<El> {
+        let is_done = |lesson: &&Lesson| {
+            self.page.site.progress.of(&lesson.slug).done.len() + 1 >= lesson.steps.len()
+        };
+        let briefs = course()
+            .syllabus()
+            .filter(|lesson| lesson.opening.system == "studio");
+        let lesson = briefs.min_by_key(is_done)?;
+        Some(
+            el("a")
+                .set("href", Address::lesson(&lesson.slug).to_string())
+                .on_click(self.sender.sends(StudioMessage::Leave))
+                .text(format!("Try a design brief: {}", lesson.title)),
+        )
     }
 
     fn results(&self) -> El {
@@ -102,14 +126,15 @@ impl StudioView<'_> {
     fn inspector(&self, item: Item) -> Html {
         let design = self.studio.design().clone();
         let faults = match item {
-            Item::Part(part) => machine_faults(
+            Item::Part(part) if self.studio.rules().has_faults() => machine_faults(
                 &design.parts[part],
                 self.page.state.session().lab(self.studio.pane()),
             ),
-            Item::Connection(_) => Vec::new(),
+            _ => Vec::new(),
         };
         let (invalid, sender) = (self.page.invalid_parameter(), self.sender.clone());
-        html! { <Inspector key={format!("{item:?}")} {design} {item} {faults} {invalid} {sender} /> }
+        let (rules, pointer) = (self.studio.rules().clone(), self.pointer);
+        html! { <Inspector key={format!("{item:?}")} {design} {item} {faults} {invalid} {rules} {pointer} {sender} /> }
     }
 
     pub fn continue_button(&self, class: &'static str) -> Option<El> {
@@ -129,5 +154,6 @@ impl StudioView<'_> {
             .child_some(has_note.then(|| el("p").text(note.clone())))
             .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there. The layout is automatic."))
             .child(self.opens("btn", "Open another example", StudioDialog::Designs).id("examples"))
+            .child_some(self.brief_link().map(|link| link.id("to-briefs")))
     }
 }

@@ -62,17 +62,20 @@ impl StudioView<'_> {
         button_of(class, words).on_click(self.sender.sends(StudioMessage::ShowDialog(Some(dialog))))
     }
 
-    fn press(&self, id: &'static str, words: &'static str, press: Press) -> El {
+    pub fn press(&self, id: &'static str, words: &'static str, press: Press) -> El {
         button_of("", words)
             .id(id)
             .on_click(self.page.presses(press))
     }
 
+    /// An item of the menu that opens a panel.
+    pub fn panel_item(&self, id: &'static str, words: &'static str, door: Door) -> El {
+        self.press(id, words, Press::Door(door))
+            .on_click(Callback::from(|_| close_menu()))
+    }
+
     fn more(&self) -> El {
-        let panel = |id, words, door| {
-            self.press(id, words, Press::Door(door))
-                .on_click(Callback::from(|_| close_menu()))
-        };
+        let panel = |id, words, door| self.panel_item(id, words, door);
         let narrow = [
             self.press("more-redo", "Redo", Press::Redo),
             self.press("more-compare", "Compare with a copy", Press::Compare),
@@ -104,6 +107,7 @@ impl StudioView<'_> {
                 .children(
                     always
                         .into_iter()
+                        .chain(self.brief_link())
                         .chain(self.page.device_items())
                         .map(|item| el("li").child(item)),
                 ),

@@ -6,11 +6,14 @@
 use std::cell::RefCell;
 
 use faultline_run::{EngineReply, EngineRequest, ProgramError, Recorded, RecordingRequest};
+use faultline_session::Session;
+use faultline_sim::Time;
 use gloo_timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use super::wire::{self, Failure, Heard, Loading, Wire};
-use crate::app::dom;
+use crate::app::{dom, warm_up};
 
 /// A recording that has taken this long is ended when a newer one is wanted.
 const PATIENCE_MS: f64 = 700.0;
@@ -45,6 +48,8 @@ struct Job {
     since_ms: f64,
     done: f64,
     tell: Callback<Outcome>,
+    /// A copy of the run, on which the recording is first played up to this time.
+    rehearsal: Option<(Session, Time)>,
 }
 
 #[derive(Default)]
@@ -92,6 +97,15 @@ pub fn record(recording: RecordingRequest, tell: Callback<Outcome>) {
     if has_started {
         notify();
     }
+}
+
+/// Has the recording that is under way played on a copy of its run first, as a [`warm_up`].
+pub fn rehearse_on(copy: Session, until: Time) {
+    CLIENT.with_borrow_mut(|client| {
+        if let Some(job) = &mut client.job {
+            job.rehearsal = Some((copy, until));
+        }
+    });
 }
 
 /// Whether the worker leaves one recording for another by itself, and so keeps its checkpoints.
@@ -217,15 +231,34 @@ fn heard(said: Heard) {
 }
 
 fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
-    let since_ms = CLIENT.with_borrow(|client| {
-        let job = client.job.as_ref().filter(|job| job.id == id);
-        job.map(|job| job.since_ms)
+    let job = CLIENT.with_borrow_mut(|client| {
+        let job = client.job.as_mut().filter(|job| job.id == id)?;
+        let rehearsal = job.rehearsal.take();
+        Some((
+            job.since_ms,
+            rehearsal.map(|one| (one, job.recording.clone())),
+        ))
     });
-    if let Some(since_ms) = since_ms {
-        finish(match result {
-            Ok(recorded) => Outcome::Recorded(recorded, dom::clock_ms() - since_ms),
-            Err(fault) => Outcome::Fault(fault),
-        });
+    let Some((since_ms, rehearsal)) = job else {
+        return;
+    };
+    let took_ms = dom::clock_ms() - since_ms;
+    match (result, rehearsal) {
+        (Err(fault), _) => finish(Outcome::Fault(fault)),
+        (Ok(recorded), None) => finish(Outcome::Recorded(recorded, took_ms)),
+        (Ok(recorded), Some(((mut copy, until), asked))) => spawn_local(async move {
+            dom::yield_to_browser().await;
+            if copy.play(recorded.clone()).is_ok() {
+                copy.seek(until, 0);
+                warm_up::settle(&mut copy).await;
+                warm_up::stage(&copy).await;
+            }
+            // Another job may have taken over, even with the same id in a new worker.
+            let is_same = |job: &Job| job.id == id && job.recording == asked;
+            if CLIENT.with_borrow(|client| client.job.as_ref().is_some_and(is_same)) {
+                finish(Outcome::Recorded(recorded, took_ms));
+            }
+        }),
     }
 }
 
@@ -291,6 +324,7 @@ impl Client {
             since_ms: dom::clock_ms(),
             done: 0.0,
             tell,
+            rehearsal: None,
         });
     }
 

@@ -1,7 +1,11 @@
 //! Having a run recorded, and playing or undoing it when the outcome arrives.
 
-use faultline_run::ProgramError;
+use std::cell::Cell;
+
+use faultline_curriculum::Course;
+use faultline_run::{ProgramError, Run};
 use faultline_session::Session;
+use faultline_sim::Time;
 use faultline_systems::text::counted;
 use yew::Callback;
 
@@ -13,6 +17,10 @@ use crate::workspace::player::Player;
 
 /// What is said when the reader has stopped a program.
 const STOPPED: &str = "Stopped. Your code is unchanged.";
+
+thread_local! {
+    static IS_FIRST: Cell<bool> = const { Cell::new(true) };
+}
 
 /// Has the run recorded if it needs that, and plays it then. What fails is taken back and said.
 pub fn record(workspace: &Workspace) {
@@ -37,6 +45,27 @@ pub fn record(workspace: &Workspace) {
         finish(&player, &on_intent, outcome);
     });
     engine::record(recording, tell);
+    if IS_FIRST.replace(false)
+        && let Some((copy, until)) = workspace.player.read(opening_copy)
+    {
+        engine::rehearse_on(copy, until);
+    }
+}
+
+/// A copy of a lesson's opening run at its start, and the time at which it opens. A later step or a
+/// link may be too far into its run to play it twice.
+fn opening_copy(session: &Session) -> Option<(Session, Time)> {
+    let (lesson, until) = (session.lesson()?, session.opens_at());
+    if session.step_index() > 0 || until.as_nanos() > lesson.opening.at {
+        return None;
+    }
+    let run = Run {
+        at: 0,
+        steps: 0,
+        ..session.run()
+    };
+    let copy = Session::open_among(&[session.system()], &Course::of(lesson.clone()), run);
+    Some((copy.ok()?, until))
 }
 
 fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {

@@ -3,7 +3,7 @@
 use faultline_page::clock;
 use faultline_page::playback::Playback;
 use faultline_sim::Time;
-use web_sys::{Element, HtmlInputElement};
+use web_sys::{Element, HtmlInputElement, Node};
 
 /// So many places of the slider of time are told apart: more than a wide one has pixels.
 const SLIDER_PLACES: f64 = 2_000.0;
@@ -32,6 +32,17 @@ impl ClockFace {
         self.time == *time && self.scrub == *scrub
     }
 
+    /// A new text node would have the browser match every `:has()` around it again, in each frame.
+    fn write_time(&self, time: &str) {
+        // Typing or translation may have left other nodes.
+        let is_whole_text =
+            |node: &Node| node.node_type() == Node::TEXT_NODE && node.next_sibling().is_none();
+        match self.time.first_child().filter(is_whole_text) {
+            Some(text) => text.set_node_value(Some(time)),
+            None => self.time.set_text_content(Some(time)),
+        }
+    }
+
     /// Shows the time; the slider, too, as soon as anybody could see that it has moved, and where
     /// time has come to rest.
     pub fn show(&mut self, playback: &Playback) {
@@ -53,7 +64,7 @@ impl ClockFace {
             } else {
                 clock::seconds
             };
-            self.time.set_text_content(Some(&write(now)));
+            self.write_time(&write(now));
         }
         let part = now.saturating_sub(beginning) as f64 / (end - beginning).max(1) as f64;
         let place = (part * SLIDER_PLACES) as u32;

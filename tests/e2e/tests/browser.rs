@@ -7,6 +7,7 @@ mod browser {
     mod article;
     mod backup_offer;
     mod break_it;
+    mod briefs;
     mod calm;
     mod canary;
     mod charts;
@@ -20,6 +21,7 @@ mod browser {
     mod every_lesson;
     mod explore;
     mod first_build;
+    mod first_frame;
     mod first_sight;
     mod glossary;
     mod goals;

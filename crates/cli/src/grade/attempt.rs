@@ -174,6 +174,8 @@ fn outcome(goal: &Goal, board: &Board) -> String {
     match goal.kind() {
         _ if verdict.is_won => verdict.heading.clone(),
         Kind::Break if board.moves == 0 => "Unfinished: no move was made.".to_owned(),
+        // The reason names the promise already.
+        Kind::Design => format!("{} {}", verdict.heading, verdict.reason),
         _ => format!("{} {} Missed: {missed}.", verdict.heading, verdict.reason),
     }
 }

@@ -106,7 +106,7 @@ fn combined(submission: &Submission, grades: Vec<Grade>, wanted: &[Goal]) -> Gra
             || submission
                 .hand_ins
                 .iter()
-                .any(|one| one.is_lost_work() || one.is_damaged_link)
+                .any(|one| one.is_lost_work() || one.is_damaged)
         {
             grade.share = None;
         }

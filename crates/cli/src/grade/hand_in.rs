@@ -3,9 +3,11 @@
 use std::path::Path;
 
 use faultline_course::format::text::decode;
-use faultline_course::goal::Goal;
+use faultline_course::goal::{Goal, Kind};
 use faultline_course::{Address, Course, MAX_CODE_BYTES, Run, SavedRun, link_in};
+use faultline_design::Design;
 use faultline_storage::backup::Backup;
+use faultline_systems::design::DESIGN;
 
 use super::links;
 use crate::program;
@@ -17,8 +19,8 @@ pub struct HandIn {
     pub name: String,
     /// What it holds, or why it cannot be read.
     pub content: Result<Content, String>,
-    /// It is a link that has been cut short or altered, as by wrapping a line.
-    pub is_damaged_link: bool,
+    /// It is a link or a design that has been cut short or altered, as by wrapping a line.
+    pub is_damaged: bool,
     /// It is a program's file with nothing in it.
     is_blank: bool,
 }
@@ -29,7 +31,7 @@ impl HandIn {
         Self {
             name,
             content,
-            is_damaged_link: false,
+            is_damaged: false,
             is_blank: false,
         }
     }
@@ -109,6 +111,14 @@ impl Reader<'_> {
             return self.listed(name, links.zip(1..), links_max);
         } else if text.trim_start().starts_with('{') {
             return Ok(self.json(&text)?.into_iter().map(named).collect());
+        } else if let Some(brief) = self.brief()
+            && (has_extension(name, &["toml"]) || text.contains("[[part]]"))
+        {
+            let content = design(brief, &text);
+            return Ok(vec![HandIn {
+                is_damaged: content.is_err(),
+                ..named(content)
+            }]);
         }
         // In a class's list, equal links may be different students', so they all count.
         let mut written = text.lines().map(str::trim).filter(|line| !line.is_empty());
@@ -140,9 +150,16 @@ impl Reader<'_> {
         }
     }
 
+    fn brief(&self) -> Option<&Goal> {
+        self.goals.iter().find(|goal| goal.kind() == Kind::Design)
+    }
+
     fn unknown_kind(&self) -> String {
         match self.goals {
             [] => "it is not a .py program, a link, a run file or a backup".to_owned(),
+            _ if self.brief().is_some() => {
+                "it is not a link, a design file, a run file or a backup".to_owned()
+            }
             _ => "it is not a link, a run file or a backup".to_owned(),
         }
     }
@@ -181,7 +198,7 @@ impl Reader<'_> {
     pub fn linked(&self, name: &str, link: &str) -> HandIn {
         let content = self.link(link);
         HandIn {
-            is_damaged_link: content.is_err() && link_in(link).is_some(),
+            is_damaged: content.is_err() && link_in(link).is_some(),
             ..HandIn::new(name, content)
         }
     }
@@ -198,6 +215,18 @@ impl Reader<'_> {
     fn opening(&self, slug: &str) -> Option<Run> {
         Some(self.course.lesson(slug)?.opening.clone())
     }
+}
+
+/// A design's file as an attempt. It names no goal, so it counts for whichever brief it fits.
+fn design(brief: &Goal, text: &str) -> Result<Content, String> {
+    let design =
+        Design::parse(text).map_err(|why| why.to_string().trim_end_matches('.').to_owned())?;
+    let run = Run {
+        params: vec![(DESIGN.to_owned(), design.to_toml())],
+        step: String::new(),
+        ..brief.start.clone()
+    };
+    Ok(Content::Run(run.into(), "design file"))
 }
 
 fn program(file: &str, code: String, if_empty: &str) -> Result<Content, String> {

@@ -15,7 +15,13 @@ fn the_executable_has_no_copy_of_its_builders_environment() {
 fn the_source_on_a_site_has_no_solutions_or_hidden_tests() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let [page, all] = [Source::of_page, Source::complete].map(|read| read(&root).unwrap());
-    let secrets = ["/solution.py", "/tests.toml", "/goals.toml", ".star"];
+    let secrets = [
+        "/solution.py",
+        "/tests.toml",
+        "/goals.toml",
+        ".design.toml",
+        ".star",
+    ];
     for (name, content) in all.files() {
         if secrets.iter().any(|end| name.ends_with(end)) {
             assert!(page.files().values().all(|one| one != content), "{name}");

@@ -1,6 +1,7 @@
 //! The built `faultline`, called as a user calls it.
 
 mod agreement_protocols;
+mod brief;
 mod byzantine;
 mod chain;
 mod chandy_lamport;

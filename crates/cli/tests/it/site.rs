@@ -131,6 +131,23 @@ fn a_course_written_for_release_84052046_is_published() {
 }
 
 #[test]
+fn a_briefs_answer_is_never_searched_and_can_be_withheld() {
+    let here = course("brief-site");
+    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    succeeds(here.call("new tickets --brief"));
+    for (option, is_shown) in [("", true), ("--no-solutions", false)] {
+        succeeds(here.call(&format!("{SITE} {option}")));
+        let site = Published::read(&here);
+        let search = String::from_utf8_lossy(site.versioned("course/search.bin"));
+        assert!(search.contains("copes easily"));
+        for secret in ["instances = 2", "checks each instance", "Redundancy needs"] {
+            assert_eq!(site.has(secret), is_shown, "{secret}");
+            assert!(!search.contains(secret), "{secret}");
+        }
+    }
+}
+
+#[test]
 fn a_course_written_for_release_0_3_0_is_published() {
     let here = course("released-templates");
     fs::remove_dir_all(here.0.join("lessons")).unwrap();
@@ -237,13 +254,17 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
     let list: BTreeMap<String, String> =
         serde_json::from_str(list.split_once(';').unwrap().0).unwrap();
     let is_listed = |name: &str| list.contains_key(&name.replace("/index.html", "/"));
-    let mut unlisted = site.files.keys().filter(|name| !is_listed(name));
-    assert!(
-        unlisted
-            .by_ref()
-            .eq([".faultline-site", "index.html", "sw.js"])
-    );
-    assert_eq!(list.len(), site.files.len() - 2);
+    let mut spare = Vec::from([".faultline-site", "index.html", "sw.js"].map(String::from));
+    for Lesson { slug, .. } in &index.lessons {
+        spare.extend([
+            format!("{slug}.html"),
+            format!("{}/course/{slug}.card.png", site.version),
+        ]);
+    }
+    spare.sort();
+    assert!(site.files.keys().filter(|name| !is_listed(name)).eq(&spare));
+    // The home page is listed as "./".
+    assert_eq!(list.len(), site.files.len() - spare.len() + 1);
 }
 
 #[test]
@@ -265,6 +286,20 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
         here.read("public/read/index.html")
             .contains("href=\"60-mine/\"")
     );
+
+    let (site, own) = (Published::read(&here), here.read("public/60-mine.html"));
+    let (title, version) = (site.lesson("60-mine").title, &site.version);
+    for part in [
+        format!("<title>{title} · Distributed systems</title>"),
+        format!("og:title\" content=\"{title}\""),
+        format!(
+            "og:image\" content=\"https://example.edu/r&amp;d/{version}/course/60-mine.card.png"
+        ),
+        format!("href=\"{version}/app.js\""),
+        "name=\"lessons\" content=\"60-mine\"".to_owned(),
+    ] {
+        assert!(own.contains(&part), "{own} lacks {part}");
+    }
 
     // Another site that is made from this one inherits neither its address nor its solutions.
     fs::rename(here.0.join("public"), here.0.join("first")).unwrap();

@@ -63,7 +63,7 @@ impl Design {
         };
         match (self.parts[part].kind, name) {
             (Kind::Clients, _) => matters_to_clients(Clients::read(values), name),
-            (Kind::Database, "joins_at") => self.is_shard(part),
+            (Kind::Database, "joins_at" | "move_time") => self.is_shard(part),
             (Kind::Database, "read_your_writes") => {
                 // Without replicas or a cache there is no copy to skip, but it must be possible to turn it off.
                 values.bool(name)

@@ -59,6 +59,9 @@ pub struct Clients {
     /// How long the spike lasts, or how long the ramp takes to reach its peak.
     #[param("Lasts for", default = "5s", range = "100ms"..="600s")]
     pub surge_for: Span,
+    /// How soon a request must succeed, retries included, to count as on time. It cancels nothing.
+    #[param("On time within", default = "500ms", range = "1ms"..="10s")]
+    pub deadline: Span,
 }
 
 /// A connection. The timeout and the retries are those of the part that sends the requests.
@@ -210,6 +213,9 @@ pub struct Database {
     /// When this shard joins its router and takes over its keys. At 0, it is there from the start.
     #[param("Joins at", default = "0s", range = "0s"..="600s")]
     pub joins_at: Span,
+    /// How long a worker spends on each key that this shard hands over to another.
+    #[param("Time to move a key", default = "0s", range = "0s"..="100ms")]
+    pub move_time: Span,
 }
 
 /// A durable queue.

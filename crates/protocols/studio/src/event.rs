@@ -81,6 +81,8 @@ pub enum Event {
     Enqueued { request: Request },
     /// A queue removes a write that a consumer has acknowledged.
     Dequeued { id: RequestId },
+    /// A shard starts or finishes the work of handing some keys over to another.
+    Exporting,
     /// A shard takes over so many keys from another.
     Adopted { keys: u32 },
     /// Something rare, which is worth telling.
@@ -128,7 +130,7 @@ impl Event {
             | Self::Filled { id, .. }
             | Self::Invalidated { id, .. }
             | Self::Dequeued { id } => Some(id),
-            Self::Shipped { .. } | Self::Adopted { .. } | Self::Notice(_) => None,
+            Self::Shipped { .. } | Self::Exporting | Self::Adopted { .. } | Self::Notice(_) => None,
         }
     }
 }

@@ -15,6 +15,7 @@ mod meters;
 mod parts;
 pub mod picture;
 mod plan;
+pub mod probe;
 pub mod status;
 mod system;
 mod table;

@@ -21,7 +21,7 @@ use crate::plan::Plan;
 use calls::Lane;
 pub(crate) use calls::{Call, Memo, Task};
 pub(crate) use context::Context;
-pub(crate) use workers::Workers;
+pub(crate) use workers::{Export, Work, Workers};
 
 /// One machine of a design.
 #[derive(Clone)]

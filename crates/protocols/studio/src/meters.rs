@@ -1,6 +1,7 @@
 //! The load on every machine and connection, measured from outside so that a crash loses none of it.
 
 mod counts;
+mod deadlines;
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -17,6 +18,8 @@ use crate::message::{Failure, Outcome, RequestId};
 use crate::plan::Plan;
 use crate::status::{ConnectionStatus, Finished, KeyTraffic, Second};
 pub(crate) use counts::{Counts, MachineMeter};
+use deadlines::Deadlines;
+pub(crate) use deadlines::Timeliness;
 
 /// How many recent, slowest and failed requests are kept.
 const SAMPLES: usize = 16;
@@ -57,6 +60,7 @@ pub(crate) struct Window {
 #[derive(Clone)]
 pub(crate) struct Group {
     pub latencies: Latencies,
+    pub deadlines: Deadlines,
     pub last_request: RequestId,
 }
 
@@ -72,7 +76,8 @@ impl Meters {
             connections: vec![ConnectionStatus::default(); plan.links.len()],
             keys: vec![KeyTraffic::default(); plan.parts.len()],
         };
-        let group = Group {
+        let group = |part: usize| Group {
+            deadlines: Deadlines::new(plan.design.parts[part].settings.span("deadline")),
             latencies: Latencies::new(SECOND),
             last_request: RequestId(0),
         };
@@ -84,7 +89,7 @@ impl Meters {
             anomalies: [0; 3],
             latencies: Latencies::new(SECOND),
             current_latencies: None,
-            groups: vec![group; plan.count(Kind::Clients)],
+            groups: plan.design.parts_of(Kind::Clients).map(group).collect(),
             retries: 0,
             timeouts: 0,
             keys_moved: 0,
@@ -148,8 +153,10 @@ impl Meters {
             Event::Began { request } => {
                 meter.current.requests += 1;
                 self.current.second.requests += 1;
-                self.groups[plan.parts[usize::from(request.group)].ordinal as usize].last_request =
-                    request.id;
+                let group =
+                    &mut self.groups[plan.parts[usize::from(request.group)].ordinal as usize];
+                group.last_request = request.id;
+                group.deadlines.begin(request.began);
             }
             Event::Finished { request, answer } => {
                 meter.current.count_answer(answer.outcome);
@@ -224,7 +231,7 @@ impl Meters {
                 }
             }
             Event::Copied { id } => meter.time_copies(world, node, id),
-            Event::Dequeued { .. } => meter.sample(world, node),
+            Event::Dequeued { .. } | Event::Exporting => meter.sample(world, node),
             Event::Adopted { keys } => self.keys_moved += u64::from(keys),
             _ => {}
         }
@@ -247,13 +254,14 @@ impl Meters {
                 (false, true) => &mut keys.failed_writes,
             } += 1.0;
         }
+        let group = &mut self.groups[plan.parts[usize::from(request.group)].ordinal as usize];
+        group.deadlines.finish(request.began, ended, has_failed);
         keep_latest(&mut self.recent, finished);
         if has_failed {
             self.current.second.failed += 1;
             return keep_latest(&mut self.failed, finished);
         }
         self.current.second.succeeded += 1;
-        let group = &mut self.groups[plan.parts[usize::from(request.group)].ordinal as usize];
         let current = self
             .current_latencies
             .get_or_insert_with(|| Latencies::new(SECOND));
@@ -278,7 +286,9 @@ impl Meters {
     }
 
     pub fn size_bytes(&self) -> usize {
+        let deadlines = self.groups.iter().map(|group| group.deadlines.size_bytes());
         size_of_val(&self.machines[..])
+            + deadlines.sum::<usize>()
             + 2 * (size_of_val(&self.last.connections[..]) + size_of_val(&self.last.keys[..]))
             + (2 + self.groups.len()) * self.latencies.size_bytes()
             + 3 * SAMPLES * size_of::<Finished>()

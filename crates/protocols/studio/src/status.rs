@@ -10,7 +10,7 @@ use faultline_sim::{NodeId, Span, Time};
 use faultline_view::Label;
 
 use crate::message::{Answer, Request};
-pub(crate) use build::{backlog, lag};
+pub(crate) use build::{backlog, lag, moving};
 
 /// A run at one moment; see [`Status::of`].
 #[derive(Clone, Debug, Default)]

@@ -8,6 +8,9 @@
 //!   others slow.
 //!
 //! With few events there is only `near`.
+//! One key for `near` may wait beside it, because a push is usually followed by a pop, and
+//! the two are cheaper as one exchange. That also puts off the comparison, which the processor
+//! cannot predict, until the handler has finished its other work.
 //! The widths adapt to the events; they decide how quick the queue is, never its order.
 
 use crate::Time;
@@ -22,9 +25,21 @@ pub(crate) struct Key {
 }
 
 impl Key {
+    /// No event's key.
+    pub(crate) const NONE: Self = Self {
+        time: Time::ZERO,
+        order: Order::NONE,
+    };
+
     #[inline]
     pub(crate) fn is_before(&self, other: &Key) -> bool {
-        self.time < other.time || (self.time == other.time && self.order < other.order)
+        self.rank() < other.rank()
+    }
+
+    /// Time and order as one number, which takes one branch to compare instead of three.
+    #[inline]
+    fn rank(&self) -> u128 {
+        u128::from(self.time.0) << 64 | u128::from(self.order.0)
     }
 }
 
@@ -88,6 +103,8 @@ const REVIEW_MIN: u64 = 4096;
 pub(crate) struct Queue {
     /// Sorted, the next event last.
     near: Vec<Key>,
+    /// A key before `limit` that has not been sorted into `near` yet, unless its order is `NONE`.
+    incoming: Key,
     /// Every key in the wheel is at or after this time; keys before it go to `near`.
     limit: Time,
     wheel: Wheel,
@@ -106,6 +123,7 @@ impl Default for Queue {
     fn default() -> Self {
         Self {
             near: Vec::with_capacity(NEAR_MAX),
+            incoming: Key::NONE,
             limit: Time::MAX,
             wheel: Wheel::default(),
             far: Heap::default(),
@@ -119,7 +137,7 @@ impl Default for Queue {
 
 impl Queue {
     pub(crate) fn len(&self) -> usize {
-        self.near.len() + self.wheel.len() + self.far.len()
+        usize::from(self.incoming().is_some()) + self.near.len() + self.wheel.len() + self.far.len()
     }
 
     #[cfg(test)]
@@ -127,36 +145,45 @@ impl Queue {
         self.len() == 0
     }
 
+    #[inline(always)]
+    fn incoming(&self) -> Option<Key> {
+        (self.incoming.order != Order::NONE).then_some(self.incoming)
+    }
+
+    #[inline(always)]
+    fn take_incoming(&mut self) -> Option<Key> {
+        let key = self.incoming()?;
+        self.incoming.order = Order::NONE;
+        Some(key)
+    }
+
     // Measured: with its callers it is quickest as one piece.
     #[inline(always)]
     pub(crate) fn push(&mut self, key: Key) {
-        if key.time < self.limit {
-            self.insert_near(key);
+        if key.time < self.limit && self.incoming().is_none() {
+            self.incoming = key;
         } else {
-            self.push_later(key);
+            self.insert(key);
         }
     }
 
     #[inline(never)]
-    fn push_later(&mut self, key: Key) {
-        if !self.wheel.put(key) {
+    fn insert(&mut self, key: Key) {
+        if key.time < self.limit {
+            self.insert_near(key);
+        } else if !self.wheel.put(key) {
             self.far_put += 1;
             self.far.push(key);
         }
     }
 
-    #[inline(always)]
+    #[inline(never)]
     fn insert_near(&mut self, key: Key) {
         if self.near.len() >= NEAR_MAX {
             return self.crowded(key);
         }
         self.near.push(key);
-        let mut place = self.near.len() - 1;
-        while place > 0 && self.near[place - 1].is_before(&key) {
-            self.near[place] = self.near[place - 1];
-            place -= 1;
-        }
-        self.near[place] = key;
+        replace_last(&mut self.near, key);
     }
 
     /// `near` is full: time for a wheel, or if there is one, for the heap.
@@ -170,32 +197,61 @@ impl Queue {
     }
 
     /// Takes out the next event, unless it is after `until`.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn pop_until(&mut self, until: Time) -> Option<Key> {
+        if let Some(key) = self.take_incoming() {
+            if key.time <= until && self.far.first().is_none_or(|far| key.is_before(far)) {
+                self.taken += 1;
+                return Some(self.exchange(key));
+            }
+            self.insert_near(key);
+        }
+        let key = self.pop_stored(until);
+        (key.order != Order::NONE).then_some(key)
+    }
+
+    /// The same, when no key waits beside `near`. Unlike an `Option`, a key that may be
+    /// [`Key::NONE`] is returned in registers.
+    #[inline(never)]
+    fn pop_stored(&mut self, until: Time) -> Key {
         loop {
             if let Some(&key) = self.near.last() {
                 if let Some(far) = self.far.first()
                     && far.is_before(&key)
                 {
                     if far.time > until {
-                        return None;
+                        return Key::NONE;
                     }
                     self.taken += 1;
-                    return self.far.pop();
+                    return self.far.pop().unwrap_or(Key::NONE);
                 }
                 if key.time > until {
-                    return None;
+                    return Key::NONE;
                 }
                 self.taken += 1;
-                return self.near.pop();
+                self.near.pop();
+                return key;
             }
             if !self.refill() {
-                return None;
+                return Key::NONE;
             }
         }
     }
 
+    /// Puts a key into `near` and takes out the earliest, which may be the same key.
+    #[inline(always)]
+    fn exchange(&mut self, key: Key) -> Key {
+        match self.near.last() {
+            Some(&next) if next.is_before(&key) => {
+                replace_last(&mut self.near, key);
+                next
+            }
+            _ => key,
+        }
+    }
+
     /// Fills `near`, which is empty; false if there is nothing to fill it with.
+    #[inline(never)]
     fn refill(&mut self) -> bool {
         if self.taken >= self.review_after {
             self.review();
@@ -284,6 +340,7 @@ impl Queue {
     /// Empties all three stores.
     fn take_all(&mut self) -> Vec<Key> {
         let mut all = std::mem::take(&mut self.near);
+        all.extend(self.take_incoming());
         self.wheel.take_all(&mut all);
         self.far.take_all(&mut all);
         all
@@ -309,11 +366,11 @@ impl Queue {
 
     /// The next event.
     pub(crate) fn peek(&self) -> Option<Key> {
-        let near = self.near.last().copied().or_else(|| self.wheel.peek());
-        match (near, self.far.first()) {
-            (Some(near), Some(far)) => Some(if far.is_before(&near) { *far } else { near }),
-            (near, far) => near.or(far.copied()),
-        }
+        let near = earlier(self.incoming(), self.near.last().copied());
+        earlier(
+            near.or_else(|| self.wheel.peek()),
+            self.far.first().copied(),
+        )
     }
 
     /// Keeps only the events for which `keep` holds.
@@ -335,6 +392,14 @@ impl Queue {
     }
 }
 
+#[inline]
+fn earlier(a: Option<Key>, b: Option<Key>) -> Option<Key> {
+    match (a, b) {
+        (Some(a), Some(b)) => Some(if b.is_before(&a) { b } else { a }),
+        _ => a.or(b),
+    }
+}
+
 /// The next event last.
 fn later_first(a: &Key, b: &Key) -> std::cmp::Ordering {
     (b.time, b.order).cmp(&(a.time, a.order))
@@ -348,13 +413,24 @@ fn sort_later_first(keys: &mut [Key]) {
     }
     for end in 1..keys.len() {
         let key = keys[end];
-        let mut place = end;
-        while place > 0 && keys[place - 1].is_before(&key) {
-            keys[place] = keys[place - 1];
-            place -= 1;
-        }
-        keys[place] = key;
+        replace_last(&mut keys[..=end], key);
     }
+}
+
+/// Drops the last key and inserts `key` among the others, which are sorted with the next event last.
+#[inline(always)]
+fn replace_last(keys: &mut [Key], key: Key) {
+    let Some((mut gap, others)) = keys.split_last_mut() else {
+        return;
+    };
+    for other in others.iter_mut().rev() {
+        if !other.is_before(&key) {
+            break;
+        }
+        *gap = *other;
+        gap = other;
+    }
+    *gap = key;
 }
 
 #[cfg(test)]

@@ -14,21 +14,37 @@ use crate::{NodeId, Time, TimerId};
 
 #[derive(Clone, Debug)]
 struct Slot {
-    /// When the timer is due, with the order of its latest setting.
+    /// When the timer is due, with the order of its latest setting; `Order::NONE` in a free slot.
     due: Key,
     /// The good entry in the queue, `Order::NONE` when there is none. Never after `due`.
     queued: Key,
     /// When it was last set.
     since: Time,
-    /// The entry of the latest setting.
+    /// The entry of the latest setting; always `Cause::NONE` in a run that records nothing.
     cause: Cause,
     node: NodeId,
     generation: u32,
-    /// False while the slot is free.
-    armed: bool,
+    /// While the slot is free, the one that was freed before it, or `NO_SLOT`.
+    next_free: u32,
 }
 
+/// The end of the list of free slots.
+const NO_SLOT: u32 = u32::MAX;
+
 impl Slot {
+    #[inline(always)]
+    fn is_armed(&self) -> bool {
+        self.due.order != Order::NONE
+    }
+
+    /// Ends the timer, and makes its slot the head of the free list.
+    #[inline(always)]
+    fn release(&mut self, index: u32, free: &mut u32) {
+        self.next_free = std::mem::replace(free, index);
+        self.generation = self.generation.wrapping_add(1);
+        self.due.order = Order::NONE;
+    }
+
     /// Makes the timer due at a moment, with a new queue entry only if need be.
     /// True if an entry of an earlier setting is of no more use.
     #[inline(always)]
@@ -57,7 +73,8 @@ pub(crate) struct Fired {
 #[derive(Clone, Debug)]
 pub(crate) struct Timers {
     slots: Vec<Slot>,
-    free: Vec<u32>,
+    /// The slot that was freed last, or `NO_SLOT`. Fingerprints depend on the order of reuse.
+    free: u32,
     /// Entries in the queue that are of no more use.
     stale: usize,
 }
@@ -69,7 +86,7 @@ impl Timers {
     pub(crate) const fn new() -> Self {
         Self {
             slots: Vec::new(),
-            free: Vec::new(),
+            free: NO_SLOT,
             stale: 0,
         }
     }
@@ -82,15 +99,15 @@ impl Timers {
         queue: &mut Queue,
         (time, sequence): (Time, u64),
         node: NodeId,
+        now: Time,
     ) -> Option<TimerId> {
-        let index = match self.free.pop() {
-            Some(index) => index,
-            None => self.grow(node)?,
+        let (index, slot) = match self.slots.get_mut(self.free as usize) {
+            Some(slot) => (self.free, slot),
+            None => (self.grow(node)?, self.slots.last_mut()?),
         };
-        let slot = &mut self.slots[index as usize];
+        self.free = slot.next_free;
         slot.node = node;
-        slot.armed = true;
-        slot.cause = Cause::NONE;
+        slot.since = now;
         let generation = slot.generation;
         if slot.make_due(queue, index, time, sequence) {
             self.stale += 1;
@@ -107,13 +124,13 @@ impl Timers {
             return None;
         }
         self.slots.push(Slot {
-            due: NO_KEY,
-            queued: NO_KEY,
+            due: Key::NONE,
+            queued: Key::NONE,
             since: Time::ZERO,
             cause: Cause::NONE,
             node,
             generation: 0,
-            armed: false,
+            next_free: NO_SLOT,
         });
         Some(index)
     }
@@ -159,19 +176,17 @@ impl Timers {
     /// Cancels a timer; false if it fired or was cancelled before.
     #[inline]
     pub(crate) fn cancel(&mut self, id: TimerId) -> bool {
-        let Some(slot) = self.armed(id) else {
+        if self.armed(id).is_none() {
             return false;
-        };
-        slot.generation = slot.generation.wrapping_add(1);
-        slot.armed = false;
-        self.free.push(id.slot());
+        }
+        self.slots[id.slot() as usize].release(id.slot(), &mut self.free);
         true
     }
 
     #[inline]
     fn armed(&mut self, id: TimerId) -> Option<&mut Slot> {
         let slot = self.slots.get_mut(id.slot() as usize)?;
-        (slot.generation == id.generation() && slot.armed).then_some(slot)
+        (slot.generation == id.generation() && slot.is_armed()).then_some(slot)
     }
 
     /// Looks at the timer of an entry that was just taken off the queue: its node if it is due,
@@ -184,7 +199,7 @@ impl Timers {
             return None;
         }
         slot.queued.order = Order::NONE;
-        if !slot.armed {
+        if !slot.is_armed() {
             return None;
         }
         if slot.due.order == key.order {
@@ -199,26 +214,24 @@ impl Timers {
     pub(crate) fn is_due_entry(&self, order: Order) -> bool {
         self.slots
             .get(order.slot() as usize)
-            .is_some_and(|slot| slot.due.order == order && slot.armed)
+            .is_some_and(|slot| slot.due.order == order)
     }
 
     /// Takes out the timer of an entry that was just taken off the queue, if it is due.
     #[inline(always)]
     pub(crate) fn take_due(&mut self, order: Order) -> Option<Fired> {
         let slot = self.slots.get_mut(order.slot() as usize)?;
-        if slot.due.order != order || !slot.armed {
+        if slot.due.order != order {
             return None;
         }
-        slot.armed = false;
-        slot.queued.order = Order::NONE;
-        let id = TimerId::new(order.slot(), slot.generation);
-        slot.generation = slot.generation.wrapping_add(1);
-        self.free.push(order.slot());
-        Some(Fired {
-            id,
+        let fired = Fired {
+            id: TimerId::new(order.slot(), slot.generation),
             node: slot.node,
             cause: slot.cause,
-        })
+        };
+        slot.release(order.slot(), &mut self.free);
+        slot.queued.order = Order::NONE;
+        Some(fired)
     }
 
     /// Puts a timer that fell due on a paused node back into the queue.
@@ -227,7 +240,7 @@ impl Timers {
             return;
         };
         // While its node stood still, the timer cannot have been set again; it can only be gone.
-        if slot.armed && slot.due.order == order {
+        if slot.due.order == order {
             self.stale += usize::from(slot.make_due(queue, order.slot(), time, sequence));
         }
     }
@@ -235,10 +248,8 @@ impl Timers {
     /// Cancels all timers of a node that crashed.
     pub(crate) fn clear_node(&mut self, node: NodeId) {
         for (index, slot) in (0u32..).zip(&mut self.slots) {
-            if slot.node == node && slot.armed {
-                slot.armed = false;
-                slot.generation = slot.generation.wrapping_add(1);
-                self.free.push(index);
+            if slot.node == node && slot.is_armed() {
+                slot.release(index, &mut self.free);
             }
         }
     }
@@ -262,20 +273,15 @@ impl Timers {
     pub(crate) fn iter(&self) -> impl Iterator<Item = (TimerId, NodeId, Time)> {
         (0u32..).zip(&self.slots).filter_map(|(index, slot)| {
             let id = TimerId::new(index, slot.generation);
-            slot.armed.then_some((id, slot.node, slot.due.time))
+            slot.is_armed().then_some((id, slot.node, slot.due.time))
         })
     }
 
     /// Bytes held, in use or not.
     pub(crate) fn size_bytes(&self) -> usize {
-        self.slots.capacity() * size_of::<Slot>() + self.free.capacity() * size_of::<u32>()
+        self.slots.capacity() * size_of::<Slot>()
     }
 }
-
-const NO_KEY: Key = Key {
-    time: Time::ZERO,
-    order: Order::NONE,
-};
 
 #[cfg(test)]
 mod tests;

@@ -143,7 +143,7 @@ impl Wheel {
     }
 
     /// Puts a key in, unless it is beyond the window.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn put(&mut self, key: Key) -> bool {
         let tick = key.time.0 >> self.shape.shift;
         if tick.wrapping_sub(self.cursor) >= self.shape.buckets as u64 {
@@ -195,7 +195,7 @@ impl Wheel {
 
     /// Moves a bucket's keys to the end of a list, and the window to after it; gives the time
     /// before which nothing may be put in any more.
-    #[inline]
+    #[inline(always)]
     pub(crate) fn take(&mut self, bucket: Bucket, into: &mut Vec<Key>) -> Time {
         let index = self.index(bucket.tick);
         let first = std::mem::replace(&mut self.heads[index], NIL);

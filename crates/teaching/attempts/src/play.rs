@@ -59,9 +59,18 @@ impl Play {
     /// # Errors
     /// How the session's run differs from any that the goal could lead to.
     pub fn new(goal: Rc<Goal>, session: &mut Session) -> Result<Self, String> {
-        let game = goal.game(session)?;
+        let game = match goal.kind() {
+            Kind::Design => faultline_briefs::game(&goal, session)?,
+            _ => goal.game(session)?,
+        };
+        Ok(Self::with_game(goal, game, session))
+    }
+
+    /// The same with a given game, which keeps the briefs out of the page's code for other goals.
+    #[doc(hidden)]
+    pub fn with_game(goal: Rc<Goal>, game: Box<dyn Game>, session: &mut Session) -> Self {
         session.confine(Some(goal.period().into_inner()));
-        Ok(Self {
+        Self {
             goal,
             game,
             judged: None,
@@ -69,7 +78,7 @@ impl Play {
             history: Vec::new(),
             destination: None,
             script: None,
-        })
+        }
     }
 
     /// What is being played.

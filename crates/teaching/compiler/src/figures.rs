@@ -262,7 +262,7 @@ fn given(session: &Session, step: &Step) -> Vec<String> {
     let mut texts: Vec<String> = Vec::new();
     for pane in 0..session.pane_count() {
         let values = session.lab(pane).values();
-        let params = session.system().params.iter();
+        let params = values.specs().iter();
         texts.extend(params.filter_map(|spec| Some(values.get(spec.name)?.to_string())));
         texts.extend(
             session

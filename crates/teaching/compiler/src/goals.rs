@@ -1,7 +1,9 @@
 //! `goals.toml`: reading a lesson's goals.
 
+pub(crate) mod brief;
 mod file;
 pub(crate) mod incident;
+mod links;
 mod proof;
 mod reader;
 mod terms;
@@ -17,6 +19,7 @@ use faultline_parser::{Diagnostics, Files, Source};
 use faultline_sim::Time;
 use faultline_systems::Values;
 
+use crate::designs::{Designs, settings_of};
 use reader::Reader;
 
 /// The most goals of a lesson.
@@ -35,8 +38,8 @@ pub fn goals_of(files: &Files, lesson: &Lesson) -> Vec<Goal> {
     goals.into_iter().map(|(goal, _)| goal).collect()
 }
 
-fn source<'a>(files: &'a Files, lesson: &Lesson) -> Option<Source<'a>> {
-    let (path, text) = files.get_key_value(&format!("{}/{GOALS}", lesson.slug))?;
+fn source<'a>(files: &'a Files, slug: &str) -> Option<Source<'a>> {
+    let (path, text) = files.get_key_value(&format!("{slug}/{GOALS}"))?;
     Some(Source { path, text })
 }
 
@@ -53,13 +56,24 @@ pub(crate) fn read(files: &Files, lesson: &Lesson, diagnostics: &mut Diagnostics
     });
     let mut puzzles: Vec<Goal> = puzzles.collect();
     let mut goals: Vec<Located> = Vec::new();
-    if let Some(source) = source(files, lesson) {
+    if let Some(source) = source(files, &lesson.slug) {
         let entries =
             file::parse(source.text).map_err(|error| diagnostics.add_toml_error(&source, &error));
         let is_incident = files.contains_key(&format!("{}/{INCIDENT}", lesson.slug));
-        for (entry, terms) in entries.unwrap_or_default() {
+        let designs = Designs {
+            files,
+            slug: &lesson.slug,
+        };
+        for (mut entry, terms) in entries.unwrap_or_default() {
+            if !designs.resolve(
+                entry.run.iter_mut().flat_map(settings_of),
+                &source,
+                diagnostics,
+            ) {
+                continue;
+            }
             let place = entry.id.span();
-            let goal = match Reader::new(lesson, system, &entry).goal(&terms, &mut puzzles) {
+            let goal = match Reader::new(files, lesson, system, &entry).goal(&terms, &mut puzzles) {
                 Ok(goal) if is_incident => {
                     incident::adapt(goal, system).map_err(|why| (place.clone(), why))
                 }

@@ -12,6 +12,7 @@
 
 mod course_file;
 mod deeper;
+mod designs;
 mod draft;
 mod figures;
 mod glossary;
@@ -40,6 +41,7 @@ use faultline_parser::{Diagnostic, Diagnostics, Files, folder, manifest, prose, 
 use faultline_run::Engine;
 use faultline_session::Session;
 
+use designs::Designs;
 use draft::Draft;
 use glossary::Glossary;
 use protocol::Checks;
@@ -48,6 +50,7 @@ pub use course_file::title_problem;
 pub use deeper::deeper_step_of;
 #[cfg(feature = "python")]
 pub use goals::{
+    brief::{AnswerKey, Trick, answer_keys_of, brief_step_of, briefs_about, solution_in_words},
     goals_of,
     incident::{incident_of, incidents_about},
 };
@@ -200,9 +203,16 @@ fn read<'a>(
             continue;
         }
         let prose = prose::read(&folder.md, &slugs, diagnostics);
-        let Some(manifest) = manifest else {
+        let Some(mut manifest) = manifest else {
             continue;
         };
+        let designs = Designs {
+            files,
+            slug: folder.slug,
+        };
+        if !designs.install(&mut manifest, &folder.toml, diagnostics) {
+            continue;
+        }
         if !protocol::install(folder, &manifest, &mut protocols, diagnostics) {
             continue;
         }
@@ -242,6 +252,8 @@ fn read<'a>(
         let goals = Vec::new();
         #[cfg(feature = "python")]
         goals::incident::check(selection, &lesson, diagnostics);
+        #[cfg(feature = "python")]
+        goals::brief::check(selection, &lesson, diagnostics);
         questions::read(files, &lesson, diagnostics);
         sweeps::check(files, &lesson, diagnostics);
         glossary.link(&mut lesson);

@@ -5,23 +5,27 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_goals::Goal;
 use faultline_systems::text::capitalised;
 
+use crate::goals::brief::Debriefs;
 use crate::{Selection, goals_of, incidents_about, questions_of};
 
 impl Selection {
     /// The outline of the course that was compiled from this selection.
     pub fn outline(&self, course: &Course) -> Outline {
         let file = self.home_file();
+        let debriefs = Debriefs::of(&self.files);
         let lesson = |lesson: &Lesson| {
             let goals = goals_of(&self.files, lesson).into_iter();
             let questions = questions_of(&self.files, lesson).into_iter();
             let is_optional = (file.optional.iter()).any(|slug| *slug.get_ref() == lesson.slug);
-            LessonOutline::new(
+            let mut outline = LessonOutline::new(
                 lesson,
                 is_optional,
                 goals.map(goal).collect(),
                 questions.map(|question| question.id).collect(),
                 incidents_about(&self.files, &lesson.slug),
-            )
+            );
+            outline.briefs = debriefs.about(&lesson.slug);
+            outline
         };
         let featured = (file.featured.iter())
             .map(|slug| slug.get_ref().clone())

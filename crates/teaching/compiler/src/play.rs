@@ -4,6 +4,7 @@
 use faultline_attempts::Headless;
 use faultline_curriculum::puzzle::{Attempt, Puzzle};
 use faultline_curriculum::{Course, Lesson};
+use faultline_goals::Kind;
 use faultline_parser::Diagnostics;
 use faultline_parser::manifest::{StepEntry, Text};
 use faultline_run::error::listed;
@@ -65,8 +66,10 @@ pub(crate) fn play(
             .goals
             .iter()
             .find(|goal| goal.id == *step.id.get_ref());
-        let has_dashboards = draft.is_incident && goal.is_some();
-        let checks_picture = draft.manifest.shows_one_picture() && !has_dashboards;
+        // Dashboards or the studio take the place of the stage.
+        let has_own_stage =
+            goal.is_some_and(|goal| draft.is_incident || goal.kind() == Kind::Design);
+        let checks_picture = draft.manifest.shows_one_picture() && !has_own_stage;
         // A goal that does not open is reported when it is proved.
         let attempt = goal
             .filter(|_| checks_picture)

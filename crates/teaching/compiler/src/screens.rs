@@ -2,7 +2,7 @@
 
 use faultline_attempts::Headless;
 use faultline_curriculum::Course;
-use faultline_goals::Goal;
+use faultline_goals::{Goal, Kind};
 use faultline_run::Engine;
 use faultline_session::Session;
 use faultline_sim::Time;
@@ -132,7 +132,9 @@ impl Screen {
         self.paint_focused(session, views, shown, &session.focus())
     }
 
-    pub(crate) fn paint_focused(
+    /// The same, with other marks and hidden parts than the step's.
+    #[doc(hidden)]
+    pub fn paint_focused(
         &self,
         session: &Session,
         views: &[View],
@@ -241,6 +243,10 @@ pub(crate) const GOAL_SCREENS: [Screen; 3] = [
 
 /// Everything illegible wherever time waits in a goal's solution, on every screen.
 pub fn goal_faults(course: &Course, goal: &Goal, engine: Option<&dyn Engine>) -> Vec<String> {
+    // A brief is played in the studio, which has a canvas of its own.
+    if goal.kind() == Kind::Design {
+        return Vec::new();
+    }
     let mut faults = Vec::new();
     let mut check = |attempt: &Headless| {
         let session = attempt.session();

@@ -34,6 +34,9 @@ pub struct LessonOutline {
     /// The incidents in which it plays a part.
     #[serde(default)]
     pub incidents: Vec<Link>,
+    /// The design briefs that put it to use.
+    #[serde(default)]
+    pub briefs: Vec<Link>,
 }
 
 /// What a list needs of a goal.
@@ -71,6 +74,7 @@ impl LessonOutline {
             goals,
             questions,
             incidents,
+            briefs: Vec::new(),
         }
     }
 }

@@ -100,6 +100,12 @@ impl Link {
         Self::sentence("Put this lesson to use on call: ", incidents)
     }
 
+    /// The same for design briefs.
+    #[doc(hidden)]
+    pub fn to_briefs(briefs: &[Self]) -> Option<Block> {
+        Self::sentence("Put this lesson to use in a design: ", briefs)
+    }
+
     /// A paragraph that lists links after some words; none without any.
     #[doc(hidden)]
     pub fn sentence(lead: &str, links: &[Self]) -> Option<Block> {

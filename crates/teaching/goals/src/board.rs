@@ -54,6 +54,13 @@ pub struct Line {
     pub mark: Mark,
 }
 
+impl Line {
+    #[doc(hidden)]
+    pub fn new(says: String, shows: String, mark: Mark) -> Self {
+        Self { says, shows, mark }
+    }
+}
+
 /// How an item of the checklist stands.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 #[non_exhaustive]
@@ -69,7 +76,8 @@ pub enum Mark {
 }
 
 impl Mark {
-    pub(crate) fn of(is_met: bool) -> Self {
+    #[doc(hidden)]
+    pub fn of(is_met: bool) -> Self {
         if is_met { Self::Met } else { Self::Missed }
     }
 
@@ -94,6 +102,17 @@ pub struct Verdict {
     pub heading: String,
     /// Why, in terms of this run.
     pub reason: String,
+}
+
+impl Verdict {
+    #[doc(hidden)]
+    pub fn new(is_won: bool, heading: String, reason: String) -> Self {
+        Self {
+            is_won,
+            heading,
+            reason,
+        }
+    }
 }
 
 /// A move that can be made now.

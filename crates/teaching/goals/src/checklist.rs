@@ -115,7 +115,7 @@ impl Checklist {
 
     /// How much a finished run has to spare on each limit that applies at its end, as a share of
     /// the larger side, with the narrowest first.
-    pub(crate) fn margins(&self, scope: &Scope) -> Vec<f64> {
+    pub fn margins(&self, scope: &Scope) -> Vec<f64> {
         let items = self.items.iter().filter(|item| item.when == When::End);
         let mut conditions: Vec<_> = items.map(|item| &item.condition).collect();
         let mut margins = Vec::new();

@@ -106,6 +106,8 @@ pub enum Kind {
     Decide,
     /// Names the cause of what has happened.
     Diagnose,
+    /// Builds a system that keeps its promises.
+    Design,
 }
 
 /// What is allowed and what wins, by kind.
@@ -116,6 +118,8 @@ pub enum Terms {
     Tune(tuning::Terms),
     Decide(deciding::Terms),
     Diagnose(Vec<diagnosing::Cause>),
+    /// Encoded by `faultline-briefs`, so that other goals do without its code.
+    Design(Vec<u8>),
 }
 
 impl Kind {
@@ -126,6 +130,7 @@ impl Kind {
             Self::Tune => "Tune it",
             Self::Decide => "Be the algorithm",
             Self::Diagnose => "Find the cause",
+            Self::Design => "Design it",
         }
     }
 }
@@ -138,6 +143,7 @@ impl Goal {
             Terms::Tune(_) => Kind::Tune,
             Terms::Decide(_) => Kind::Decide,
             Terms::Diagnose(_) => Kind::Diagnose,
+            Terms::Design(_) => Kind::Design,
         }
     }
 
@@ -155,8 +161,8 @@ impl Goal {
     /// Where the cursor can be during an attempt.
     pub fn period(&self) -> RangeInclusive<Time> {
         match self.kind() {
-            // The evidence lies in the past.
-            Kind::Diagnose => Time::ZERO..=self.until,
+            // The evidence lies in the past, and a design holds for the whole run.
+            Kind::Diagnose | Kind::Design => Time::ZERO..=self.until,
             _ => self.begins()..=self.until,
         }
     }
@@ -217,11 +223,13 @@ impl Goal {
             Terms::Decide(terms) => Box::new(deciding::Deciding::new(goal, terms)),
             Terms::Diagnose(causes) => Box::new(diagnosing::Diagnosing::new(goal, causes)),
             Terms::Tune(terms) => Box::new(tuning::Tuning::new(goal, terms, session)?),
+            Terms::Design(_) => return Err("a brief is played in the studio".to_owned()),
         })
     }
 
     /// Why an attempt has won or lost, in terms of its own run.
-    fn explain(&self, is_won: bool, scope: &Scope) -> String {
+    #[doc(hidden)]
+    pub fn explain(&self, is_won: bool, scope: &Scope) -> String {
         if is_won {
             return scope.fill(&self.won);
         }

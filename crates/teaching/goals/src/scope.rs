@@ -24,7 +24,11 @@ pub struct Memory {
     events: RefCell<Events>,
     /// The first mistake of the author's that showed, for lint.
     flaw: OnceCell<String>,
+    metrics: Option<OwnMetrics>,
 }
+
+/// Looks up a metric that a kind of goal defines itself.
+type OwnMetrics = Box<dyn Fn(&Lab, &str) -> Option<Value>>;
 
 struct Snapshot(Lab, Rc<OnceCell<Readings>>);
 
@@ -48,7 +52,14 @@ impl Memory {
             past: RefCell::default(),
             events: RefCell::default(),
             flaw: OnceCell::new(),
+            metrics: None,
         }
+    }
+
+    /// Adds metrics, which take precedence over the system's.
+    pub fn with_metrics(mut self, metrics: OwnMetrics) -> Self {
+        self.metrics = Some(metrics);
+        self
     }
 
     /// For expressions that look at a run from its very start.
@@ -212,6 +223,10 @@ impl<'a> Scope<'a> {
                     .map(|part| part.name())
                     .collect::<Vec<_>>()
                     .join(".");
+                let own = self.memory.metrics.as_ref();
+                if let Some(value) = own.and_then(|find| find(self.lab, &name)) {
+                    return Some(value);
+                }
                 match self
                     .readings
                     .get_or_init(|| Readings::of(self.lab))

@@ -34,6 +34,9 @@ const FUNCTIONS: [(&str, Function, RangeInclusive<usize>); 13] = [
     ("violated", Function::Violated, 1..=1),
 ];
 
+/// What a brief can ask about a design, with the number of arguments. Each becomes a metric.
+const DESIGN_FUNCTIONS: [(&str, usize); 3] = [("machines", 1), ("parts", 1), ("setting", 2)];
+
 /// The kinds of event in a trace. A search for any other would silently find nothing.
 const EVENT_KINDS: &str = "sent delivered dropped duplicated delayed timer_set timer_cancelled \
     timer_fired started command unheard disk_written noted crashed restarted paused resumed \
@@ -218,6 +221,20 @@ impl<'a> Translator<'a> {
 
     fn call(&mut self, call: &ast::ExprCall) -> Result<Expr, String> {
         let (name, arguments) = (name_of(&call.func), &call.arguments);
+        let design_functions = DESIGN_FUNCTIONS
+            .iter()
+            .filter(|_| self.system.takes_design());
+        let design_functions: BTreeMap<_, _> = design_functions.copied().collect();
+        if let Some(&count) = design_functions.get(name) {
+            if arguments.args.len() != count || !arguments.keywords.is_empty() {
+                return Err(format!("{name}() does not take these arguments"));
+            }
+            let mut path = vec![Expr::text(name)];
+            for argument in &arguments.args {
+                path.push(self.translate(argument)?);
+            }
+            return Ok(Expr::Call(Function::Metric, path));
+        }
         match FUNCTIONS.iter().find(|(known, ..)| *known == name) {
             Some((_, Function::Gain | Function::Rate, _)) if self.is_in_gain => {
                 Err(format!("{name}() cannot be nested"))
@@ -240,7 +257,8 @@ impl<'a> Translator<'a> {
                 let known = FUNCTIONS
                     .iter()
                     .map(|(name, ..)| *name)
-                    .chain(["count", "first", "last"]);
+                    .chain(["count", "first", "last"])
+                    .chain(design_functions.into_keys());
                 Err(format!(
                     "there is no function {name:?}; allowed: {}",
                     listed(known)
@@ -297,6 +315,8 @@ impl<'a> Translator<'a> {
             || params
                 .iter()
                 .any(|spec| name.strip_prefix("param.") == Some(spec.name))
+            // A design brings parameters of its own, such as `param.A.replicas`.
+            || self.system.takes_design() && name.starts_with("param.") && path.len() > 2
         {
             return Ok(Expr::Call(Function::Metric, path));
         }

@@ -23,7 +23,7 @@
 use std::collections::BTreeMap;
 
 use faultline_compiler::{
-    Selection, arrange_options, goals_of, incident_of, questions_of, sweeps_of,
+    Selection, arrange_options, brief_step_of, goals_of, incident_of, questions_of, sweeps_of,
 };
 use faultline_curriculum::{Course, Lesson, plain};
 use faultline_parser::Files;
@@ -31,6 +31,11 @@ use faultline_reader::handout::closing_questions;
 use faultline_reader::search::Corpus;
 
 use crate::{Playgrounds, thumbnail};
+
+/// A brief's closing questions are about its answer, so its worksheet has only this. The page takes
+/// an empty text to mean that a lesson has no questions.
+const WITHHELD_QUESTIONS: &str =
+    "<article class=handout><p>The closing questions follow the debrief.</p></article>";
 
 /// The contents of a site's `course` folder by name, for a course and the files that it was
 /// compiled from.
@@ -94,6 +99,10 @@ pub fn page_files_of(
         let sweeps = sweeps_of(sources, lesson);
         let incident = incident_of(sources, lesson);
         let charted: Vec<_> = sweeps.iter().map(|sweep| &sweep.step).collect();
+        let printed = match brief_step_of(sources, lesson) {
+            Some(_) if !questions.is_empty() => WITHHELD_QUESTIONS.to_owned(),
+            _ => closing_questions(&questions, false),
+        };
         let ids: Vec<_> = goals.iter().map(|goal| &goal.id).collect();
         files.push((
             format!("{}.bin", lesson.slug),
@@ -101,7 +110,7 @@ pub fn page_files_of(
                 shown,
                 order,
                 ids,
-                closing_questions(&questions, false),
+                printed,
                 charted,
                 incident.as_ref().map(|incident| &incident.diagnosis),
                 roadmap.main_part(&lesson.slug),
@@ -135,7 +144,8 @@ pub fn page_files_of(
     files.into_iter().collect()
 }
 
-/// Search results quote a lesson's text, so they get an incident's only up to its diagnosis.
+/// Search results quote a lesson's text, so they get an incident's only up to its diagnosis, and
+/// no debrief.
 fn without_spoilers(sources: &Files, course: &Course) -> Course {
     let mut course = course.clone();
     for lesson in &mut course.lessons {
@@ -146,6 +156,9 @@ fn without_spoilers(sources: &Files, course: &Course) -> Course {
                 .take_while(|step| step.id != incident.diagnosis)
                 .count();
             lesson.steps.truncate(early);
+            lesson.remember.clear();
+        } else if let Some(brief) = brief_step_of(sources, lesson) {
+            lesson.steps.truncate(brief + 1);
             lesson.remember.clear();
         }
     }

@@ -225,6 +225,7 @@ impl LessonState {
             self.activity.download = Download::Pending;
             self.emit(match self.content.is_incident() {
                 true => Effect::LoadIncident,
+                false if self.content.may_have_brief() => Effect::LoadBriefs,
                 false => Effect::LoadGoals,
             });
         }

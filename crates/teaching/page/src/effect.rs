@@ -60,6 +60,8 @@ pub enum Effect {
     LoadGoals,
     /// Likewise for an [`IncidentConsole`](crate::incident::IncidentConsole).
     LoadIncident,
+    /// Likewise for [`LessonBriefs`](crate::brief::LessonBriefs).
+    LoadBriefs,
     /// Loads the closing questions, and answers with
     /// [`Message::QuestionsLoaded`](crate::Message::QuestionsLoaded).
     LoadQuestions,

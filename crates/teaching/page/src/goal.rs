@@ -1,6 +1,7 @@
 //! A lesson's goals as an [`Activity`]: when one begins and ends, and where its results go.
 
 mod active;
+mod hints;
 
 use std::rc::Rc;
 
@@ -14,8 +15,10 @@ use faultline_storage::{Full, Store};
 
 use crate::activity::{Activity, Entry};
 use crate::speaker::ActivityCue;
-use crate::{LessonState, Message};
+use crate::{Control, Effect, LessonState, Message};
+pub(crate) use active::take_stage;
 pub use active::{ActiveGoal, Author};
+pub(crate) use hints::Hints;
 
 /// What only a goal's own controls send.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -73,8 +76,8 @@ impl LessonGoals {
         self.goals.iter().find(|goal| goal.id == id)
     }
 
-    pub(crate) fn records(&self) -> &dyn Records {
-        &*self.records
+    pub(crate) fn records(&self) -> &Rc<dyn Records> {
+        &self.records
     }
 
     /// The lesson's own challenge for a puzzle, or else one made for what a search has found.
@@ -133,12 +136,7 @@ impl Activity for LessonGoals {
         if page.activity.has_stage() && page.activity.has_entry() {
             release_stage(page);
         }
-        // The step's own run has a tape, which the goal's shorter one would not find.
-        let is_ready = !page.is_leading_in() && !page.session().needs_recording();
-        // A vote's result keeps the stage until the speaker goes on.
-        let has_bars = page.walkthrough.shows_bars(page.session());
-        let is_due = |entry: &Entry| is_ready && (!has_bars || matches!(entry, Entry::Puzzle(_)));
-        if let Some(entry) = page.activity.take_entry_if(is_due) {
+        if let Some(entry) = take_due_entry(page) {
             self.end(page);
             self.active = self.begin(page, &entry);
         }
@@ -165,8 +163,37 @@ impl Activity for LessonGoals {
     }
 }
 
+/// How the page came to its step, once a goal there may begin.
+pub(crate) fn take_due_entry(page: &mut LessonState) -> Option<Entry> {
+    // The step's own run has a tape, which the goal's shorter one would not find.
+    let is_ready = !page.is_leading_in() && !page.session().needs_recording();
+    // A vote's result keeps the stage until the speaker goes on.
+    let has_bars = page.walkthrough.shows_bars(page.session());
+    let is_due = |entry: &Entry| is_ready && (!has_bars || matches!(entry, Entry::Puzzle(_)));
+    page.activity.take_entry_if(is_due)
+}
+
+/// Goes on with the lesson, or back to where a challenge or a puzzle was taken up.
+pub(crate) fn leave(page: &mut LessonState, goal: &Goal, run_before: Option<Run>) {
+    page.playback.pause();
+    release_stage(page);
+    match run_before {
+        Some(run) => _ = page.playback.change(|session| session.go_to(&run)),
+        None if goal.is_challenge() => page.go_to_end(),
+        None => page.take_step(Session::take_step),
+    }
+    page.emit(Effect::Focus(Control::Page));
+}
+
+pub(crate) fn announce_copy(page: &mut LessonState, is_copied: bool) {
+    page.status.announce(match is_copied {
+        true => "Link copied.",
+        false => "Copy the link from its field.",
+    });
+}
+
 /// Gives the stage back to the lesson.
-fn release_stage(page: &mut LessonState) {
+pub(crate) fn release_stage(page: &mut LessonState) {
     page.activity.set_has_stage(false);
     page.selection.deselect();
     page.stage_view.begin_step();

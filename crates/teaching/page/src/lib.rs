@@ -12,9 +12,10 @@
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how time runs | [`playback`] |
-//! | something that takes the page over | [`activity`], as [`goal`], [`incident`] and [`studio`] do |
+//! | something that takes the page over | [`activity`], as [`goal`], [`incident`], [`brief`] and [`studio`] do |
 
 pub mod activity;
+pub mod brief;
 pub mod clock;
 pub mod door;
 mod effect;

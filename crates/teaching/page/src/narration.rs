@@ -6,7 +6,6 @@ use faultline_exports::html::unbroken;
 use faultline_reader::walkthrough::Onward;
 
 use crate::keys::Press;
-use crate::state::LeadIn;
 use crate::{LessonState, question};
 
 const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
@@ -134,7 +133,7 @@ impl LessonState {
             || self.lacks_solution()
         {
             "Your program in the lesson\u{2019}s run"
-        } else if self.lead_in == LeadIn::Playing {
+        } else if self.is_leading_in() && session.lead_in().is_some() {
             // The step's heading states an outcome, which is not on the stage yet.
             match &*lesson.subtitle {
                 "" => &lesson.title,

@@ -13,12 +13,15 @@ mod message;
 mod pace;
 pub mod placing;
 pub mod results;
+mod rules;
 pub mod stepper;
 pub mod test;
 mod text;
+pub mod words;
 
 use std::rc::Rc;
 
+use faultline_briefs::{Brief, design_in};
 use faultline_design::{Design, Item};
 use faultline_run::Run;
 use faultline_session::Session;
@@ -42,6 +45,7 @@ pub use message::{Edit, StudioDialog, StudioMessage};
 use pace::Pace;
 use placing::Board;
 use results::Row;
+pub use rules::EditRules;
 use test::Test;
 pub use text::TextEditor;
 
@@ -55,6 +59,7 @@ pub struct Studio {
     /// The pane that is shown and edited, and its design.
     pane: usize,
     design: Design,
+    rules: EditRules,
     selected: Option<Item>,
     /// What was selected last, to which the keyboard returns.
     last_selected: Option<Item>,
@@ -89,6 +94,7 @@ impl Studio {
             run: without_cursor(session),
             pane,
             design,
+            rules: EditRules::default(),
             selected: None,
             last_selected: None,
             board: Board::default(),
@@ -104,6 +110,26 @@ impl Studio {
             library,
             editor: TextEditor::new(storage),
         }
+    }
+
+    /// The editor of a brief, which has rules, and which tests and saves the design itself.
+    pub(crate) fn for_brief(session: &Session, storage: Rc<dyn Storage>, brief: Rc<Brief>) -> Self {
+        let mut studio = Self {
+            rules: EditRules(Some(brief)),
+            ..Self::new(session, storage)
+        };
+        studio.design = studio.design_in(session, 0);
+        studio
+    }
+
+    /// The browser measures the board only when its size changes.
+    pub(crate) fn take_board_of(&mut self, predecessor: Self) {
+        self.board = predecessor.board;
+    }
+
+    /// What may be done to the design.
+    pub fn rules(&self) -> &EditRules {
+        &self.rules
     }
 
     /// The design on the stage.
@@ -200,19 +226,31 @@ impl Studio {
         (0..session.pane_count()).find(|pane| *pane != self.pane)
     }
 
+    /// The settings of a brief's scenario override the design in a replay, but are no part of it.
+    fn design_in(&self, session: &Session, pane: usize) -> Design {
+        let own = self
+            .rules
+            .0
+            .as_ref()
+            .and_then(|_| design_in(&session.edits()).ok());
+        own.unwrap_or_else(|| design_of(session.lab(pane).values()))
+    }
+
     fn follow_run(&mut self, page: &mut LessonState) {
         let session = page.session();
         let (run, pane) = (without_cursor(session), page.stage_view.followed(session));
         if run == self.run && pane == self.pane {
             return;
         }
-        let design = design_of(session.lab(pane).values());
+        let design = self.design_in(session, pane);
         if design != self.design {
             self.selected = self
                 .selected
                 .and_then(|item| placing::same_item(&self.design, item, &design));
             self.last_selected = self.selected;
-            self.library.follow(&design);
+            if self.rules.is_free() {
+                self.library.follow(&design);
+            }
             self.design = design;
             if self.dialog == Some(StudioDialog::Designs) {
                 self.library.read_list();
@@ -290,7 +328,10 @@ impl Activity for Studio {
     }
 
     fn sync(&mut self, page: &mut LessonState) {
-        if page.playback.take_played_out() && page.session().end() < UNATTENDED_END {
+        if page.playback.take_played_out()
+            && self.rules.is_free()
+            && page.session().end() < UNATTENDED_END
+        {
             page.play_on();
         }
         if !page.session().is_catching_up() {
@@ -317,7 +358,7 @@ impl Activity for Studio {
     }
 }
 
-fn without_cursor(session: &Session) -> Run {
+pub(crate) fn without_cursor(session: &Session) -> Run {
     Run {
         at: 0,
         ..session.edits()

@@ -41,6 +41,8 @@ pub const INCIDENT: &str = "incident.toml";
 pub const QUESTIONS: &str = "questions.toml";
 /// The file with the sweeps that its steps show.
 pub const SWEEPS: &str = "sweeps.toml";
+/// How the names of its designs for the studio end.
+pub const DESIGN_END: &str = ".design.toml";
 /// What else it may hold: programs. Folders from earlier releases have `.star` files.
 const PROGRAM_ENDS: [&str; 2] = [".py", ".star"];
 /// The program that the learner begins with, and the one that makes every check true.
@@ -121,7 +123,7 @@ pub fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> Vec<Fold
                         ARTICLE, GOALS, INCIDENT, QUESTIONS, SWEEPS, TESTS, THUMBNAIL,
                     ]
                     .contains(&name)
-                    || is_program(name) && !name.contains('/') =>
+                    || (is_program(name) || name.ends_with(DESIGN_END)) && !name.contains('/') =>
             {
                 by_slug
                     .entry(slug)
@@ -130,7 +132,7 @@ pub fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> Vec<Fold
             }
             Some(_) => {
                 let allowed = format!(
-                    "{}, {ARTICLE}, {GOALS}, {INCIDENT}, {QUESTIONS}, {SWEEPS}, {TESTS}, {THUMBNAIL}, *.py",
+                    "{}, {ARTICLE}, {GOALS}, {INCIDENT}, {QUESTIONS}, {SWEEPS}, {TESTS}, {THUMBNAIL}, *.py, *{DESIGN_END}",
                     LESSON_FILES.join(", ")
                 );
                 diagnostics.add_file(

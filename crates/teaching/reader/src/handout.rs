@@ -3,7 +3,7 @@
 use faultline_curriculum::question::Question;
 use faultline_curriculum::{Block, Lesson, Step, plain};
 use faultline_exports::html::{self, blocks, element, inlines};
-use faultline_goals::Goal;
+use faultline_goals::{Goal, Kind};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_view::display::{DisplayList, Size};
@@ -219,8 +219,20 @@ fn solution(goal: &Goal) -> String {
         .hints
         .iter()
         .map(|hint| element("p", &format!("Hint: {}", escaped(hint))));
-    let moves = format!("A solution: {}", escaped(&goal.solution.join("; ")));
-    let moves = (!goal.solution.is_empty()).then(|| element("p class=right", &moves));
+    let script = goal.solution.join("; ");
+    let moves = match script
+        .strip_prefix("design ")
+        .filter(|_| goal.kind() == Kind::Design)
+    {
+        Some(file) => {
+            element("p class=right", "A solution:") + &blocks(&[Block::Code(file.to_owned())])
+        }
+        None => element(
+            "p class=right",
+            &format!("A solution: {}", escaped(&script)),
+        ),
+    };
+    let moves = (!goal.solution.is_empty()).then_some(moves);
     hints.chain(moves).collect()
 }
 

@@ -14,6 +14,8 @@
 pub mod backup;
 #[doc(hidden)]
 pub mod bookmarks;
+#[doc(hidden)]
+pub mod briefs;
 pub mod draft;
 pub mod history;
 pub mod incidents;

@@ -1,8 +1,8 @@
 //! A lesson's steps as the parts of an essay. Nothing is simulated here.
 
 use faultline_compiler::{
-    arrange_options, deeper_step_of, goals_of, incident_of, incidents_about, questions_of,
-    sweeps_of,
+    arrange_options, brief_step_of, briefs_about, deeper_step_of, goals_of, incident_of,
+    incidents_about, questions_of, sweeps_of,
 };
 use faultline_curriculum::{Block, Inline, Lesson, Link, Step, plain};
 use faultline_goals::Goal;
@@ -23,6 +23,8 @@ const SECTION_STEPS: usize = 3;
 const OPEN_LINES: usize = 24;
 const SPOILER_WARNING: &str =
     "This article gives the cause away. To find it yourself, play the incident first.";
+const BRIEF_WARNING: &str =
+    "The rest of this article gives an answer away. To find your own, try the brief first.";
 const DEEPER_NOTE: &str =
     "That completes the main lesson. The rest is optional, and you can skip to the recap.";
 
@@ -70,6 +72,9 @@ impl Article {
         [lesson.remember, lesson.reading] = closing;
         let incidents = incidents_about(files, &lesson.slug);
         lesson.reading.extend(Link::to_incidents(&incidents));
+        lesson
+            .reading
+            .extend(Link::to_briefs(&briefs_about(files, &lesson.slug)));
         Self {
             questions: questions_of(files, &lesson),
             solutions: solutions.clone(),
@@ -116,8 +121,15 @@ impl Composer<'_> {
         if incident.is_some() {
             self.paragraph(SPOILER_WARNING);
         }
+        let brief = brief_step_of(self.files, lesson);
         for (index, step) in lesson.steps.iter().enumerate() {
             self.step(index, step);
+            if brief == Some(index) {
+                match self.solutions {
+                    Solutions::Shown => self.paragraph(BRIEF_WARNING),
+                    _ => break,
+                }
+            }
         }
         if let Some(incident) = incident {
             self.parts.push(Part::Section {

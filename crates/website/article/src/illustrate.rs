@@ -4,6 +4,7 @@ use std::error::Error;
 
 use faultline_attempts::Headless;
 use faultline_compiler::screens::views;
+use faultline_compiler::solution_in_words;
 use faultline_curriculum::{Course, Lesson};
 use faultline_goals::{Board, Goal, Kind, Subject};
 use faultline_reader::figure::{Figure, Width, shapes};
@@ -99,7 +100,10 @@ impl Studio<'_> {
         task.outcome = self.wording.words(&verdict.reason);
         if has_moves {
             if task.solution.is_none() {
-                task.moves = told(&moves, &board);
+                task.moves = match goal.kind() {
+                    Kind::Design => solution_in_words(goal),
+                    _ => told(&moves, &board),
+                };
             }
             self.played = Some((goal.clone(), attempt.session().edits()));
         }

@@ -16,13 +16,15 @@ mod slider;
 mod text;
 mod wording;
 
-use faultline_compiler::{Selection, incidents_about};
+use faultline_compiler::{Selection, briefs_about, incidents_about};
 use faultline_curriculum::Lesson;
 use faultline_curriculum::question::Question;
 use faultline_goals::Goal;
 use faultline_parser::{Diagnostic, Files};
 
 pub use page::Edition;
+#[doc(hidden)]
+pub use page::compact_svg;
 use parts::Part;
 
 /// Whether an article may show solutions.
@@ -84,13 +86,17 @@ pub fn lint(selection: &Selection) -> Vec<Diagnostic> {
 }
 
 /// The files in a lesson's folder, and the manifests of the lessons to which it is linked by a
-/// post-mortem. While they and the lesson stay the same, so does its article.
+/// post-mortem or a debrief. While they and the lesson stay the same, so does its article.
 pub fn sources_of(files: &Files, lesson: &Lesson) -> Files {
     let folder = format!("{}/", lesson.slug);
-    let incidents = incidents_about(files, &lesson.slug);
+    let uses = [
+        incidents_about(files, &lesson.slug),
+        briefs_about(files, &lesson.slug),
+    ]
+    .concat();
     let post_mortem = files.get(&format!("{folder}incident.toml"));
     let is_linked = |slug: &str| {
-        incidents.iter().any(|link| link.to == slug)
+        uses.iter().any(|link| link.to == slug)
             || post_mortem.is_some_and(|text| text.contains(slug))
     };
     let own = files.iter().filter(|(path, _)| {

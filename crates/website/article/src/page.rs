@@ -12,6 +12,7 @@ use faultline_exports::html;
 use faultline_view::svg::escaped;
 
 pub(crate) use chart::chart;
+pub use paths::compact as compact_svg;
 
 use crate::Article;
 use crate::parts::Part;

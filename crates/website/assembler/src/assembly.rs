@@ -9,6 +9,7 @@ use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
 use faultline_run::{RunError, Runner};
 
 use crate::maker::{Made, Maker, Recorder};
+use crate::opening::{self, Opening};
 use crate::solutions::{self, Verdicts, Withheld};
 use crate::walk::{self, Wanted};
 use crate::{Files, tape};
@@ -50,6 +51,7 @@ impl Assembly {
     ) -> Self {
         let mut playgrounds = playgrounds();
         let mut withheld = solutions::withhold(&mut course, &mut playgrounds, runner, verdicts);
+        solutions::withhold_debriefs(selection, &mut course, &mut withheld);
         let goals = solutions::goal_files(selection, &course, &mut withheld);
         let mut assembly = Self::with(selection, course, title, &playgrounds);
         assembly.files.extend(goals.into_iter().map(in_course));
@@ -63,7 +65,8 @@ impl Assembly {
         title: Option<String>,
         playgrounds: &Playgrounds,
     ) -> Self {
-        let files = page_files_of(selection, &course, playgrounds);
+        let mut files = page_files_of(selection, &course, playgrounds);
+        files.extend([opening::pages(&course)]);
         let index = Edition::new(&course, title.as_deref()).index();
         Self {
             selection: selection.clone(),
@@ -90,8 +93,8 @@ impl Assembly {
         self.withheld.as_ref().map_or(&[], |all| &all.warnings)
     }
 
-    /// Makes one of the other files: a tape, their index, or part of an article. None if the site
-    /// has no such file.
+    /// Makes one of the other files: a tape, their index, a still, a card or part of an article.
+    /// None if the site has no such file.
     ///
     /// # Errors
     /// A program of the lesson fails.
@@ -109,11 +112,13 @@ impl Assembly {
             };
             return Ok(self.tape(lesson, run, maker)?.map(|tape| tape.content));
         }
-        let Some(lesson) = article_slug(address).and_then(|slug| self.course.lesson(slug)) else {
-            return Ok(None);
+        let lesson = |slug: Option<&str>| self.course.lesson(slug?);
+        let files = match (lesson(article_slug(address)), lesson(opening_slug(address))) {
+            (Some(lesson), _) => self.article(lesson, maker),
+            (_, Some(lesson)) => self.opening(lesson, maker),
+            _ => Vec::new(),
         };
-        let mut files = self.article(lesson, maker).into_iter();
-        let file = files.find(|file| file.address == address);
+        let file = files.into_iter().find(|file| file.address == address);
         Ok(file.map(|file| file.content))
     }
 
@@ -141,7 +146,7 @@ impl Assembly {
         (files, warnings)
     }
 
-    /// A lesson's tapes and article, and its first failure.
+    /// A lesson's tapes, opening and article, and its first failure.
     #[cfg(not(target_arch = "wasm32"))]
     fn all_of(&self, index: usize, maker: Maker) -> (Vec<Made>, Option<String>) {
         let (lesson, runs) = (&self.course.lessons[index], self.runs(index));
@@ -153,6 +158,7 @@ impl Assembly {
                 Err(why) => warning = warning.or(Some(why)),
             }
         }
+        made.extend(self.opening(lesson, maker));
         made.extend(self.article(lesson, maker));
         (made, warning)
     }
@@ -183,9 +189,15 @@ impl Assembly {
         }
     }
 
-    fn article(&self, lesson: &Lesson, maker: Maker) -> [Made; 2] {
+    fn article(&self, lesson: &Lesson, maker: Maker) -> Vec<Made> {
         let edition = Edition::new(&self.course, self.title.as_deref());
         (self.recorder(maker)).article(&edition, self.selection.files(), lesson)
+    }
+
+    fn opening(&self, lesson: &Lesson, maker: Maker) -> Vec<Made> {
+        let addresses = opening::SUFFIXES.map(|suffix| format!("{COURSE}/{}{suffix}", lesson.slug));
+        let opening = Opening::new(&self.selection, &self.course, lesson);
+        self.recorder(maker).opening(lesson, &opening, addresses)
     }
 
     fn recorder<'a>(&'a self, maker: Maker<'a>) -> Recorder<'a> {
@@ -210,6 +222,14 @@ fn tape_name(address: &str) -> Option<&str> {
 fn article_slug(address: &str) -> Option<&str> {
     let page = || within(address, ARTICLES)?.strip_suffix("/index.html");
     page().or_else(|| within(address, COURSE)?.strip_suffix(".figures.bin"))
+}
+
+/// The lesson whose opening a file shows.
+fn opening_slug(address: &str) -> Option<&str> {
+    let name = within(address, COURSE)?;
+    opening::SUFFIXES
+        .into_iter()
+        .find_map(|suffix| name.strip_suffix(suffix))
 }
 
 fn within<'a>(address: &'a str, folder: &str) -> Option<&'a str> {

@@ -2,7 +2,7 @@
 //!
 //! **This crate is internal.** Its API may change in any release.
 //!
-//! An [`Assembly`] has the compiled lessons at once. Tapes and articles take minutes for a whole
+//! An [`Assembly`] has the compiled lessons at once. Tapes, stills and articles take minutes for a
 //! course, so a [`Maker`] makes each when it is first asked for, and keeps it in a [`Cache`].
 //! Python is reached only through [`Engine`](faultline_run::Engine), so the same code runs in
 //! `faultline serve` and `faultline site`, and as WebAssembly for `cargo xtask serve`.
@@ -11,6 +11,7 @@ mod assembly;
 mod cache;
 pub mod checkout;
 mod maker;
+mod opening;
 mod solutions;
 pub mod tape;
 pub mod walk;

@@ -1,4 +1,4 @@
-//! Makes tapes and articles, unless they are in the cache.
+//! Makes tapes, stills and articles, unless they are in the cache.
 
 use faultline_article::{Article, Edition, Solutions, sources_of};
 use faultline_curriculum::Lesson;
@@ -6,6 +6,7 @@ use faultline_parser::Files;
 use faultline_run::{Engine, ProgramError, Recorded, RecordingRequest};
 
 use crate::cache::{self, Cache};
+use crate::opening::Opening;
 use crate::solutions::Originals;
 use crate::tape;
 
@@ -56,7 +57,7 @@ impl Recorder<'_> {
     }
 
     /// A lesson's article: its page, and its figures' runs.
-    pub fn article(&self, edition: &Edition, sources: &Files, lesson: &Lesson) -> [Made; 2] {
+    pub fn article(&self, edition: &Edition, sources: &Files, lesson: &Lesson) -> Vec<Made> {
         let solutions = match self.originals {
             Some(originals) => Solutions::Withheld(originals.keys().cloned().collect()),
             None => Solutions::Shown,
@@ -65,22 +66,42 @@ impl Recorder<'_> {
         // Even without its figures, the page has all that it takes from the rest of the course.
         let [(page, text), (figures, _)] = edition.files(&article);
         let inputs = cache::key(&(text, lesson, sources_of(sources, lesson), self.originals));
-        let key = |address: &str| cache::key(&(&inputs, address));
+        self.cached(lesson, &inputs, [page, figures], || {
+            // What fails is left out. It is for lint and `faultline article` to say why.
+            article.illustrate(Some(self));
+            edition.files(&article).map(|(_, content)| content)
+        })
+    }
+
+    /// A lesson's card and stills.
+    pub fn opening(&self, lesson: &Lesson, opening: &Opening, addresses: [String; 5]) -> Vec<Made> {
+        let original = self.originals.and_then(|all| all.get(&lesson.opening.code));
+        let inputs = cache::key(&(opening, original));
+        self.cached(lesson, &inputs, addresses, || opening.files(self))
+    }
+
+    /// Files that are made together, unless the cache has them all.
+    fn cached<const N: usize>(
+        &self,
+        lesson: &Lesson,
+        inputs: &str,
+        addresses: [String; N],
+        make: impl FnOnce() -> [Vec<u8>; N],
+    ) -> Vec<Made> {
+        let key = |address: &str| cache::key(&(inputs, address));
         let made = |(address, content): (String, _)| Made {
             key: key(&address),
             address,
             content,
         };
-        let cached = |address: String| {
-            let content = self.maker.cache.get(&key(&address))?;
-            Some(made((address, content)))
+        let cached = |address: &String| {
+            let content = self.maker.cache.get(&key(address))?;
+            Some(made((address.clone(), content)))
         };
-        if let (Some(page), Some(figures)) = (cached(page), cached(figures)) {
-            return [page, figures];
+        if let Some(files) = addresses.iter().map(cached).collect() {
+            return files;
         }
-        // What fails is left out. It is for lint and `faultline article` to say why.
-        article.illustrate(Some(self));
-        let files = edition.files(&article).map(made);
+        let files: Vec<_> = addresses.into_iter().zip(make()).map(made).collect();
         if has_its_protocol(lesson) {
             (files.iter()).for_each(|file| self.maker.cache.put(&file.key, &file.content));
         }

@@ -4,6 +4,7 @@
 //! cannot simply be dropped. It is replaced by a stand-in, whose tapes are recorded with the
 //! original: the stage plays as before, and the source is in no file.
 
+mod debriefs;
 mod exercise;
 mod goals;
 
@@ -13,6 +14,7 @@ use faultline_curriculum::{Block, Course, Inline, Lesson};
 use faultline_lessons::Playgrounds;
 use faultline_run::Runner;
 
+pub use debriefs::withhold_debriefs;
 use exercise::Exercise;
 pub use exercise::Verdicts;
 pub use goals::goal_files;

@@ -4,6 +4,7 @@
 
 mod address;
 pub mod http;
+mod lesson_page;
 pub mod live;
 mod offline;
 pub mod output;

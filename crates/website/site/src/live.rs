@@ -167,8 +167,9 @@ impl Live {
             _ if name == NEWS.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
             _ if name == SCRIPT.0 => (name, script().into()),
             _ if name == STYLE.0 => (name, STYLE.1.into()),
-            (_, None) if is_folder(name) => {
-                let mut html = file(&format!("{name}{INDEX}"))?;
+            (_, None) if is_folder(name) || crate::lesson_page::is_page(name) => {
+                let index = if is_folder(name) { INDEX } else { "" };
+                let mut html = file(&format!("{name}{index}"))?;
                 // A browser takes it for the end of the body.
                 let source = format!("{}{}?version={version}", root_of(name), SCRIPT.0);
                 html.extend(format!("<script type=\"module\" src=\"{source}\"></script>").bytes());

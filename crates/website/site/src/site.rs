@@ -10,7 +10,7 @@ use sha2::{Digest as _, Sha256};
 
 use crate::address::{SITEMAP, SiteAddress, remove_canonical};
 use crate::offline::{self, SERVICE_WORKER};
-use crate::{Files, between, cannot, short_hash, title};
+use crate::{Files, between, cannot, lesson_page, short_hash, title};
 
 /// The home page, and the name of every other page within its folder.
 pub const INDEX: &str = "index.html";
@@ -62,6 +62,7 @@ impl Site {
             .ok_or_else(|| format!("{} is not Faultline's page", folder.join(INDEX).display()))?;
         let version: String = html.drain(place).collect();
         remove_canonical(&mut html);
+        lesson_page::forget(&mut html);
         let mut files = Files::new();
         read_folder(folder, "", &mut files)?;
         let mut former_articles = Files::new();
@@ -154,9 +155,13 @@ impl Site {
         let (version, worker) = (short_hash(hash), self.worker.clone());
         let mut files = self.placed(&version, &version);
         // Every visitor downloads what the service worker lists, and hardly any needs the source.
-        let source = files.remove_entry(&format!("{version}/{SOURCE}"));
+        // Cards are for chats, and it answers for a lesson's page with the home page.
+        let source = format!("{version}/{SOURCE}");
+        let is_spare =
+            |name: &str| name == source || lesson_page::is_card(name) || lesson_page::is_page(name);
+        let spare: Files = files.extract_if(.., |name, _| is_spare(name)).collect();
         let worker = offline::filled(&worker, &files)?;
-        files.extend(source);
+        files.extend(spare);
         files.insert(SERVICE_WORKER.to_owned(), worker.into_bytes());
         Ok(files)
     }
@@ -195,6 +200,7 @@ impl Site {
         let mut html = self.html.replace(VERSION, &format!("{VERSION}{version}"));
         let mut files = Files::new();
         let is_compressed = self.is_compressed();
+        let lessons = lesson_page::announce(&mut html, &self.files);
         for (mut name, mut content) in self.files {
             if is_article(&name) {
                 content = placed_article(&content, folder, version, is_compressed);
@@ -207,6 +213,11 @@ impl Site {
             }
             files.insert(name, content);
         }
+        files.extend(
+            lessons
+                .iter()
+                .map(|page| page.file(&html, folder, self.address.as_ref())),
+        );
         files.insert(INDEX.to_owned(), html.into_bytes());
         if let Some(address) = &self.address {
             let is_page = |name: &str| name == INDEX || is_article(name);

@@ -4,25 +4,34 @@ use serde_json::{Map, Value};
 
 use crate::between;
 
+/// What encloses a text in the head of `index.html`, and in its body.
+type Places = [(&'static str, &'static str); 2];
+
+pub const TITLES: Places = [("<title>", "</title>"), ("<h1>", "</h1>")];
+pub const DESCRIPTIONS: Places = [
+    ("name=\"description\" content=\"", "\""),
+    ("<p class=\"lede\">", "</p>"),
+];
+
+/// Writes an escaped text into both places.
+pub fn replace(html: &mut String, places: Places, text: &str) {
+    for (start, end) in places {
+        if let Some(place) = between(html, start, end) {
+            html.replace_range(place, text);
+        }
+    }
+}
+
 /// Writes them into `index.html`. The page's program reads them from the root element.
 pub fn in_html(html: &mut String, title: Option<&str>, description: Option<&str>) {
-    let titles = [("<title>", "</title>"), ("<h1>", "</h1>")];
-    let descriptions = [
-        ("name=\"description\" content=\"", "\""),
-        ("<p class=\"lede\">", "</p>"),
-    ];
     for (name, text, places) in [
-        ("title", title, titles),
-        ("description", description, descriptions),
+        ("title", title, TITLES),
+        ("description", description, DESCRIPTIONS),
     ] {
         let Some(text) = text.map(escaped) else {
             continue;
         };
-        for (start, end) in places {
-            if let Some(place) = between(html, start, end) {
-                html.replace_range(place, &text);
-            }
-        }
+        replace(html, places, &text);
         *html = html.replacen("<html", &format!("<html data-{name}=\"{text}\""), 1);
     }
 }

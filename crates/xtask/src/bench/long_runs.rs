@@ -1,6 +1,6 @@
 //! What each system costs at one length, and at ten times that length.
 
-use std::path::{self, Path};
+use std::path::Path;
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, bail};
@@ -48,14 +48,7 @@ fn shorter_seconds(context: &Context, lessons: &[Lesson], system: &System) -> u6
 
 /// Measures the chosen systems, or all, and prints a table in Markdown.
 pub fn run(context: &Context, chosen: &[String], program: Option<&Path>) -> Result<()> {
-    let program = match program {
-        Some(program) => path::absolute(program)?,
-        None => {
-            let build = "cargo build --release -p faultline-cli";
-            process::run(&mut process::parsed(build, &context.root))?;
-            context.target().join("release/faultline")
-        }
-    };
+    let program = super::command_line(context, program)?;
     let command = |line: &str| {
         let mut command = process::command(&program, &context.root);
         command.args(line.split_whitespace());

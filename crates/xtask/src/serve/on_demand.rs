@@ -1,4 +1,4 @@
-//! Has the site assembler make a tape or an article when a page asks for it.
+//! Has the site assembler make a tape, a still or an article when a page asks for it.
 
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
@@ -8,8 +8,8 @@ use anyhow::{Context as _, Result, ensure};
 
 /// The prefixes of the tapes and articles.
 pub const FOLDERS: [&str; 2] = ["code/tapes/", "read/"];
-/// An article's figures lie among the lessons' files.
-const FIGURES: &str = ".figures.bin";
+/// An article's figures and a lesson's stills lie among the lessons' files.
+const SUFFIXES: [&str; 2] = [".figures.bin", ".still.json"];
 
 /// The assembler, which is started by the first request and then kept.
 #[derive(Default)]
@@ -44,7 +44,8 @@ impl OnDemand {
 
     /// Whether a file may be one of its own.
     pub fn makes(name: &str) -> bool {
-        FOLDERS.iter().any(|folder| name.starts_with(folder)) || name.ends_with(FIGURES)
+        FOLDERS.iter().any(|folder| name.starts_with(folder))
+            || SUFFIXES.iter().any(|suffix| name.ends_with(suffix))
     }
 
     /// The file of this name, if there is one.

@@ -95,6 +95,27 @@ async fn a_chosen_path_is_remembered_and_leads_on_from_the_recap() -> Result<()>
     .await
 }
 
+#[tokio::test]
+async fn the_architects_path_leads_to_the_briefs_and_the_studio() -> Result<()> {
+    visit("home-architect", Visit::at_start(), async |page| {
+        page.click("#path-architect").await?;
+        page.wait_for("#follow-path[href='#/81-launch-day']")
+            .await?;
+        page.wait_for("#free-design a[href='#/studio']").await?;
+        page.assert_accessible().await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_debrief_leads_to_the_closing_questions() -> Result<()> {
+    visit("home-debrief", Visit::at_start(), async |page| {
+        lesson::open(page, "#/81-launch-day?step=debrief").await?;
+        page.wait_for_text("#go", "Check yourself").await.map(drop)
+    })
+    .await
+}
+
 /// Opens "Check yourself" from the last step of the lesson on the bully algorithm.
 async fn check_yourself(page: &Page, presents: bool) -> Result<()> {
     lesson::open(page, "#/09-bully?step=patience").await?;

@@ -61,7 +61,7 @@ async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours() -> Result<
 
 /// How many pixels of the narration and its buttons are below the window.
 const OVERFLOW: &str = "
-    const parts = [...document.querySelectorAll('.sentence :is(.told, .go), .duty')];
+    const parts = [...document.querySelectorAll('.sentence :is(.told, .go), .duty, .studio-sentence')];
     const bottom = Math.max(...parts.map((one) => one.getBoundingClientRect().bottom));
     return Math.max(0, Math.round(bottom + scrollY - innerHeight));";
 

@@ -3,6 +3,28 @@
 use anyhow::Result;
 use faultline_e2e::{Visit, visit};
 
+use super::support::lesson::SHARDING;
+
+/// Notes each moment with no page, two pages, or only "Loading…".
+const WATCH_GAPS: &str = "window.gaps = 0;
+addEventListener('DOMContentLoaded', () => new MutationObserver(() => {
+    if (document.querySelectorAll('#app main:not(:has(> #loading))').length !== 1) window.gaps++;
+}).observe(document.body, { subtree: true, childList: true }));";
+
+#[tokio::test]
+async fn the_first_page_replaces_the_first_words_at_once() -> Result<()> {
+    visit("no-gap", Visit::default(), async |page| {
+        page.before_load(WATCH_GAPS).await?;
+        for address in ["", SHARDING] {
+            page.open(address).await?;
+            page.wait_for(".stage canvas[width]").await?;
+            assert_eq!(page.run("return window.gaps;").await?, 0, "{address:?}");
+        }
+        Ok(())
+    })
+    .await
+}
+
 #[tokio::test]
 async fn the_page_comes_up() -> Result<()> {
     visit("comes-up", Visit::at_start(), async |page| {

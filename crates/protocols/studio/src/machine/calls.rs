@@ -7,9 +7,9 @@ use faultline_load::breaker::circuit_breaker::Permit;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::primaries::KnownPrimary;
-use super::{Context, Timer};
+use super::{Context, Machine, Timer};
 use crate::event::Event;
-use crate::message::{Answer, Failure, Message, Request};
+use crate::message::{Answer, Failure, Message, Request, RequestId};
 use crate::plan::Plan;
 
 /// A retry budget counts in hundredths of a retry, and can save up for ten.
@@ -85,6 +85,14 @@ pub(super) struct Lane {
     has_timer: bool,
     budget: u32,
     pub primary: KnownPrimary,
+}
+
+impl Machine {
+    /// Whether it awaits the answer to a call that it has made for a request.
+    pub(crate) fn is_calling_for(&self, id: RequestId) -> bool {
+        let mut calls = self.lanes.iter().flat_map(|lane| &lane.open).flatten();
+        calls.any(|call| call.task.request.id == id)
+    }
 }
 
 impl Lane {

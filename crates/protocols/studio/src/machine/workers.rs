@@ -3,15 +3,30 @@
 //! They never learn that a caller has given up, so abandoned work costs as much as any other.
 
 use faultline_runtime::traffic::{Demand, Discipline, Plan, Station};
-use faultline_sim::{Outbox, Stream, Time, TimerId};
+use faultline_sim::{NodeId, Outbox, Span, Stream, Time, TimerId};
 
 use super::{Context, Machine, Task, Timer};
 use crate::event::Event;
-use crate::message::Failure;
+use crate::message::{Failure, Handover};
+
+/// What a worker does.
+#[derive(Clone, Copy)]
+pub(crate) enum Work {
+    Request(Task),
+    Export(Export),
+}
+
+/// A range of keys that a machine of another shard has asked for.
+#[derive(Clone, Copy)]
+pub(crate) struct Export {
+    pub to: NodeId,
+    pub handover: Handover,
+    pub first: u32,
+}
 
 #[derive(Clone)]
 pub(crate) struct Workers {
-    pub station: Station<Task>,
+    pub station: Station<Work>,
     /// The timer for the next request to finish, and when that is in the machine's own time.
     timer: Option<(TimerId, Time)>,
     random: Option<Stream>,
@@ -35,27 +50,42 @@ impl Workers {
     /// Takes a task, or sheds it if the queue is full.
     pub fn admit(&mut self, task: Task, demand: Demand, cx: &mut Context) {
         let work = demand.draw(self.random.get_or_insert_with(|| cx.stream(0)));
-        match self.station.arrive(cx.out.own_time(), work, task) {
+        match self
+            .station
+            .arrive(cx.out.own_time(), work, Work::Request(task))
+        {
             Ok(()) => self.schedule(cx.out),
-            Err(task) => cx.refuse(task, Failure::Shed),
+            Err(_) => cx.refuse(task, Failure::Shed),
         }
     }
 
-    /// Handles [`Timer::WorkDone`], and returns the task that is finished.
-    pub fn finish(&mut self, cx: &mut Context) -> Option<Task> {
+    /// Queues an export among the requests, and returns whether there was room for it.
+    pub fn admit_export(&mut self, export: Export, work: Span, cx: &mut Context) -> bool {
+        let arrival = self
+            .station
+            .arrive(cx.out.own_time(), work, Work::Export(export));
+        self.schedule(cx.out);
+        cx.report(Event::Exporting);
+        arrival.is_ok()
+    }
+
+    /// Handles [`Timer::WorkDone`], and returns the work that is finished.
+    pub fn finish(&mut self, cx: &mut Context) -> Option<Work> {
         let now = cx.out.own_time();
         let done = self.station.finish(now);
         self.timer = None;
         self.schedule(cx.out);
         let job = done?.job;
-        let (
-            Task {
-                request,
-                from,
-                call,
-            },
-            spent,
-        ) = (job.about, now.since(job.arrived));
+        let Work::Request(Task {
+            request,
+            from,
+            call,
+        }) = job.about
+        else {
+            cx.report(Event::Exporting);
+            return Some(job.about);
+        };
+        let spent = now.since(job.arrived);
         let worked = job.work.scaled(cx.out.slowness()).min(spent);
         cx.report(Event::Served {
             id: request.id,

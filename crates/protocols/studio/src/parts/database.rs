@@ -15,7 +15,7 @@ use faultline_sim::{NodeId, Span};
 
 use super::Behaviour;
 use crate::event::{Event, Notice};
-use crate::machine::{Context, Task, Timer, Workers};
+use crate::machine::{Context, Export, Task, Timer, Work, Workers};
 use crate::message::{Change, Failure, Message, Outcome, Record, Value};
 use crate::plan::Plan;
 use election::Replica;
@@ -30,6 +30,8 @@ pub(crate) struct Database {
     settings: settings::Database,
     pub workers: Workers,
     role: Role,
+    /// The machines for which its workers have an export in hand.
+    exporting: Vec<NodeId>,
 }
 
 #[derive(Clone)]
@@ -65,6 +67,7 @@ impl Database {
             settings,
             workers: Workers::new(settings.workers, settings.queue),
             role: Role::Replica(Replica::default()),
+            exporting: Vec::new(),
         }
     }
 
@@ -210,9 +213,14 @@ impl Behaviour for Database {
             (Message::FindPrimary, Role::Primary(primary)) => {
                 cx.send(from, primary.announcement(cx))
             }
-            (Message::Pull { handover, first }, Role::Primary(primary)) => {
-                migration::release(primary, from, handover, first, cx)
-            }
+            (Message::Pull { handover, first }, _) => self.on_pull(
+                Export {
+                    to: from,
+                    handover,
+                    first,
+                },
+                cx,
+            ),
             (
                 Message::Keys {
                     handover,
@@ -241,11 +249,11 @@ impl Behaviour for Database {
             _ => {}
         }
         match (timer, &mut self.role) {
-            (Timer::WorkDone, _) => {
-                if let Some(task) = self.workers.finish(cx) {
-                    self.serve(task, cx);
-                }
-            }
+            (Timer::WorkDone, _) => match self.workers.finish(cx) {
+                Some(Work::Request(task)) => self.serve(task, cx),
+                Some(Work::Export(export)) => self.on_exported(export, cx),
+                None => {}
+            },
             (Timer::Heartbeat, Role::Primary(primary)) => primary.heartbeat(cx),
             (Timer::Heartbeat, Role::Replica(_)) => self.watch_primary(cx),
             (Timer::Replicate, Role::Primary(primary)) => primary.replicate(cx),

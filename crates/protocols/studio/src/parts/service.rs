@@ -8,7 +8,7 @@ use faultline_design::settings::{self, Distribution};
 use faultline_runtime::traffic::Demand;
 
 use super::Behaviour;
-use crate::machine::{Call, Context, Memo, Task, Timer, Workers};
+use crate::machine::{Call, Context, Memo, Task, Timer, Work, Workers};
 use crate::message::{Answer, Message, Outcome, Request, Value};
 use crate::plan::Plan;
 use crate::table::Table;
@@ -101,11 +101,11 @@ impl Behaviour for Service {
 
     fn on_timer(&mut self, _: Timer, cx: &mut Context) {
         match self.workers.finish(cx) {
-            Some(task) if task.request.is_read() => {
+            Some(Work::Request(task)) if task.request.is_read() => {
                 pass_on(task, self.cache.map(|(connection, _)| connection), cx)
             }
-            Some(task) => pass_on(task, self.queue, cx),
-            None => {}
+            Some(Work::Request(task)) => pass_on(task, self.queue, cx),
+            _ => {}
         }
     }
 

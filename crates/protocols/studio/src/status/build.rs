@@ -115,7 +115,7 @@ fn part(run: &Scene<Studio>, meters: &Meters, index: usize) -> PartStatus {
     }
 }
 
-fn moving(run: &Scene<Studio>, part: usize) -> Option<f64> {
+pub(crate) fn moving(run: &Scene<Studio>, part: usize) -> Option<f64> {
     let (plan, store) = (
         run.config(),
         &run.disk(run.system.audit.primary(part)).store,

@@ -5,8 +5,8 @@ use faultline_runtime::{MetricSpec, Metrics, Scene, metrics};
 use faultline_sim::{NodeId, Span};
 
 use super::Studio;
-use crate::meters::Counts;
-use crate::status::{Second, backlog, lag};
+use crate::meters::{Counts, Group, Timeliness};
+use crate::status::{Second, backlog, lag, moving};
 
 pub(super) const SPECS: &[MetricSpec] = Studio::METRICS;
 
@@ -44,6 +44,16 @@ impl Studio {
         "succeeded" = clients(run).succeeded;
         /// Requests that failed, after any retries.
         "failed" = clients(run).failed;
+        /// The share of requests that succeeded by their deadline, of those answered or past it.
+        "on_time_percent" ["%"] = timeliness(run).on_time_percent();
+        /// Requests that succeeded by their deadline.
+        "on_time" = timeliness(run).on_time;
+        /// Requests that failed, or had no response by their deadline.
+        "missed" = timeliness(run).missed();
+        /// Requests that had neither succeeded nor failed by their deadline.
+        "overdue" = timeliness(run).overdue;
+        /// The share of look-ups that hit, in all caches.
+        "cache_hit_percent" ["%"] = 100.0 * counts_of(run, Kind::Cache).hit_rate().unwrap_or(0.0);
         /// Retries and redeliveries, on all connections.
         "retries" = run.system.meters.retries;
         /// Attempts that timed out, on all connections.
@@ -58,6 +68,8 @@ impl Studio {
         "failovers" = run.system.audit.findings.failovers;
         /// Keys that have moved to another shard.
         "keys_moved" = run.system.meters.keys_moved;
+        /// Shards that have joined, and are still waiting for some of their keys.
+        "shards_moving" = parts_of(run, Kind::Database).filter_map(|part| moving(run, part)).count() as u64;
         /// Requests that succeeded in the last whole second.
         "recent_throughput" ["req/s"] = last_second(run).succeeded;
         /// The share of requests that succeeded in the last whole second.
@@ -73,7 +85,19 @@ impl Studio {
             /// The share of the group's finished requests that succeeded.
             "part.<name>.availability_percent" ["%"] = 100.0 * counts(run, part).availability();
             /// The 99th percentile latency of the group's requests that succeeded.
-            "part.<name>.latency_ms_p99" ["ms"] = group_p99(run, part);
+            "part.<name>.latency_ms_p99" ["ms"] = group(run, part).latencies.percentiles().unwrap_or_default().p99;
+            /// The group's requests that succeeded.
+            "part.<name>.succeeded" = counts(run, part).succeeded;
+            /// The group's requests that failed, after any retries.
+            "part.<name>.failed" = counts(run, part).failed;
+            /// The share of the group's requests that succeeded by their deadline.
+            "part.<name>.on_time_percent" ["%"] = group_timeliness(run, part).on_time_percent();
+            /// The group's requests that succeeded by their deadline.
+            "part.<name>.on_time" = group_timeliness(run, part).on_time;
+            /// The group's requests that failed, or had no response by their deadline.
+            "part.<name>.missed" = group_timeliness(run, part).missed();
+            /// The group's requests that had neither succeeded nor failed by their deadline.
+            "part.<name>.overdue" = group_timeliness(run, part).overdue;
         }
         for (name, part) in (parts(run, can_shed)) {
             /// Attempts that the part has rejected.
@@ -100,6 +124,14 @@ impl Studio {
         for (name, part) in (parts(run, |kind| matches!(kind, Kind::Database | Kind::Queue))) {
             /// The age of the oldest write that a replica lacks, or that a queue holds.
             "part.<name>.lag_ms" ["ms"] = longest_lag(run, part);
+        }
+        for (name, kind) in (kinds(can_shed)) {
+            /// Attempts that parts of this kind have rejected.
+            "kind.<name>.shed" = counts_of(run, kind).shed;
+        }
+        for (name, kind) in (kinds(has_queue)) {
+            /// How busy the busiest machine of this kind has been while up.
+            "kind.<name>.utilisation_percent" ["%"] = 100.0 * busiest(run, nodes_of(run, kind));
         }
     }
 }
@@ -132,20 +164,37 @@ fn counts(run: &Scene<Studio>, part: usize) -> Counts {
     run.system.meters.total(nodes(run, part), run.now())
 }
 
+/// Kinds under names that an expression can use, whether or not the design has such a part.
+fn kinds(is_wanted: fn(Kind) -> bool) -> impl Iterator<Item = (String, Kind)> {
+    let kinds = Kind::ALL.into_iter().filter(move |kind| is_wanted(*kind));
+    kinds.map(|kind| (kind.name().replace('-', "_"), kind))
+}
+
+fn parts_of(run: &Scene<Studio>, kind: Kind) -> impl Iterator<Item = usize> {
+    run.system.design().parts_of(kind)
+}
+
+fn nodes_of(run: &Scene<Studio>, kind: Kind) -> impl Iterator<Item = NodeId> {
+    parts_of(run, kind).flat_map(move |part| nodes(run, part))
+}
+
+fn counts_of(run: &Scene<Studio>, kind: Kind) -> Counts {
+    run.system.meters.total(nodes_of(run, kind), run.now())
+}
+
 fn clients(run: &Scene<Studio>) -> Counts {
-    run.system
-        .design()
-        .parts_of(Kind::Clients)
-        .map(|part| counts(run, part))
-        .sum()
+    counts_of(run, Kind::Clients)
 }
 
 pub(super) fn utilisation(run: &Scene<Studio>, part: usize) -> f64 {
     if run.config().parts[part].kind != Kind::Database {
         return counts(run, part).utilisation();
     }
-    let each =
-        nodes(run, part).map(|node| run.system.meters.machines[node.index()].total(run.now()));
+    busiest(run, nodes(run, part))
+}
+
+fn busiest(run: &Scene<Studio>, nodes: impl Iterator<Item = NodeId>) -> f64 {
+    let each = nodes.map(|node| run.system.meters.machines[node.index()].total(run.now()));
     each.map(|counts| counts.utilisation()).fold(0.0, f64::max)
 }
 
@@ -156,9 +205,18 @@ fn longest_lag(run: &Scene<Studio>, part: usize) -> Span {
         .unwrap_or_default()
 }
 
-fn group_p99(run: &Scene<Studio>, part: usize) -> Span {
-    let group = &run.system.meters.groups[run.config().parts[part].ordinal as usize];
-    group.latencies.percentiles().unwrap_or_default().p99
+fn group(run: &Scene<Studio>, part: usize) -> &Group {
+    &run.system.meters.groups[run.config().parts[part].ordinal as usize]
+}
+
+fn group_timeliness(run: &Scene<Studio>, part: usize) -> Timeliness {
+    group(run, part).deadlines.at(run.now())
+}
+
+fn timeliness(run: &Scene<Studio>) -> Timeliness {
+    parts_of(run, Kind::Clients)
+        .map(|part| group_timeliness(run, part))
+        .sum()
 }
 
 fn mean_stale_age(run: &Scene<Studio>) -> Span {

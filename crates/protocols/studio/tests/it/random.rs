@@ -44,6 +44,7 @@ fn edited(seed: u64, kinds: &[Kind]) -> Design {
         let value = match (parameter.spec.name, parameter.spec.kind) {
             ("joins_at" | "node_joins_at", _) => format!("{}s", random.index(9)),
             ("replicas" | "instances" | "nodes", _) => random.index(6).to_string(),
+            ("move_time", _) => format!("{}ms", random.index(50)),
             ("retries", _) => random.index(2).to_string(),
             (_, kind @ (ParamKind::Choice { .. } | ParamKind::Bool { .. })) => {
                 pick(random, &kind.extremes()).to_string()

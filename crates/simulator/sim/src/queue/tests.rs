@@ -44,6 +44,42 @@ proptest! {
         ..Default::default()
     })]
 
+    /// Bursts of pushes, pops and removals in any order, with many ties, so that every operation
+    /// meets a key that is still waiting beside `near`.
+    #[test]
+    fn a_waiting_key_counts_like_any_other(
+        bursts in prop::collection::vec((0..5u8, 1..40u32), 1..30),
+        spread in prop::sample::select(vec![0, 3, 1_000]),
+        seed in any::<u64>(),
+    ) {
+        let mut dice = Stream::derive(seed, Purpose::Chaos, 0);
+        let mut queue = Queue::default();
+        let mut sorted: Vec<Key> = Vec::new();
+        let (mut now, mut count) = (Time::ZERO, 0);
+        for (pushes_in_four, turns) in bursts {
+            for _ in 0..turns {
+                let time = now + crate::Span(dice.range(0, spread));
+                if dice.chance(0.02) {
+                    queue.retain(|key| key.time != time);
+                    sorted.retain(|key| key.time != time);
+                } else if dice.chance(f64::from(pushes_in_four) / 4.0) {
+                    count += 1;
+                    // A timer is put back with an old sequence number, so they come in any order.
+                    let order = Order::new(dice.range(1, 1_000), Subject::Timer, count);
+                    queue.push(Key { time, order });
+                    sorted.push(Key { time, order });
+                    sorted.sort_by_key(|key| Reverse((key.time, key.order)));
+                } else {
+                    let expected = sorted.pop_if(|key| key.time <= time);
+                    prop_assert_eq!(queue.pop_until(time), expected);
+                    now = expected.map_or(time, |key| key.time);
+                }
+                prop_assert_eq!(queue.peek(), sorted.last().copied());
+                prop_assert_eq!(queue.len(), sorted.len());
+            }
+        }
+    }
+
     /// The same order as the standard library's heap, whatever the pattern.
     #[test]
     fn order_is_by_time_then_sequence(seed in any::<u64>(), phases in habits()) {

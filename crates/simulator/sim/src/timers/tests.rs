@@ -37,7 +37,7 @@ impl Bench {
 
     fn set(&mut self, after: Span, payload: u32) -> TimerId {
         let at = self.at(after);
-        let id = self.timers.set(&mut self.queue, at, NODE);
+        let id = self.timers.set(&mut self.queue, at, NODE, self.now);
         let id = id.expect("there is room");
         self.carried.insert(id.slot(), payload);
         id
@@ -142,4 +142,17 @@ fn useless_entries_do_not_pile_up() {
         assert!(bench.reset(id, Span(1_000_000 - turn)));
     }
     assert!(bench.queue.len() < 200, "{} entries", bench.queue.len());
+}
+
+/// Timers' ids are part of fingerprints.
+#[test]
+fn the_slot_that_was_freed_last_is_reused_first() {
+    let mut bench = Bench::new();
+    let ids = [40, 10, 30, 20].map(|after| bench.set(Span(after), 0));
+    assert!(bench.timers.cancel(ids[2]));
+    assert_eq!(bench.fire(), Some((Time(10), ids[1], 0)));
+    bench.timers.clear_node(NODE);
+    for (slot, generation) in [(3, 1), (0, 1), (1, 1), (2, 1), (4, 0)] {
+        assert_eq!(bench.set(Span(5), 0), TimerId::new(slot, generation));
+    }
 }

@@ -25,8 +25,14 @@ impl<T> Store<T> {
     fn put(&mut self, slot: u32, value: T) {
         match self.0.get_mut(slot as usize) {
             Some(place) => *place = Some(value),
-            None => self.0.push(Some(value)),
+            None => self.grow(value),
         }
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn grow(&mut self, value: T) {
+        self.0.push(Some(value));
     }
 
     #[inline]

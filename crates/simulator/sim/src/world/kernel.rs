@@ -328,7 +328,7 @@ impl Kernel {
     }
 
     /// Puts a message on its way; `None` if there are too many.
-    #[inline]
+    #[inline(always)]
     fn schedule(&mut self, id: MessageId, to: NodeId, at: Time, cause: Cause) -> Option<u32> {
         let slot = self.packets.next_slot();
         if slot >= SLOTS_MAX {

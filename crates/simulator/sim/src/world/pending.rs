@@ -97,18 +97,23 @@ impl Kernel {
         if self.clocks.is_empty() {
             return self.now + after;
         }
+        self.due_by_clock(node, after)
+    }
+
+    #[cold]
+    #[inline(never)]
+    fn due_by_clock(&self, node: NodeId, after: Span) -> Time {
         let clock = self.clock(node);
         clock.when(clock.shows(self.now) + after)
     }
 
     /// Sets a timer; the caller keeps what it carries.
-    #[inline]
+    // The page has one copy for all systems, to keep its download small.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(crate) fn set_timer(&mut self, node: NodeId, after: Span) -> TimerId {
         let at = (self.due(node, after), self.next_sequence());
-        let set = self.timers.set(&mut self.queue, at, node);
-        let id = set.unwrap_or(Self::NO_TIMER);
-        self.timers.set_since(id, self.now);
-        id
+        let set = self.timers.set(&mut self.queue, at, node, self.now);
+        set.unwrap_or(Self::NO_TIMER)
     }
 
     /// Records that a timer was set; true if the caller is to keep what it carries for the entry
@@ -163,6 +168,7 @@ impl Kernel {
         self.fire_or_put_back(time, order)
     }
 
+    #[cold]
     #[inline(never)]
     fn fire_or_put_back(&mut self, time: Time, order: Order) -> Arrival<(TimerId, NodeId)> {
         let Some(node) = self.timers.surface(&mut self.queue, Key { time, order }) else {
@@ -199,6 +205,7 @@ impl Kernel {
 
     /// The node of a command that waited for it to resume; it goes on waiting if the node is
     /// paused again.
+    #[cold]
     #[inline(never)]
     pub(super) fn resume_command(&mut self, time: Time, order: Order) -> Arrival<NodeId> {
         let Some(&node) = self.waiting.get(order.slot()) else {

@@ -79,7 +79,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 25] = [
+const CRATES: [&str; 26] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/design",
@@ -93,6 +93,7 @@ const CRATES: [&str; 25] = [
     "simulator/sim",
     "simulator/view",
     "teaching/attempts",
+    "teaching/briefs",
     "teaching/compiler",
     "teaching/curriculum",
     "teaching/exports",

@@ -14,7 +14,7 @@ const CANVAS: Size = Size::new(300.0, 200.0);
 #[test]
 fn the_table_of_advances_is_that_of_the_font() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let read = |name| fs::read(root.join(format!("tests/fonts/arimo-{name}.ttf")));
+    let read = |name| fs::read(root.join(format!("fonts/arimo-{name}.ttf")));
     let files = ["regular", "bold"].map(|name| read(name).unwrap());
     let [regular, bold] = [0, 1].map(|index| Face::parse(&files[index], 0).unwrap());
     assert_eq!(regular.units_per_em(), 2048);

@@ -31,6 +31,7 @@ enum Kind {
     Tune,
     Decide,
     Diagnose,
+    Design,
 }
 
 #[derive(Deserialize)]
@@ -69,6 +70,7 @@ pub(super) enum TermsEntry {
     Tune(Tune),
     Decide(Decide),
     Diagnose(Diagnose),
+    Design(Box<super::brief::file::Brief>),
 }
 
 #[derive(Default, Deserialize)]
@@ -214,6 +216,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<(Entry, TermsEntry)>, Error> {
             Kind::Break => TermsEntry::Break(Deserialize::deserialize(rest)?),
             Kind::Tune => TermsEntry::Tune(Deserialize::deserialize(rest)?),
             Kind::Diagnose => TermsEntry::Diagnose(Deserialize::deserialize(rest)?),
+            Kind::Design => TermsEntry::Design(Deserialize::deserialize(rest)?),
             Kind::Decide => TermsEntry::Decide(Deserialize::deserialize(rest)?),
         };
         Ok((entry, terms))

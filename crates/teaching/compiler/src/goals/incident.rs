@@ -11,11 +11,11 @@ pub(super) use response::adapt;
 
 use faultline_curriculum::{Lesson, Link};
 use faultline_incidents::Incident;
-use faultline_input::nearest::did_you_mean;
 use faultline_parser::folder::INCIDENT;
 use faultline_parser::{Diagnostics, Files, Source};
 
 use super::goals_of;
+use super::links::{check_lessons, link_to};
 use crate::Selection;
 use file::File;
 
@@ -43,13 +43,6 @@ pub fn incidents_about(files: &Files, slug: &str) -> Vec<Link> {
         .collect()
 }
 
-/// None if the course leaves that lesson out.
-fn link_to(files: &Files, slug: &str) -> Option<Link> {
-    let manifest: toml::Table = toml::from_str(files.get(&format!("{slug}/lesson.toml"))?).ok()?;
-    let title = manifest.get("title")?.as_str()?;
-    Some(Link::new(slug.to_owned(), title.to_owned()))
-}
-
 fn parse<'a>(
     files: &'a Files,
     slug: &str,
@@ -73,16 +66,5 @@ pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Di
     {
         diagnostics.add(&source, span, message);
     }
-    let known = selection.known();
-    for place in &file.post_mortem.lessons {
-        let slug = place.get_ref().as_str();
-        if !known.contains(slug) {
-            let hint = did_you_mean(slug, known.iter().copied());
-            diagnostics.add(
-                &source,
-                place.span(),
-                format!("there is no lesson {slug:?}{hint}"),
-            );
-        }
-    }
+    check_lessons(selection, &file.post_mortem.lessons, &source, diagnostics);
 }

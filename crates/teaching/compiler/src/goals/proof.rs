@@ -23,12 +23,14 @@ pub(crate) fn prove(
     engine: Option<&dyn Engine>,
     diagnostics: &mut Diagnostics,
 ) {
-    let Some(source) = super::source(files, lesson) else {
+    let Some(source) = super::source(files, &lesson.slug) else {
         return;
     };
     let engine = engine.map(|engine| Remembering(engine, RefCell::default()));
     let engine = engine.as_ref().map(|engine| engine as &dyn Engine);
-    for (goal, place) in super::read(files, lesson, &mut Diagnostics::default()) {
+    super::brief::prove(files, lesson, &source, diagnostics);
+    let goals = super::read(files, lesson, &mut Diagnostics::default()).into_iter();
+    for (goal, place) in goals.filter(|(goal, _)| goal.kind() != Kind::Design) {
         if let Some(place) = place.filter(|_| engine.is_some() || goal.start.code.is_empty()) {
             for message in problems(course, &goal, engine) {
                 diagnostics.add(&source, place.clone(), message);
@@ -114,7 +116,7 @@ fn play(
             terms.rules.iter().flat_map(|rule| &rule.nodes).collect(),
         ),
         Terms::Tune(terms) => (terms.checklist.is_watchful(), Vec::new()),
-        Terms::Diagnose(_) => (false, Vec::new()),
+        Terms::Diagnose(_) | Terms::Design(_) => (false, Vec::new()),
         Terms::Decide(terms) => (
             true,
             terms

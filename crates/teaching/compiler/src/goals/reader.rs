@@ -1,15 +1,16 @@
 //! Making a goal of its entry: what all kinds have in common.
 
 use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
+use faultline_briefs::terms::VARIABLES;
 use faultline_curriculum::{Lesson, text_problem};
 use faultline_goals::Goal;
 use faultline_goals::expr::{Expr, Template};
 use faultline_goals::translate::Translator;
-use faultline_parser::folder;
 use faultline_parser::manifest::Text;
 use faultline_parser::rules::SPEED;
+use faultline_parser::{Files, folder};
 use faultline_run::{MAX_NAME_BYTES, Run, is_name};
 use faultline_session::MAX_END;
 use faultline_sim::Time;
@@ -19,6 +20,7 @@ use toml::Spanned;
 
 use super::Problem;
 use super::file::{Entry, TermsEntry};
+use crate::designs::Designs;
 
 /// Characters of a paragraph, and of a line such as a title or a rule.
 const MAX_PARAGRAPH: usize = 600;
@@ -27,6 +29,7 @@ pub(super) const MAX_LINE: usize = 120;
 pub(super) struct Reader<'a> {
     lesson: &'a Lesson,
     pub system: &'static SystemInfo,
+    pub designs: Designs<'a>,
     entry: &'a Entry,
 }
 
@@ -50,10 +53,19 @@ pub(super) fn time(text: &Text) -> Result<Time, Problem> {
 }
 
 impl<'a> Reader<'a> {
-    pub fn new(lesson: &'a Lesson, system: &'static SystemInfo, entry: &'a Entry) -> Self {
+    pub fn new(
+        files: &'a Files,
+        lesson: &'a Lesson,
+        system: &'static SystemInfo,
+        entry: &'a Entry,
+    ) -> Self {
         Self {
             lesson,
             system,
+            designs: Designs {
+                files,
+                slug: &lesson.slug,
+            },
             entry,
         }
     }
@@ -75,6 +87,12 @@ impl<'a> Reader<'a> {
             None => self.challenge(puzzle.as_ref())?,
         };
         self.require(start.panes.len() <= 1, "a goal's run must have one pane")?;
+        let is_brief = matches!(terms, TermsEntry::Design(_));
+        let start = if is_brief {
+            self.starter(start)?
+        } else {
+            start
+        };
         let looks_back = matches!(terms, TermsEntry::Diagnose(_));
         self.require(
             !looks_back || entry.until.is_none() && entry.lost.is_empty(),
@@ -127,11 +145,14 @@ impl<'a> Reader<'a> {
                 ));
             }
             TermsEntry::Diagnose(own) => (&[], self.diagnosing(own)?),
+            TermsEntry::Design(own) => (&VARIABLES, self.designing(own, &start)?),
             TermsEntry::Tune(own) => (&["scenario"], self.tuning(own, &start)?),
             TermsEntry::Decide(own) => (&["right", "wrong"], self.deciding(own, &start)?),
         };
         self.require(!own.solution.is_empty(), "a goal needs a solution")?;
-        self.count("near_misses", own.near_misses.len(), 1..=12)?;
+        if !is_brief {
+            self.count("near_misses", own.near_misses.len(), 1..=12)?;
+        }
         let texts = |texts: &[Text], most| {
             texts
                 .iter()
@@ -266,10 +287,18 @@ impl<'a> Reader<'a> {
             .collect()
     }
 
+    /// Where the goal's id is.
+    pub fn place(&self) -> Range<usize> {
+        self.entry.id.span()
+    }
+
+    /// A problem with the goal as a whole.
+    pub fn problem(&self, message: impl ToString) -> Problem {
+        problem(&self.entry.id, message)
+    }
+
     pub fn require(&self, holds: bool, message: &str) -> Result<(), Problem> {
-        holds
-            .then_some(())
-            .ok_or_else(|| problem(&self.entry.id, message))
+        holds.then_some(()).ok_or_else(|| self.problem(message))
     }
 
     pub fn count(

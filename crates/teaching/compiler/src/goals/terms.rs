@@ -137,7 +137,7 @@ impl Reader<'_> {
         })
     }
 
-    fn items(&self, entries: &[file::Item], variables: &[&str]) -> Result<Vec<Item>, Problem> {
+    pub fn items(&self, entries: &[file::Item], variables: &[&str]) -> Result<Vec<Item>, Problem> {
         self.count("items on its checklist", entries.len(), 1..=5)?;
         let item = |entry: &file::Item| {
             let given = [

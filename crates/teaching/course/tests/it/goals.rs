@@ -48,7 +48,7 @@ fn edited(slug: &str, old: &str, new: &str) -> Files {
 }
 
 /// The rows of a table whose cells are separated by semicolons.
-fn rows<const N: usize>(table: &str) -> impl Iterator<Item = [&str; N]> {
+pub(crate) fn rows<const N: usize>(table: &str) -> impl Iterator<Item = [&str; N]> {
     table
         .lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'))

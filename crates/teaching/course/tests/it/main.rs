@@ -1,6 +1,7 @@
 //! Lessons, sessions, links and exports, with the script engine where a run has a program.
 
 mod algorithms;
+mod brief_lint;
 mod designs;
 mod driving;
 mod early_ends;
@@ -14,6 +15,7 @@ mod fuzz;
 mod goals;
 mod incident;
 mod incident_console;
+mod judge;
 mod lab;
 mod lessons;
 mod link;

@@ -6,7 +6,7 @@ use faultline_course::author::{Files, Selection};
 use crate::lessons::{course, lessons};
 
 const GUIDE: &str = include_str!("../../../../../docs/teaching.md");
-const LESSON_COLUMNS: [&str; 3] = ["take first", "lessons", "homework"];
+const LESSON_COLUMNS: [&str; 4] = ["take first", "briefs", "lessons", "homework"];
 /// A "Go deeper" part, and the lesson that it needs beyond its own lesson's prerequisites.
 const DEEPER_NEEDS: (&str, &str) = ("38+", "47-paxos");
 
@@ -64,7 +64,7 @@ fn every_plan_respects_prerequisites_and_allows_the_right_time() {
         .split("\n\n")
         .filter(|block| block.contains("| lessons |"))
         .collect();
-    assert_eq!(tables.len(), 5);
+    assert_eq!(tables.len(), 6);
     let found: Vec<_> = tables
         .iter()
         .flat_map(|table| faults(&course, table))

@@ -66,7 +66,7 @@ fn an_instructors_lesson_stays_beside_those_of_its_track() {
 fn coding_lessons_are_optional_and_no_other_lesson_requires_them() {
     let course = course();
     let outline = Selection::new(lessons(), Files::new()).outline(&course);
-    assert_eq!(course.tracks.len(), 8);
+    assert_eq!(course.tracks.len(), 9);
     for lesson in course
         .lessons
         .iter()
@@ -157,6 +157,19 @@ fn the_built_in_paths_are_short_and_include_their_prerequisites() {
             path.id
         );
     }
+}
+
+#[test]
+fn the_architects_path_has_every_brief_in_order() {
+    let course = course();
+    let roadmap = Selection::new(lessons(), Files::new()).roadmap(&course);
+    let path = roadmap.paths.iter().find(|path| path.id == "architect");
+    let briefs: Vec<_> = course
+        .syllabus()
+        .filter(|lesson| lesson.opening.system == "studio")
+        .map(|lesson| lesson.slug.as_str())
+        .collect();
+    assert_eq!(path.unwrap().lessons, briefs);
 }
 
 #[test]

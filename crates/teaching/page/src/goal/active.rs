@@ -16,7 +16,7 @@ use faultline_storage::results::GoalResult;
 use faultline_storage::shown::Shown;
 use faultline_view::display::Rect;
 
-use super::{Records, release_stage};
+use super::{Hints, Records, release_stage};
 use crate::activity::Entry;
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region, Timer, address_of};
@@ -68,8 +68,7 @@ pub struct ActiveGoal {
     saved_solution: Option<String>,
     /// The feedback on a right decision, which stays while the next one is asked.
     confirmation: Option<Verdict>,
-    hints_seen: usize,
-    shows_hint: bool,
+    hints: Hints,
     is_untouched: bool,
     /// A move or a setting has been chosen in this attempt, or may have come with its link.
     has_chosen: bool,
@@ -118,7 +117,8 @@ impl ActiveGoal {
             } else if !period.contains(&Time::from_nanos(run.at)) {
                 return None;
             }
-            Play::new(Rc::clone(&goal), session).ok()
+            let game = goal.game(session).ok()?;
+            Some(Play::with_game(Rc::clone(&goal), game, session))
         })?;
         take_stage(page, &goal);
 
@@ -142,8 +142,7 @@ impl ActiveGoal {
             unjudged: Some(run),
             saved_solution,
             confirmation: None,
-            hints_seen: 0,
-            shows_hint: false,
+            hints: Hints::default(),
             is_untouched: true,
             has_chosen,
             reminder: Reminder::Due,
@@ -328,7 +327,8 @@ impl ActiveGoal {
 
     fn conclude(&mut self, page: &mut LessonState) {
         self.play.stop_following();
-        (self.shows_hint, self.was_link_copied) = (false, None);
+        self.hints.hide();
+        self.was_link_copied = None;
         page.emit(Effect::Reveal(Region::Verdict));
         if self.goal.kind() == Kind::Break {
             self.start_timer(page, VERDICT_MS);
@@ -395,7 +395,7 @@ impl ActiveGoal {
     }
 }
 
-fn take_stage(page: &mut LessonState, goal: &Goal) {
+pub(crate) fn take_stage(page: &mut LessonState, goal: &Goal) {
     page.playback.pause();
     page.playback.set_speed(goal.speed);
     page.clear_stage();

@@ -124,6 +124,10 @@ impl Content {
         self.extras.diagnosis.is_some()
     }
 
+    pub(crate) fn may_have_brief(&self) -> bool {
+        self.lesson.opening.system == "studio" && !self.extras.goals.is_empty()
+    }
+
     pub(crate) fn has_sweep(&self, step: &str) -> bool {
         self.extras.sweeps.iter().any(|id| id == step)
     }

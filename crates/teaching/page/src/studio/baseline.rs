@@ -1,10 +1,12 @@
 //! The design before the last edit. It keeps running unseen, with the same faults and to the same
 //! cursor, so that any difference in the results is due to the edit.
 
-use faultline_design::{Design, Item, Part};
+use faultline_design::{Design, Item};
 use faultline_sim::{Span, Time};
 use faultline_systems::text::listed;
-use faultline_systems::{Lab, ParamKind, PlacedCommand, Value};
+use faultline_systems::{Lab, PlacedCommand};
+
+use super::words::{only_in, setting_text};
 
 /// A few milliseconds of work.
 const SLICE_EVENTS: u64 = 8_000;
@@ -94,34 +96,10 @@ fn describe_setting(old: &Design, (item, name): SettingId) -> Option<String> {
         .values(item)
         .iter()
         .find(|(spec, _)| spec.name == name)?;
-    let value = match (value, &spec.kind) {
-        (Value::Bool(true), _) => "on".to_owned(),
-        (Value::Bool(false), _) => "off".to_owned(),
-        (Value::Choice(chosen), ParamKind::Choice { options, .. }) => options
-            .iter()
-            .find(|option| option.0 == chosen)?
-            .1
-            .to_owned(),
-        _ if matches!(spec.unit, "" | "%") => format!("{value}{}", spec.unit),
-        _ => format!("{value} {}", spec.unit),
-    };
-    // Such a label begins a sentence, which its value completes.
-    let link = if spec.label.ends_with(" when") {
-        ""
-    } else {
-        " set to"
-    };
-    Some(format!("{}{link} {value}", spec.label))
+    Some(setting_text(spec, value))
 }
 
 fn describe_structure(old: &Design, new: &Design) -> String {
-    let only_in = |one: &Design, other: &Design| -> Vec<String> {
-        let parts = one
-            .parts
-            .iter()
-            .filter(|part| other.find(&part.name).is_none());
-        parts.map(Part::label).collect()
-    };
     let (added, removed) = (only_in(new, old), only_in(old, new));
     match (added.len(), removed.len()) {
         (1..=3, 0) => format!("without {}", listed(added, "and")),

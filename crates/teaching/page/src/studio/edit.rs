@@ -2,8 +2,9 @@
 
 use std::error::Error;
 
-use faultline_design::{Design, DesignError, Item, Part};
-use faultline_run::{Panes, Run};
+use faultline_briefs::Brief;
+use faultline_design::{Design, Item, Part};
+use faultline_run::{Panes, Run, RunError};
 use faultline_session::Session;
 use faultline_studio::design_of;
 use faultline_systems::text::listed;
@@ -44,7 +45,10 @@ impl Studio {
             .other_pane(page.session())
             .map(|pane| page.session().lab(pane));
         let is_fork = other.is_some_and(|lab| design_of(lab.values()) == self.design);
-        if (is_fork || !self.library.is_own()) && !matches!(edit, Edit::Retitle(_)) {
+        if self.rules.is_free()
+            && (is_fork || !self.library.is_own())
+            && !matches!(edit, Edit::Retitle(_))
+        {
             design = self.library.with_free_title(design);
         }
         match *edit {
@@ -55,7 +59,9 @@ impl Studio {
         if is_fork {
             self.library.open(&design);
         }
-        self.library.save(&design);
+        if self.rules.is_free() {
+            self.library.save(&design);
+        }
         let before = self.design.clone();
         self.follow_run(page);
         if let Some(part) = added.map(Item::Part) {
@@ -88,27 +94,25 @@ impl Studio {
     }
 
     /// The design after an edit, and the part that it adds.
-    fn edited(&self, edit: &Edit) -> Result<(Design, Option<usize>), DesignError> {
-        let design = &self.design;
-        let edited = match *edit {
-            Edit::Add(kind, place) => {
-                let selected = self.selected.filter(|item| {
-                    matches!(item, Item::Connection(_)) && design.offers(*item).contains(&kind)
-                });
-                let (edited, part) = match place.or(selected) {
-                    Some(place) => design.insert(kind, place)?,
-                    None => design.add(kind)?,
-                };
-                return Ok((edited, Some(part)));
-            }
-            Edit::Set(item, name, ref text) => design.set(item, name, text),
-            Edit::Rename(part, ref name) => design.rename(part, name),
-            Edit::Retitle(ref title) => design.retitle(title),
-            Edit::Remove(Item::Part(part)) => design.remove(part),
-            Edit::Remove(Item::Connection(connection)) => design.disconnect(connection),
-            Edit::Connect(from, to) => design.connect(from, to),
-        };
-        Ok((edited?, None))
+    fn edited(&self, edit: &Edit) -> Result<(Design, Option<usize>), Box<dyn Error>> {
+        if let (Edit::Add(kind, None), Some(Item::Connection(_))) = (edit, self.selected)
+            && let Ok(added) = self
+                .rules
+                .apply(&self.design, &Edit::Add(*kind, self.selected))
+        {
+            return Ok(added);
+        }
+        self.rules.apply(&self.design, edit)
+    }
+
+    /// Replaces the whole run, and pauses.
+    pub(crate) fn show_run(&mut self, page: &mut LessonState, run: &Run) {
+        page.playback.pause();
+        page.status
+            .report(page.playback.change(|session| session.go_to(run)));
+        page.status.set_invalid_parameter(None);
+        (self.baseline, self.remark) = (None, None);
+        self.follow_run(page);
     }
 
     /// Runs another design with the same seed, faults and cursor.
@@ -124,9 +128,12 @@ impl Studio {
             [&self.design, design],
             setting,
         );
-        let dropped = page
-            .playback
-            .change(|session| session.set_design(panes, &design.to_toml()))?;
+        let dropped = page.playback.change(|session| match &self.rules.0 {
+            Some(brief) => {
+                rerun_in_brief(session, brief, [&self.design, design]).map(|()| Vec::new())
+            }
+            None => session.set_design(panes, &design.to_toml()),
+        })?;
         if design.parts != self.design.parts || design.connections != self.design.connections {
             let kept = self.baseline.take().filter(|one| one.is_before(setting));
             self.baseline = kept.or(Some(before));
@@ -230,6 +237,22 @@ impl Studio {
             page.emit(Effect::Focus(Control::Page));
         }
     }
+}
+
+/// Keeps a counterexample's seed, scenario and faults, so that an edit's effect on it is plain. If
+/// they do not fit the new design's machines, the brief's own run takes their place.
+fn rerun_in_brief(
+    session: &mut Session,
+    brief: &Brief,
+    [old, new]: [&Design; 2],
+) -> Result<(), RunError> {
+    let (mut kept, own) = (session.edits(), brief.run(new));
+    kept.params.retain(|(name, _)| name != "design");
+    kept.params.insert(0, ("design".to_owned(), new.to_toml()));
+    if own.commands == brief.run(old).commands && session.go_to(&kept).is_ok() {
+        return Ok(());
+    }
+    session.go_to(&Run { at: kept.at, ..own })
 }
 
 /// A run in which each pane has one of these designs, and no parameter overrides their settings.

@@ -85,7 +85,7 @@ impl Studio {
         None
     }
 
-    fn update(&mut self, page: &mut LessonState, message: StudioMessage) {
+    pub(crate) fn update(&mut self, page: &mut LessonState, message: StudioMessage) {
         let is_shown = |size: &Size| size.width > 0.0 && size.height > 0.0;
         match message {
             StudioMessage::Select(item) => {
@@ -101,9 +101,9 @@ impl Studio {
                 }
             }
             StudioMessage::Edit(edit) => self.edit(page, &edit),
-            StudioMessage::Drag(kind, at) => self.board.drag(&self.design, kind, at),
+            StudioMessage::Drag(kind, at) => self.board.drag(&self.design, &self.rules, kind, at),
             StudioMessage::Drop(kind, at) => {
-                let place = self.board.release(&self.design, kind, at);
+                let place = self.board.release(&self.design, &self.rules, kind, at);
                 if at.is_some() {
                     self.edit(page, &Edit::Add(kind, place));
                 }
@@ -139,7 +139,7 @@ impl Studio {
         }
     }
 
-    pub(super) fn select(&mut self, page: &mut LessonState, item: Option<Item>) {
+    pub(crate) fn select(&mut self, page: &mut LessonState, item: Option<Item>) {
         self.selected = item;
         self.last_selected = item.or(self.last_selected);
         (self.following, self.remark) = (None, None);
@@ -200,7 +200,7 @@ impl Studio {
         } else {
             self.edited_panes(session)
         };
-        if session.now() + AFTERMATH > session.end() {
+        if self.rules.is_free() && session.now() + AFTERMATH > session.end() {
             page.playback.session_unseen().extend();
         }
         page.selection.set_target(panes);

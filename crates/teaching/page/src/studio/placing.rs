@@ -4,6 +4,8 @@ use faultline_design::{Design, Item, Kind};
 use faultline_studio::picture::{self, Layout};
 use faultline_view::display::{Bounds, Point, Size};
 
+use super::{Edit, EditRules};
+
 /// How far from a connection a click still hits it, and how far a dropped part does.
 const CLICK_REACH: f32 = 10.0;
 const DROP_REACH: f32 = 40.0;
@@ -71,11 +73,17 @@ impl Board {
         (distance <= CLICK_REACH).then_some(Item::Connection(connection))
     }
 
-    pub(super) fn drag(&mut self, design: &Design, kind: Kind, at: Option<Point>) {
+    pub(super) fn drag(
+        &mut self,
+        design: &Design,
+        rules: &EditRules,
+        kind: Kind,
+        at: Option<Point>,
+    ) {
         self.places.get_or_insert_with(|| {
             items(design)
                 .into_iter()
-                .filter(|item| design.insert(kind, *item).is_ok())
+                .filter(|item| rules.allows(design, &Edit::Add(kind, Some(*item))))
                 .collect()
         });
         self.under = at.and_then(|at| self.item_under(design, at));
@@ -85,10 +93,11 @@ impl Board {
     pub(super) fn release(
         &mut self,
         design: &Design,
+        rules: &EditRules,
         kind: Kind,
         at: Option<Point>,
     ) -> Option<Item> {
-        self.drag(design, kind, at);
+        self.drag(design, rules, kind, at);
         self.places = None;
         self.under.take()
     }

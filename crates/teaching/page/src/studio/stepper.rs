@@ -7,10 +7,15 @@ use faultline_systems::{ParamKind, Value};
 const ROUND: [u64; 6] = [10, 15, 20, 30, 50, 70];
 /// Whole numbers up to this one are counted singly.
 const COUNTED: u64 = 10;
+/// So is all of a range that ends by here, since one machine more can break a budget.
+const SHORT_RANGE: i64 = 24;
 
 /// The next value up or down; none at the end of the range, or for what is not a number.
 pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
     let next = match (*kind, value) {
+        (ParamKind::Int { min, max, .. }, Value::Int(now)) if max <= SHORT_RANGE => {
+            Value::Int((now + if is_up { 1 } else { -1 }).clamp(min, max))
+        }
         (ParamKind::Int { min, max, .. }, Value::Int(now)) => {
             Value::Int((next_stop(now as u64, 1, is_up) as i64).clamp(min, max))
         }

@@ -1,6 +1,7 @@
 //! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
 
 mod address;
+mod briefs;
 mod deeper;
 mod ending;
 mod exercises;

@@ -30,9 +30,10 @@ fn every_lesson_leads_to_its_end_under_a_new_heading_at_each_step() {
         let last = tab.state.lesson().steps.len();
         let mut headings = Vec::new();
         while tab.step() < last {
-            headings.push(match tab.state.activity().has_stage() {
-                true => tab.goal().goal().title.clone(),
-                false => tab.heading(),
+            headings.push(match tab.active_brief() {
+                Some(brief) => brief.goal().title.clone(),
+                None if tab.state.activity().has_stage() => tab.goal().goal().title.clone(),
+                None => tab.heading(),
             });
             tab.go_on();
         }

@@ -4,11 +4,11 @@ use faultline_curriculum::Comparison;
 use faultline_run::MAX_TIME_NS;
 use faultline_run::error::listed;
 use faultline_sim::{Span, Time};
-use faultline_systems::design::DESIGN;
-use faultline_systems::{ParamKind, SystemInfo};
+use faultline_systems::design::{DESIGN, names_near};
+use faultline_systems::{ParamKind, SystemInfo, Values};
 
 use super::Rules;
-use crate::manifest::{CheckEntry, RunEntry, Settings, Text, plain};
+use crate::manifest::{ActionEntry, CheckEntry, RunEntry, Settings, Text, plain};
 
 impl Rules<'_, '_> {
     /// A time within the lesson.
@@ -37,13 +37,21 @@ impl Rules<'_, '_> {
             }
         }
         for action in manifest.actions() {
-            self.settings(&action.set, &manifest.opening, info);
             if let Some(from) = &action.from {
                 self.time("from", from, duration);
             }
             if let Some(play) = &action.play {
                 self.time("play", play, duration);
             }
+        }
+        let opening = with_design(&info.default_values(), &manifest.opening.params);
+        for failure in &manifest.failures {
+            self.after(&failure.action, &opening, info);
+        }
+        let (mut current, mut results) = (opening, Vec::new());
+        for step in manifest.steps.get_ref() {
+            current = self.after(&step.action, &current, info);
+            results.push(current.clone());
         }
         let Ok(values) = info.values(&plain(&manifest.opening.params)) else {
             return;
@@ -54,11 +62,22 @@ impl Rules<'_, '_> {
             .map(|report| report.name)
             .chain(liveness.iter().map(String::as_str))
             .collect();
-        for step in manifest.steps.get_ref() {
+        let mut run = &manifest.opening;
+        for (step, result) in manifest.steps.get_ref().iter().zip(&results) {
+            run = step.action.run.as_ref().unwrap_or(run);
             for check in &step.checks {
-                self.check(check, info, &properties);
+                let pane = (run.panes.iter())
+                    .find(|pane| check.pane.as_ref().is_none_or(|id| *id == pane.id));
+                let own = pane.map(|pane| with_design(result, &pane.set));
+                self.check(check, info, own.as_ref().unwrap_or(result), &properties);
             }
         }
+    }
+
+    /// Checks what a button sets, and returns the parameters that exist once it has been pressed.
+    fn after(&mut self, action: &ActionEntry, before: &Values, info: &SystemInfo) -> Values {
+        let own = (action.run.as_ref()).map(|run| with_design(&info.default_values(), &run.params));
+        self.settings(&action.set, own.as_ref().unwrap_or(before))
     }
 
     fn run_against(&mut self, run: &RunEntry, info: &'static SystemInfo, duration: Span) {
@@ -76,9 +95,9 @@ impl Rules<'_, '_> {
             }
             before = at;
         }
-        self.settings(&run.params, run, info);
+        let shared = self.settings(&run.params, &info.default_values());
         for pane in &run.panes {
-            self.settings(&pane.set, run, info);
+            self.settings(&pane.set, &shared);
         }
     }
 
@@ -105,13 +124,9 @@ impl Rules<'_, '_> {
         None
     }
 
-    fn settings(&mut self, settings: &Settings, run: &RunEntry, info: &'static SystemInfo) {
-        // Which settings there are depends on the design: the one beside them, or their run's.
-        let mut design = [plain(&run.params), plain(settings)].concat();
-        design.retain(|(name, _)| name == DESIGN);
-        let base = info
-            .values(&design)
-            .unwrap_or_else(|_| info.default_values());
+    /// Checks some settings, and returns the parameters that exist after them.
+    fn settings(&mut self, settings: &Settings, before: &Values) -> Values {
+        let base = with_design(before, settings);
         for (name, value) in settings {
             if let Err(error) = base.clone().set(name.get_ref(), &value.get_ref().0) {
                 let known = base.get(name.get_ref()).is_some();
@@ -119,6 +134,7 @@ impl Rules<'_, '_> {
                 self.diagnostics.add(self.source, span, error.to_string());
             }
         }
+        base
     }
 
     fn control(&mut self, name: &Text, earlier: &[Text], info: &'static SystemInfo) {
@@ -134,7 +150,13 @@ impl Rules<'_, '_> {
         }
     }
 
-    fn check(&mut self, check: &CheckEntry, info: &'static SystemInfo, properties: &[&str]) {
+    fn check(
+        &mut self,
+        check: &CheckEntry,
+        info: &'static SystemInfo,
+        values: &Values,
+        properties: &[&str],
+    ) {
         if let Some(pane) = &check.pane {
             let panes = self.manifest.runs().flat_map(|run| &run.panes);
             let panes: Vec<&str> = panes.map(|pane| pane.id.get_ref().as_str()).collect();
@@ -166,9 +188,12 @@ impl Rules<'_, '_> {
                 self.at(&check.value, message);
             }
         } else if let Some(name) = metric.strip_prefix("param.") {
-            match info.params.iter().find(|spec| spec.name == name) {
+            match values.specs().iter().find(|spec| spec.name == name) {
                 None => {
-                    let allowed = listed(info.params.iter().map(|spec| spec.name));
+                    let allowed = match info.takes_design() {
+                        true => names_near(values.specs(), name),
+                        false => listed(info.params.iter().map(|spec| spec.name)),
+                    };
                     self.at(
                         &check.metric,
                         format!("no parameter {name:?}; allowed: {allowed}"),
@@ -191,6 +216,18 @@ impl Rules<'_, '_> {
             );
             self.at(&check.metric, message);
         }
+    }
+}
+
+/// Which parameters exist depends on the design, which these settings may replace.
+fn with_design(before: &Values, settings: &Settings) -> Values {
+    let mut values = before.clone();
+    match settings
+        .get(DESIGN)
+        .map(|design| values.set(DESIGN, &design.get_ref().0))
+    {
+        Some(Err(_)) => before.clone(),
+        _ => values,
     }
 }
 

@@ -1,6 +1,7 @@
 //! No work is lost: not to an edit, a second tab, a full store or an upgrade.
 
 mod backup;
+mod briefs;
 mod history;
 mod measured;
 mod progress;

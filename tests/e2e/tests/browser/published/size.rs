@@ -41,8 +41,14 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
                 page.until(has_run).await?;
             }
             let mut files: Vec<String> = serde_json::from_value(page.run(LOADED).await?)?;
+            // A brief opens on a run of the studio's system, but without its editor.
+            let lesson = course::COURSE.lesson(address.trim_start_matches("#/"));
+            let is_brief = lesson.is_some_and(|lesson| lesson.opening.system == "studio");
+            let is_needless = |file: &String| {
+                file.contains("studio") && !(is_brief && file.ends_with("/studio.bin"))
+            };
             ensure!(
-                !files.iter().any(|file| file.contains("studio")),
+                !files.iter().any(is_needless),
                 "{address:?} loads part of the studio: {files:?}"
             );
             files.push("index.html".to_owned());

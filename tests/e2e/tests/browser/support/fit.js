@@ -25,7 +25,7 @@ window.fitFaults = () => {
   }
 
   scrollTo(0, 0);
-  const picture = shown("[data-fills-phone] .program, #stages, #dashboard, #reading, #post-mortem").slice(0, 1);
+  const picture = shown("[data-fills-phone] .program, #viewport, #stages, #dashboard, #reading, #post-mortem").slice(0, 1);
   expectInFull("headline", shown("#event"));
   expectInFull("picture", picture);
   expectInFull("main button", shown("#go, .answer, #goal-controls :is(button, input)"));

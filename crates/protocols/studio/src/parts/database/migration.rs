@@ -4,15 +4,18 @@
 //! and only then sends their records, which include the idempotency keys. It keeps its copy, so any
 //! step can be repeated after a lost message or a failover.
 //!
+//! Reading a range out takes one of the old owner's workers, so a busy shard is slow to be relieved.
+//!
 //! Even an asynchronous primary waits until a release has been replicated. Otherwise its successor
 //! could go on taking writes for those keys, which nobody would ever read.
 
 use faultline_design::Kind;
-use faultline_sim::{NodeId, Span};
+use faultline_sim::Span;
 
 use super::replication::{Deferred, Primary};
+use super::{Database, Role};
 use crate::event::{Event, Notice};
-use crate::machine::{Context, Timer};
+use crate::machine::{Context, Export, Timer};
 use crate::message::{Change, Handover, Message, Record};
 use crate::plan::Placement;
 
@@ -85,23 +88,67 @@ pub(super) fn pull(cx: &mut Context) {
     }
 }
 
-pub(super) fn release(
-    primary: &mut Primary,
-    to: NodeId,
-    handover: Handover,
-    first: u32,
-    cx: &mut Context,
-) {
-    let Some(shards) = changing(cx) else { return };
-    let (stage, taker, me) = (handover.stage, usize::from(handover.shard), cx.part());
-    if !outstanding(shards, stage - 1, cx).is_empty() || primary.owes(to) || !primary.can_commit() {
-        return;
+impl Database {
+    pub(super) fn on_pull(&mut self, export: Export, cx: &mut Context) {
+        let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing(cx)) else {
+            return;
+        };
+        if self.exporting.contains(&export.to) || !may_release(primary, shards, export, cx) {
+            return;
+        }
+        let Handover {
+            stage,
+            shard,
+            below,
+        } = export.handover;
+        // Nobody serves keys that have been released, so a repeat must not wait in the queue.
+        if self.settings.move_time == Span::ZERO
+            || cx.store().released(stage, shard.into()) >= below
+        {
+            return release(primary, shards, export, cx);
+        }
+        let work = self.settings.move_time * leaving(shards, export, cx.part()).count() as u64;
+        if self.workers.admit_export(export, work, cx) {
+            self.exporting.push(export.to);
+        }
     }
+
+    pub(super) fn on_exported(&mut self, export: Export, cx: &mut Context) {
+        self.exporting.retain(|to| *to != export.to);
+        if let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing(cx))
+            && may_release(primary, shards, export, cx)
+        {
+            release(primary, shards, export, cx);
+        }
+    }
+}
+
+fn may_release(primary: &Primary, shards: &Placement, export: Export, cx: &Context) -> bool {
+    outstanding(shards, export.handover.stage - 1, cx).is_empty()
+        && !primary.owes(export.to)
+        && primary.can_commit()
+}
+
+fn leaving(shards: &Placement, export: Export, from: usize) -> impl Iterator<Item = u32> {
+    let Handover {
+        stage,
+        shard,
+        below,
+    } = export.handover;
+    (export.first..below).filter(move |key| moves(shards, stage, *key, from, shard.into()))
+}
+
+fn release(primary: &mut Primary, shards: &Placement, export: Export, cx: &mut Context) {
+    let Export {
+        to,
+        handover,
+        first,
+    } = export;
+    let (stage, taker, me) = (handover.stage, usize::from(handover.shard), cx.part());
     if cx.store().released(stage, taker) < handover.below {
         cx.write_store(|store| store.append(Change::Release(handover)));
     }
-    let keys = (first..handover.below).filter(|key| moves(shards, stage, *key, me, taker));
-    let entries = keys.flat_map(|key| cx.store().history(key));
+    let entries = leaving(shards, export, me).flat_map(|key| cx.store().history(key));
     let records = entries
         .filter_map(|(_, entry)| entry.record().copied())
         .collect();

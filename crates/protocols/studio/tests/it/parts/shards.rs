@@ -49,3 +49,18 @@ fn idempotency_keys_move_with_their_writes() {
         "duplicate_writes lost_writes stale_reads",
     );
 }
+
+#[test]
+fn moving_keys_takes_the_old_shards_workers() {
+    let set = "B.joins_at=1s C.joins_at=1s A.move_time=4ms";
+    let during = sharded(set, "", "3s");
+    expect(&during, "shards_moving", 2..=2);
+    // Requests alone keep it under 40% busy.
+    expect(&during, "kind.database.utilisation_percent", 50..);
+    let after = sharded(set, "", "6s");
+    expect(&after, "keys_moved", 1_150..1_500);
+    expect_none(
+        &after,
+        "shards_moving failed lost_writes duplicate_writes stale_reads",
+    );
+}

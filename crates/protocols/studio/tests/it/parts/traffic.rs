@@ -147,3 +147,30 @@ fn the_figures_fall_to_zero_when_nothing_runs() {
     assert_eq!(status(&lab).seconds.len(), 5);
     expect_none(&lab, "recent_throughput");
 }
+
+#[test]
+fn a_request_is_not_on_time_if_it_is_slow_unanswered_or_rejected() {
+    // With exponential work and no waiting, 1 - 1/e of the requests take less than the mean.
+    let slow = "Shop.workers=64 Shop.service_time=100ms Users.deadline=102ms";
+    expect(
+        &play("Users>Shop", slow, "", "10s"),
+        "on_time_percent",
+        59..68,
+    );
+
+    let unanswered = play(
+        "Users>Shop",
+        "Users.Shop.timeout=60s",
+        "4s crash Shop1",
+        "8500ms",
+    );
+    expect(&unanswered, "availability_percent", 100..);
+    expect(&unanswered, "on_time_percent", 45..56);
+    expect(&unanswered, "overdue", 340..460);
+
+    let set = "Limiter.rate=150 Limiter.per_group=true Bots.rate=320";
+    let rejected = play("Users>Limiter>Shop Bots>Limiter", set, "", "5s");
+    expect(&rejected, "part.Bots.on_time_percent", 45..56);
+    expect(&rejected, "kind.rate_limiter.shed", 650..950);
+    expect_none(&rejected, "overdue part.Users.missed kind.queue.shed");
+}

@@ -2,13 +2,12 @@
 
 use faultline_attempts::Input;
 use faultline_goals::{Kind, Subject};
-use faultline_session::Session;
 use faultline_storage::results::GoalResult;
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 
 use super::{ActiveGoal, Author, not_possible};
-use crate::goal::{GoalMessage, release_stage};
+use crate::goal::{GoalMessage, announce_copy, leave};
 use crate::intent::{Intent, Selected};
 use crate::keys::Press;
 use crate::{Control, Effect, LessonState, Message, Region, Timer};
@@ -65,7 +64,7 @@ impl ActiveGoal {
 
     fn handle_own(&mut self, page: &mut LessonState, message: GoalMessage) {
         match message {
-            GoalMessage::Hint => self.show_next_hint(page),
+            GoalMessage::Hint => self.hints.show_next(page, &self.goal),
             GoalMessage::Restart => {
                 self.act(page, Input::Restart);
                 page.emit(Effect::Focus(Control::MainButton));
@@ -79,10 +78,7 @@ impl ActiveGoal {
             GoalMessage::CopyLink => page.emit(Effect::CopyLink),
             GoalMessage::LinkCopied(is_copied) => {
                 self.was_link_copied = Some(is_copied);
-                page.status.announce(match is_copied {
-                    true => "Link copied.",
-                    false => "Copy the link from its field.",
-                });
+                announce_copy(page, is_copied);
             }
         }
     }
@@ -121,7 +117,7 @@ impl ActiveGoal {
                 self.go_onward(page);
             }
             Press::Hold if page.selection.selected().what == Selection::None => {
-                self.show_next_hint(page);
+                self.hints.show_next(page, &self.goal);
             }
             Press::Hold => self.shortcut(page, &["hold", "deliver", "pause", "resume"]),
             Press::Break => self.shortcut(page, &["crash", "drop"]),
@@ -315,18 +311,6 @@ impl ActiveGoal {
         }
     }
 
-    fn show_next_hint(&mut self, page: &mut LessonState) {
-        let hints = &self.goal.hints;
-        if hints.is_empty() {
-            return;
-        }
-        self.hints_seen = self.hints_seen % hints.len() + 1;
-        self.shows_hint = true;
-        page.status
-            .announce(format!("Hint: {}", hints[self.hints_seen - 1]));
-        page.emit(Effect::Reveal(Region::Hint));
-    }
-
     fn show_solution(&mut self, page: &mut LessonState) {
         if self.goal.solution.is_empty() {
             return;
@@ -337,7 +321,8 @@ impl ActiveGoal {
     }
 
     fn note_solution_shown(&mut self, page: &mut LessonState) {
-        (self.author, self.shows_hint) = (Author::Solution, false);
+        self.author = Author::Solution;
+        self.hints.hide();
         self.save_result(page, GoalResult::Shown);
         self.records
             .report(self.shown_attempts(page).note_solution());
@@ -360,16 +345,8 @@ impl ActiveGoal {
         self.stop_timer(page);
     }
 
-    /// Goes on with the lesson, or back to where a challenge was taken up.
     fn leave(&mut self, page: &mut LessonState) {
-        page.playback.pause();
-        release_stage(page);
-        match self.run_before.take() {
-            Some(run) => _ = page.playback.change(|session| session.go_to(&run)),
-            None if self.goal.is_challenge() => page.go_to_end(),
-            None => page.take_step(Session::take_step),
-        }
-        page.emit(Effect::Focus(Control::Page));
+        leave(page, &self.goal, self.run_before.take());
     }
 
     /// A node or a message was clicked.

@@ -61,7 +61,8 @@ impl ActiveGoal {
     }
 
     pub(super) fn remind(&mut self, page: &mut LessonState) {
-        (self.reminder, self.shows_hint) = (Reminder::Showing, false);
+        self.reminder = Reminder::Showing;
+        self.hints.hide();
         if let Some((label, words)) = self.reminder() {
             page.status.announce(label + words);
         }

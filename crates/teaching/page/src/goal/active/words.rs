@@ -35,13 +35,7 @@ impl ActiveGoal {
 
     /// The hint or the reminder that is shown, with its label.
     pub fn hint(&self) -> Option<(String, &str)> {
-        if !self.shows_hint {
-            return self.reminder();
-        }
-        let hints = &self.goal.hints;
-        let hint = hints.get(self.hints_seen.checked_sub(1)?)?;
-        let label = format!("Hint {} of {}: ", self.hints_seen, hints.len());
-        Some((label, hint))
+        self.hints.shown(&self.goal).or_else(|| self.reminder())
     }
 
     /// What time is doing.

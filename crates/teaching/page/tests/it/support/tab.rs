@@ -11,6 +11,7 @@ use faultline_course::handout::closing_questions;
 use faultline_course::suite::Feedback;
 use faultline_course::{Address, Course, Lesson, Readings, SavedRun, Session, plain, playground};
 use faultline_page::activity::Activity;
+use faultline_page::brief::{ActiveBrief, LessonBriefs};
 use faultline_page::goal::{ActiveGoal, GoalMessage, LessonGoals};
 use faultline_page::incident::IncidentConsole;
 use faultline_page::intent::{Intent, Selected};
@@ -218,6 +219,7 @@ impl Tab {
                 Effect::Record
                 | Effect::LoadGoals
                 | Effect::LoadIncident
+                | Effect::LoadBriefs
                 | Effect::LoadQuestions
                 | Effect::DecodeFeedback(_) => self.pending.push_back(effect),
                 _ => {}
@@ -258,6 +260,9 @@ impl Tab {
         let goals = LessonGoals::new(goals_of(&FILES, lesson), self.device.clone());
         if *effect == Effect::LoadGoals {
             return Box::new(goals);
+        }
+        if *effect == Effect::LoadBriefs {
+            return Box::new(LessonBriefs::new(goals, self.device.clone()));
         }
         let incident = incident_of(&FILES, lesson).unwrap();
         let recorder = Box::new(InstantRecorder::default());
@@ -501,6 +506,10 @@ impl Tab {
 
     pub fn console(&self) -> &IncidentConsole {
         self.state.activity().get().expect("there is no console")
+    }
+
+    pub fn active_brief(&self) -> Option<&ActiveBrief> {
+        self.state.activity().get::<LessonBriefs>()?.active()
     }
 
     pub fn goal(&self) -> &ActiveGoal {

@@ -1,0 +1,160 @@
+//! `faultline goal` for a design brief: tests one design.
+
+use std::io::Write;
+use std::process::ExitCode;
+
+use faultline_briefs::{Brief, Outcome, Report};
+use faultline_course::goal::{Goal, Line};
+use faultline_course::{Address, Course, Run, Session};
+use faultline_design::Design;
+use faultline_goals::translate::evaluate;
+use serde_json::{Map, Value, json};
+
+use super::{Args, Format, write_checklist};
+use crate::failure::Failure;
+use crate::output;
+
+pub fn command(
+    args: &Args,
+    course: &Course,
+    goal: &Goal,
+    out: &mut dyn Write,
+) -> Result<ExitCode, Failure> {
+    if args.state {
+        return Err(Failure::refused(
+            "--state does not apply to a design brief; use --show",
+        ));
+    }
+    let brief = Brief::of(goal).map_err(Failure::Refused)?;
+    let design = design(args, &brief)?;
+    let report = brief.judge(&design);
+    let run = report.replay.as_ref().map(|replay| &replay.run);
+    let tested = Tested {
+        brief: &brief,
+        report: &report,
+        shown: run.map_or(Ok(Vec::new()), |run| shown(&args.show, course, goal, run))?,
+        replay: run.map(|run| link_to(course, run)).transpose()?,
+        link: link_to(course, &brief.run(&design))?,
+    };
+    match args.format {
+        Format::Text => tested.write(out)?,
+        Format::Json => output::json::line(&tested.json(), out)?,
+    }
+    Ok(ExitCode::from(u8::from(!report.is_won())))
+}
+
+/// The link that opens a run.
+pub fn link_to(course: &Course, run: &Run) -> Result<String, Failure> {
+    let session = Session::open(course, run.clone()).map_err(Failure::refused)?;
+    let address = Address::of_saved(&session.saved(), false).map_err(Failure::refused)?;
+    Ok(address.to_string())
+}
+
+fn design(args: &Args, brief: &Brief) -> Result<Design, Failure> {
+    let design = match (&args.design, brief.solution()) {
+        (Some(path), _) => crate::design::in_file(path)?,
+        (_, Some(solution)) if args.solution => solution,
+        _ => brief.starter().clone(),
+    };
+    let mut settings = Vec::new();
+    for given in &args.moves {
+        settings.push(given.split_once('=').ok_or_else(|| {
+            Failure::Refused(format!(
+                "{given:?} is not a setting; a brief takes PART.SETTING=VALUE, or --design FILE"
+            ))
+        })?);
+    }
+    design.with_parameters(&settings).map_err(Failure::refused)
+}
+
+/// Some expressions, each with its value at the end of a run.
+fn shown(
+    expressions: &[String],
+    course: &Course,
+    goal: &Goal,
+    run: &Run,
+) -> Result<Vec<(String, String)>, Failure> {
+    if expressions.is_empty() {
+        return Ok(Vec::new());
+    }
+    let start = Run {
+        at: 0,
+        ..run.clone()
+    };
+    let mut session = Session::open(course, start.clone()).map_err(Failure::refused)?;
+    session.confine(Some(goal.period().into_inner()));
+    session.seek(goal.until, u64::MAX);
+    let value = |text: &String| {
+        Ok((
+            text.clone(),
+            evaluate(&session, &start, text).map_err(Failure::Refused)?,
+        ))
+    };
+    expressions.iter().map(value).collect()
+}
+
+struct Tested<'a> {
+    brief: &'a Brief,
+    report: &'a Report,
+    shown: Vec<(String, String)>,
+    replay: Option<String>,
+    link: String,
+}
+
+impl Tested<'_> {
+    fn write(&self, out: &mut dyn Write) -> Result<(), Failure> {
+        let (terms, report) = (self.brief.terms(), self.report);
+        writeln!(out, "{}", terms.traffic)?;
+        for sentence in self.brief.announcement() {
+            writeln!(out, "{sentence}")?;
+        }
+        write_checklist(report.promises.iter().chain([&report.budget]), out)?;
+        for (expression, value) in &self.shown {
+            writeln!(out, "  {expression} = {value}")?;
+        }
+        if let Some(flaw) = &report.flaw {
+            writeln!(out, "  {flaw}")?;
+        }
+        let verdict = format!("{} {} {}", report.heading, report.sentence, report.advice);
+        writeln!(out, "{}", verdict.trim_end())?;
+        match report.score {
+            Some(score) if report.is_won() => {
+                writeln!(out, "Score: {score}\nPar:   {}", terms.par)?
+            }
+            Some(score) => writeln!(out, "In that run: {score}")?,
+            None => {}
+        }
+        let counterexample = self.replay.as_ref().filter(|_| !report.is_won());
+        Ok(writeln!(out, "{}", counterexample.unwrap_or(&self.link))?)
+    }
+
+    fn json(&self) -> Value {
+        let report = self.report;
+        let line = |line: &Line| json!({ "says": line.says, "shows": line.shows, "mark": line.mark.name() });
+        let shown = self
+            .shown
+            .iter()
+            .map(|(text, value)| (text.clone(), json!(value)));
+        let outcome = match report.outcome {
+            Outcome::Refused => "refused",
+            Outcome::OverBudget => "over_budget",
+            Outcome::Broken(_) => "broken",
+            Outcome::Won => "won",
+        };
+        json!({
+            "outcome": outcome,
+            "heading": report.heading,
+            "reason": report.sentence,
+            "advice": report.advice,
+            "promises": Vec::from_iter(report.promises.iter().map(line)),
+            "budget": line(&report.budget),
+            "score": report.score,
+            "par": self.brief.terms().par,
+            "runs": report.runs,
+            "shown": Map::from_iter(shown),
+            "flaw": report.flaw,
+            "link": self.link,
+            "replay": self.replay,
+        })
+    }
+}

@@ -1,0 +1,44 @@
+//! `faultline verify` for a design brief: lint's proof, and the search for tricks.
+
+use faultline_compiler::AnswerKey;
+use faultline_course::Course;
+use faultline_systems::text::pluralise;
+
+use super::{Args, Finding};
+use crate::failure::Failure;
+use crate::goal::link_to;
+use crate::parallel::in_parallel;
+
+/// How many designs `--mutants` tries, unless `--designs` says.
+const DESIGNS: u32 = 200;
+/// One hole lets many designs through, so only the simplest are reported.
+const TRICKS_SHOWN: usize = 5;
+
+pub fn findings(args: &Args, course: &Course, key: &AnswerKey) -> Result<Vec<Finding>, Failure> {
+    let mut findings = key.prove(!args.solution_only);
+    let Some(count) = args.designs.or(args.mutants.then_some(DESIGNS)) else {
+        return Ok(findings);
+    };
+    let suspects = key.suspects(args.seed, count as usize);
+    let test = |index: usize| Ok::<_, Failure>(key.trick(&suspects[index]));
+    let results = in_parallel(suspects.len(), args.parallelism.count(), test)?;
+    let mut tricks: Vec<_> = results.into_iter().flatten().collect();
+    tricks.sort_by_key(|trick| trick.message.len());
+    for trick in tricks.iter().take(TRICKS_SHOWN) {
+        findings.push(Err(format!(
+            "{}; see {}",
+            trick.message,
+            link_to(course, &trick.run)?
+        )));
+    }
+    let total = format!(
+        "{} of {} won",
+        tricks.len(),
+        pluralise(suspects.len(), "random design")
+    );
+    findings.push(match tricks.len() > TRICKS_SHOWN {
+        true => Err(total),
+        false => Ok(total),
+    });
+    Ok(findings)
+}

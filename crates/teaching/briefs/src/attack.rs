@@ -1,0 +1,225 @@
+//! The fault search: which machines to strike, and when.
+//!
+//! A design's runs are too long to search at random, and more machines would only dilute such a
+//! search. So every part is struck in each of its roles, and machines that are alike count as one.
+
+use faultline_design::{Design, Kind};
+use faultline_runtime::Lab;
+use faultline_sim::{Span, Time};
+use faultline_studio::Studio;
+use faultline_studio::message::Operation;
+use faultline_studio::probe::write_in_progress;
+use faultline_studio::status::{MachineStatus, Role, Status};
+
+use crate::Brief;
+use crate::terms::{Harm, Threat};
+use crate::trial::{Strike, Trial};
+
+/// How long a fault waits for a write to interrupt.
+const AMBUSH: Span = Span::from_secs(1);
+/// So long after a shard joins, keys are on their way to it.
+const MID_MOVE: Span = Span::from_millis(20);
+
+/// A run to be made. Its faults are aimed once the plain run is known.
+pub(crate) struct Case {
+    pub plain: Trial,
+    aims: Vec<(Target, Moment)>,
+}
+
+#[derive(Clone, Copy)]
+struct Target {
+    threat: usize,
+    part: usize,
+    /// Which of the part's machines, with the most important first.
+    rank: usize,
+}
+
+/// Where in its window a fault strikes.
+#[derive(Clone, Copy, PartialEq)]
+enum Moment {
+    /// The damage has the longest to add up.
+    Early,
+    /// Keys are moving, or else the traffic is at its heaviest.
+    Busy,
+    /// There is the most to lose, and the least time to recover.
+    Late,
+}
+
+/// Every run of a design's test, the simplest first, so that the first failure is already small.
+pub(crate) fn cases(brief: &Brief, design: &Design) -> Vec<Case> {
+    let terms = brief.terms();
+    let mut seeds = vec![brief.goal().start.seed];
+    seeds.extend(
+        terms
+            .seeds
+            .iter()
+            .filter(|seed| **seed != brief.goal().start.seed),
+    );
+    let scenarios = || {
+        [None]
+            .into_iter()
+            .chain((0..terms.scenarios.len()).map(Some))
+    };
+    let mut cases = Vec::new();
+    let mut add = |round: usize, aims: &[(Target, Moment)]| {
+        cases.extend(scenarios().map(|scenario| Case {
+            plain: Trial::plain(scenario, seeds[round % seeds.len()]),
+            aims: aims.to_vec(),
+        }));
+    };
+    for round in 0..seeds.len() {
+        add(round, &[]);
+    }
+    for (round, moment) in [Moment::Early, Moment::Busy, Moment::Late]
+        .into_iter()
+        .enumerate()
+    {
+        for target in targets(brief, design, 1) {
+            add(round, &[(target, moment)]);
+        }
+    }
+    for first in targets(brief, design, 1)
+        .into_iter()
+        .filter(|_| terms.two_faults)
+    {
+        for second in targets(brief, design, 2) {
+            let is_distinct = match first.part == second.part {
+                true => first.rank.abs_diff(second.rank) == 1,
+                false => second.rank < roles(design, second.part),
+            };
+            // The network has one partition at a time.
+            let is_cut = |one: Target| terms.faults[one.threat].harm == Harm::Isolate;
+            if !is_distinct || is_cut(first) && is_cut(second) {
+                continue;
+            }
+            if (first.part, first.rank) < (second.part, second.rank) {
+                add(0, &[(first, Moment::Early), (second, Moment::Early)]);
+            }
+            add(1, &[(first, Moment::Early), (second, Moment::Late)]);
+        }
+    }
+    cases
+}
+
+/// How many different jobs a part's machines have.
+fn roles(design: &Design, part: usize) -> usize {
+    1 + usize::from(design.parts[part].kind == Kind::Database)
+}
+
+/// The targets of every threat, with up to so many machines that are `alike`.
+fn targets(brief: &Brief, design: &Design, alike: usize) -> Vec<Target> {
+    let mut targets = Vec::new();
+    for (threat, Threat { parts, .. }) in brief.terms().faults.iter().enumerate() {
+        for part in brief.rules().parts(parts, design) {
+            let count =
+                (roles(design, part) + alike - 1).min(design.parts[part].machines() as usize);
+            targets.extend((0..count).map(|rank| Target { threat, part, rank }));
+        }
+    }
+    targets
+}
+
+impl Case {
+    /// Chooses machines and times by looking back over the plain run, which has ended.
+    pub fn aimed(&self, brief: &Brief, plain: &Lab) -> Trial {
+        let strike = |&(target, moment): &(Target, Moment)| {
+            let (threat, mut lab) = (
+                brief.terms().faults[target.threat].clone(),
+                plain.untraced(),
+            );
+            lab.seek(moment.within(threat.between, plain), u64::MAX);
+            let (machines, role) = target.machines(&lab, self.aims.len() == 1);
+            let (at, machine) = ambush(&mut lab, &machines, threat.between.1);
+            Strike {
+                at,
+                machine: machine.name.to_string(),
+                part: target.part,
+                role,
+                threat,
+            }
+        };
+        let mut strikes: Vec<_> = self.aims.iter().map(strike).collect();
+        strikes.sort_by_key(|one| one.at);
+        Trial {
+            strikes,
+            ..self.plain.clone()
+        }
+    }
+}
+
+impl Target {
+    /// The machines of which any one will do, and their role.
+    fn machines(self, lab: &Lab, is_alone: bool) -> (Vec<MachineStatus>, &'static str) {
+        let run = lab.scene::<Studio>();
+        let mut machines = Status::of(run).parts.swap_remove(self.part).machines;
+        let kind = run.system.design().parts[self.part].kind;
+        // A service's first instance is the only one that is used with or without a balancer.
+        machines.sort_by_key(|one| match kind {
+            Kind::Cache => u32::MAX - one.load.rate as u32,
+            _ => u32::from(!matches!(one.role, Role::Primary | Role::NewPrimary)),
+        });
+        let role = match (kind, self.rank) {
+            (Kind::Database, 0) => "primary",
+            (Kind::Database, _) => "replica",
+            _ => "",
+        };
+        // One instance among many may see no payment for a long time.
+        if kind != Kind::Service || !is_alone {
+            machines = vec![machines.swap_remove(self.rank)];
+        }
+        (machines, role)
+    }
+}
+
+impl Moment {
+    fn within(self, (from, to): (Time, Time), plain: &Lab) -> Time {
+        let late = Time(to.0.saturating_sub(AMBUSH.0 / 2)).max(from);
+        let run = plain.scene::<Studio>();
+        let moving = || {
+            let design = run.system.design();
+            let joins = design
+                .parts_of(Kind::Database)
+                .map(|part| design.parts[part].settings.span("joins_at"));
+            let times = joins
+                .filter(|after| *after > Span::ZERO)
+                .map(|after| Time::ZERO + after + MID_MOVE);
+            times.filter(|at| (from..=to).contains(at)).min()
+        };
+        let busiest = || {
+            let status = Status::of(run);
+            let seconds = (0..).map(Time::from_secs).zip(status.seconds.iter());
+            let inside = seconds.filter(|(at, _)| from < *at && *at < late);
+            inside
+                .max_by_key(|(_, second)| second.requests + second.retries)
+                .map(|(at, _)| at)
+        };
+        match self {
+            Self::Early => from,
+            Self::Busy => moving()
+                .or_else(busiest)
+                .unwrap_or(Time(from.0.midpoint(late.0))),
+            Self::Late => late,
+        }
+    }
+}
+
+/// The next instant at which a machine is in the middle of a payment, or else of a write. A fault
+/// there falls within the gap between storing and copying, or replying, however narrow that is.
+fn ambush<'a>(
+    lab: &mut Lab,
+    machines: &'a [MachineStatus],
+    latest: Time,
+) -> (Time, &'a MachineStatus) {
+    let (start, mut write) = (lab.now(), None);
+    let end = latest.min(start + AMBUSH);
+    while lab.next_time().is_some_and(|next| next <= end) && lab.step() {
+        for machine in machines {
+            match write_in_progress(lab, machine.node) {
+                Some(Operation::Payment) => return (lab.now(), machine),
+                Some(_) => write = write.or(Some((lab.now(), machine))),
+                None => {}
+            }
+        }
+    }
+    write.unwrap_or((start, &machines[0]))
+}

@@ -1,0 +1,136 @@
+//! What broke a promise, told from the run's own evidence and without naming the remedy.
+
+mod data;
+mod load;
+
+use faultline_goals::expr::Expr;
+use faultline_runtime::Lab;
+use faultline_runtime::text::{capitalised, listed};
+use faultline_sim::Time;
+use faultline_studio::Studio;
+use faultline_studio::follow::Subject;
+
+use crate::Brief;
+use crate::announcement::seconds;
+use crate::measure::metrics_in;
+use crate::trial::Trial;
+
+/// The cause of a failure.
+pub(crate) struct Blame {
+    /// A clause in the past tense.
+    pub story: String,
+    /// When the trouble began, and when it is plain to see.
+    pub began: Time,
+    pub moment: Time,
+    pub part: Option<usize>,
+    pub follow: Option<Subject>,
+}
+
+/// What a promise is about. Of several, the first is the most telling.
+#[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
+pub(crate) enum Concern {
+    Loss,
+    Duplicates,
+    OwnWrites,
+    Staleness,
+    Ghosts,
+    Backlog,
+    Moving,
+    Latency,
+    Service,
+}
+
+impl Concern {
+    /// Those of a condition, going by the metrics that it reads.
+    pub fn all_in(condition: &Expr) -> Vec<Self> {
+        let of = |path: &Vec<String>| {
+            Some(match path.last()?.trim_start_matches("recent_") {
+                _ if ["parts", "machines", "setting", "param"].contains(&&*path[0]) => return None,
+                "lost_writes" => Self::Loss,
+                "duplicate_writes" => Self::Duplicates,
+                "read_your_writes_violations" => Self::OwnWrites,
+                "ghost_reads" => Self::Ghosts,
+                "pending_writes" | "lag_ms" => Self::Backlog,
+                "shards_moving" | "keys_moved" => Self::Moving,
+                "availability_percent"
+                | "on_time_percent"
+                | "on_time"
+                | "missed"
+                | "succeeded"
+                | "failed"
+                | "throughput"
+                | "confirmed_writes" => Self::Service,
+                name if name.starts_with("stale_") => Self::Staleness,
+                name if name.starts_with("latency_") || name == "overdue" => Self::Latency,
+                _ => return None,
+            })
+        };
+        metrics_in(condition).iter().filter_map(of).collect()
+    }
+}
+
+/// Explains why a condition is false at the end of a trial's run.
+pub(crate) fn blame(brief: &Brief, trial: &Trial, lab: &Lab, condition: &Expr) -> Blame {
+    let concern = Concern::all_in(condition).into_iter().min();
+    let found = match concern {
+        Some(concern @ (Concern::Latency | Concern::Service)) => {
+            load::blame(trial, lab, condition, concern)
+        }
+        _ => data::blame(lab, concern),
+    };
+    let mut found = found.unwrap_or_else(|| {
+        Blame::at(
+            lab.now(),
+            "the run ended short of its target".to_owned(),
+            None,
+        )
+    });
+
+    let design = lab.scene::<Studio>().system.design();
+    let mut faults: Vec<_> = trial
+        .strikes
+        .iter()
+        .map(|one| (one.at, one.machine.clone(), one.threat.harm))
+        .collect();
+    // The design survived the events alone, so a strike is the news.
+    if faults.is_empty() {
+        let events = trial
+            .events(brief)
+            .filter(|one| !brief.rules().parts(&one.parts, design).is_empty());
+        faults.extend(events.map(|one| {
+            (
+                one.at,
+                format!("every {}", brief.machines(&one.parts, "and")),
+                one.harm,
+            )
+        }));
+    }
+    faults.retain(|(at, ..)| *at < found.moment || !trial.strikes.is_empty());
+    if !faults.is_empty() {
+        let told = faults
+            .iter()
+            .map(|(at, who, harm)| format!("{who} {} at {}", harm.verb().past, seconds(at.0)));
+        found.story = format!("after {}, {}", listed(told, "and"), found.story);
+        found.began = faults
+            .iter()
+            .map(|(at, ..)| *at)
+            .fold(found.began, Time::min);
+    }
+    found.story = match trial.scenario(brief) {
+        Some(scenario) => format!("In a run where {}, {}", scenario.name, found.story),
+        None => capitalised(&found.story),
+    };
+    found
+}
+
+impl Blame {
+    fn at(moment: Time, story: String, part: Option<usize>) -> Self {
+        Self {
+            story,
+            began: moment,
+            moment,
+            part,
+            follow: None,
+        }
+    }
+}

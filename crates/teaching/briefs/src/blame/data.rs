@@ -1,0 +1,168 @@
+//! Promises about the data, for which the audit has the evidence.
+
+use faultline_design::Kind;
+use faultline_runtime::Lab;
+use faultline_runtime::text::counted;
+use faultline_sim::{NodeId, Span, Time};
+use faultline_studio::Studio;
+use faultline_studio::follow::{Subject, duration};
+use faultline_studio::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Status};
+
+use super::{Blame, Concern};
+use crate::announcement::seconds;
+use crate::measure::number;
+use crate::rules::called;
+
+/// The audit still has a stale read this long afterwards.
+const CLOSE: Span = Span::from_millis(200);
+
+pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
+    let earlier = match concern {
+        Some(Concern::Staleness) => at_peak(lab, "stale_age_ms_max", f64::MAX),
+        Some(Concern::OwnWrites) => at_peak(lab, "read_your_writes_violations", 1.0),
+        _ => None,
+    };
+    let run = earlier.as_ref().unwrap_or(lab).scene::<Studio>();
+    let (design, status) = (run.system.design(), Status::of(run));
+    let is_evidence = |one: &&Anomaly| {
+        matches!(
+            (concern, one.kind),
+            (Some(Concern::Loss) | None, AnomalyKind::Lost { .. })
+                | (
+                    Some(Concern::Duplicates) | None,
+                    AnomalyKind::Duplicate { .. }
+                )
+                | (
+                    Some(Concern::OwnWrites),
+                    AnomalyKind::Stale { own: true, .. }
+                )
+                | (Some(Concern::Staleness), AnomalyKind::Stale { .. })
+                | (Some(Concern::Ghosts), AnomalyKind::Ghost { .. })
+        )
+    };
+    // A promise may allow some staleness, so the oldest value is the one to show.
+    let age = |one: &&Anomaly| match one.kind {
+        AnomalyKind::Stale { age, .. } if concern == Some(Concern::Staleness) => age,
+        _ => Span::ZERO,
+    };
+    if let Some(anomaly) = status
+        .anomalies
+        .iter()
+        .rev()
+        .filter(is_evidence)
+        .max_by_key(age)
+    {
+        return Some(Blame {
+            began: anomaly.request.began,
+            follow: Some(Subject::of(anomaly)),
+            ..Blame::at(
+                anomaly.at,
+                story(lab, anomaly, concern),
+                Some(run.system.part_of(anomaly.machine)),
+            )
+        });
+    }
+    let (story, part) = match concern? {
+        Concern::Backlog => {
+            let backlog = |part: &usize| status.parts[*part].load.queue;
+            let part = design
+                .parts_of(Kind::Queue)
+                .filter(|part| backlog(part) > 0)
+                .max_by_key(backlog)?;
+            let writes = counted(backlog(&part).into(), "write was", "writes were");
+            (
+                format!(
+                    "{writes} still waiting in {} when the run ended",
+                    called(&design.parts[part])
+                ),
+                Some(part),
+            )
+        }
+        Concern::Moving => match status.parts.iter().position(|part| part.moving.is_some()) {
+            Some(part) => (
+                format!(
+                    "keys were still moving to {} when the run ended",
+                    called(&design.parts[part])
+                ),
+                Some(part),
+            ),
+            None => return None,
+        },
+        _ => return None,
+    };
+    Some(Blame::at(status.now, story, part))
+}
+
+/// The run soon after a rising metric reached its final value, or `enough`. The audit keeps only the
+/// first and the latest stale reads, so the one that matters may be gone by the end.
+fn at_peak(end: &Lab, name: &str, enough: f64) -> Option<Lab> {
+    let peak = number(&end.metrics(), name)?.min(enough);
+    let (mut before, mut after) = (Time::ZERO, end.untraced());
+    while after.now().since(before) > CLOSE {
+        let mut middle = after.untraced();
+        middle.seek(Time(before.0.midpoint(after.now().0)), u64::MAX);
+        match number(&middle.metrics(), name)? < peak {
+            true => before = middle.now(),
+            false => after = middle,
+        }
+    }
+    Some(after)
+}
+
+fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
+    let names = lab.node_names();
+    let name = |node: NodeId| &names[node.index()];
+    let machine = name(anomaly.machine);
+    let request = format!(
+        "{} {}",
+        anomaly.request.operation.label().to_ascii_lowercase(),
+        anomaly.request.id
+    );
+    match anomaly.kind {
+        AnomalyKind::Lost { cause, .. } => match cause {
+            LossCause::NotCopied { successor, .. } => {
+                format!(
+                    "{} took over without {request} although {machine} had confirmed it",
+                    name(successor)
+                )
+            }
+            LossCause::SplitBrain { successor } => {
+                format!(
+                    "{machine} confirmed {request} without knowing that {} had replaced it",
+                    name(successor)
+                )
+            }
+            LossCause::DiskLost => {
+                format!("no copy was left of {request} although it had been confirmed")
+            }
+        },
+        AnomalyKind::Duplicate { .. } => {
+            format!(
+                "{request} was resent and applied a second time at {}",
+                seconds(anomaly.at.0)
+            )
+        }
+        AnomalyKind::Stale {
+            age, own, cause, ..
+        } => {
+            let why = match cause {
+                StaleCause::Cache => format!("{machine} still held the old value"),
+                StaleCause::SharedFetch => format!("{machine} reused an earlier response"),
+                StaleCause::Replica => format!("{machine} had not copied it yet"),
+                StaleCause::OldPrimary => format!("{machine} was no longer the primary"),
+                StaleCause::Queued => "it was still in the queue".to_owned(),
+                StaleCause::Overwritten => "an older write had replaced it".to_owned(),
+            };
+            match own && concern == Some(Concern::OwnWrites) {
+                true => format!("{request} missed the user's own write because {why}"),
+                false => format!(
+                    "{request} missed a write from {} earlier because {why}",
+                    duration(age)
+                ),
+            }
+        }
+        AnomalyKind::Ghost { .. } => {
+            format!("{machine} answered {request} with a value that the database had lost")
+        }
+    }
+}

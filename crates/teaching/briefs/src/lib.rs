@@ -1,0 +1,28 @@
+//! Design briefs: goals in which the learner builds a system that must keep its promises.
+//! This crate is internal, and may change in any release; see `docs/briefs.md`.
+//!
+//! A [`Brief`] has [`Rules`], which say what a design may be, and starts a [`Test`], which attacks
+//! one and ends in a [`Report`]. Only the design is ever taken from the learner.
+//!
+//! A goal carries its [`terms`] encoded, so that other goals' code never reaches the studio.
+
+mod announcement;
+mod attack;
+mod blame;
+mod brief;
+mod game;
+mod measure;
+mod report;
+mod review;
+mod rules;
+mod selector;
+pub mod terms;
+mod test;
+mod trial;
+
+pub use brief::{Brief, design_in};
+pub use game::{game, script_of};
+pub use report::{Outcome, Progress, Replay, Report};
+pub use rules::Rules;
+pub use terms::{Score, Terms};
+pub use test::Test;

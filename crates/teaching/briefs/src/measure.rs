@@ -1,0 +1,210 @@
+//! Reading the promises and the score from a run.
+
+use faultline_design::{Design, Item};
+use faultline_goals::checklist::{self, Checklist};
+use faultline_goals::expr::{Expr, Function, Value};
+use faultline_goals::scope::{Memory, Scope};
+use faultline_goals::{Line, Mark};
+use faultline_runtime::{Lab, MetricValue, Metrics, Value as Setting};
+use faultline_studio::Studio;
+
+use crate::terms::VARIABLES;
+use crate::trial::Trial;
+use crate::{Brief, Score};
+
+/// What a finished run came to.
+pub(crate) struct Measured {
+    pub trial: Trial,
+    pub promises: Vec<Line>,
+    /// How much each promise has to spare, as a share of its limit.
+    pub margins: Vec<f64>,
+    /// The first promise that was broken, with the part of its condition that is false.
+    pub broken: Option<(usize, Expr)>,
+    pub score: Score,
+    /// The goal's `won` or `lost`.
+    pub remark: String,
+    pub flaw: Option<String>,
+}
+
+impl Brief {
+    /// Whether a condition on a design's parts and settings holds. The design is not run.
+    pub fn holds(&self, condition: &Expr, design: &Design) -> bool {
+        let lab = Trial::plain(None, 0).start(self, design);
+        lab.is_ok_and(|lab| self.memory(&lab).scope(&lab, &[]).holds(condition))
+    }
+
+    /// The promises at the cursor of any run of the studio: each `Holding` or `Open`.
+    pub fn promises_at(&self, lab: &Lab) -> Vec<Line> {
+        let lab = lab.untraced();
+        let memory = self.memory(&lab);
+        let scope = VARIABLES
+            .into_iter()
+            .fold(memory.scope(&lab, &[]), |scope, name| scope.with(name, ""));
+        self.lines(&scope, Mark::Open)
+    }
+
+    fn lines(&self, scope: &Scope, unmet: Mark) -> Vec<Line> {
+        let line = |one: &checklist::Item| {
+            let mark = if scope.holds(&one.condition) {
+                Mark::Holding
+            } else {
+                unmet
+            };
+            Line::new(
+                one.says.clone(),
+                scope.try_fill(&one.shows).unwrap_or_default(),
+                mark,
+            )
+        };
+        self.terms().promises.iter().map(line).collect()
+    }
+
+    pub(crate) fn measure(&self, trial: Trial, lab: &Lab) -> Measured {
+        let (terms, memory) = (self.terms(), self.memory(lab));
+        let (design, strike) = (lab.scene::<Studio>().system.design(), trial.strikes.first());
+        let values = [
+            trial.scenario(self).map(|one| one.name.as_str()),
+            strike.map(|one| one.threat.harm.name()),
+            strike.map(|one| one.machine.as_str()),
+            strike.map(|one| design.parts[one.part].kind.name()),
+            strike.map(|one| one.role),
+        ];
+        let mut scope = memory.scope(lab, &[]);
+        for (name, value) in VARIABLES.into_iter().zip(values) {
+            scope = scope.with(name, value.unwrap_or_default());
+        }
+        let figure = |own: &Option<Expr>, metric: &str| {
+            let usual = Expr::Call(Function::Metric, vec![Expr::text(metric)]);
+            scope
+                .value(own.as_ref().unwrap_or(&usual))
+                .number()
+                .unwrap_or_else(|| {
+                    scope.note_flaw(format!("what the score uses for {metric} has no value"));
+                    0.0
+                })
+        };
+        let margin = |promise: &checklist::Item| {
+            let alone = Checklist {
+                items: vec![promise.clone()],
+                ends: None,
+            };
+            alone.margins(&scope).first().copied().unwrap_or(1.0)
+        };
+        let promises = self.lines(&scope, Mark::Missed);
+        let broken = promises.iter().position(|line| line.mark == Mark::Missed);
+        Measured {
+            margins: terms.promises.iter().map(margin).collect(),
+            broken: broken.map(|index| {
+                (
+                    index,
+                    false_part(&terms.promises[index].condition, &scope).clone(),
+                )
+            }),
+            score: Score {
+                cost: design.cost_usd(),
+                latency_ms: figure(&terms.latency, "latency_ms_p99").ceil(),
+                // The nudge keeps a figure such as 99.57 from being rounded down to 99.56.
+                availability: (figure(&terms.availability, "availability_percent") * 100.0 + 1e-6)
+                    .floor()
+                    / 100.0,
+            },
+            remark: self.goal().explain(broken.is_none(), &scope),
+            flaw: memory.flaw(),
+            promises,
+            trial,
+        }
+    }
+
+    fn memory(&self, lab: &Lab) -> Memory {
+        let brief = self.clone();
+        Memory::from_zero(lab).with_metrics(Box::new(move |lab, name| {
+            let fact = brief.fact(lab.scene::<Studio>().system.design(), name);
+            fact.or_else(|| (lab.now() >= brief.goal().until).then(|| final_metric(lab, name))?)
+        }))
+    }
+
+    /// The value of `parts(…)`, `machines(…)` or `setting(…)`, which are translated into metrics.
+    fn fact(&self, design: &Design, name: &str) -> Option<Value> {
+        let selected = |selector| {
+            design
+                .items()
+                .filter(move |item| self.rules().selects(selector, design, *item))
+        };
+        let machines = |item| match item {
+            Item::Part(part) => design.parts[part].machines() as usize,
+            Item::Connection(_) => 0,
+        };
+        Some(match name.split_once('.')? {
+            ("parts", selector) => selected(selector).count().into(),
+            ("machines", selector) => selected(selector).map(machines).sum::<usize>().into(),
+            ("setting", rest) => {
+                let (selector, setting) = rest.rsplit_once('.')?;
+                match selected(selector).find_map(|item| design.values(item).get(setting))? {
+                    Setting::Choice(name) => name.into(),
+                    Setting::Int(number) => (number as f64).into(),
+                    Setting::Float(number) => number.into(),
+                    Setting::Span(time) => time.as_secs_f64().into(),
+                    Setting::Bool(is_on) => is_on.into(),
+                }
+            }
+            _ => return None,
+        })
+    }
+}
+
+/// When a run ends, a request that is still unanswered after its deadline has failed. Otherwise a
+/// timeout longer than the run would hide any outage.
+fn final_metric(lab: &Lab, name: &str) -> Option<Value> {
+    let (group, metric) = name.split_at(name.rfind('.').map_or(0, |dot| dot + 1));
+    if !["failed", "availability_percent"].contains(&metric) {
+        return None;
+    }
+    let metrics = lab.metrics();
+    let count = |wanted: &str| number(&metrics, &format!("{group}{wanted}"));
+    let due = count("on_time")? + count("missed")?;
+    let failed = due - count("succeeded")?;
+    Some(match metric {
+        "failed" => failed.into(),
+        _ => (100.0 - 100.0 * failed / due.max(1.0)).into(),
+    })
+}
+
+pub(crate) fn number(metrics: &Metrics, name: &str) -> Option<f64> {
+    match metrics.iter().find(|(known, _)| &**known == name)? {
+        (_, MetricValue::Int(count)) => Some(*count as f64),
+        (_, MetricValue::Float(measure)) => Some(*measure),
+        (_, MetricValue::Text(_)) => None,
+    }
+}
+
+fn false_part<'a>(condition: &'a Expr, scope: &Scope) -> &'a Expr {
+    let Expr::Call(Function::And, parts) = condition else {
+        return condition;
+    };
+    let found = parts.iter().find(|part| !scope.holds(part));
+    found.map_or(condition, |part| false_part(part, scope))
+}
+
+/// An expression, and all those within it.
+pub(crate) fn within(expr: &Expr) -> Vec<&Expr> {
+    match expr {
+        Expr::Call(_, parts) => [expr]
+            .into_iter()
+            .chain(parts.iter().flat_map(within))
+            .collect(),
+        _ => vec![expr],
+    }
+}
+
+/// The metrics that an expression spells out, each as the parts of its name.
+pub(crate) fn metrics_in(expr: &Expr) -> Vec<Vec<String>> {
+    let literal = |part: &Expr| match part {
+        Expr::Literal(value) => Some(value.name()),
+        _ => None,
+    };
+    let path = |expr: &Expr| match expr {
+        Expr::Call(Function::Metric, path) => path.iter().map(literal).collect(),
+        _ => None,
+    };
+    within(expr).into_iter().filter_map(path).collect()
+}

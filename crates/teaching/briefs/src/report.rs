@@ -1,0 +1,101 @@
+//! What a test has found, as plain data for the page, lint or `grade`.
+
+use std::fmt::{self, Display};
+
+use faultline_goals::Line;
+use faultline_run::Run;
+use faultline_runtime::text::grouped;
+use faultline_sim::Time;
+use faultline_studio::follow::Subject;
+
+use crate::Score;
+
+/// How far a test has come.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Progress {
+    /// The runs that have passed.
+    pub done: usize,
+    /// The runs that a winning design goes through.
+    pub total: usize,
+    /// What is being tried, such as "A1 crashes".
+    pub words: String,
+}
+
+/// How a test ended.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Outcome {
+    /// The design breaks a rule, or takes too much work to test.
+    Refused,
+    /// It costs too much, so it was not run.
+    OverBudget,
+    /// A run broke the promise with this index, and perhaps later ones.
+    Broken(usize),
+    /// Every run kept every promise.
+    Won,
+}
+
+/// The verdict on a design.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Report {
+    /// How the test ended.
+    pub outcome: Outcome,
+    /// A few words, such as "Solved: all 15 runs passed."
+    pub heading: String,
+    /// What broke which promise or rule; after a win, the goal's `won`.
+    pub sentence: String,
+    /// After a broken promise, the goal's `lost`; otherwise empty.
+    pub advice: String,
+    /// Each promise: `Met` in all runs, `Missed`, `Holding` in the runs so far, or else `Open`.
+    /// Its figure is that of the run that failed, or else of the run that came closest to its limit.
+    pub promises: Vec<Line>,
+    /// The budget, in the same form.
+    pub budget: Line,
+    /// The score; after a failure, the figures of that run. None if nothing was run.
+    pub score: Option<Score>,
+    /// The smallest counterexample or, after a win, the hardest run.
+    pub replay: Option<Replay>,
+    /// How many runs were made.
+    pub runs: usize,
+    /// How many events they took.
+    pub events: u64,
+    /// A mistake in the brief itself that this test has brought to light.
+    pub flaw: Option<String>,
+}
+
+/// A run that is worth watching.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Replay {
+    /// The run, with its cursor shortly before the trouble. A scenario's settings are parameters
+    /// beside `design`, which is the learner's own.
+    pub run: Run,
+    /// When the trouble is plain to see; after a win, the end.
+    pub moment: Time,
+    /// Which run this is, in a sentence.
+    pub caption: String,
+    /// The part to blame.
+    pub part: Option<usize>,
+    /// A request that shows the trouble, at that moment.
+    pub follow: Option<Subject>,
+}
+
+impl Report {
+    /// Whether the design has won.
+    pub fn is_won(&self) -> bool {
+        self.outcome == Outcome::Won
+    }
+}
+
+impl Display for Score {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (cost, latency) = (dollars(self.cost), grouped(self.latency_ms as u64));
+        write!(
+            f,
+            "{cost} a month, p99 latency {latency} ms, availability {}%",
+            self.availability
+        )
+    }
+}
+
+pub(crate) fn dollars(amount: u32) -> String {
+    format!("${}", grouped(amount.into()))
+}

@@ -1,0 +1,265 @@
+//! An author's mistakes in a brief's terms, including the loopholes that show without a run.
+
+use faultline_design::Kind;
+use faultline_design::settings::Link;
+use faultline_goals::checklist::When;
+use faultline_goals::expr::Expr;
+use faultline_runtime::ParamSpec;
+use faultline_runtime::design::DESIGN;
+use faultline_runtime::text::listed;
+
+use crate::Brief;
+use crate::blame::Concern;
+use crate::brief::params_of;
+use crate::measure::{metrics_in, within};
+use crate::selector::{Parts, Selector};
+
+type Check<T = ()> = Result<T, String>;
+
+fn require(holds: bool, otherwise: impl Into<String>) -> Check {
+    holds.then_some(()).ok_or_else(|| otherwise.into())
+}
+
+impl Brief {
+    /// Everything that is wrong with the terms.
+    pub fn mistakes(&self) -> Vec<String> {
+        let (terms, goal) = (self.terms(), self.goal());
+        let checks = [
+            self.review_rules(),
+            self.review_attack(),
+            self.review_promises(),
+        ]
+        .concat();
+        let promises = terms
+            .promises
+            .iter()
+            .map(|one| (&one.condition, &one.shows));
+        let lost = goal.lost.iter().map(|(applies, say)| (applies, say));
+        let expressions = promises
+            .chain(lost)
+            .flat_map(|(condition, text)| text.iter().chain([condition]));
+        let expressions = expressions
+            .chain(&goal.won)
+            .chain(&terms.latency)
+            .chain(&terms.availability);
+        let mut mistakes: Vec<_> = checks.into_iter().filter_map(Result::err).collect();
+        mistakes.extend(expressions.flat_map(|expr| self.mistakes_in(expr)));
+        mistakes.dedup();
+        mistakes
+    }
+
+    /// What an expression asks for that no design could supply.
+    pub fn mistakes_in(&self, expr: &Expr) -> Vec<String> {
+        let mistake = |path: &Vec<String>| match (&*path[0], &path[1..]) {
+            ("parts" | "machines", [selector]) => self.selector(selector).err(),
+            ("setting", [selector, name]) => self.setting(selector, name).err(),
+            ("param", [part, name]) if self.starter().find(part).is_some() => {
+                self.setting(part, name).err()
+            }
+            _ => None,
+        };
+        let mut mistakes: Vec<_> = metrics_in(expr).iter().filter_map(mistake).collect();
+        if within(expr)
+            .iter()
+            .any(|one| matches!(one, Expr::Events(..)))
+        {
+            mistakes.push(
+                "a brief's runs keep no events for count(), first() or last(); use a metric"
+                    .to_owned(),
+            );
+        }
+        mistakes
+    }
+
+    fn review_rules(&self) -> Vec<Check> {
+        let (terms, start) = (self.terms(), &self.goal().start);
+        let mut checks = vec![require(
+            start.commands.is_empty() && params_of(start).iter().all(|(name, _)| name == DESIGN),
+            "a brief's run may have only a design; put its settings in the starter, and its faults in the goal",
+        )];
+        let kinds = || {
+            Kind::ALL
+                .into_iter()
+                .filter(|kind| *kind != Kind::Clients)
+                .map(Kind::name)
+        };
+        for (name, _) in &terms.add {
+            let otherwise = format!(
+                "{name:?} is not a kind of part that can be added; use {}",
+                listed(kinds(), "or")
+            );
+            checks.push(require(kinds().any(|kind| kind == name), otherwise));
+        }
+        checks.extend(terms.remove.iter().map(|one| self.machines_of(one)));
+        for change in &terms.change {
+            checks.push(self.setting(&change.of, &change.setting).and_then(|spec| {
+                for end in change.range.iter().flat_map(|(least, most)| [least, most]) {
+                    spec.parse(end).map_err(|why| why.to_string())?;
+                }
+                let otherwise = format!(
+                    "the range of {} must be two numbers or times, with the least first",
+                    spec.name
+                );
+                require(change.narrow(spec).is_some(), otherwise)
+            }));
+        }
+        for preset in terms
+            .physics
+            .iter()
+            .chain(terms.scenarios.iter().flat_map(|one| &one.set))
+        {
+            let spec = self.setting(&preset.of, &preset.setting);
+            checks.push(spec.and_then(|spec| {
+                spec.parse(&preset.value)
+                    .map(drop)
+                    .map_err(|why| why.to_string())
+            }));
+        }
+        checks
+    }
+
+    fn review_attack(&self) -> Vec<Check> {
+        let (terms, goal) = (self.terms(), self.goal());
+        let has_seeds = terms.seeds.iter().any(|seed| *seed != goal.start.seed);
+        let mut checks = vec![require(
+            has_seeds,
+            "a brief needs a second seed, or a design could win by luck",
+        )];
+        let events = terms
+            .events
+            .iter()
+            .chain(terms.scenarios.iter().flat_map(|one| &one.events));
+        let threats = terms.faults.iter().map(|one| (&one.parts, one.between));
+        for (parts, (from, to)) in events
+            .map(|one| (&one.parts, (one.at, one.at)))
+            .chain(threats)
+        {
+            checks.extend(parts.iter().map(|one| self.machines_of(one)));
+            checks.extend([
+                require(
+                    !parts.is_empty(),
+                    "a fault must name the parts that it strikes",
+                ),
+                require(
+                    from <= to,
+                    format!(
+                        "a fault cannot strike between {from} and {to}; give the earlier time first"
+                    ),
+                ),
+                require(
+                    to < goal.until,
+                    format!(
+                        "a fault at {to} must come before the run ends at {}",
+                        goal.until
+                    ),
+                ),
+            ]);
+        }
+        for preset in terms.scenarios.iter().flat_map(|one| &one.set) {
+            let resizes =
+                ["instances", "replicas", "nodes", "node_joins_at"].contains(&&*preset.setting);
+            checks.push(require(
+                !resizes,
+                format!(
+                    "a scenario cannot set {}, because every run has the same machines",
+                    preset.setting
+                ),
+            ));
+        }
+        checks
+    }
+
+    fn review_promises(&self) -> Vec<Check> {
+        let (terms, starter) = (self.terms(), self.starter());
+        let conditions = || terms.promises.iter().map(|one| &one.condition);
+        let covers = |wanted: &[Concern]| {
+            conditions()
+                .flat_map(Concern::all_in)
+                .any(|one| wanted.contains(&one))
+        };
+        let has_queue = self.rules().kinds().contains(&Kind::Queue)
+            || starter.parts_of(Kind::Queue).next().is_some();
+        let may_go_stale = terms.change.iter().any(|one| one.setting == "invalidate");
+        let mut checks = vec![
+            require(
+                terms.promises.iter().all(|one| one.when == When::End),
+                "a promise is judged when a run ends, so it must use end",
+            ),
+            require(
+                covers(&[Concern::Service]),
+                "a design could win by rejecting every request; promise something of on_time_percent or availability_percent",
+            ),
+            require(
+                !has_queue || covers(&[Concern::Backlog, Concern::Staleness, Concern::OwnWrites]),
+                "a design could win with a queue that never drains; promise something of pending_writes",
+            ),
+            require(
+                !may_go_stale || covers(&[Concern::Staleness, Concern::OwnWrites]),
+                "a design could win with a cache that stays stale; promise something of stale_age_ms_max",
+            ),
+        ];
+        for path in conditions()
+            .chain(&terms.latency)
+            .chain(&terms.availability)
+            .flat_map(metrics_in)
+        {
+            if let ("part" | "param", [id, _, ..]) = (&*path[0], &path[1..]) {
+                let part = starter.parts.iter().position(|part| part.id() == *id);
+                let otherwise = format!(
+                    "a design need not have a part called {id}, so a promise or the score cannot use {}",
+                    path.join(".")
+                );
+                checks.push(require(
+                    part.is_some_and(|part| self.rules().must_keep(part)),
+                    otherwise,
+                ));
+            }
+        }
+        checks
+    }
+
+    fn selector(&self, text: &str) -> Check<Selector> {
+        Selector::parse(text, self.starter()).ok_or_else(|| {
+            let names = self.starter().parts.iter().map(|part| &part.name);
+            let kinds = listed(Kind::ALL.map(Kind::name), "or");
+            format!(
+                "{text:?} selects nothing; use a part of the starter ({}) or a kind ({kinds})",
+                listed(names, "or")
+            )
+        })
+    }
+
+    fn machines_of(&self, text: &str) -> Check {
+        let is_machine = |parts: Parts| parts.kind(self.starter()) != Some(Kind::Clients);
+        let fits = matches!(self.selector(text)?, Selector::Parts(parts) if is_machine(parts));
+        require(
+            fits,
+            format!("{text:?} must select parts other than clients"),
+        )
+    }
+
+    fn setting(&self, selector: &str, name: &str) -> Check<&'static ParamSpec> {
+        let specs: Vec<_> = match self.selector(selector)? {
+            Selector::Connections(..) => Link::PARAMS.iter().collect(),
+            Selector::Parts(parts) => {
+                let is_selected =
+                    |kind: &Kind| parts.kind(self.starter()).is_none_or(|only| only == *kind);
+                Kind::ALL
+                    .into_iter()
+                    .filter(is_selected)
+                    .flat_map(Kind::specs)
+                    .collect()
+            }
+        };
+        specs
+            .iter()
+            .copied()
+            .find(|spec| spec.name == name)
+            .ok_or_else(|| {
+                format!(
+                    "{selector:?} has no setting {name:?}; use {}",
+                    listed(specs.iter().map(|spec| spec.name), "or")
+                )
+            })
+    }
+}

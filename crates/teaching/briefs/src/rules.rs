@@ -1,0 +1,243 @@
+//! What a design may be. Whatever the terms do not allow is refused.
+//!
+//! What is offered is found by trying it, so the page and the judge cannot disagree.
+
+mod physics;
+mod routes;
+
+use faultline_design::{Design, Item, Kind, Part};
+use faultline_runtime::{ParamKind, ParamSpec, Value};
+use faultline_sim::Time;
+
+use crate::selector::{Selector, counterpart};
+use crate::terms::{Change, Terms};
+
+/// The rules of one brief. An error is a sentence for the learner.
+#[derive(Debug, PartialEq)]
+pub struct Rules {
+    pub(crate) terms: Terms,
+    pub(crate) starter: Design,
+    pub(crate) until: Time,
+}
+
+impl Rules {
+    /// The kinds of part that may be added, in the studio's order.
+    pub fn kinds(&self) -> Vec<Kind> {
+        Kind::ALL
+            .into_iter()
+            .filter(|kind| self.most(*kind) > 0)
+            .collect()
+    }
+
+    /// Those of them that [`insert`](Self::insert) accepts here.
+    pub fn offers(&self, design: &Design, place: Item) -> Vec<Kind> {
+        let mut kinds = self.kinds();
+        kinds.retain(|kind| self.insert(design, *kind, place).is_ok());
+        kinds
+    }
+
+    /// Adds a part with the brief's physics, and returns its index too.
+    pub fn insert(
+        &self,
+        design: &Design,
+        kind: Kind,
+        place: Item,
+    ) -> Result<(Design, usize), String> {
+        let (after, part) = design.insert(kind, place).map_err(|why| why.message)?;
+        Ok((self.conform(design, after)?, part))
+    }
+
+    /// Adds a part at its usual place, or else at the first that is allowed.
+    pub fn add(&self, design: &Design, kind: Kind) -> Result<(Design, usize), String> {
+        let best = design.best_place(kind).map_err(|why| why.message)?;
+        self.insert(design, kind, best).or_else(|why| {
+            design
+                .items()
+                .find_map(|place| self.insert(design, kind, place).ok())
+                .ok_or(why)
+        })
+    }
+
+    /// Removes a part.
+    pub fn remove(&self, design: &Design, part: usize) -> Result<Design, String> {
+        self.conform(design, design.remove(part).map_err(|why| why.message)?)
+    }
+
+    /// Whether a part is the learner's own. The starter's parts are known by their names.
+    pub fn may_rename(&self, design: &Design, part: usize) -> bool {
+        self.origin(design, part).is_none()
+    }
+
+    /// A setting with the range that the brief allows; none if it is fixed.
+    pub fn allowed(&self, design: &Design, item: Item, setting: &str) -> Option<ParamSpec> {
+        let applies = |one: &&Change| one.setting == setting && self.selects(&one.of, design, item);
+        let change = self.terms.change.iter().rfind(applies)?;
+        change.narrow(
+            design
+                .values(item)
+                .specs()
+                .iter()
+                .find(|spec| spec.name == setting)?,
+        )
+    }
+
+    /// Finds the first rule that a design breaks. The budget is left to the test.
+    pub fn check(&self, design: &Design) -> Result<(), String> {
+        self.check_parts(design)?;
+        self.check_routes(design)?;
+        design
+            .items()
+            .try_for_each(|item| self.check_settings(design, item))
+    }
+
+    pub(crate) fn selects(&self, selector: &str, design: &Design, item: Item) -> bool {
+        Selector::parse(selector, &self.starter)
+            .is_some_and(|one| one.selects(&self.starter, design, item))
+    }
+
+    /// The parts that any of some selectors name, apart from clients.
+    pub(crate) fn parts(&self, selectors: &[String], design: &Design) -> Vec<usize> {
+        (0..design.parts.len())
+            .filter(|part| design.parts[*part].kind != Kind::Clients)
+            .filter(|part| {
+                selectors
+                    .iter()
+                    .any(|one| self.selects(one, design, Item::Part(*part)))
+            })
+            .collect()
+    }
+
+    /// Whether every design must have this part of the starter.
+    pub(crate) fn must_keep(&self, part: usize) -> bool {
+        !self
+            .parts(&self.terms.remove, &self.starter)
+            .contains(&part)
+    }
+
+    /// A part's index in the starter, unless it is new.
+    fn origin(&self, design: &Design, part: usize) -> Option<usize> {
+        counterpart(design, part, &self.starter)
+    }
+
+    fn most(&self, kind: Kind) -> usize {
+        let entry = self.terms.add.iter().find(|(name, _)| name == kind.name());
+        entry.map_or(0, |(_, most)| *most as usize)
+    }
+
+    fn check_parts(&self, design: &Design) -> Result<(), String> {
+        for (index, part) in self.starter.parts.iter().enumerate() {
+            if self.must_keep(index) && counterpart(&self.starter, index, design).is_none() {
+                return Err(format!(
+                    "This brief does not let you remove or rename {}.",
+                    called(part)
+                ));
+            }
+        }
+        // A consumer comes with its queue, and a second shard with its router.
+        let is_consumer = |part: usize| {
+            let mut callers = design
+                .incoming(part)
+                .map(|index| design.connections[index].from);
+            design.parts[part].kind == Kind::Service
+                && callers.all(|from| design.parts[from].kind == Kind::Queue)
+        };
+        let added = |kind| {
+            design
+                .parts_of(kind)
+                .filter(|part| self.origin(design, *part).is_none() && !is_consumer(*part))
+                .count()
+        };
+        for kind in Kind::ALL {
+            let most = match kind {
+                Kind::Database => self.most(kind).max(added(Kind::Router)),
+                _ => self.most(kind),
+            };
+            let noun = kind.noun();
+            let rule = match most {
+                _ if added(kind) <= most => continue,
+                _ if kind == Kind::Clients => "does not let you add clients".to_owned(),
+                0 => format!("does not let you add a {noun}"),
+                1 => format!("lets you add only one {noun}"),
+                _ => format!("lets you add at most {most} {noun}s"),
+            };
+            return Err(format!("This brief {rule}."));
+        }
+        Ok(())
+    }
+
+    fn check_settings(&self, design: &Design, item: Item) -> Result<(), String> {
+        let given = self.given(design, item);
+        for ((spec, value), (_, given)) in design.values(item).iter().zip(given.iter()) {
+            if value == given {
+                continue;
+            }
+            let is_too_late = spec.name.ends_with("joins_at")
+                && matches!(value, Value::Span(after) if Time::ZERO + after >= self.until);
+            let rule = match self.allowed(design, item, spec.name) {
+                None => format!("is fixed at {given}"),
+                Some(range) if !admits(&range, value) => {
+                    let ends = range.kind.extremes();
+                    format!("must be between {} and {}", ends[0], ends[1])
+                }
+                Some(_) if is_too_late => format!("must be before the run ends at {}", self.until),
+                Some(_) => continue,
+            };
+            let (owner, name) = (design.label(item), spec.name);
+            return Err(format!(
+                "{owner}: in this brief, {name} {rule}, so it cannot be {value}."
+            ));
+        }
+        Ok(())
+    }
+}
+
+impl Change {
+    /// A setting within this range; none if the range does not suit it.
+    pub(crate) fn narrow(&self, spec: &ParamSpec) -> Option<ParamSpec> {
+        let Some((least, most)) = &self.range else {
+            return Some(*spec);
+        };
+        let kind = match (spec.kind, spec.kind.read(least)?, spec.kind.read(most)?) {
+            (ParamKind::Int { default, log, .. }, Value::Int(min), Value::Int(max))
+                if min <= max =>
+            {
+                let default = default.clamp(min, max);
+                ParamKind::Int {
+                    min,
+                    max,
+                    default,
+                    log,
+                }
+            }
+            (ParamKind::Float { default, log, .. }, Value::Float(min), Value::Float(max))
+                if min <= max =>
+            {
+                let default = default.clamp(min, max);
+                ParamKind::Float {
+                    min,
+                    max,
+                    default,
+                    log,
+                }
+            }
+            (ParamKind::Span { default, .. }, Value::Span(min), Value::Span(max)) if min <= max => {
+                let default = default.clamp(min, max);
+                ParamKind::Span { min, max, default }
+            }
+            _ => return None,
+        };
+        Some(ParamSpec { kind, ..*spec })
+    }
+}
+
+fn admits(spec: &ParamSpec, value: Value) -> bool {
+    spec.kind.read(&value.to_string()).is_some()
+}
+
+/// A part's name within a sentence: "Shop", "Database A" or "the cache".
+pub(crate) fn called(part: &Part) -> String {
+    match part.name == part.kind.label() {
+        true => format!("the {}", part.kind.noun()),
+        false => part.label(),
+    }
+}

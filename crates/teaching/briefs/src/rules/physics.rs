@@ -1,0 +1,131 @@
+//! The settings that a brief gives to each part and connection, including the learner's own.
+//!
+//! They depend only on the design's shape, so it does not matter how the learner arrived at it.
+
+use faultline_design::settings::Link;
+use faultline_design::{Design, Item, Kind};
+use faultline_runtime::Values;
+
+use super::{Rules, admits};
+use crate::terms::Preset;
+
+/// As in the studio, a dead cache should cost a request a moment, not its whole timeout.
+const CACHE_TIMEOUT: &str = "20ms";
+
+impl Rules {
+    /// Gives the brief's physics to a design whose shape has been edited, and checks the result.
+    pub fn conform(&self, before: &Design, mut after: Design) -> Result<Design, String> {
+        self.check_parts(&after)?;
+        for item in after.items() {
+            let (is_added, part) = match item {
+                Item::Part(part) => (part >= before.parts.len(), part),
+                Item::Connection(index) => (
+                    index >= before.connections.len(),
+                    after.connections[index].to,
+                ),
+            };
+            let mut values = self.given(&after, item);
+            for (spec, value) in after.values(item).iter() {
+                // An edit may copy the learner's choices, as a new shard does from the first.
+                let is_copied = after.is_shard(part) || value != spec.kind.default_value();
+                let is_preset = || {
+                    self.presets(&after, item)
+                        .any(|one| one.setting == spec.name)
+                };
+                let is_chosen = !is_added || is_copied && !is_preset();
+                if is_chosen
+                    && self
+                        .allowed(&after, item, spec.name)
+                        .is_some_and(|range| admits(&range, value))
+                {
+                    set(&mut values, spec.name, &value.to_string());
+                }
+            }
+            match item {
+                Item::Part(part) => after.parts[part].settings = values,
+                Item::Connection(index) => after.connections[index].settings = values,
+            }
+        }
+        after.validate().map_err(|why| why.message)?;
+        self.check(&after).map(|()| after)
+    }
+
+    /// An item's settings before the learner changes any.
+    pub(super) fn given(&self, design: &Design, item: Item) -> Values {
+        let mut values = match item {
+            Item::Part(part) => match self.origin(design, part) {
+                Some(origin) => return self.starter.parts[origin].settings.clone(),
+                None => self.new_part(design.parts[part].kind),
+            },
+            Item::Connection(index) => {
+                // A connection belongs to its sender, so a part put on a bad network does not mend it.
+                let sender = self.origin(design, design.connections[index].from);
+                match sender.and_then(|sender| self.like(sender, design, index)) {
+                    Some(values) => return values,
+                    None => self.new_connection(design, index),
+                }
+            }
+        };
+        for preset in self.presets(design, item) {
+            set(&mut values, &preset.setting, &preset.value);
+        }
+        values
+    }
+
+    fn presets(&self, design: &Design, item: Item) -> impl Iterator<Item = &Preset> {
+        self.terms
+            .physics
+            .iter()
+            .filter(move |one| self.selects(&one.of, design, item))
+    }
+
+    fn new_part(&self, kind: Kind) -> Values {
+        let Some(model) = self.starter.parts_of(kind).next() else {
+            return Values::defaults(kind.specs());
+        };
+        let mut values = self.starter.parts[model].settings.clone();
+        set(&mut values, "instances", "1");
+        values
+    }
+
+    fn new_connection(&self, design: &Design, index: usize) -> Values {
+        let ends = &design.connections[index];
+        let mut models = self.starter.parts_of(design.parts[ends.from].kind);
+        if let Some(values) = models.find_map(|model| self.like(model, design, index)) {
+            return values;
+        }
+        let timeout = match [ends.from, ends.to].map(|end| design.parts[end].kind) {
+            [_, Kind::Cache] => Some(CACHE_TIMEOUT.to_owned()),
+            [Kind::Queue, _] | [_, Kind::Queue] => None,
+            _ => design
+                .incoming(ends.from)
+                .map(|call| self.given(design, Item::Connection(call)).span("timeout"))
+                .max()
+                .map(|longest| longest.to_string()),
+        };
+        let mut values = Values::defaults(Link::PARAMS);
+        if let Some(timeout) = timeout {
+            set(&mut values, "timeout", &timeout);
+        }
+        values
+    }
+
+    /// The settings of the connection that does the same job for one of the starter's parts.
+    fn like(&self, sender: usize, design: &Design, index: usize) -> Option<Values> {
+        let (starter, to) = (&self.starter, design.connections[index].to);
+        let same = self
+            .origin(design, to)
+            .and_then(|to| starter.connection(sender, to));
+        let found = same.or_else(|| match design.parts[to].kind {
+            Kind::Cache => starter.cache(sender),
+            Kind::Queue => starter.queue(sender),
+            _ => starter.next(sender),
+        });
+        Some(starter.connections[found?].settings.clone())
+    }
+}
+
+/// Sets a value if the item has such a setting: `any` selects parts of several kinds.
+fn set(values: &mut Values, name: &str, text: &str) {
+    let _ = values.set(name, text);
+}

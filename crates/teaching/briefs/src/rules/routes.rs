@@ -1,0 +1,65 @@
+//! Requests must still pass through the parts that the starter sends them through.
+
+use faultline_design::{Design, Kind};
+
+use super::{Rules, called};
+use crate::selector::counterpart;
+
+impl Rules {
+    pub(super) fn check_routes(&self, design: &Design) -> Result<(), String> {
+        let starter = &self.starter;
+        let kept: Vec<_> = (0..starter.parts.len())
+            .filter(|part| self.must_keep(*part))
+            .filter_map(|part| Some((part, counterpart(starter, part, design)?)))
+            .collect();
+        for &(old_group, group) in kept
+            .iter()
+            .filter(|(_, part)| design.parts[*part].kind == Kind::Clients)
+        {
+            // There is only one store, of which a database may become a shard.
+            let required = kept.iter().filter(|(old, part)| {
+                design.parts[*part].kind != Kind::Database && !can_avoid(starter, old_group, *old)
+            });
+            for &(old, part) in required {
+                // A cache may spare the parts behind a service their work, but not that service.
+                let has = |design: &Design, group, part, kind| {
+                    reached(design, group, part)
+                        .iter()
+                        .any(|one| design.parts[*one].kind == kind)
+                };
+                let is_shielded = has(design, group, part, Kind::Cache)
+                    && !has(starter, old_group, old, Kind::Service);
+                if is_shielded || can_avoid(design, group, part) {
+                    let [group, part] = [group, part].map(|one| called(&design.parts[one]));
+                    return Err(format!(
+                        "In this brief, every request from {group} must go through {part}."
+                    ));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Whether a group's requests can get to the end of a route without passing through a part.
+fn can_avoid(design: &Design, group: usize, avoided: usize) -> bool {
+    let is_end =
+        |part: usize| design.next(part).is_none() && design.parts[part].kind != Kind::Cache;
+    reached(design, group, avoided).into_iter().any(is_end)
+}
+
+/// The parts that a group's requests can reach without passing through one.
+fn reached(design: &Design, group: usize, avoided: usize) -> Vec<usize> {
+    let (mut found, mut next) = (Vec::new(), vec![group]);
+    while let Some(part) = next.pop() {
+        if part != avoided && !found.contains(&part) {
+            found.push(part);
+            next.extend(
+                design
+                    .outgoing(part)
+                    .map(|index| design.connections[index].to),
+            );
+        }
+    }
+    found
+}

@@ -1,0 +1,197 @@
+//! A brief's terms, as the compiler makes them from `goals.toml`.
+//!
+//! A *selector* names parts in a way that fits any design: a kind (`cache`), the parts of a kind
+//! that the learner has added (`new database`), a part of the starter (`Shop`), or `any`. Two of
+//! them with an arrow name connections, as in `clients -> any`.
+
+use faultline_goals::checklist::Item;
+use faultline_goals::expr::Expr;
+use faultline_sim::{Span, Time};
+use serde::{Deserialize, Serialize};
+
+/// The names that a brief's expressions may use: the scenario's name, and the [`Harm::name`],
+/// machine, kind of part and role (`primary` or `replica`) of the searched fault. Each may be empty.
+pub const VARIABLES: [&str; 5] = ["scenario", "fault", "target", "target_kind", "target_role"];
+
+/// What a brief allows, what it does to a design, and what wins. The goal's run is the starter.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Terms {
+    /// The traffic, in a sentence.
+    pub traffic: String,
+    /// The most that a design may cost, in dollars a month.
+    pub budget: u32,
+    /// What must hold at the end of every run.
+    pub promises: Vec<Item>,
+    /// The kinds of part that may be added, each with the most that may be.
+    pub add: Vec<(String, u32)>,
+    /// Selectors of the starter's parts that may be removed.
+    pub remove: Vec<String>,
+    /// The settings that may change. Where several entries apply, the last does.
+    pub change: Vec<Change>,
+    /// Settings of new parts and connections, over those inherited from the starter.
+    pub physics: Vec<Preset>,
+    /// Seeds besides that of the goal's run.
+    pub seeds: Vec<u64>,
+    /// What happens in every run.
+    pub events: Vec<Event>,
+    /// Further runs, each made with every seed.
+    pub scenarios: Vec<Scenario>,
+    /// The faults among which the test searches.
+    pub faults: Vec<Threat>,
+    /// Whether two of those may strike in one run.
+    pub two_faults: bool,
+    /// The score's latency, if that is not `latency_ms_p99`.
+    pub latency: Option<Expr>,
+    /// The score's availability, if that is not `availability_percent`.
+    pub availability: Option<Expr>,
+    /// The figures to match.
+    pub par: Score,
+    /// The slugs of the lessons that the debrief links to.
+    pub lessons: Vec<String>,
+    /// Prompts that teach the controls.
+    pub coach: Vec<Prompt>,
+}
+
+/// A setting that the learner may change. Its starting value is always allowed.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Change {
+    /// A selector of parts or connections.
+    pub of: String,
+    /// The setting's name.
+    pub setting: String,
+    /// The least and the most of a number or a time; none for all that the studio allows.
+    pub range: Option<(String, String)>,
+}
+
+/// A value that the brief gives to a setting.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Preset {
+    /// A selector of parts or connections.
+    pub of: String,
+    /// The setting's name.
+    pub setting: String,
+    /// Its value, as text.
+    pub value: String,
+}
+
+/// What a fault does to a machine.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Harm {
+    /// It loses its memory.
+    Crash,
+    /// It crashes and restarts without its disk: at once, unless the fault lasts.
+    Wipe,
+    /// It freezes.
+    Pause,
+    /// It is cut off from every other machine.
+    Isolate,
+}
+
+/// A fault that strikes every machine of some parts, at a fixed time.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Event {
+    /// What it does.
+    pub harm: Harm,
+    /// Selectors of the parts.
+    pub parts: Vec<String>,
+    /// When.
+    pub at: Time,
+    /// How long until it is repaired; none for never.
+    pub lasts: Option<Span>,
+}
+
+/// A fault that may strike any one machine of some parts, at any time within a window.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Threat {
+    /// What it does.
+    pub harm: Harm,
+    /// Selectors of the parts.
+    pub parts: Vec<String>,
+    /// The earliest and the latest time.
+    pub between: (Time, Time),
+    /// How long until it is repaired; none for never.
+    pub lasts: Option<Span>,
+}
+
+/// A variant of the brief's run.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Scenario {
+    /// A clause in the present tense, such as "the customers surge".
+    pub name: String,
+    /// What it sets, such as the traffic.
+    pub set: Vec<Preset>,
+    /// What else happens in it.
+    pub events: Vec<Event>,
+}
+
+/// How good a design is. Latency and availability are each the worst of all runs.
+#[derive(Clone, Copy, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Score {
+    /// Dollars a month.
+    pub cost: u32,
+    /// The 99th percentile latency, rounded up to a whole millisecond.
+    pub latency_ms: f64,
+    /// The percentage of requests that succeeded, rounded down to two decimals.
+    pub availability: f64,
+}
+
+/// One step of coaching.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub struct Prompt {
+    /// What the learner is told.
+    pub say: String,
+    /// What they are to do.
+    pub action: Cue,
+}
+
+/// What a prompt waits for.
+#[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+pub enum Cue {
+    /// The part with this name is selected.
+    Select(String),
+    /// A part of this kind is added.
+    Add(String),
+    /// This `PART.SETTING` is changed.
+    Set(String),
+    /// The design is tested.
+    Test,
+}
+
+impl Terms {
+    /// As a goal carries them.
+    pub fn encoded(&self) -> faultline_goals::Terms {
+        faultline_goals::Terms::Design(postcard::to_allocvec(self).expect("terms are plain data"))
+    }
+
+    /// Those of a goal, if it is a brief.
+    pub fn of(goal: &faultline_goals::Goal) -> Option<Self> {
+        match &goal.terms {
+            faultline_goals::Terms::Design(bytes) => postcard::from_bytes(bytes).ok(),
+            _ => None,
+        }
+    }
+}
+
+impl Harm {
+    /// Its name in files and expressions.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Crash => "crash",
+            Self::Wipe => "wipe",
+            Self::Pause => "pause",
+            Self::Isolate => "isolate",
+        }
+    }
+}
+
+impl Score {
+    /// Whether its cost, its latency and its availability are each at least as good as another's.
+    pub fn matches(&self, par: &Self) -> [bool; 3] {
+        [
+            self.cost <= par.cost,
+            self.latency_ms <= par.latency_ms,
+            self.availability >= par.availability,
+        ]
+    }
+}

@@ -1,0 +1,274 @@
+//! The test of one design: a state machine that makes its runs in slices, and stops at a failure.
+
+use faultline_design::Design;
+use faultline_goals::Mark;
+use faultline_run::Run;
+use faultline_runtime::Lab;
+use faultline_runtime::text::capitalised;
+use faultline_sim::{Span, Time};
+
+use crate::attack::{Case, cases};
+use crate::blame::blame;
+use crate::measure::Measured;
+use crate::report::dollars;
+use crate::trial::Trial;
+use crate::{Brief, Outcome, Progress, Replay, Report};
+
+/// The most events in a run and in a test. Being counts, they give every machine the same verdict.
+const RUN_EVENTS_MAX: u64 = 3_000_000;
+const TEST_EVENTS_MAX: u64 = 30_000_000;
+/// A replay starts so long before the trouble does.
+const LEAD: Span = Span::from_secs(1);
+
+/// A design on its way to a verdict, which does not depend on the size of the slices.
+pub struct Test {
+    brief: Brief,
+    design: Design,
+    cases: Vec<Case>,
+    /// The finished runs without a searched fault, from which the others fork.
+    plain: Vec<(Trial, Lab)>,
+    passed: Vec<Measured>,
+    running: Option<(Trial, Lab)>,
+    /// The smallest failure so far.
+    failure: Option<(Measured, Lab)>,
+    /// The trials that were made in order to shrink it.
+    shrunk: Vec<Trial>,
+    /// The same trial without the brief's events, if that fails too. They are then not blamed.
+    control: Option<Trial>,
+    /// Those of the runs that have ended, and of the one that is running.
+    events: (u64, u64),
+    words: String,
+    report: Option<Report>,
+}
+
+impl Test {
+    pub(crate) fn new(brief: Brief, design: Design) -> Self {
+        let (cost, budget) = (design.cost_usd(), brief.terms().budget);
+        let mut test = Self {
+            brief,
+            design,
+            cases: Vec::new(),
+            plain: Vec::new(),
+            passed: Vec::new(),
+            running: None,
+            failure: None,
+            shrunk: Vec::new(),
+            control: None,
+            events: (0, 0),
+            words: "Starting".to_owned(),
+            report: None,
+        };
+        if let Err(why) = test.brief.rules().check(&test.design) {
+            test.report = Some(test.report(Outcome::Refused, why));
+        } else if cost > budget {
+            let [cost, excess] = [cost, cost - budget].map(dollars);
+            let why =
+                format!("This design costs {cost} a month, which is {excess} over the budget.");
+            test.report = Some(test.report(Outcome::OverBudget, why));
+        } else {
+            test.cases = cases(&test.brief, &test.design);
+        }
+        test
+    }
+
+    /// How far it has come.
+    pub fn progress(&self) -> Progress {
+        Progress {
+            done: self.passed.len(),
+            total: self.cases.len().max(1),
+            words: self.words.clone(),
+        }
+    }
+
+    /// Sets up the next run, or goes on with one for at most so many events. Once the test is over,
+    /// it returns the report.
+    pub fn advance(&mut self, max_events: u64) -> Option<Report> {
+        if self.report.is_none() {
+            let step = match self.running.take() {
+                Some((trial, lab)) => self.run(trial, lab, max_events),
+                None => self.begin_run(),
+            };
+            if let Err(why) = step {
+                let refusal = || {
+                    self.report(
+                        Outcome::Refused,
+                        format!("This design cannot be tested: {why}."),
+                    )
+                };
+                self.report = Some(self.lost().unwrap_or_else(refusal));
+            }
+        }
+        self.report.clone()
+    }
+
+    fn plain_run(&self, trial: &Trial) -> Option<&Lab> {
+        let found = self
+            .plain
+            .iter()
+            .find(|(one, _)| (one.scenario, one.seed) == (trial.scenario, trial.seed));
+        found.map(|(_, lab)| lab)
+    }
+
+    fn next_trial(&mut self) -> Option<Trial> {
+        if let Some((failure, _)) = &self.failure {
+            let trial = failure
+                .trial
+                .simpler(&self.brief)
+                .into_iter()
+                .find(|one| !self.shrunk.contains(one))?;
+            self.shrunk.push(trial.clone());
+            self.words = "Looking for a simpler failure".to_owned();
+            return Some(trial);
+        }
+        let case = self.cases.get(self.passed.len())?;
+        let trial = match self.plain_run(&case.plain) {
+            Some(plain) => case.aimed(&self.brief, plain),
+            None => case.plain.clone(),
+        };
+        self.words = capitalised(
+            trial
+                .clause(&self.brief)
+                .as_deref()
+                .unwrap_or("running the traffic"),
+        );
+        Some(trial)
+    }
+
+    fn begin_run(&mut self) -> Result<(), String> {
+        let Some(trial) = self.next_trial() else {
+            self.report = Some(self.lost().unwrap_or_else(|| self.won()));
+            return Ok(());
+        };
+        let lab = match self.plain_run(&trial) {
+            Some(plain) => trial.fork(plain),
+            None => trial.start(&self.brief, &self.design),
+        }?;
+        self.events = (self.events.0 + self.events.1, 0);
+        self.running = Some((trial, lab));
+        Ok(())
+    }
+
+    fn run(&mut self, trial: Trial, mut lab: Lab, max_events: u64) -> Result<(), String> {
+        let most = RUN_EVENTS_MAX.min(TEST_EVENTS_MAX.saturating_sub(self.events.0));
+        let left = most.saturating_sub(self.events.1);
+        if left == 0 {
+            return Err(
+                "it sends too many messages, so try fewer retries or fewer parts".to_owned(),
+            );
+        }
+        let progress = lab.seek(self.brief.goal().until, max_events.clamp(1, left));
+        self.events.1 += progress.events;
+        if !progress.reached {
+            self.running = Some((trial, lab));
+            return Ok(());
+        }
+        let measured = self.brief.measure(trial, &lab);
+        let promise = |one: &Measured| one.broken.as_ref().map(|(promise, _)| *promise);
+        match &self.failure {
+            Some((failure, _)) if promise(failure) != promise(&measured) => {}
+            _ if measured.trial.is_control => self.control = Some(measured.trial),
+            _ if measured.broken.is_some() => self.failure = Some((measured, lab)),
+            _ => {
+                if measured.trial.strikes.is_empty() && !self.brief.terms().faults.is_empty() {
+                    self.plain.push((measured.trial.clone(), lab));
+                }
+                self.passed.push(measured);
+            }
+        }
+        Ok(())
+    }
+
+    fn report(&self, outcome: Outcome, sentence: String) -> Report {
+        let failure = self.failure.iter().map(|(failure, _)| failure);
+        let runs = self.passed.len() + failure.len() + self.shrunk.len();
+        Report {
+            heading: match outcome {
+                Outcome::Refused => "Not yet: this design is outside the brief.".to_owned(),
+                Outcome::OverBudget => "Not yet: over budget.".to_owned(),
+                Outcome::Broken(_) => "Not yet: a promise was broken.".to_owned(),
+                Outcome::Won => format!("Solved: all {runs} runs passed."),
+            },
+            outcome,
+            sentence,
+            advice: String::new(),
+            promises: self.brief.promises(),
+            budget: self.brief.budget(&self.design),
+            score: None,
+            replay: None,
+            runs,
+            events: self.events.0 + self.events.1,
+            flaw: failure.chain(&self.passed).find_map(|one| one.flaw.clone()),
+        }
+    }
+
+    fn lost(&self) -> Option<Report> {
+        let (failure, lab) = self.failure.as_ref()?;
+        let (promise, condition) = failure.broken.as_ref()?;
+        let blamed = self.control.as_ref().unwrap_or(&failure.trial);
+        let found = blame(&self.brief, blamed, lab, condition);
+        let sentence = format!(
+            "{}, which broke the promise “{}”.",
+            found.story, failure.promises[*promise].says
+        );
+        Some(Report {
+            advice: failure.remark.clone(),
+            promises: failure.promises.clone(),
+            score: Some(failure.score),
+            replay: Some(Replay {
+                moment: found.moment,
+                part: found.part,
+                follow: found.follow,
+                ..self.replay(
+                    &failure.trial,
+                    found.began,
+                    "This is the simplest run that failed",
+                )
+            }),
+            ..self.report(Outcome::Broken(*promise), sentence)
+        })
+    }
+
+    fn won(&self) -> Report {
+        let hardest = self.least(|one| (one.score.availability, -one.score.latency_ms));
+        let mut report = self.report(Outcome::Won, hardest.remark.clone());
+        for (index, line) in report.promises.iter_mut().enumerate() {
+            line.shows
+                .clone_from(&self.least(|one| (one.margins[index], 0.0)).promises[index].shows);
+            line.mark = Mark::Met;
+        }
+        let latencies = self.passed.iter().map(|one| one.score.latency_ms);
+        report.score.insert(hardest.score).latency_ms = latencies.fold(0.0, f64::max);
+        let began = hardest
+            .trial
+            .strikes
+            .first()
+            .map_or(Time::ZERO, |one| one.at);
+        report.replay = Some(self.replay(&hardest.trial, began, "This is the hardest run"));
+        report
+    }
+
+    /// The first of the runs that passed with the least of something.
+    fn least(&self, key: impl Fn(&Measured) -> (f64, f64)) -> &Measured {
+        let least = self
+            .passed
+            .iter()
+            .reduce(|least, one| if key(one) < key(least) { one } else { least });
+        least.expect("every test has a plain run")
+    }
+
+    fn replay(&self, trial: &Trial, began: Time, caption: &str) -> Replay {
+        Replay {
+            run: Run {
+                at: began.0.saturating_sub(LEAD.0),
+                ..trial.run(&self.brief, &self.design)
+            },
+            moment: self.brief.goal().until,
+            caption: match trial.clause(&self.brief) {
+                Some(clause) => format!("{caption}: {clause}."),
+                None => format!("{caption}."),
+            },
+            part: None,
+            follow: None,
+        }
+    }
+}

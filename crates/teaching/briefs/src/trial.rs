@@ -1,0 +1,219 @@
+//! One run of a test: its seed, its scenario and its faults.
+
+use faultline_design::Design;
+use faultline_run::{Run, TimedCommand};
+use faultline_runtime::Lab;
+use faultline_runtime::design::DESIGN;
+use faultline_runtime::text::listed;
+use faultline_sim::{Span, Time};
+use faultline_studio::INFO;
+
+use crate::Brief;
+use crate::announcement::seconds;
+use crate::terms::{Event, Harm, Scenario, Threat};
+
+/// A fault's time is rounded to the first of these that breaks the promise all the same.
+const ROUND: [Span; 3] = [
+    Span::from_secs(1),
+    Span::from_millis(100),
+    Span::from_millis(1),
+];
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Trial {
+    /// An index into the terms' scenarios.
+    pub scenario: Option<usize>,
+    pub seed: u64,
+    /// In order of time.
+    pub strikes: Vec<Strike>,
+    /// It leaves out the brief's events, to find out whether they are to blame for a failure.
+    pub is_control: bool,
+}
+
+/// A threat that is carried out on one machine.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Strike {
+    pub threat: Threat,
+    pub part: usize,
+    pub machine: String,
+    /// In a database, "primary" or "replica".
+    pub role: &'static str,
+    pub at: Time,
+}
+
+impl Trial {
+    pub fn plain(scenario: Option<usize>, seed: u64) -> Self {
+        Self {
+            scenario,
+            seed,
+            strikes: Vec::new(),
+            is_control: false,
+        }
+    }
+
+    pub fn scenario<'a>(&self, brief: &'a Brief) -> Option<&'a Scenario> {
+        self.scenario.map(|index| &brief.terms().scenarios[index])
+    }
+
+    pub fn events<'a>(&self, brief: &'a Brief) -> impl Iterator<Item = &'a Event> + use<'a> {
+        let own = self.scenario(brief).into_iter().flat_map(|one| &one.events);
+        let is_control = self.is_control;
+        brief
+            .terms()
+            .events
+            .iter()
+            .chain(own)
+            .filter(move |_| !is_control)
+    }
+
+    pub fn run(&self, brief: &Brief, design: &Design) -> Run {
+        let rules = brief.rules();
+        let mut run = Run {
+            seed: self.seed,
+            params: vec![(DESIGN.to_owned(), design.to_toml())],
+            commands: Vec::new(),
+            ..brief.goal().start.clone()
+        };
+        for pane in &mut run.panes {
+            pane.set.clear();
+        }
+        for preset in self.scenario(brief).into_iter().flat_map(|one| &one.set) {
+            for item in design.items() {
+                if rules.selects(&preset.of, design, item)
+                    && design.values(item).get(&preset.setting).is_some()
+                {
+                    let name = format!("{}.{}", design.id(item), preset.setting);
+                    run.params.push((name, preset.value.clone()));
+                }
+            }
+        }
+        let events = self.events(brief).flat_map(|event| {
+            let parts = rules.parts(&event.parts, design).into_iter();
+            let machines: Vec<_> = parts
+                .flat_map(|part| design.parts[part].machine_names())
+                .collect();
+            commands(event.harm, &machines, event.at, event.lasts)
+        });
+        for command in events.chain(self.faults()) {
+            run.place(command);
+        }
+        run
+    }
+
+    /// The run at its start, without a trace.
+    pub fn start(&self, brief: &Brief, design: &Design) -> Result<Lab, String> {
+        let run = self.run(brief, design);
+        let values = INFO.values(&run.params).map_err(|why| why.to_string())?;
+        with_commands((INFO.start)(&values, run.seed).untraced(), run.commands)
+    }
+
+    /// The run at its first strike. Up to there, it is the same as the plain one.
+    pub fn fork(&self, plain: &Lab) -> Result<Lab, String> {
+        let mut lab = plain.untraced();
+        if let Some(first) = self.strikes.first() {
+            lab.seek(first.at, u64::MAX);
+        }
+        with_commands(lab, self.faults())
+    }
+
+    fn faults(&self) -> Vec<TimedCommand> {
+        let each = |one: &Strike| {
+            commands(
+                one.threat.harm,
+                std::slice::from_ref(&one.machine),
+                one.at,
+                one.threat.lasts,
+            )
+        };
+        self.strikes.iter().flat_map(each).collect()
+    }
+
+    /// Simpler trials within the same threats, the simplest first.
+    pub fn simpler(&self, brief: &Brief) -> Vec<Self> {
+        if self.strikes.is_empty() && self.events(brief).next().is_some() {
+            return vec![Self {
+                is_control: true,
+                ..self.clone()
+            }];
+        }
+        let (mut fewer, mut rounder) = (Vec::new(), Vec::new());
+        for (index, strike) in self.strikes.iter().enumerate() {
+            // The run without any strike has passed already.
+            if self.strikes.len() > 1 {
+                fewer.push(Self {
+                    strikes: vec![strike.clone()],
+                    ..self.clone()
+                });
+            }
+            let (at, (from, to)) = (strike.at.as_nanos(), strike.threat.between);
+            let mut times = ROUND
+                .map(|Span(step)| Time((at + step / 2) / step * step))
+                .to_vec();
+            times.dedup();
+            for time in times
+                .into_iter()
+                .filter(|time| *time != strike.at && (from..=to).contains(time))
+            {
+                let mut trial = self.clone();
+                trial.strikes[index].at = time;
+                trial.strikes.sort_by_key(|one| one.at);
+                rounder.push(trial);
+            }
+        }
+        [fewer, rounder].concat()
+    }
+
+    /// What sets it apart, as a clause: "the customers surge and A1 crashes at 6 s".
+    pub fn clause(&self, brief: &Brief) -> Option<String> {
+        let strikes = self.strikes.iter().map(|one| {
+            format!(
+                "{} {} at {}",
+                one.machine,
+                one.threat.harm.verb().present,
+                seconds(one.at.0)
+            )
+        });
+        let name = self.scenario(brief).map(|one| one.name.clone());
+        let clauses: Vec<_> = name.into_iter().chain(strikes).collect();
+        (!clauses.is_empty()).then(|| listed(clauses, "and"))
+    }
+}
+
+fn with_commands(mut lab: Lab, commands: Vec<TimedCommand>) -> Result<Lab, String> {
+    for command in commands {
+        lab.insert(Time(command.at), &command.text)
+            .map_err(|why| why.0)?;
+    }
+    Ok(lab)
+}
+
+/// The commands that harm some machines, and then repair them.
+fn commands(harm: Harm, machines: &[String], at: Time, lasts: Option<Span>) -> Vec<TimedCommand> {
+    let each = |verb: &str, rest: &str| -> Vec<String> {
+        machines
+            .iter()
+            .map(|name| format!("{verb} {name}{rest}"))
+            .collect()
+    };
+    let (faults, repairs) = match harm {
+        _ if machines.is_empty() => return Vec::new(),
+        Harm::Crash => (each("crash", ""), each("restart", "")),
+        Harm::Wipe if lasts.is_none() => (each("restart", " --empty"), Vec::new()),
+        Harm::Wipe => (each("crash", ""), each("restart", " --empty")),
+        Harm::Pause => (each("pause", ""), each("resume", "")),
+        Harm::Isolate => (
+            vec![format!("partition {}", machines.join("|"))],
+            vec!["heal".to_owned()],
+        ),
+    };
+    let timed = [(at, faults)]
+        .into_iter()
+        .chain(lasts.map(|lasts| (at + lasts, repairs)));
+    timed
+        .flat_map(|(at, texts)| {
+            texts
+                .into_iter()
+                .map(move |text| TimedCommand::new(at.0, text))
+        })
+        .collect()
+}

@@ -1,0 +1,114 @@
+//! Design briefs: reading them, proving that they need their idea, and searching them for tricks.
+
+mod answer_key;
+mod changes;
+mod enlarged;
+pub(super) mod file;
+mod proof;
+mod search;
+mod terms;
+
+pub use answer_key::AnswerKey;
+pub use changes::solution_in_words;
+pub(super) use proof::prove;
+pub use search::Trick;
+
+use faultline_curriculum::{Lesson, Link};
+use faultline_goals::Kind;
+use faultline_parser::{Diagnostics, Files};
+
+use super::file::{Entry, TermsEntry};
+use super::links::{check_lessons, link_to};
+use super::reader::Reader;
+use super::{Problem, goals_of, source};
+use crate::Selection;
+
+/// The answer keys of the briefs of a lesson that was compiled from these files.
+pub fn answer_keys_of(files: &Files, lesson: &Lesson) -> Vec<AnswerKey> {
+    read_keys(files, lesson).into_iter().flatten().collect()
+}
+
+/// The index of the step whose button leads to a debrief: the last with a goal, if that is a brief.
+pub fn brief_step_of(files: &Files, lesson: &Lesson) -> Option<usize> {
+    entries(files, &lesson.slug).first()?;
+    let last = goals_of(files, lesson)
+        .into_iter()
+        .rfind(|goal| !goal.is_challenge());
+    let brief = last.filter(|goal| goal.kind() == Kind::Design)?;
+    lesson.steps.iter().position(|step| step.id == brief.id)
+}
+
+/// Each lesson with a brief, and the slugs that its debrief links to.
+pub(crate) struct Debriefs(Vec<(Link, Vec<String>)>);
+
+impl Debriefs {
+    pub fn of(files: &Files) -> Self {
+        let slugs = files
+            .keys()
+            .filter_map(|path| path.strip_suffix("/lesson.toml"));
+        let debrief = |slug| {
+            let lessons = entries(files, slug)
+                .into_iter()
+                .flat_map(|(_, own)| own.lessons);
+            let lessons: Vec<_> = lessons.map(toml::Spanned::into_inner).collect();
+            lessons.first()?;
+            Some((link_to(files, slug)?, lessons))
+        };
+        Self(slugs.filter_map(debrief).collect())
+    }
+
+    pub fn about(&self, slug: &str) -> Vec<Link> {
+        let linked = self
+            .0
+            .iter()
+            .filter(|(_, lessons)| lessons.iter().any(|one| one == slug));
+        linked.map(|(link, _)| link.clone()).collect()
+    }
+}
+
+/// The briefs whose debriefs link to a lesson.
+pub fn briefs_about(files: &Files, slug: &str) -> Vec<Link> {
+    Debriefs::of(files).about(slug)
+}
+
+/// Reports what is wrong with a lesson's briefs, without running any design.
+pub(crate) fn check(selection: &Selection, lesson: &Lesson, diagnostics: &mut Diagnostics) {
+    let files = selection.files();
+    let Some(source) = source(files, &lesson.slug) else {
+        return;
+    };
+    for (_, own) in entries(files, &lesson.slug) {
+        check_lessons(selection, &own.lessons, &source, diagnostics);
+    }
+    for key in read_keys(files, lesson) {
+        for (span, message) in
+            key.map_or_else(|problem| vec![problem], |key| key.mistakes(source.text))
+        {
+            diagnostics.add(&source, span, message);
+        }
+    }
+}
+
+fn entries(files: &Files, slug: &str) -> Vec<(Entry, file::Brief)> {
+    // Every brief has this field, so most files need not be parsed.
+    let source = source(files, slug).filter(|source| source.text.contains("without_idea"));
+    let all = source.and_then(|source| super::file::parse(source.text).ok());
+    let brief = |(entry, terms)| match terms {
+        TermsEntry::Design(own) => Some((entry, *own)),
+        _ => None,
+    };
+    all.into_iter().flatten().filter_map(brief).collect()
+}
+
+fn read_keys(files: &Files, lesson: &Lesson) -> Vec<Result<AnswerKey, Problem>> {
+    let key = |(entry, own): &(Entry, file::Brief)| {
+        let system = faultline_systems::find(&lesson.opening.system)?;
+        let mut goals = goals_of(files, lesson).into_iter();
+        let goal = goals.find(|goal| goal.id == *entry.id.get_ref())?;
+        Some(Reader::new(files, lesson, system, entry).answer_key(own, goal))
+    };
+    entries(files, &lesson.slug)
+        .iter()
+        .filter_map(key)
+        .collect()
+}

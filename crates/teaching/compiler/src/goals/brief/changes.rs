@@ -1,0 +1,90 @@
+//! A design in words: how it differs from a brief's starter.
+
+use faultline_briefs::Brief;
+use faultline_design::{Design, Item};
+use faultline_goals::Goal;
+use faultline_systems::{ParamKind, ParamSpec, Value};
+
+/// A goal's solution for a person to read. For a brief, that is the changes to its starter.
+pub fn solution_in_words(goal: &Goal) -> Vec<String> {
+    let Ok(brief) = Brief::of(goal) else {
+        return goal.solution.clone();
+    };
+    let Some(design) = brief.solution() else {
+        return Vec::new();
+    };
+    let setting = |(item, spec, value)| told(&design, item, spec, value);
+    let mut lines = parts(&brief, &design);
+    lines.extend(settings(&brief, &design).into_iter().map(setting));
+    lines
+}
+
+/// The changes on one line, with the settings as an author writes them.
+pub(super) fn summary(brief: &Brief, design: &Design) -> String {
+    let mut words = parts(brief, design);
+    for (item, spec, value) in settings(brief, design) {
+        words.push(format!("{}.{}={value}", design.id(item), spec.name));
+    }
+    // Equal designs then have equal summaries, in whatever order their parts were added.
+    words.sort_by_key(|one| (one.contains('='), one.clone()));
+    words.join(", ")
+}
+
+fn told(design: &Design, item: Item, spec: &ParamSpec, value: Value) -> String {
+    let mut text = value.to_string();
+    if let ParamKind::Choice { options, .. } = spec.kind
+        && let Some((_, label)) = options.iter().find(|(name, _)| *name == text)
+    {
+        text = format!("“{label}”");
+    }
+    let gap = if ["", "%"].contains(&spec.unit) {
+        ""
+    } else {
+        " "
+    };
+    format!(
+        "{}: set “{}” to {text}{gap}{}",
+        design.label(item),
+        spec.label,
+        spec.unit
+    )
+}
+
+fn parts(brief: &Brief, design: &Design) -> Vec<String> {
+    let (starter, mut lines) = (brief.starter(), Vec::new());
+    for part in starter
+        .parts
+        .iter()
+        .filter(|part| design.find(&part.name).is_none())
+    {
+        lines.push(format!("Remove {}", part.label()));
+    }
+    for (index, part) in design.parts.iter().enumerate() {
+        if let (None, Some(link)) = (starter.find(&part.name), design.incoming(index).next()) {
+            let caller = design.parts[design.connections[link].from].label();
+            let place = if part.kind.is_aside() {
+                "beside"
+            } else {
+                "after"
+            };
+            lines.push(format!("Add {} {place} {caller}", part.label()));
+        }
+    }
+    lines
+}
+
+/// The settings that a learner may change, except for those that are as in the starter.
+fn settings(brief: &Brief, design: &Design) -> Vec<(Item, &'static ParamSpec, Value)> {
+    let before = brief.starter().parameters();
+    let changed = design.parameters().into_iter().filter(|one| {
+        one.is_relevant
+            && !before
+                .iter()
+                .any(|old| old.name == one.name && old.value == one.value)
+            && brief
+                .rules()
+                .allowed(design, one.item, one.spec.name)
+                .is_some()
+    });
+    changed.map(|one| (one.item, one.spec, one.value)).collect()
+}

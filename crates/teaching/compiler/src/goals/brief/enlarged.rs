@@ -1,0 +1,102 @@
+//! "More of everything": the designs of somebody who spends the budget instead of thinking.
+
+use faultline_briefs::Brief;
+use faultline_design::{Design, Item};
+use faultline_systems::ParamKind;
+
+use super::AnswerKey;
+
+/// The settings that cost money.
+const AMOUNTS: [&str; 5] = ["instances", "replicas", "nodes", "workers", "capacity"];
+/// Those that are free to raise, and only make a request wait longer.
+const PATIENCE: [&str; 2] = ["queue", "timeout"];
+
+/// A setting of one part or connection.
+type Dial = (Item, &'static str);
+
+/// Whether a design is within a brief's budget and rules.
+pub(super) fn is_allowed(brief: &Brief, design: &Design) -> bool {
+    design.cost_usd() <= brief.terms().budget && brief.rules().check(design).is_ok()
+}
+
+/// The enlarged designs that must lose, possibly with repeats.
+pub(super) fn designs(key: &AnswerKey, brief: &Brief) -> Vec<Design> {
+    let starter = brief.starter();
+    // A bigger starter must lose even if the author calls that the idea.
+    let freely = Spender {
+        brief,
+        accepts: &|design| is_allowed(brief, design),
+    };
+    let mut all = Vec::from(freely.evenly(starter));
+    for dial in dials(starter, &AMOUNTS) {
+        all.push(freely.spend(starter, vec![dial]));
+    }
+    let short_of_idea = Spender {
+        brief,
+        accepts: &|design| is_allowed(brief, design) && !key.has_idea(brief, design),
+    };
+    all.extend(short_of_idea.evenly(&short_of_idea.with_every_part(starter)));
+    for specimen in &key.without_idea {
+        all.extend(short_of_idea.evenly(&specimen.design));
+    }
+    all
+}
+
+fn dials(design: &Design, names: &[&str]) -> Vec<Dial> {
+    let all = design.parameters().into_iter();
+    let named = all.filter(|one| one.is_relevant && names.contains(&one.spec.name));
+    named.map(|one| (one.item, one.spec.name)).collect()
+}
+
+struct Spender<'a> {
+    brief: &'a Brief,
+    accepts: &'a dyn Fn(&Design) -> bool,
+}
+
+impl Spender<'_> {
+    fn with_every_part(&self, design: &Design) -> Design {
+        let rules = self.brief.rules();
+        rules
+            .kinds()
+            .into_iter()
+            .fold(design.clone(), |design, kind| {
+                match rules.add(&design, kind) {
+                    Ok((larger, _)) if (self.accepts)(&larger) => larger,
+                    _ => design,
+                }
+            })
+    }
+
+    /// The design with more of every amount, and then also with the longest queues and timeouts.
+    fn evenly(&self, design: &Design) -> [Design; 2] {
+        let larger = self.spend(design, dials(design, &AMOUNTS));
+        let patient = self.spend(&larger, dials(design, &PATIENCE));
+        [larger, patient]
+    }
+
+    /// Raises some settings in turn, until none of them can go any higher.
+    fn spend(&self, design: &Design, mut dials: Vec<Dial>) -> Design {
+        let mut design = design.clone();
+        while !dials.is_empty() {
+            dials.retain(|&dial| {
+                self.raised(&design, dial)
+                    .map(|next| design = next)
+                    .is_some()
+            });
+        }
+        design
+    }
+
+    fn raised(&self, design: &Design, (item, name): Dial) -> Option<Design> {
+        let values = design.values(item);
+        let next = match self.brief.rules().allowed(design, item, name)?.kind {
+            ParamKind::Int { min, max, .. } if values.int(name) < max => {
+                let now = values.int(name);
+                (now + (now / 10).max(1)).max(min).min(max).to_string()
+            }
+            ParamKind::Span { max, .. } if values.span(name) < max => max.to_string(),
+            _ => return None,
+        };
+        design.set(item, name, &next).ok().filter(self.accepts)
+    }
+}

@@ -1,0 +1,222 @@
+//! Proving a brief by testing designs: those with its idea win, and those without it lose.
+
+use faultline_briefs::{Brief, Outcome, Report, Score};
+use faultline_curriculum::Lesson;
+use faultline_parser::{Diagnostics, Files, Source};
+
+use super::answer_key::Specimen;
+use super::{AnswerKey, answer_keys_of, changes, enlarged};
+use crate::goals::Problem;
+use crate::goals::reader::problem;
+
+/// The page tests a design while the learner waits, which takes several seconds for this many.
+const MAX_EVENTS: u64 = 5_000_000;
+
+/// What happened to a design: as it should, or a problem.
+type Finding = Result<String, Problem>;
+
+pub(in crate::goals) fn prove(
+    files: &Files,
+    lesson: &Lesson,
+    source: &Source,
+    diagnostics: &mut Diagnostics,
+) {
+    for key in answer_keys_of(files, lesson) {
+        for (span, message) in key.findings(true).into_iter().filter_map(Result::err) {
+            diagnostics.add(source, span, message);
+        }
+    }
+}
+
+/// Whether a winner at this cost makes nonsense of par.
+pub(super) fn is_far_under_par(brief: &Brief, cost: u32) -> bool {
+    f64::from(cost) < 0.8 * f64::from(brief.terms().par.cost)
+}
+
+impl AnswerKey {
+    /// What happens to each of lint's designs, or to the solutions alone. An error is a problem.
+    pub fn prove(&self, tests_losers: bool) -> Vec<Result<String, String>> {
+        let findings = self.findings(tests_losers).into_iter();
+        findings
+            .map(|one| one.map_err(|(_, message)| message))
+            .collect()
+    }
+
+    fn findings(&self, tests_losers: bool) -> Vec<Finding> {
+        let brief = self.brief();
+        let mut findings: Vec<_> = self.idea_problems(&brief).into_iter().map(Err).collect();
+        let mut scores = Vec::new();
+        for solution in &self.solutions {
+            let report = brief.judge(&solution.design);
+            scores.extend(report.score.filter(|_| report.is_won()));
+            findings.push(must_win(solution, &report));
+        }
+        // The other designs derive from the solutions and the idea, and would repeat their problems.
+        if findings.iter().any(Result::is_err) {
+            return findings;
+        }
+        findings.extend(self.par_problem(&brief, scores).map(Err));
+        if tests_losers {
+            let losers = self.losers(&brief);
+            findings.extend(
+                losers
+                    .iter()
+                    .map(|one| must_lose(one, &brief.judge(&one.design))),
+            );
+        }
+        findings
+    }
+
+    fn starter(&self, brief: &Brief) -> Specimen {
+        Specimen {
+            name: "the starter".to_owned(),
+            place: self.place.clone(),
+            design: brief.starter().clone(),
+        }
+    }
+
+    /// The search for tricks relies on `idea`, so it must tell the author's own designs apart.
+    fn idea_problems(&self, brief: &Brief) -> Vec<Problem> {
+        let has_idea = |one: &&Specimen| self.has_idea(brief, &one.design);
+        let lacking = self.solutions.iter().filter(|one| !has_idea(one));
+        let mut found: Vec<_> = lacking
+            .map(|one| one.problem("meets no condition under idea"))
+            .collect();
+        let starter = self.starter(brief);
+        let having = self.without_idea.iter().chain([&starter]).filter(has_idea);
+        found.extend(having.map(|one| one.problem("meets a condition under idea, but must not")));
+        for idea in &self.idea {
+            if !self
+                .solutions
+                .iter()
+                .any(|one| brief.holds(idea.get_ref(), &one.design))
+            {
+                found.push(problem(
+                    idea,
+                    "no solution meets this condition; add one that does to other_solutions",
+                ));
+            }
+        }
+        found
+    }
+
+    fn par_problem(&self, brief: &Brief, scores: Vec<Score>) -> Option<Problem> {
+        let best = scores.into_iter().reduce(|one, other| Score {
+            cost: one.cost.min(other.cost),
+            latency_ms: one.latency_ms.min(other.latency_ms),
+            availability: one.availability.max(other.availability),
+        })?;
+        let what = if best.matches(&brief.terms().par).contains(&false) {
+            "the solutions do not reach par"
+        } else if is_far_under_par(brief, best.cost) {
+            "a solution costs far less than par"
+        } else {
+            return None;
+        };
+        let message = format!(
+            "{what}; their best figures are {{ cost = {}, latency_ms = {}, availability = {} }}",
+            best.cost, best.latency_ms, best.availability
+        );
+        Some((self.par_place.clone(), message))
+    }
+
+    fn losers(&self, brief: &Brief) -> Vec<Specimen> {
+        let mut losers = vec![self.starter(brief)];
+        losers.extend(self.without_idea.iter().chain(&self.near_misses).cloned());
+        let mut seen: Vec<_> = losers
+            .iter()
+            .map(|one| changes::summary(brief, &one.design))
+            .collect();
+        for design in enlarged::designs(self, brief) {
+            let summary = changes::summary(brief, &design);
+            if !seen.contains(&summary) {
+                let (name, place) = (
+                    format!("more of everything ({summary})"),
+                    self.place.clone(),
+                );
+                losers.push(Specimen {
+                    name,
+                    place,
+                    design,
+                });
+                seen.push(summary);
+            }
+        }
+        losers
+    }
+}
+
+/// Fails unless a design was run, since losing to a rule or the budget proves nothing.
+fn must_run(specimen: &Specimen, report: &Report) -> Result<(), Problem> {
+    let predicate = match (&report.flaw, report.outcome) {
+        (Some(flaw), _) => format!("cannot be tested: {flaw}"),
+        (_, Outcome::Refused) => format!("must obey the rules: {}", report.sentence),
+        (_, Outcome::OverBudget) => format!("must be within the budget: {}", report.sentence),
+        _ => return Ok(()),
+    };
+    Err(specimen.problem(&predicate))
+}
+
+fn must_win(specimen: &Specimen, report: &Report) -> Finding {
+    must_run(specimen, report)?;
+    let Report {
+        runs,
+        events,
+        sentence,
+        ..
+    } = report;
+    match report.score.filter(|_| report.is_won()) {
+        None => Err(specimen.problem(&format!("loses: {sentence}"))),
+        Some(_) if *events > MAX_EVENTS => Err(specimen.problem(&format!(
+            "takes {events} events to test, and at most {MAX_EVENTS} are allowed; use less traffic, time or seeds"
+        ))),
+        Some(score) => Ok(format!("{} wins {runs} runs ({events} events): {score}", specimen.name)),
+    }
+}
+
+fn must_lose(specimen: &Specimen, report: &Report) -> Finding {
+    must_run(specimen, report)?;
+    match report.is_won() {
+        true => Err((
+            specimen.place.clone(),
+            format!("this design wins, but must lose: {}", specimen.name),
+        )),
+        false => Ok(format!(
+            "{} loses: {} {}",
+            specimen.name, report.sentence, report.advice
+        )),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_goals::{Line, Mark};
+
+    use super::*;
+
+    /// A real brief of this size would take too long to lint here.
+    #[test]
+    fn a_solution_that_takes_too_long_to_test_is_a_problem() {
+        let specimen = Specimen {
+            name: String::new(),
+            place: 0..0,
+            design: faultline_design::EXAMPLES[0].design(),
+        };
+        let win = |events| Report {
+            outcome: Outcome::Won,
+            heading: String::new(),
+            sentence: String::new(),
+            advice: String::new(),
+            promises: Vec::new(),
+            budget: Line::new(String::new(), String::new(), Mark::Met),
+            score: Some(Score::default()),
+            replay: None,
+            runs: 3,
+            events,
+            flaw: None,
+        };
+        assert!(must_win(&specimen, &win(MAX_EVENTS)).is_ok());
+        let (_, message) = must_win(&specimen, &win(MAX_EVENTS + 1)).unwrap_err();
+        assert!(message.contains("events to test"), "{message}");
+    }
+}

@@ -1,0 +1,184 @@
+//! Looking for cheap tricks among random designs that a brief allows.
+
+use std::collections::BTreeSet;
+
+use faultline_briefs::Brief;
+use faultline_design::{Design, Item};
+use faultline_run::Run;
+use faultline_sim::{Purpose, Span, Stream};
+use faultline_systems::{ParamKind, ParamSpec, Value};
+
+use super::enlarged::is_allowed;
+use super::proof::is_far_under_par;
+use super::{AnswerKey, changes};
+
+/// A brief may allow only a few designs, so the search ends after this many draws without a new one.
+const PATIENCE: usize = 200;
+/// The most edits that are tried on the starter, and on one of the author's other designs.
+const EDITS: (u64, u64) = (24, 6);
+
+/// A design that wins although it should not.
+#[derive(Debug)]
+pub struct Trick {
+    /// What is wrong, and how the design differs from the starter.
+    pub message: String,
+    /// The attempt.
+    pub run: Run,
+}
+
+impl AnswerKey {
+    /// Up to `count` different designs within the rules and the budget, each of which would be a
+    /// trick if it won. No others are worth the time that a test takes.
+    pub fn suspects(&self, seed: u64, count: usize) -> Vec<Design> {
+        let (brief, mut dice) = (self.brief(), Stream::derive(seed, Purpose::Chaos, 0));
+        let (mut found, mut seen, mut misses) = (Vec::new(), BTreeSet::new(), 0);
+        seen.insert(changes::summary(&brief, brief.starter()));
+        while found.len() < count && misses < PATIENCE {
+            let design = self.draw(&brief, &mut dice);
+            misses += 1;
+            if self.suspicion(&brief, &design).is_some()
+                && seen.insert(changes::summary(&brief, &design))
+            {
+                found.push(design);
+                misses = 0;
+            }
+        }
+        found
+    }
+
+    /// Tests a design, and describes it if it is a trick.
+    pub fn trick(&self, design: &Design) -> Option<Trick> {
+        let brief = self.brief();
+        let suspicion = self.suspicion(&brief, design)?;
+        let report = brief.judge(design);
+        let score = report.score.filter(|_| report.is_won())?;
+        let changes = changes::summary(&brief, design);
+        Some(Trick {
+            message: format!("a design wins {suspicion} ({score}): {changes}"),
+            run: brief.run(design),
+        })
+    }
+
+    fn suspicion(&self, brief: &Brief, design: &Design) -> Option<&'static str> {
+        match self.has_idea(brief, design) {
+            true => is_far_under_par(brief, design.cost_usd()).then_some("far under par"),
+            false => Some("without the idea"),
+        }
+    }
+
+    fn draw(&self, brief: &Brief, dice: &mut Stream) -> Design {
+        let lists: [&[_]; 4] = [&[], &self.solutions, &self.without_idea, &self.near_misses];
+        let list = lists[dice.index(lists.len())];
+        let (mut design, most) = match pick(list, dice) {
+            Some(one) if is_allowed(brief, &one.design) => (one.design.clone(), EDITS.1),
+            _ => (brief.starter().clone(), EDITS.0),
+        };
+        for _ in 0..dice.range(1, most) {
+            if let Some(next) = edited(brief, &design, dice).filter(|next| is_allowed(brief, next))
+            {
+                design = next;
+            }
+        }
+        // Some tricks take several settings at once, which a few edits would seldom hit together.
+        let share = [0.0, 0.5, 1.0][dice.index(3)];
+        for dial in dials(brief, &design) {
+            if dice.chance(share) {
+                design = turned(&design, &dial, dice)
+                    .filter(|next| is_allowed(brief, next))
+                    .unwrap_or(design);
+            }
+        }
+        design
+    }
+}
+
+fn pick<'a, T>(all: &'a [T], dice: &mut Stream) -> Option<&'a T> {
+    all.get(dice.index(all.len()))
+}
+
+/// The design after one random edit; none if that edit is not possible.
+fn edited(brief: &Brief, design: &Design, dice: &mut Stream) -> Option<Design> {
+    let (rules, part) = (brief.rules(), dice.index(design.parts.len()));
+    match dice.index(10) {
+        0 => rules.remove(design, part).ok(),
+        1 => rules
+            .conform(
+                design,
+                design
+                    .connect(part, *pick(&design.targets(part), dice)?)
+                    .ok()?,
+            )
+            .ok(),
+        2 => Some(rules.add(design, *pick(&rules.kinds(), dice)?).ok()?.0),
+        3 => {
+            let place = Item::Connection(dice.index(design.connections.len()));
+            Some(
+                rules
+                    .insert(design, *pick(&rules.kinds(), dice)?, place)
+                    .ok()?
+                    .0,
+            )
+        }
+        _ => {
+            let dials = dials(brief, design);
+            turned(design, pick(&dials, dice)?, dice)
+        }
+    }
+}
+
+/// A setting that the learner may change, with its range and its present value.
+type Dial = (Item, ParamSpec, Value);
+
+fn dials(brief: &Brief, design: &Design) -> Vec<Dial> {
+    let mut dials = Vec::new();
+    for item in design.items() {
+        for setting in design.settings(item) {
+            let allowed = brief.rules().allowed(design, item, setting.spec.name);
+            dials.extend(allowed.map(|spec| (item, spec, setting.value)));
+        }
+    }
+    dials
+}
+
+fn turned(design: &Design, (item, spec, now): &Dial, dice: &mut Stream) -> Option<Design> {
+    design
+        .set(*item, spec.name, &value(spec.kind, *now, dice).to_string())
+        .ok()
+}
+
+fn value(kind: ParamKind, now: Value, dice: &mut Stream) -> Value {
+    match (kind, now) {
+        (ParamKind::Choice { options, .. }, _) => {
+            Value::Choice(options[dice.index(options.len())].0)
+        }
+        (ParamKind::Float { min, max, .. }, _) => {
+            Value::Float(min + (max - min) * dice.range(0, 4) as f64 / 4.0)
+        }
+        (ParamKind::Int { min, max, .. }, Value::Int(now)) => {
+            Value::Int(amount([min, now, max].map(i64::unsigned_abs), dice) as i64)
+        }
+        (ParamKind::Span { min, max, .. }, Value::Span(now)) => {
+            let millis = amount(
+                [min, now, max].map(|span| span.as_nanos() / 1_000_000),
+                dice,
+            );
+            Value::Span(Span::from_millis(millis).max(min))
+        }
+        _ => Value::Bool(now == Value::Bool(false)),
+    }
+}
+
+/// Tricks tend to lie at the ends of a range, next to an honest value, or at another magnitude.
+fn amount([min, now, max]: [u64; 3], dice: &mut Stream) -> u64 {
+    let drawn = match dice.index(6) {
+        0 => min,
+        1 => max,
+        2 | 3 => dice.range(now / 2, now + now / 2 + 1),
+        _ => {
+            let halvings = (max / min.max(1)).max(1).ilog2();
+            let top = max >> dice.range(0, halvings.into());
+            dice.range(top / 2, top)
+        }
+    };
+    drawn.max(min).min(max)
+}

@@ -1,0 +1,211 @@
+//! Making a brief's terms of its entry: the part that the page and `grade` need.
+
+use faultline_briefs::terms::{Change, Cue, Event, Preset, Prompt, Scenario, Threat, VARIABLES};
+use faultline_briefs::{Score, Terms, design_in, script_of};
+use faultline_design::Design;
+use faultline_parser::manifest::{Scalar, Text};
+use faultline_run::Run;
+use faultline_sim::{Span, Time};
+use faultline_systems::design::DESIGN;
+use toml::Value;
+
+use super::file::{self, BySelector, text_of};
+use crate::goals::Problem;
+use crate::goals::reader::{MAX_LINE, Reader, plain, problem, time};
+use crate::goals::terms::Proposal;
+
+/// The characters that fit beneath the picture on a phone.
+const MAX_PROMPT: usize = 140;
+
+impl Reader<'_> {
+    /// A step's run as a brief begins with it: nothing but its design, with any overrides made.
+    pub fn starter(&self, run: Run) -> Result<Run, Problem> {
+        self.require(
+            self.system.takes_design(),
+            "a design goal needs system = \"studio\" in lesson.toml",
+        )?;
+        let mut params = run.params.clone();
+        params.extend(run.panes.iter().flat_map(|pane| pane.set.clone()));
+        let values = self
+            .system
+            .values(&params)
+            .map_err(|why| self.problem(why))?;
+        let design = values.design().expect("the studio always has one");
+        let mut overrides = values.overrides();
+        overrides.retain(|(name, _)| name != DESIGN);
+        let design = Design::parse(&design.text).and_then(|one| one.with_parameters(&overrides));
+        let text = design.map_err(|why| self.problem(why))?.to_toml();
+        Ok(Run {
+            params: vec![(DESIGN.to_owned(), text)],
+            panes: Vec::new(),
+            commands: Vec::new(),
+            at: 0,
+            ..run
+        })
+    }
+
+    pub fn designing(&self, entry: &file::Brief, start: &Run) -> Result<Proposal, Problem> {
+        let mut seeds = Vec::new();
+        for &seed in &entry.seeds {
+            if seed != start.seed && !seeds.contains(&seed) {
+                seeds.push(seed);
+            }
+        }
+        self.count("seeds besides its run's own", seeds.len(), 1..=7)?;
+        self.count("scenarios", entry.scenarios.len(), 0..=4)?;
+        self.count("events", entry.events.len(), 0..=8)?;
+        self.count("faults", entry.faults.len(), 0..=4)?;
+        self.count("prompts under coach", entry.coach.len(), 0..=6)?;
+        let terms = Terms {
+            traffic: plain(&entry.traffic, MAX_LINE)?,
+            budget: entry.budget,
+            promises: self.items(&entry.checklist, &VARIABLES)?,
+            add: (entry.add.iter())
+                .map(|(kind, most)| (kind.get_ref().clone(), *most))
+                .collect(),
+            remove: entry.remove.clone(),
+            change: each(in_order(&entry.change), change)?,
+            physics: presets(&entry.physics),
+            seeds,
+            events: each(&entry.events, event)?,
+            scenarios: each(&entry.scenarios, scenario)?,
+            faults: each(&entry.faults, threat)?,
+            two_faults: entry.two_faults,
+            latency: self.optional(entry.score.latency_ms.as_ref(), &VARIABLES)?,
+            availability: self.optional(entry.score.availability.as_ref(), &VARIABLES)?,
+            par: par(&entry.par, entry.budget)?,
+            lessons: entry
+                .lessons
+                .iter()
+                .map(|slug| slug.get_ref().clone())
+                .collect(),
+            coach: each(&entry.coach, prompt)?,
+        };
+        let starter = design_in(start).map_err(|why| self.problem(why))?;
+        Ok(Proposal {
+            terms: terms.encoded(),
+            solution: script_of(&self.design(&entry.solution, &starter)?),
+            // They are in the answer key.
+            near_misses: Vec::new(),
+        })
+    }
+}
+
+fn each<E, T>(
+    entries: impl IntoIterator<Item = E>,
+    read: impl Fn(E) -> Result<T, Problem>,
+) -> Result<Vec<T>, Problem> {
+    entries.into_iter().map(read).collect()
+}
+
+/// Each selector, setting and value as the file lists them, because later ones take precedence.
+fn in_order<T>(table: &BySelector<T>) -> Vec<(&Text, &Text, &T)> {
+    let mut all = Vec::new();
+    for (of, settings) in table {
+        all.extend(settings.iter().map(|(name, value)| (of, name, value)));
+    }
+    all.sort_by_key(|(_, name, _)| name.span().start);
+    all
+}
+
+fn change((of, setting, value): (&Text, &Text, &Value)) -> Result<Change, Problem> {
+    let range = match value.as_array().map(Vec::as_slice) {
+        Some([least, most]) => text_of(least).zip(text_of(most)),
+        _ => None,
+    };
+    if range.is_none() && value.as_str() != Some("any") {
+        return Err(problem(
+            setting,
+            "give this setting's least and greatest values, as in [1, 4], or \"any\"",
+        ));
+    }
+    Ok(Change {
+        of: of.get_ref().clone(),
+        setting: setting.get_ref().clone(),
+        range,
+    })
+}
+
+fn presets(table: &BySelector<Scalar>) -> Vec<Preset> {
+    let preset = |(of, setting, value): (&Text, &Text, &Scalar)| Preset {
+        of: of.get_ref().clone(),
+        setting: setting.get_ref().clone(),
+        value: value.0.clone(),
+    };
+    in_order(table).into_iter().map(preset).collect()
+}
+
+fn lasts(text: Option<&Text>) -> Result<Option<Span>, Problem> {
+    text.map(|text| Ok(time(text)?.since(Time::ZERO)))
+        .transpose()
+}
+
+fn event(entry: &file::Event) -> Result<Event, Problem> {
+    Ok(Event {
+        harm: entry.harm,
+        parts: entry.parts.clone(),
+        at: time(&entry.at)?,
+        lasts: lasts(entry.lasts.as_ref())?,
+    })
+}
+
+fn threat(entry: &file::Fault) -> Result<Threat, Problem> {
+    let [from, to] = &entry.between.get_ref()[..] else {
+        return Err(problem(
+            &entry.between,
+            "between needs two times, as in [\"2s\", \"6s\"]",
+        ));
+    };
+    Ok(Threat {
+        harm: entry.harm,
+        parts: entry.parts.clone(),
+        between: (time(from)?, time(to)?),
+        lasts: lasts(entry.lasts.as_ref())?,
+    })
+}
+
+fn scenario(entry: &file::Scenario) -> Result<Scenario, Problem> {
+    Ok(Scenario {
+        name: plain(&entry.name, MAX_LINE)?,
+        set: presets(&entry.set),
+        events: each(&entry.events, event)?,
+    })
+}
+
+fn par(entry: &file::Par, budget: u32) -> Result<Score, Problem> {
+    let (cost, latency_ms, availability) =
+        (*entry.cost.get_ref(), entry.latency_ms, entry.availability);
+    let message = if cost > budget {
+        "par's cost must be within the budget"
+    } else if !latency_ms.is_finite() || latency_ms < 1.0 {
+        "par's latency_ms must be at least 1"
+    } else if !(1.0..=100.0).contains(&availability) {
+        "par's availability must be a percentage from 1 to 100"
+    } else {
+        return Ok(Score {
+            cost,
+            latency_ms,
+            availability,
+        });
+    };
+    Err(problem(&entry.cost, message))
+}
+
+fn prompt(entry: &file::Prompt) -> Result<Prompt, Problem> {
+    let action = match (&entry.select, &entry.add, &entry.set, entry.test) {
+        (Some(part), None, None, false) => Cue::Select(part.clone()),
+        (None, Some(kind), None, false) => Cue::Add(kind.clone()),
+        (None, None, Some(setting), false) => Cue::Set(setting.clone()),
+        (None, None, None, true) => Cue::Test,
+        _ => {
+            return Err(problem(
+                &entry.say,
+                "a prompt needs exactly one of select, add, set and test",
+            ));
+        }
+    };
+    Ok(Prompt {
+        say: plain(&entry.say, MAX_PROMPT)?,
+        action,
+    })
+}

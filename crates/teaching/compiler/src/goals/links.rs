@@ -1,0 +1,36 @@
+//! Links from an incident's post-mortem or a brief's debrief to other lessons, and back.
+
+use faultline_curriculum::Link;
+use faultline_input::nearest::did_you_mean;
+use faultline_parser::manifest::Text;
+use faultline_parser::{Diagnostics, Files, Source};
+
+use crate::Selection;
+
+/// None if the course leaves that lesson out.
+pub(super) fn link_to(files: &Files, slug: &str) -> Option<Link> {
+    let manifest: toml::Table = toml::from_str(files.get(&format!("{slug}/lesson.toml"))?).ok()?;
+    let title = manifest.get("title")?.as_str()?;
+    Some(Link::new(slug.to_owned(), title.to_owned()))
+}
+
+/// Reports the slugs that are no lesson's.
+pub(super) fn check_lessons(
+    selection: &Selection,
+    slugs: &[Text],
+    source: &Source,
+    diagnostics: &mut Diagnostics,
+) {
+    let known = selection.known();
+    for place in slugs {
+        let slug = place.get_ref().as_str();
+        if !known.contains(slug) {
+            let hint = did_you_mean(slug, known.iter().copied());
+            diagnostics.add(
+                source,
+                place.span(),
+                format!("there is no lesson {slug:?}{hint}"),
+            );
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The rules on a design's shape, and the physics of what is added to it.
+
+use faultline_design::{Connection, Design, Item, Kind, Part};
+
+use super::{amended, assert_says, brief, design};
+
+const USERS: usize = 0;
+const SHOP: usize = 1;
+const DATABASE: usize = 2;
+
+fn value(design: &Design, name: &str) -> String {
+    let found = design.parameters().into_iter().find(|one| one.name == name);
+    found.unwrap().value.to_string()
+}
+
+#[test]
+fn the_starters_parts_stay_unless_the_brief_lets_them_go() {
+    let brief = brief("data");
+    let (rules, starter) = (brief.rules(), brief.starter());
+    assert_says(
+        &rules.remove(starter, SHOP).unwrap_err(),
+        "remove or rename Shop",
+    );
+    for part in [USERS, SHOP, DATABASE] {
+        assert!(!rules.may_rename(starter, part));
+        let renamed = starter.rename(part, "Other").unwrap();
+        assert_says(&rules.check(&renamed).unwrap_err(), "remove or rename");
+    }
+    let lenient = amended(&brief, |terms| terms.remove.push("service".into()));
+    assert_eq!(
+        lenient.rules().remove(starter, SHOP).unwrap().parts.len(),
+        2
+    );
+}
+
+#[test]
+fn only_so_many_parts_of_the_listed_kinds_are_added() {
+    let brief = brief("surge");
+    let (rules, starter) = (brief.rules(), brief.starter());
+    assert_eq!(
+        rules.offers(starter, Item::Part(USERS)),
+        [Kind::Balancer, Kind::Limiter]
+    );
+    assert_says(
+        &rules.add(starter, Kind::Clients).unwrap_err(),
+        "add clients",
+    );
+    assert_says(
+        &rules.add(starter, Kind::Service).unwrap_err(),
+        "add a service",
+    );
+    let (limited, _) = rules.add(starter, Kind::Limiter).unwrap();
+    assert_says(
+        &rules.add(&limited, Kind::Limiter).unwrap_err(),
+        "only one rate limiter",
+    );
+}
+
+#[test]
+fn new_parts_get_the_briefs_physics_and_leave_no_trace() {
+    let brief = brief("surge");
+    let (rules, mut design) = (brief.rules(), brief.starter().clone());
+    for kind in rules.kinds() {
+        let (added, part) = rules.add(&design, kind).unwrap();
+        assert_eq!(rules.remove(&added, part).unwrap(), design);
+        design = added;
+    }
+    assert_eq!(value(&design, "Consumer.service_time"), "20ms");
+    assert_eq!(value(&design, "Shop.Cache.timeout"), "20ms");
+    assert_eq!(value(&design, "Users.RateLimiter.latency"), "10ms");
+    assert_eq!(value(&design, "LoadBalancer.Shop.latency"), "1ms");
+}
+
+#[test]
+fn a_new_shard_copies_the_learners_choices_and_joins_during_the_run() {
+    let brief = brief("data");
+    let (sharded, _) = brief
+        .rules()
+        .add(&design("starter", "A.replicas=2"), Kind::Router)
+        .unwrap();
+    assert_eq!(
+        ["B.replicas", "B.joins_at"].map(|name| value(&sharded, name)),
+        ["2", "2s"]
+    );
+    for (time, rule) in [("0s", "between 1s and 20s"), ("8s", "before the run ends")] {
+        let design = sharded.with_parameters(&[("B.joins_at", time)]).unwrap();
+        assert_says(&brief.rules().check(&design).unwrap_err(), rule);
+    }
+}
+
+#[test]
+fn requests_cannot_bypass_the_starters_service() {
+    const RULE: &str = "every request from Users must go through Shop";
+    let brief = amended(&brief("data"), |terms| terms.add.push(("queue".into(), 1)));
+    let rules = brief.rules();
+    let (mut design, proxy) = rules
+        .insert(brief.starter(), Kind::Service, Item::Part(USERS))
+        .unwrap();
+    assert_says(
+        &rules
+            .insert(&design, Kind::Cache, Item::Part(proxy))
+            .unwrap_err(),
+        RULE,
+    );
+
+    // Shop is left with the writes, as a queue's consumer.
+    let (onward, queue) = (design.next(proxy).unwrap(), design.parts.len());
+    design.connections[onward].to = DATABASE;
+    design.parts.push(Part::new("Queue", Kind::Queue));
+    design
+        .connections
+        .extend([Connection::new(proxy, queue), Connection::new(queue, SHOP)]);
+    design.validate().unwrap();
+    assert_says(&rules.check(&design).unwrap_err(), RULE);
+}

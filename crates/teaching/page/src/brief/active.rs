@@ -1,0 +1,266 @@
+//! The brief that has the stage: the studio's editor, and how the design in it stands.
+
+use std::rc::Rc;
+
+use faultline_briefs::{Brief, Report, Test, design_in};
+use faultline_design::Design;
+use faultline_goals::{Goal, Line};
+use faultline_run::Run;
+use faultline_sim::Time;
+
+use super::coach::{Coach, Pointer};
+use super::work::Work;
+use crate::activity::{Activity as _, Entry};
+use crate::goal::{Author, Hints, Records, take_stage};
+use crate::studio::library::Storage;
+use crate::studio::{Studio, without_cursor};
+use crate::{Control, Effect, LessonState, Region};
+
+/// What the learner has opened beneath the promises. On a phone, it takes the picture's place.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Panel {
+    /// The task, the traffic and the faults.
+    Terms,
+    /// A win beside earlier ones and par.
+    Scores,
+}
+
+/// What Undo returns to. The session's own history also has the lesson's steps and the replays.
+#[derive(Clone)]
+pub(super) struct Version {
+    /// Without its cursor.
+    pub run: Run,
+    pub author: Author,
+}
+
+/// A brief that is being played.
+pub struct ActiveBrief {
+    pub(super) brief: Rc<Brief>,
+    pub(super) studio: Studio,
+    pub(super) work: Work,
+    pub(super) current: Version,
+    pub(super) undo: Vec<Version>,
+    pub(super) redo: Vec<Version>,
+    pub(super) test: Option<Test>,
+    /// The latest report, and the design that it is about.
+    pub(super) tested: Option<(Design, Report)>,
+    /// The failure's request is to be followed once the cursor has reached it.
+    pub(super) wants_to_follow: bool,
+    pub(super) coach: Coach,
+    pub(super) hints: Hints,
+    pub(super) panel: Option<Panel>,
+    pub(super) is_untouched: bool,
+    pub(super) was_link_copied: Option<bool>,
+    announced_prompt: Option<String>,
+}
+
+impl ActiveBrief {
+    /// Takes over the stage with a link's design, or else the learner's own.
+    pub(super) fn begin(
+        page: &mut LessonState,
+        goal: &Goal,
+        entry: &Entry,
+        records: Rc<dyn Records>,
+        storage: Rc<dyn Storage>,
+    ) -> Result<Self, String> {
+        let brief = Rc::new(Brief::of(goal)?);
+        let mut work = Work::read(page, &brief, records, Rc::clone(&storage));
+        let opened = page.session().edits();
+        let linked = design_in(&opened)
+            .ok()
+            .filter(|_| matches!(entry, Entry::Link));
+        let is_reload = linked.as_ref() == Some(work.own());
+        let linked = linked.filter(|design| design != brief.starter());
+        let author = linked
+            .as_ref()
+            .map_or(Author::Learner, |design| work.recognise(page, design));
+        let is_claim = linked
+            .as_ref()
+            .is_some_and(|design| !is_reload || work.has_won(design));
+        let run = match is_reload && opened.panes.len() < 2 {
+            true => Run {
+                at: opened.at.min(goal.until.as_nanos()),
+                ..opened
+            },
+            // At its very start, a run has nothing to show.
+            false => Run {
+                at: page.lesson().opening.at.min(goal.until.as_nanos() / 2),
+                ..brief.run(linked.as_ref().unwrap_or(work.own()))
+            },
+        };
+        page.playback
+            .change(|session| session.go_to(&run))
+            .map_err(|why| why.to_string())?;
+        page.playback
+            .change(|session| session.confine(Some((Time::ZERO, goal.until))));
+        take_stage(page, goal);
+        page.emit(Effect::Focus(Control::Page));
+        let mut studio = Studio::for_brief(page.session(), storage, Rc::clone(&brief));
+        studio.take_over(page);
+        let mut active = Self {
+            coach: Coach::new(Rc::clone(&brief)),
+            brief,
+            studio,
+            work,
+            current: Version {
+                run: without_cursor(page.session()),
+                author,
+            },
+            undo: Vec::new(),
+            redo: Vec::new(),
+            test: None,
+            tested: None,
+            wants_to_follow: false,
+            hints: Hints::default(),
+            panel: None,
+            is_untouched: true,
+            was_link_copied: None,
+            announced_prompt: None,
+        };
+        if is_claim {
+            active.start_test(page);
+        } else if !is_reload && !page.environment.reduces_motion {
+            page.playback.play_to_end();
+        }
+        Ok(active)
+    }
+
+    /// Its terms and rules.
+    pub fn brief(&self) -> &Brief {
+        &self.brief
+    }
+
+    /// Its goal.
+    pub fn goal(&self) -> &Goal {
+        self.brief.goal()
+    }
+
+    /// The editor.
+    pub fn studio(&self) -> &Studio {
+        &self.studio
+    }
+
+    /// Whose design is on the stage. Only the learner's own is saved, and earns credit.
+    pub fn author(&self) -> Author {
+        self.current.author
+    }
+
+    /// Whether the learner has a design to go back to, other than the starter.
+    pub fn has_own_design(&self) -> bool {
+        self.work.own() != self.brief.starter()
+    }
+
+    /// Whether the learner has done nothing yet, and so is still reading the task.
+    pub fn is_untouched(&self) -> bool {
+        self.is_untouched
+    }
+
+    /// Whether there is something to undo.
+    pub fn can_undo(&self) -> bool {
+        !self.undo.is_empty()
+    }
+
+    /// What the learner has opened.
+    pub fn panel(&self) -> Option<Panel> {
+        self.panel
+    }
+
+    /// Whether the link was copied, once that has been tried.
+    pub fn was_link_copied(&self) -> Option<bool> {
+        self.was_link_copied
+    }
+
+    /// The hint that is shown, with its label.
+    pub fn hint(&self) -> Option<(String, &str)> {
+        self.hints.shown(self.goal())
+    }
+
+    /// What a beginner is to do next, and the control that does it.
+    pub fn prompt(&self) -> Option<(&str, Pointer)> {
+        let is_wanted = self.author() == Author::Learner
+            && self.test.is_none()
+            && !self.is_solved()
+            && !self.is_won();
+        self.coach.prompt(&self.studio).filter(|_| is_wanted)
+    }
+
+    /// The promises, and last the budget. After an edit, a promise has no mark until the next test.
+    pub fn checklist(&self) -> Vec<Line> {
+        let mut lines = self.brief.promises();
+        if let Some(report) = self.report() {
+            lines.clone_from(&report.promises);
+        } else if let Some((_, earlier)) = &self.tested {
+            let measured = lines.iter_mut().zip(&earlier.promises);
+            for (line, old) in measured.filter(|(_, old)| !old.shows.is_empty()) {
+                line.shows = format!("was {}", old.shows);
+            }
+        }
+        lines.push(self.brief.budget(self.studio.design()));
+        lines
+    }
+
+    pub(super) fn sync(&mut self, page: &mut LessonState) {
+        page.panels.close_if(|door| !door.is_text());
+        let announcement = page.status.announcement().to_owned();
+        self.follow_failure_if_due(page);
+        self.studio.sync(page);
+        // The running commentary must not interrupt the task, a prompt or a verdict.
+        let is_guided = self.is_untouched || self.announced_prompt.is_some();
+        if is_guided || self.test.is_some() || self.report().is_some() {
+            page.status.announce(announcement);
+        }
+        if without_cursor(page.session()) != self.current.run {
+            let is_edit = design_in(&self.current.run).as_ref() != Ok(self.studio.design());
+            let adopts = is_edit && self.author() == Author::Link && self.work.may_adopt(page);
+            self.remember();
+            self.note_version(
+                page,
+                if adopts {
+                    Author::Learner
+                } else {
+                    self.author()
+                },
+            );
+        }
+        if self.studio.selected().is_some() || self.studio.following().is_some() {
+            (self.is_untouched, self.panel) = (false, None);
+        }
+        self.coach.note_selection(&self.studio);
+        let prompt = self.prompt().map(|(words, _)| words.to_owned());
+        if let Some(words) = prompt.as_ref().filter(|_| prompt != self.announced_prompt) {
+            let earlier = self.announced_prompt.as_deref().unwrap_or_default();
+            let news = page.status.announcement().replace(earlier, "");
+            page.status.announce(format!("{news} {words}"));
+            page.emit(Effect::Reveal(Region::Hint));
+        }
+        if prompt != self.announced_prompt {
+            self.hints.hide();
+        }
+        self.announced_prompt = prompt;
+    }
+
+    /// Lets Undo return to the present version.
+    pub(super) fn remember(&mut self) {
+        self.undo.push(self.current.clone());
+        self.redo.clear();
+    }
+
+    /// Puts a run on the stage, which is no edit in itself.
+    pub(super) fn show(&mut self, page: &mut LessonState, run: &Run) {
+        self.studio.show_run(page, run);
+        self.current.run = without_cursor(page.session());
+    }
+
+    /// Catches up with a change of the design or of its faults, which ends any test.
+    pub(super) fn note_version(&mut self, page: &LessonState, author: Author) {
+        self.current = Version {
+            run: without_cursor(page.session()),
+            author,
+        };
+        (self.test, self.panel, self.was_link_copied) = (None, None, None);
+        (self.is_untouched, self.wants_to_follow) = (false, false);
+        if author == Author::Learner {
+            self.work.save_design(page, self.studio.design());
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Teaching the controls, one prompt at a time.
+//!
+//! Whether a part has been added or a setting changed is read from the design, so the prompts follow
+//! Undo, a reload, and a learner who does things in another order.
+
+use std::rc::Rc;
+
+use faultline_briefs::Brief;
+use faultline_briefs::terms::Cue;
+use faultline_design::{Design, Item, Kind, Setting};
+
+use crate::studio::Studio;
+
+/// The control that a prompt is about.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Pointer {
+    /// A part or a connection in the picture.
+    Item(Item),
+    /// A button on the palette.
+    Add(Kind),
+    /// A setting of what is selected.
+    Setting(&'static str),
+    /// *Test my design*.
+    Test,
+}
+
+pub(super) struct Coach {
+    brief: Rc<Brief>,
+    /// The prompts to select or to test that have been followed, which leaves no trace in the design.
+    followed: Vec<usize>,
+}
+
+impl Coach {
+    pub fn new(brief: Rc<Brief>) -> Self {
+        Self {
+            brief,
+            followed: Vec::new(),
+        }
+    }
+
+    pub fn prompt(&self, studio: &Studio) -> Option<(&str, Pointer)> {
+        let design = studio.design();
+        let (index, cue) = self.due(design)?;
+        let pointer = match cue {
+            Cue::Select(name) => Pointer::Item(Item::Part(design.find(name)?)),
+            Cue::Add(name) => Pointer::Add(kind(name)?),
+            Cue::Set(path) => match setting(design, path)? {
+                (item, one) if studio.selected() == Some(item) => Pointer::Setting(one.spec.name),
+                (item, _) => Pointer::Item(item),
+            },
+            Cue::Test => Pointer::Test,
+        };
+        Some((&self.brief.terms().coach[index].say, pointer))
+    }
+
+    pub fn note_selection(&mut self, studio: &Studio) {
+        if let Some((index, Cue::Select(name))) = self.due(studio.design())
+            && studio.selected() == studio.design().find(name).map(Item::Part)
+        {
+            self.followed.push(index);
+        }
+    }
+
+    pub fn note_test(&mut self, studio: &Studio) {
+        if let Some((index, Cue::Test)) = self.due(studio.design()) {
+            self.followed.push(index);
+        }
+    }
+
+    fn due(&self, design: &Design) -> Option<(usize, &Cue)> {
+        let cues = self.brief.terms().coach.iter().map(|prompt| &prompt.action);
+        cues.clone().enumerate().find(|(index, cue)| match cue {
+            Cue::Add(_) | Cue::Set(_) => !self.is_made(cue, design),
+            Cue::Select(_) | Cue::Test => {
+                let is_overtaken = cues
+                    .clone()
+                    .skip(*index)
+                    .any(|later| self.is_made(later, design));
+                !is_overtaken && !self.followed.contains(index)
+            }
+        })
+    }
+
+    /// Whether a cue asks for an edit that the design has.
+    fn is_made(&self, cue: &Cue, design: &Design) -> bool {
+        let starter = self.brief.starter();
+        match cue {
+            Cue::Add(name) => kind(name)
+                .is_some_and(|kind| design.parts_of(kind).count() > starter.parts_of(kind).count()),
+            Cue::Set(path) => setting(design, path).is_some_and(|(_, now)| {
+                let before = setting(starter, path).map(|(_, one)| one.value);
+                now.value != before.unwrap_or(now.spec.kind.default_value())
+            }),
+            Cue::Select(_) | Cue::Test => false,
+        }
+    }
+}
+
+fn kind(name: &str) -> Option<Kind> {
+    Kind::ALL.into_iter().find(|kind| kind.name() == name)
+}
+
+/// Looks up `PART.SETTING`.
+fn setting(design: &Design, path: &str) -> Option<(Item, Setting)> {
+    let (part, name) = path.rsplit_once('.')?;
+    let item = Item::Part(design.find(part)?);
+    let found = design
+        .settings(item)
+        .into_iter()
+        .find(|one| one.spec.name == name);
+    Some((item, found?))
+}

@@ -1,0 +1,145 @@
+//! *Test my design*: the attack in slices between the browser's turns, and the replay of its result.
+
+use faultline_briefs::{Progress, Replay, Report, Test};
+use faultline_run::Run;
+
+use super::{ActiveBrief, Panel};
+use crate::goal::Author;
+use crate::studio::StudioMessage;
+use crate::{Effect, LessonState, Region, Timer};
+
+/// A turn ends after this long, or after so many slices if the clock is coarse.
+const TURN_MS: u64 = 35;
+const SLICES_MAX: usize = 20;
+const SLICE_EVENTS: u64 = 1_500;
+
+impl ActiveBrief {
+    /// How far the test has come, while it runs.
+    pub fn progress(&self) -> Option<Progress> {
+        self.test.as_ref().map(Test::progress)
+    }
+
+    /// The verdict on the design that is on the stage.
+    pub fn report(&self) -> Option<&Report> {
+        let (design, report) = self.tested.as_ref()?;
+        (design == self.studio.design() && self.test.is_none()).then_some(report)
+    }
+
+    /// Whether that design has won.
+    pub fn is_won(&self) -> bool {
+        self.report().is_some_and(Report::is_won)
+    }
+
+    /// Whether any design of the learner's has.
+    pub fn is_solved(&self) -> bool {
+        !self.work.wins().is_empty()
+    }
+
+    /// The counterexample to the design on the stage.
+    pub fn failure(&self) -> Option<&Replay> {
+        self.report()
+            .filter(|report| !report.is_won())?
+            .replay
+            .as_ref()
+    }
+
+    /// Which run the stage shows.
+    pub fn caption(&self) -> &str {
+        let run = &self.current.run;
+        let is_shown = |replay: &&Replay| {
+            let other = &replay.run;
+            (run.seed, run.params.len(), &run.commands)
+                == (other.seed, other.params.len(), &other.commands)
+        };
+        let replay = self
+            .tested
+            .as_ref()
+            .and_then(|(_, report)| report.replay.as_ref());
+        match replay.filter(is_shown) {
+            Some(replay) if self.report().is_some() => &replay.caption,
+            Some(_) => "A preview of this design in the run that was last replayed.",
+            None => "A preview of one run. The test tries several.",
+        }
+    }
+
+    /// How the design stands, for a screen reader or a speaker.
+    pub(super) fn status(&self) -> String {
+        match self.report() {
+            Some(report) => format!("{} {} {}", report.heading, report.sentence, report.advice),
+            None if self.test.is_some() => "Testing the design.".to_owned(),
+            None => "The design has not been tested yet.".to_owned(),
+        }
+    }
+
+    pub(super) fn start_test(&mut self, page: &mut LessonState) {
+        page.playback.pause();
+        self.studio.select(page, None);
+        self.hints.hide();
+        self.test = Some(self.brief.test(self.studio.design()));
+        (self.is_untouched, self.panel) = (false, None);
+        page.status.announce(self.status());
+        page.emit(Effect::StartTimer(Timer::Goal, 0));
+    }
+
+    pub(super) fn continue_test(&mut self, page: &mut LessonState) {
+        let Some(test) = &mut self.test else {
+            return;
+        };
+        let deadline_ms = self.work.now_ms() + TURN_MS;
+        let report = (0..SLICES_MAX)
+            .take_while(|slice| *slice == 0 || self.work.now_ms() < deadline_ms)
+            .find_map(|_| test.advance(SLICE_EVENTS));
+        match report {
+            Some(report) => self.conclude(page, report),
+            None => page.emit(Effect::StartTimer(Timer::Goal, 0)),
+        }
+    }
+
+    fn conclude(&mut self, page: &mut LessonState, mut report: Report) {
+        let design = self.studio.design().clone();
+        self.coach.note_test(&self.studio);
+        self.panel = None;
+        if let Some(score) = report.score.filter(|_| report.is_won()) {
+            match self.author() {
+                Author::Learner => self.work.save_win(page, &design, score),
+                Author::Solution => "That is one solution.".clone_into(&mut report.heading),
+                Author::Link => report.heading += " This design was shared in a link.",
+            }
+            self.studio.select(page, None);
+            self.panel = Some(Panel::Scores);
+        }
+        if let Some(replay) = &mut report.replay {
+            self.show(page, &replay.run);
+            // The session has put the run into its normal form, by which it is recognised later.
+            replay.run = page.session().edits();
+            match page.environment.reduces_motion {
+                true => page.playback.seek(replay.moment),
+                false => page.playback.play_until(replay.moment),
+            }
+        }
+        (self.test, self.tested) = (None, Some((design, report)));
+        page.status.announce(self.status());
+        page.emit(Effect::Reveal(Region::Verdict));
+    }
+
+    /// The request that failed exists only in the counterexample, and only from its moment on.
+    pub(super) fn go_to_failure(&mut self, page: &mut LessonState) {
+        if let Some(replay) = self.failure() {
+            let run = Run {
+                at: replay.moment.as_nanos(),
+                ..replay.run.clone()
+            };
+            self.show(page, &run);
+            self.wants_to_follow = true;
+        }
+    }
+
+    pub(super) fn follow_failure_if_due(&mut self, page: &mut LessonState) {
+        if !page.session().is_catching_up()
+            && std::mem::take(&mut self.wants_to_follow)
+            && let Some(subject) = self.failure().and_then(|replay| replay.follow)
+        {
+            self.studio.update(page, StudioMessage::Follow(subject));
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The learner's own work on a brief. Nothing is saved before a room, whose work it would be.
+
+use std::rc::Rc;
+
+use faultline_briefs::{Brief, Score};
+use faultline_design::Design;
+use faultline_sharing::Address;
+use faultline_storage::briefs::{BriefWork, Win};
+use faultline_storage::results::GoalResult;
+use faultline_storage::shown::Shown;
+
+use crate::LessonState;
+use crate::goal::{Author, Records};
+use crate::studio::library::Storage;
+
+pub(super) struct Work {
+    brief: Rc<Brief>,
+    slug: &'static str,
+    records: Rc<dyn Records>,
+    storage: Rc<dyn Storage>,
+    own: Design,
+    wins: Vec<(Design, Score)>,
+}
+
+impl Work {
+    pub fn read(
+        page: &LessonState,
+        brief: &Rc<Brief>,
+        records: Rc<dyn Records>,
+        storage: Rc<dyn Storage>,
+    ) -> Self {
+        let mut work = Self {
+            brief: Rc::clone(brief),
+            slug: &page.lesson().slug,
+            records,
+            storage,
+            own: brief.starter().clone(),
+            wins: Vec::new(),
+        };
+        if !page.is_presenting() {
+            if let Some(draft) = work.stored().draft().and_then(|text| work.parse(&text)) {
+                work.own = draft;
+            }
+            work.read_wins();
+        }
+        work
+    }
+
+    /// The design in progress.
+    pub fn own(&self) -> &Design {
+        &self.own
+    }
+
+    /// The designs that have won, the earliest first.
+    pub fn wins(&self) -> &[(Design, Score)] {
+        &self.wins
+    }
+
+    pub fn has_won(&self, design: &Design) -> bool {
+        self.wins.iter().any(|(known, _)| known == design)
+    }
+
+    pub fn now_ms(&self) -> u64 {
+        self.storage.now_ms()
+    }
+
+    /// Says whose design a link has brought, and takes it up if it is the learner's.
+    pub fn recognise(&mut self, page: &LessonState, design: &Design) -> Author {
+        if *design == self.own || self.has_won(design) {
+            self.own = design.clone();
+            Author::Learner
+        } else if self.shown().covers(page.session())
+            && self.brief.solution().as_ref() == Some(design)
+        {
+            Author::Solution
+        } else {
+            Author::Link
+        }
+    }
+
+    /// Whether editing a link's design makes it the learner's. It must not replace their own, and
+    /// after *Show me* it may be the solution, edited and reloaded.
+    pub fn may_adopt(&self, page: &LessonState) -> bool {
+        self.own == *self.brief.starter() && !self.shown().covers(page.session())
+    }
+
+    pub fn save_design(&mut self, page: &LessonState, design: &Design) {
+        let before = std::mem::replace(&mut self.own, design.clone());
+        if before != *design && !page.is_presenting() {
+            let saved =
+                self.stored()
+                    .save_draft(&design.to_toml(), &before.to_toml(), self.now_ms());
+            self.records.report(saved);
+        }
+    }
+
+    pub fn save_win(&mut self, page: &LessonState, design: &Design, score: Score) {
+        if !page.is_presenting() {
+            self.records.report(self.stored().add_win(Win {
+                design: design.to_toml(),
+                cost_usd: score.cost,
+                latency_ms: score.latency_ms,
+                availability_percent: score.availability,
+            }));
+        }
+        match self.wins.iter_mut().find(|(known, _)| known == design) {
+            Some((_, known)) => *known = score,
+            None => self.wins.push((design.clone(), score)),
+        }
+        let address = Address::of_run(&self.brief.run(design), false);
+        let link = address
+            .map(|address| address.to_string())
+            .unwrap_or_default();
+        self.save_result(page, GoalResult::Solved { moves: 0, link });
+    }
+
+    pub fn note_solution_shown(&self, page: &LessonState) {
+        self.save_result(page, GoalResult::Shown);
+        self.records.report(self.shown().note_solution());
+    }
+
+    pub fn save_result(&self, page: &LessonState, result: GoalResult) {
+        if !page.is_presenting() {
+            self.records
+                .save_result(self.slug, &self.brief.goal().id, result);
+        }
+    }
+
+    fn read_wins(&mut self) {
+        let read = |win: Win| {
+            let score = Score {
+                cost: win.cost_usd,
+                latency_ms: win.latency_ms,
+                availability: win.availability_percent,
+            };
+            Some((self.parse(&win.design)?, score))
+        };
+        self.wins = self.stored().wins().into_iter().filter_map(read).collect();
+    }
+
+    /// A stored design may be damaged, or from an earlier edition of the brief.
+    fn parse(&self, text: &str) -> Option<Design> {
+        Design::parse(text)
+            .ok()
+            .filter(|design| self.brief.rules().check(design).is_ok())
+    }
+
+    fn stored(&self) -> BriefWork<'_> {
+        BriefWork::of(self.storage.store(), self.slug, &self.brief.goal().id)
+    }
+
+    fn shown(&self) -> Shown<'_> {
+        Shown::read(self.storage.store(), self.slug, &self.brief.goal().id)
+    }
+}

@@ -1,0 +1,35 @@
+//! A goal's hints, which are shown one at a time.
+
+use faultline_goals::Goal;
+
+use crate::{Effect, LessonState, Region};
+
+#[derive(Default)]
+pub(crate) struct Hints {
+    seen: usize,
+    is_shown: bool,
+}
+
+impl Hints {
+    /// The hint that is shown, with its label.
+    pub fn shown<'a>(&self, goal: &'a Goal) -> Option<(String, &'a str)> {
+        let label = || format!("Hint {} of {}: ", self.seen, goal.hints.len());
+        self.is_shown
+            .then(|| (label(), goal.hints[self.seen - 1].as_str()))
+    }
+
+    /// After the last comes the first again.
+    pub fn show_next(&mut self, page: &mut LessonState, goal: &Goal) {
+        if goal.hints.is_empty() {
+            return;
+        }
+        (self.seen, self.is_shown) = (self.seen % goal.hints.len() + 1, true);
+        page.status
+            .announce(format!("Hint: {}", goal.hints[self.seen - 1]));
+        page.emit(Effect::Reveal(Region::Hint));
+    }
+
+    pub fn hide(&mut self) {
+        self.is_shown = false;
+    }
+}

@@ -1,0 +1,106 @@
+//! What may be done to a design: anything in the free studio, and what its rules allow in a brief.
+//!
+//! The controls find what to offer by trying it here, so they cannot disagree with an edit.
+
+use std::error::Error;
+use std::rc::Rc;
+
+use faultline_briefs::{Brief, Rules};
+use faultline_design::{Design, Item, Kind, Setting};
+use faultline_systems::ParamKind;
+
+use super::{Edit, placing};
+
+/// See the module.
+#[derive(Clone, Default)]
+pub struct EditRules(pub(super) Option<Rc<Brief>>);
+
+impl PartialEq for EditRules {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.as_ref().map(Rc::as_ptr) == other.0.as_ref().map(Rc::as_ptr)
+    }
+}
+
+impl EditRules {
+    fn rules(&self) -> Option<&Rules> {
+        self.0.as_deref().map(Brief::rules)
+    }
+
+    /// Whether there is no brief.
+    pub fn is_free(&self) -> bool {
+        self.0.is_none()
+    }
+
+    /// The kinds of part on the palette.
+    pub fn kinds(&self) -> Vec<Kind> {
+        self.rules().map_or(Kind::ALL.into(), Rules::kinds)
+    }
+
+    /// Whether crashing a machine by hand has a bearing on the task.
+    pub fn has_faults(&self) -> bool {
+        self.0
+            .as_ref()
+            .is_none_or(|brief| !brief.terms().faults.is_empty())
+    }
+
+    /// The values that a setting may take; none if it is fixed.
+    pub fn range(&self, design: &Design, item: Item, setting: &Setting) -> Option<ParamKind> {
+        match self.rules() {
+            Some(rules) => Some(rules.allowed(design, item, setting.spec.name)?.kind),
+            None => Some(setting.spec.kind),
+        }
+    }
+
+    /// The parts and connections that have a setting to change.
+    pub fn adjustable(&self, design: &Design) -> Vec<Item> {
+        let mut items = placing::items(design);
+        items.retain(|&item| {
+            design
+                .settings(item)
+                .iter()
+                .any(|one| self.range(design, item, one).is_some())
+        });
+        items
+    }
+
+    /// Whether an edit would be accepted.
+    pub fn allows(&self, design: &Design, edit: &Edit) -> bool {
+        self.apply(design, edit).is_ok()
+    }
+
+    /// The design after an edit, and the part that it adds.
+    pub(super) fn apply(
+        &self,
+        design: &Design,
+        edit: &Edit,
+    ) -> Result<(Design, Option<usize>), Box<dyn Error>> {
+        let rewired = |after| match self.rules() {
+            Some(rules) => rules.conform(design, after),
+            None => Ok(after),
+        };
+        let edited = match *edit {
+            Edit::Add(kind, place) => {
+                let (edited, part) = match (self.rules(), place) {
+                    (Some(rules), Some(place)) => rules.insert(design, kind, place)?,
+                    (Some(rules), None) => rules.add(design, kind)?,
+                    (None, Some(place)) => design.insert(kind, place)?,
+                    (None, None) => design.add(kind)?,
+                };
+                return Ok((edited, Some(part)));
+            }
+            Edit::Set(item, name, ref text) => design.set(item, name, text)?,
+            Edit::Rename(part, ref name) => design.rename(part, name)?,
+            Edit::Retitle(ref title) => design.retitle(title)?,
+            Edit::Remove(Item::Part(part)) => match self.rules() {
+                Some(rules) => rules.remove(design, part)?,
+                None => design.remove(part)?,
+            },
+            Edit::Remove(Item::Connection(connection)) => rewired(design.disconnect(connection)?)?,
+            Edit::Connect(from, to) => rewired(design.connect(from, to)?)?,
+        };
+        if let Some(rules) = self.rules() {
+            rules.check(&edited)?;
+        }
+        Ok((edited, None))
+    }
+}

@@ -1,0 +1,92 @@
+//! Settings, and the differences between two designs, in words.
+
+use faultline_design::{Design, Item, Part};
+use faultline_systems::text::listed;
+use faultline_systems::{ParamKind, ParamSpec, Value};
+
+use super::placing::same_item;
+
+/// A setting's value with its unit, or the label of its choice.
+pub fn value_text(spec: &ParamSpec, value: Value) -> String {
+    match (value, spec.kind) {
+        (Value::Bool(true), _) => "on".to_owned(),
+        (Value::Bool(false), _) => "off".to_owned(),
+        (Value::Choice(chosen), ParamKind::Choice { options, .. }) => {
+            let option = options.iter().find(|option| option.0 == chosen);
+            option.map_or(chosen, |option| option.1).to_owned()
+        }
+        _ if matches!(spec.unit, "" | "%") => number_text(value) + spec.unit,
+        _ => format!("{value} {}", spec.unit),
+    }
+}
+
+/// A number, or a time with a space before its unit.
+pub fn number_text(value: Value) -> String {
+    let mut text = value.to_string();
+    if let Some(unit) = text.find(char::is_alphabetic) {
+        text.insert(unit, ' ');
+    }
+    text
+}
+
+/// Such as "Instances set to 3".
+pub(super) fn setting_text(spec: &ParamSpec, value: Value) -> String {
+    // Such a label begins a sentence, which its value completes.
+    let link = if spec.label.ends_with(" when") {
+        ""
+    } else {
+        " set to"
+    };
+    format!("{}{link} {}", spec.label, value_text(spec, value))
+}
+
+/// The labels of the parts that one design has and another lacks.
+pub(super) fn only_in(one: &Design, other: &Design) -> Vec<String> {
+    let parts = one.parts.iter();
+    parts
+        .filter(|part| other.find(&part.name).is_none())
+        .map(Part::label)
+        .collect()
+}
+
+/// Where an item got its settings: a new part copies the first of its kind, and a connection keeps
+/// its own when a new part is put at its far end.
+fn predecessor(new: &Design, item: Item, old: &Design) -> Option<Item> {
+    same_item(new, item, old).or_else(|| {
+        let index = match item {
+            Item::Part(part) => return old.parts_of(new.parts[part].kind).next().map(Item::Part),
+            Item::Connection(index) => index,
+        };
+        let from = new.connections[index].from;
+        let before = old.next(old.find(&new.parts[from].name)?)?;
+        (new.next(from) == Some(index)).then_some(Item::Connection(before))
+    })
+}
+
+impl super::Studio {
+    /// What has been done to an earlier design, a line for each part or connection.
+    pub fn changes_from(&self, old: &Design) -> Vec<String> {
+        let new = &self.design;
+        let parts = [("Added", only_in(new, old)), ("Removed", only_in(old, new))]
+            .into_iter()
+            .filter(|(_, labels)| !labels.is_empty())
+            .map(|(verb, labels)| format!("{verb} {}.", listed(labels, "and")));
+        let settings = new.items().filter_map(|item: Item| {
+            let before = predecessor(new, item, old).map(|item| old.values(item));
+            let mut settings = new.settings(item);
+            settings.retain(|one| {
+                let is_same = match before {
+                    Some(values) => values.iter().any(|pair| pair == (one.spec, one.value)),
+                    None => one.value == one.spec.kind.default_value(),
+                };
+                !is_same && self.rules.range(new, item, one).is_some()
+            });
+            let texts: Vec<_> = settings
+                .iter()
+                .map(|one| setting_text(one.spec, one.value))
+                .collect();
+            (!texts.is_empty()).then(|| format!("{}: {}.", new.label(item), texts.join("; ")))
+        });
+        parts.chain(settings).collect()
+    }
+}

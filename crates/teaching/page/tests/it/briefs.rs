@@ -1,0 +1,218 @@
+//! Design briefs, on two of the course's own.
+
+use std::rc::Rc;
+
+use faultline_briefs::Outcome;
+use faultline_design::{Design, Item, Kind};
+use faultline_goals::Mark;
+use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
+use faultline_page::goal::{Author, GoalMessage, Records as _};
+use faultline_page::studio::{Edit, StudioMessage};
+use faultline_sharing::Address;
+use faultline_storage::results::GoalResult;
+use faultline_storage::studio;
+
+use crate::support::{Device, Tab, assert_says, opening};
+
+const SLUG: &str = "81-launch-day";
+const LAUNCH: &str = "#/81-launch-day?step=design";
+
+/// With less motion, nothing plays by itself.
+fn open_on(device: &Rc<Device>, address: &str) -> Tab {
+    let mut tab = Tab::start(opening(address, device), device.clone(), true);
+    tab.rest();
+    tab
+}
+
+fn open(address: &str) -> Tab {
+    open_on(&Rc::default(), address)
+}
+
+impl Tab {
+    fn brief(&self) -> &ActiveBrief {
+        self.active_brief().expect("no brief has the stage")
+    }
+
+    fn design(&self) -> Design {
+        self.brief().studio().design().clone()
+    }
+
+    fn shop(&self) -> Item {
+        Item::Part(self.design().find("Shop").unwrap())
+    }
+
+    fn scale_to(&mut self, instances: u32) -> &mut Self {
+        if self.design().parts_of(Kind::Balancer).next().is_none() {
+            self.send(Edit::Add(Kind::Balancer, None));
+        }
+        self.send(Edit::Set(self.shop(), "instances", instances.to_string()))
+    }
+
+    fn test_design(&mut self) -> Outcome {
+        self.press("Enter").rest().brief().report().unwrap().outcome
+    }
+
+    fn ticks(&self) -> usize {
+        let lines = self.brief().checklist();
+        let (_budget, promises) = lines.split_last().unwrap();
+        promises
+            .iter()
+            .filter(|line| line.mark == Mark::Met)
+            .count()
+    }
+}
+
+#[test]
+fn a_beginner_wins_the_first_brief_by_following_its_prompts() {
+    let mut tab = open(LAUNCH);
+    for _ in 0..10 {
+        let Some((words, pointer)) = tab.brief().prompt() else {
+            break;
+        };
+        assert!(tab.announcement().contains(words), "{words}");
+        match pointer {
+            Pointer::Item(item) => tab.send(StudioMessage::Select(Some(item))),
+            Pointer::Add(kind) => tab.send(Edit::Add(kind, None)),
+            Pointer::Setting(name) => tab.send(Edit::Set(tab.shop(), name, "3".into())),
+            Pointer::Test => tab.press("Enter").rest(),
+        };
+    }
+    assert!(tab.brief().is_won());
+    assert!(tab.device.result(SLUG, "design").unwrap().is_solved());
+    tab.press("Enter").rest();
+    assert_eq!(tab.session().step_id(), "debrief");
+    assert!(tab.active_brief().is_none());
+}
+
+#[test]
+fn only_what_the_brief_allows_can_be_done() {
+    let mut tab = open(LAUNCH);
+    let (starter, shop) = (tab.design(), tab.shop());
+    assert_eq!(tab.brief().studio().rules().kinds(), [Kind::Balancer]);
+    assert_eq!(tab.brief().studio().rules().adjustable(&starter), [shop]);
+    tab.send(Edit::Set(shop, "service_time", "1ms".into()));
+    assert!(tab.state.status().invalid_parameter().is_some());
+    for edit in [Edit::Add(Kind::Limiter, None), Edit::Remove(shop)] {
+        assert_ne!(tab.send(edit).refusal(), "");
+    }
+    tab.press("2 e b 5");
+    assert_eq!(tab.state.panels().open(), None);
+    assert_eq!(tab.brief().studio().dialog(), None);
+    assert_eq!((tab.design(), tab.session().pane_count()), (starter, 1));
+}
+
+#[test]
+fn an_edit_cancels_the_test_and_takes_the_ticks_away() {
+    let mut tab = open(LAUNCH);
+    assert!(matches!(tab.test_design(), Outcome::Broken(_)));
+    assert_eq!(tab.ticks(), 0);
+    tab.scale_to(2).press("Enter");
+    assert!(tab.brief().progress().is_some());
+    assert_eq!(tab.scale_to(3).rest().brief().report(), None);
+    assert_eq!(tab.test_design(), Outcome::Won);
+    assert!(tab.ticks() > 0);
+    assert_eq!(tab.scale_to(2).ticks(), 0);
+    assert!(tab.press("z").brief().is_won());
+    tab.press("z z z z z");
+    assert_eq!(&tab.design(), tab.brief().brief().starter());
+}
+
+#[test]
+fn a_failure_is_replayed_and_its_request_can_be_followed_from_anywhere() {
+    let mut tab = open("#/86-missing-orders?step=design");
+    assert!(matches!(tab.test_design(), Outcome::Broken(_)));
+    assert_says(tab.announcement(), "broke the promise");
+    assert_says(tab.brief().caption(), "failed");
+    assert!(!tab.commands().is_empty() && !tab.brief().can_undo());
+    tab.seek(0).send(BriefMessage::FollowFailure).rest();
+    assert!(tab.brief().studio().following().unwrap().report().is_some());
+}
+
+#[test]
+fn the_design_outlasts_a_reload_leaving_and_starting_again() {
+    let mut tab = open(LAUNCH);
+    let own = tab.scale_to(2).design();
+    for address in [&tab.address, LAUNCH] {
+        let again = open_on(&tab.device, address);
+        assert_eq!(again.design(), own);
+        assert_eq!(again.brief().author(), Author::Learner);
+    }
+    assert_eq!(tab.go_on().press("Backspace").rest().design(), own);
+    assert_eq!(tab.device.result(SLUG, "design"), Some(GoalResult::Skipped));
+    assert_ne!(tab.send(GoalMessage::Restart).design(), own);
+    tab.press("z");
+    assert_eq!(open_on(&tab.device, LAUNCH).design(), own);
+    assert_eq!(studio::list(&*tab.device), []);
+}
+
+#[test]
+fn an_earlier_win_is_listed_and_can_be_restored() {
+    let mut tab = open(LAUNCH);
+    assert_eq!(tab.scale_to(4).test_design(), Outcome::Won);
+    assert_says(tab.brief().invitation().unwrap(), "cheaper");
+    let first = tab.design();
+    let mut tab = open_on(&tab.device, LAUNCH);
+    assert_eq!(tab.scale_to(3).test_design(), Outcome::Won);
+    let rows = tab.brief().scores();
+    let names: Vec<_> = rows.iter().map(|row| &*row.name).collect();
+    assert_eq!(names, ["This design", "Par", "Attempt 1"]);
+    assert_eq!(tab.send(BriefMessage::Restore(0)).rest().design(), first);
+    assert_eq!(tab.brief().scores()[0].figures, rows[2].figures);
+}
+
+#[test]
+fn a_link_proves_its_result_and_leaves_the_readers_work_alone() {
+    let mut author = open(LAUNCH);
+    author.scale_to(3).test_design();
+    let link = author.device.solution(SLUG, "design").unwrap();
+    let mut reader = open(LAUNCH);
+    let own = reader.scale_to(2).design();
+    let mut tab = open_on(&reader.device, &link);
+    assert_eq!(tab.brief().scores(), author.brief().scores());
+    assert_says(tab.announcement(), "shared in a link");
+    tab.scale_to(4).test_design();
+    assert_eq!(tab.device.result(SLUG, "design"), None);
+    assert_eq!(open_on(&tab.device, LAUNCH).design(), own);
+    assert_eq!(tab.send(GoalMessage::Restart).press("z").design(), own);
+}
+
+#[test]
+fn a_link_with_other_physics_is_refused() {
+    let tab = open(LAUNCH);
+    let design = tab.design().set(tab.shop(), "service_time", "1ms").unwrap();
+    let link = Address::of_run(&tab.brief().brief().run(&design), false).unwrap();
+    let tab = open(&link.to_string());
+    assert_eq!(tab.brief().report().unwrap().outcome, Outcome::Refused);
+}
+
+#[test]
+fn show_me_earns_no_credit_even_after_a_reload() {
+    let mut tab = open(LAUNCH);
+    assert_says(tab.press("h").announcement(), "Hint: ");
+    assert_says(
+        tab.press("d").rest().announcement(),
+        "That is one solution.",
+    );
+    let changes = tab
+        .brief()
+        .studio()
+        .changes_from(tab.brief().brief().starter());
+    assert_says(changes.join(" "), "Shop: Instances set to");
+    let mut tab = open_on(&tab.device, &tab.address);
+    assert_eq!(tab.scale_to(4).test_design(), Outcome::Won);
+    assert_eq!(tab.device.result(SLUG, "design"), Some(GoalResult::Shown));
+    tab.send(BriefMessage::ReturnToOwn)
+        .scale_to(3)
+        .test_design();
+    assert!(tab.device.result(SLUG, "design").unwrap().is_solved());
+}
+
+#[test]
+fn a_remote_control_tests_shows_the_solution_and_goes_on() {
+    let mut tab = open(LAUNCH);
+    tab.press("f").rest();
+    assert!(tab.press("PageDown").rest().brief().failure().is_some());
+    assert!(tab.press("PageDown").rest().brief().is_won());
+    assert_eq!(tab.press("PageDown").rest().session().step_id(), "debrief");
+    assert_eq!(tab.device.result(SLUG, "design"), None);
+}

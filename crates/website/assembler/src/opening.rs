@@ -1,0 +1,96 @@
+//! A lesson's opening step without the program: stills, which `static/page/still.js` shows until the
+//! page is live, and a card for chats.
+//!
+//! A still has the page's very first frame, so that the run simply begins to move. The page's state
+//! machine is not asked for that frame, because every edit to it would then empty the cache of
+//! tapes. A browser test compares the two instead.
+
+mod card;
+mod drawing;
+mod outline;
+mod palette;
+mod png;
+mod raster;
+mod still;
+
+use faultline_compiler::{Selection, arrange_options, incident_of, sweeps_of};
+use faultline_curriculum::{Course, Lesson};
+use faultline_run::Engine;
+use faultline_session::Session;
+use serde::Serialize;
+
+/// The events that a run may take to reach its opening, as for any step.
+const MAX_EVENTS: u64 = 20_000_000;
+
+/// What follows the slug in the names of its files. With reduced motion, there is no lead-in.
+pub(crate) const SUFFIXES: [&str; 5] = [
+    ".card.png",
+    ".wide-calm.still.json",
+    ".narrow-calm.still.json",
+    ".wide.still.json",
+    ".narrow.still.json",
+];
+
+/// All that those files are made from.
+#[derive(Serialize)]
+pub(crate) struct Opening {
+    /// With its options as they are shown.
+    lesson: Lesson,
+    /// Without the *Go deeper* part.
+    step_count: usize,
+    is_incident: bool,
+    shows_sweep: bool,
+}
+
+impl Opening {
+    pub fn new(selection: &Selection, course: &Course, lesson: &Lesson) -> Self {
+        let (sources, mut shown) = (selection.files(), lesson.clone());
+        arrange_options(sources, &mut shown);
+        let main_part = selection.roadmap(course).main_part(&lesson.slug);
+        let is_first = |id: &str| lesson.steps.first().is_some_and(|step| step.id == id);
+        Self {
+            lesson: shown,
+            step_count: main_part.map_or(lesson.steps.len(), |part| part.steps),
+            is_incident: incident_of(sources, lesson).is_some(),
+            shows_sweep: (sweeps_of(sources, lesson).iter()).any(|sweep| is_first(&sweep.step)),
+        }
+    }
+
+    /// In the order of [`SUFFIXES`]. If the run fails, the stills are `null`, and lint says why.
+    pub fn files(&self, engine: &dyn Engine) -> [Vec<u8>; 5] {
+        let mut session = self.session(engine);
+        let card = card::png(self, session.as_ref());
+        let stills = |session: Option<&Session>, is_leading_in| {
+            [drawing::WIDE, drawing::NARROW].map(|sizes| {
+                let still = session.and_then(|run| still::of(self, run, is_leading_in, sizes));
+                still.unwrap_or_default().to_string().into_bytes()
+            })
+        };
+        let [wide_calm, narrow_calm] = stills(session.as_ref(), false);
+        let lead_in = session.as_ref().and_then(Session::lead_in);
+        if let (Some(session), Some((from, _))) = (&mut session, lead_in) {
+            session.seek(from, MAX_EVENTS);
+        }
+        let [wide, narrow] = stills(session.as_ref(), lead_in.is_some());
+        [card, wide_calm, narrow_calm, wide, narrow]
+    }
+
+    fn session(&self, engine: &dyn Engine) -> Option<Session> {
+        let course = Course::of(self.lesson.clone());
+        let mut session = Session::open(&course, self.lesson.opening.clone()).ok()?;
+        if let Some(request) = session.wanted_recording() {
+            session.play(engine.record(&request).ok()?).ok()?;
+        }
+        session.settle(MAX_EVENTS).reached.then_some(session)
+    }
+}
+
+/// Each lesson's slug, title and description, from which `faultline_site` makes its own page.
+pub(crate) fn pages(course: &Course) -> (String, Vec<u8>) {
+    let page = |lesson: &Lesson| {
+        let description = format!("{} {}", lesson.subtitle, lesson.promise);
+        serde_json::json!([lesson.slug, lesson.title, description.trim()])
+    };
+    let pages: serde_json::Value = course.lessons.iter().map(page).collect();
+    ("pages.json".to_owned(), pages.to_string().into_bytes())
+}

@@ -1,0 +1,88 @@
+//! The picture that a chat shows beside a link to a lesson. Chats do not accept SVG.
+
+use faultline_compiler::screens::views;
+use faultline_session::Session;
+use faultline_view::display::{Anchor, DisplayList, Family, Geometry, Point, Size, Text, Weight};
+use faultline_view::mechanism::CONTROLS;
+use faultline_view::theme::Theme;
+use faultline_view::{Tone, measure};
+
+use super::raster::Raster;
+use super::{Opening, drawing, outline, png};
+
+/// The size that Open Graph's readers expect.
+const PIXELS: (usize, usize) = (1200, 630);
+const MARGIN: f32 = 40.0;
+/// A card is shown small, so a small stage is magnified.
+const STAGE: Size = Size::new(800.0, 340.0);
+const STAGE_TOP: f32 = 138.0;
+
+/// The lesson's title and question, above the stage of its first step.
+pub fn png(opening: &Opening, session: Option<&Session>) -> Vec<u8> {
+    let (lesson, mut list) = (&opening.lesson, DisplayList::new());
+    let width = PIXELS.0 as f32 - 2.0 * MARGIN;
+    for (words, baseline, size, weight, tone) in [
+        (&lesson.title, 70.0, 46.0_f32, Weight::Strong, Tone::Ink),
+        (&lesson.subtitle, 112.0, 28.0, Weight::Regular, Tone::Muted),
+    ] {
+        // The chat repeats these words, so none are better than some of their letters.
+        if !outline::has_letters_for(words) {
+            continue;
+        }
+        let text = Text {
+            content: list.add_str(words),
+            at: Point::new(MARGIN, baseline),
+            anchor: Anchor::Start,
+            size: size.min(width / measure::width(words, 1.0, weight, Family::Sans)),
+            weight,
+            family: Family::Sans,
+            halo: false,
+            on: None,
+        };
+        list.text_span(text, tone.into());
+    }
+    if let Some(session) = session {
+        let (views, mut focus) = (views(session), drawing::focus(opening, session));
+        focus.hint = "";
+        focus.hidden.push(CONTROLS.to_owned());
+        let shown = drawing::shown(opening, session, &views[0], STAGE, false);
+        let stage = drawing::paint(session, &views, STAGE, shown, &focus);
+        list.add_list(
+            &stage,
+            Point::new(MARGIN, STAGE_TOP),
+            width / STAGE.width,
+            0.0,
+        );
+    }
+    png::encode(&rasterise(&list, &Theme::LIGHT))
+}
+
+fn rasterise(list: &DisplayList, theme: &Theme) -> Raster {
+    let mut raster = Raster::new(PIXELS, theme.paper);
+    for shape in list.shapes() {
+        let paths = outline::paths(list, &shape.geometry);
+        if let Some(fill) = shape.fill {
+            let mut colour = theme.graphic(fill.tone);
+            if let Geometry::Text(text) = shape.geometry {
+                colour = theme.letters(fill.tone, text.on);
+                if text.halo {
+                    raster.fill(
+                        &outline::stroked(&paths, text.halo_width(), &[]),
+                        theme.paper,
+                        1.0,
+                    );
+                }
+            }
+            raster.fill(&paths, colour, fill.opacity);
+        }
+        if let Some(stroke) = shape.stroke {
+            let band = outline::stroked(&paths, stroke.width, stroke.dash.pattern());
+            raster.fill(
+                &band,
+                theme.graphic(stroke.paint.tone),
+                stroke.paint.opacity,
+            );
+        }
+    }
+    raster
+}

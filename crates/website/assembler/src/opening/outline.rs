@@ -1,0 +1,189 @@
+//! Shapes, letters and strokes as polygons.
+
+use faultline_view::display::{DisplayList, Geometry, Point, Rect, Text, Weight, arrow_corners};
+use faultline_view::measure;
+use ttf_parser::{Face, OutlineBuilder};
+
+/// Straight lines through points. A closed path ends where it began.
+pub type Path = Vec<Point>;
+
+/// The lines into which a curve of a letter is cut.
+const CURVE_STEPS: u8 = 4;
+
+pub fn paths(list: &DisplayList, geometry: &Geometry) -> Vec<Path> {
+    let pairs = |span| list.points(span).as_chunks::<2>().0.iter();
+    match *geometry {
+        Geometry::Segments { points } => pairs(points).map(|ends| ends.to_vec()).collect(),
+        Geometry::Polyline {
+            points,
+            closed: false,
+        } => vec![list.points(points).to_vec()],
+        Geometry::Polyline { points, .. } => vec![closed(list.points(points).iter().copied())],
+        Geometry::Circles { centers, radius } => {
+            let circle = |center: &Point| closed(arc(*center, radius, 0.0, 1.0));
+            list.points(centers).iter().map(circle).collect()
+        }
+        Geometry::Rect { rect, radius } => vec![rounded(rect, radius)],
+        Geometry::Sectors {
+            center,
+            inner,
+            outer,
+            spans,
+        } => {
+            let sector = |&Point { x: from, y: to }: &Point| {
+                closed(arc(center, outer, from, to).chain(arc(center, inner, to, from)))
+            };
+            list.points(spans).iter().map(sector).collect()
+        }
+        Geometry::Arrows { heads, length } => pairs(heads)
+            .map(|[tip, along]| closed(arrow_corners(*tip, *along, length)))
+            .collect(),
+        Geometry::Text(text) => letters(list, &text),
+    }
+}
+
+fn closed(points: impl IntoIterator<Item = Point>) -> Path {
+    let mut path = Path::from_iter(points);
+    path.extend(path.first().copied());
+    path
+}
+
+/// `from` and `to` are in turns, clockwise from the top.
+fn arc(center: Point, radius: f32, from: f32, to: f32) -> impl Iterator<Item = Point> {
+    // So many chords stay within a twentieth of a pixel of the arc.
+    let chords = ((to - from).abs() * 10.0 * radius.sqrt()).ceil().max(1.0);
+    (0..=chords as u16)
+        .map(move |index| center.at_turn(radius, from + (to - from) * f32::from(index) / chords))
+}
+
+fn rounded(rect: Rect, radius: f32) -> Path {
+    let radius = radius.min(rect.width.min(rect.height) / 2.0);
+    let inner = rect.inset(radius, radius);
+    let corners = [
+        (inner.right(), inner.y, 0.0),
+        (inner.right(), inner.bottom(), 0.25),
+        (inner.x, inner.bottom(), 0.5),
+        (inner.x, inner.y, 0.75),
+    ];
+    let corner = |(x, y, turn): (f32, f32, f32)| arc(Point::new(x, y), radius, turn, turn + 0.25);
+    closed(corners.into_iter().flat_map(corner))
+}
+
+/// What a pen covers, with flat ends and round joins. All of it is clockwise, so overlaps add up.
+pub fn stroked(paths: &[Path], width: f32, dashes: &[f32]) -> Vec<Path> {
+    let mut pieces = Vec::new();
+    for path in paths
+        .iter()
+        .flat_map(|path| dashed(path, dashes, width.max(1.0)))
+    {
+        for (index, (from, to)) in path.iter().zip(path.iter().skip(1)).enumerate() {
+            if index > 0 || path.last() == Some(from) {
+                pieces.push(arc(*from, width / 2.0, 0.0, 1.0).collect());
+            }
+            let scale = width / 2.0 / from.distance(*to).max(f32::EPSILON);
+            let (dx, dy) = ((to.y - from.y) * scale, (from.x - to.x) * scale);
+            pieces.push(vec![
+                from.moved(dx, dy),
+                to.moved(dx, dy),
+                to.moved(-dx, -dy),
+                from.moved(-dx, -dy),
+            ]);
+        }
+    }
+    pieces
+}
+
+fn dashed(path: &[Point], pattern: &[f32], unit: f32) -> Vec<Path> {
+    let mut lengths = pattern.iter().cycle();
+    let mut next_length = || lengths.next().map_or(f32::INFINITY, |length| length * unit);
+    let (mut pieces, mut piece, mut cut_at) = (Vec::new(), Path::new(), next_length());
+    for (from, to) in path.iter().zip(path.iter().skip(1)) {
+        piece.push(*from);
+        let length = from.distance(*to);
+        // A lesson's own drawing may reach absurdly far beyond the picture.
+        while cut_at < length.min(1e4) {
+            let cut = from.toward(*to, cut_at / length);
+            piece.push(cut);
+            pieces.push(std::mem::replace(&mut piece, vec![cut]));
+            cut_at += next_length();
+        }
+        cut_at = (cut_at - length).max(0.0);
+    }
+    piece.extend(path.last());
+    pieces.into_iter().chain([piece]).step_by(2).collect()
+}
+
+fn font(weight: Weight) -> Face<'static> {
+    let file: &[u8] = match weight {
+        Weight::Regular => include_bytes!("../../../../simulator/view/fonts/arimo-regular.ttf"),
+        Weight::Strong => include_bytes!("../../../../simulator/view/fonts/arimo-bold.ttf"),
+    };
+    Face::parse(file, 0).expect("the stage's font is well formed")
+}
+
+pub fn has_letters_for(words: &str) -> bool {
+    let font = font(Weight::Regular);
+    words
+        .chars()
+        .all(|letter| font.glyph_index(letter).is_some())
+}
+
+fn letters(list: &DisplayList, text: &Text) -> Vec<Path> {
+    let font = font(text.weight);
+    let mut pen = Pen {
+        origin: Point::new(list.text_bounds(text).x, text.at.y),
+        scale: text.size / f32::from(font.units_per_em()),
+        paths: Vec::new(),
+        path: Path::new(),
+    };
+    for letter in list.str(text.content).chars() {
+        if let Some(glyph) = font.glyph_index(letter) {
+            font.outline_glyph(glyph, &mut pen);
+        }
+        pen.origin.x += measure::width(&letter.to_string(), text.size, text.weight, text.family);
+    }
+    pen.paths
+}
+
+/// Collects the contours of glyphs.
+struct Pen {
+    origin: Point,
+    scale: f32,
+    paths: Vec<Path>,
+    path: Path,
+}
+
+impl Pen {
+    fn place(&self, x: f32, y: f32) -> Point {
+        self.origin.moved(x * self.scale, -y * self.scale)
+    }
+}
+
+impl OutlineBuilder for Pen {
+    fn move_to(&mut self, x: f32, y: f32) {
+        self.line_to(x, y);
+    }
+
+    fn line_to(&mut self, x: f32, y: f32) {
+        self.path.push(self.place(x, y));
+    }
+
+    fn quad_to(&mut self, control_x: f32, control_y: f32, x: f32, y: f32) {
+        let (control, to) = (self.place(control_x, control_y), self.place(x, y));
+        let from = self.path.last().copied().unwrap_or(control);
+        self.path.extend((1..=CURVE_STEPS).map(|step| {
+            let part = f32::from(step) / f32::from(CURVE_STEPS);
+            from.toward(control, part)
+                .toward(control.toward(to, part), part)
+        }));
+    }
+
+    /// TrueType has no cubic curves.
+    fn curve_to(&mut self, _: f32, _: f32, _: f32, _: f32, x: f32, y: f32) {
+        self.line_to(x, y);
+    }
+
+    fn close(&mut self) {
+        self.paths.push(closed(self.path.drain(..)));
+    }
+}

@@ -1,0 +1,91 @@
+//! A lesson's own page. A chat sees no fragment, so `#/SLUG` alone would get the home page's preview.
+//!
+//! It is the home page under another title. It lies beside that, so every relative address holds for
+//! both, and `static/page/address.js` can change from one to the other without loading anything.
+
+use crate::title::{self, escaped};
+use crate::{Files, SiteAddress, between};
+
+/// The site assembler's list of each lesson's slug, title and description.
+const LIST: &str = "course/pages.json";
+/// What precedes the slugs of these lessons in every such page, and in `index.html`.
+const SLUGS: &str = "name=\"lessons\" content=\"";
+const CARD: &str = ".card.png";
+
+pub struct LessonPage {
+    slug: String,
+    title: String,
+    description: String,
+}
+
+/// A site's lessons, which this also names in its home page. An older page has no place for them.
+pub fn announce(home: &mut String, files: &Files) -> Vec<LessonPage> {
+    let (Some(place), Some(list)) = (between(home, SLUGS, "\""), files.get(LIST)) else {
+        return Vec::new();
+    };
+    let list: Vec<[String; 3]> = serde_json::from_slice(list).unwrap_or_default();
+    let slugs: Vec<_> = list.iter().map(|[slug, ..]| escaped(slug)).collect();
+    home.replace_range(place, &slugs.join(" "));
+    let page = |[slug, title, description]: [String; 3]| LessonPage {
+        slug,
+        title,
+        description,
+    };
+    list.into_iter().map(page).collect()
+}
+
+/// Takes them out of a home page that may get another course.
+pub fn forget(home: &mut String) {
+    if let Some(place) = between(home, SLUGS, "\"") {
+        home.drain(place);
+    }
+}
+
+/// Whether a file of a site is such a page.
+pub fn is_page(name: &str) -> bool {
+    name != crate::INDEX && name.ends_with(".html") && !name.contains('/')
+}
+
+/// Whether it is the picture that such a page offers to chats.
+pub fn is_card(name: &str) -> bool {
+    name.ends_with(CARD)
+}
+
+impl LessonPage {
+    /// Its name and content, given the home page and the version's folder.
+    pub fn file(
+        &self,
+        home: &str,
+        folder: &str,
+        address: Option<&SiteAddress>,
+    ) -> (String, Vec<u8>) {
+        let name = format!("{}.html", self.slug);
+        let [slug, title, description] =
+            [&self.slug, &self.title, &self.description].map(|text| escaped(text));
+        let site = between(home, "<title>", "</title>").map_or("", |place| &home[place]);
+        let root = escaped(address.map_or("", SiteAddress::as_str));
+        let mut head = String::new();
+        for (property, content) in [
+            ("type", "website"),
+            ("site_name", site),
+            ("title", &title),
+            ("description", &description),
+            ("image", &format!("{root}{folder}/course/{slug}{CARD}")),
+        ] {
+            head += &format!("<meta property=\"og:{property}\" content=\"{content}\">\n");
+        }
+        head += "<meta name=\"twitter:card\" content=\"summary_large_image\">\n</head>";
+
+        let mut html = home.to_owned();
+        title::replace(&mut html, title::TITLES, &title);
+        title::replace(&mut html, title::DESCRIPTIONS, &description);
+        let mut html = html
+            .replacen("</title>", &format!(" \u{b7} {site}</title>"), 1)
+            .replacen("href=\"read/\"", &format!("href=\"read/{slug}/\""), 1)
+            .replacen("</head>", &head, 1);
+        if let Some(address) = address {
+            html = address.with_canonical(&name, &html);
+        }
+        (name, html.into_bytes())
+    }
+}

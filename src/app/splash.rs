@@ -1,0 +1,34 @@
+//! The words of index.html, which stay until the first page can take their place.
+
+use std::cell::RefCell;
+
+use web_sys::Element;
+
+use super::dom;
+
+thread_local! {
+    static SPLASH: RefCell<Option<Element>> = const { RefCell::new(None) };
+}
+
+/// Yew empties the element that it mounts in, but the first page is ready only some tasks later.
+pub fn keep_during(mount: impl FnOnce()) {
+    let splash = dom::document().get_element_by_id("starting");
+    let parent = splash.as_ref().and_then(|splash| splash.parent_node());
+    mount();
+    if let (Some(splash), Some(parent)) = (&splash, parent) {
+        let _ = parent.append_child(splash);
+    }
+    SPLASH.set(splash);
+}
+
+/// Whether the first page has yet to come.
+pub fn is_shown() -> bool {
+    SPLASH.with_borrow(Option::is_some)
+}
+
+/// Call this from `view`: the browser may paint before Yew gets to `rendered`.
+pub fn dismiss() {
+    if let Some(splash) = SPLASH.take() {
+        splash.remove();
+    }
+}

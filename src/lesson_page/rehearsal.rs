@@ -1,0 +1,57 @@
+//! [Warms up](warm_up) the markup of the first lesson that is opened.
+
+use faultline_page::Effect;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use super::view::PageView;
+use super::{LessonPage, Msg, OpenLesson};
+use crate::app::warm_up;
+use crate::workspace::marks;
+
+/// Each draws a part of the page, and gives what of it may be built outside the page.
+const PARTS: [fn(&PageView) -> Html; 4] = [
+    |page| page.top(),
+    |page| page.sentence(),
+    |page| {
+        drop(page.stage());
+        marks::content(&page.workspace)
+    },
+    |page| {
+        drop(page.page());
+        Html::default()
+    },
+];
+
+/// A lesson that has yet to be shown. It gets no message or frame, and its first effects wait, so
+/// it begins exactly as it would without this.
+pub(super) struct Rehearsal {
+    pub lesson: OpenLesson,
+    pub effects: Vec<Effect>,
+}
+
+impl LessonPage {
+    /// Draws the part of this index unseen or, after the last, shows the lesson. Returns whether the
+    /// page is to be drawn again.
+    pub(super) fn rehearse(&mut self, ctx: &Context<Self>, index: usize) -> bool {
+        if let (Some(Rehearsal { lesson, .. }), Some(part)) = (&self.rehearsal, PARTS.get(index)) {
+            let state = lesson.state.borrow();
+            let markup = part(&PageView::new(
+                self,
+                ctx,
+                &state,
+                self.workspace(ctx, lesson),
+            ));
+            let link = ctx.link().clone();
+            spawn_local(async move {
+                warm_up::markup(markup).await;
+                link.send_message(Msg::Rehearse(index + 1));
+            });
+            return false;
+        }
+        if let Some(Rehearsal { lesson, effects }) = self.rehearsal.take() {
+            self.show(ctx, &lesson, effects);
+        }
+        true
+    }
+}

@@ -1,0 +1,158 @@
+//! A design brief: the studio's board and inspector, with the promises and the test around them.
+
+mod card;
+mod sentence;
+
+use std::rc::Rc;
+
+use faultline_page::Message;
+use faultline_page::brief::{ActiveBrief, LessonBriefs};
+use faultline_page::goal::GoalMessage;
+use faultline_run::Run;
+use faultline_sharing::Address;
+use futures_util::future::join3;
+use yew::prelude::*;
+
+use super::screen::StudioView;
+use super::sender::Sender;
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+use crate::app::storage::Local;
+use crate::content::{Unloaded, load_style};
+use crate::lesson_page::goal;
+use crate::lesson_page::top::{home_link, more_menu};
+use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
+use crate::workspace::door::Door;
+use crate::workspace::keys::Press;
+
+pub async fn load(slug: &'static str) -> Result<LoadedActivity, Unloaded> {
+    let (goals, shared, own) = join3(
+        goal::load::fetch(Some(slug)),
+        super::load_styles(),
+        load_style("studio/brief.css"),
+    )
+    .await;
+    shared.and(own)?;
+    Ok(LoadedActivity {
+        activity: Box::new(LessonBriefs::new(goals?, Rc::new(Local))),
+        draw,
+    })
+}
+
+fn draw(page: &PageView) -> Option<Screen> {
+    let briefs = page.state.activity().get::<LessonBriefs>()?;
+    let Some(active) = briefs.active() else {
+        let active = briefs.goals().active()?;
+        return Some(goal::screen::GoalView { page, active }.screen());
+    };
+    let editor = StudioView {
+        page,
+        studio: active.studio(),
+        sender: Sender(page.link.clone()),
+        pointer: active.prompt().map(|(_, pointer)| pointer),
+    };
+    Some(
+        BriefView {
+            page,
+            active,
+            editor,
+        }
+        .screen(),
+    )
+}
+
+/// One drawing of the brief that has the stage.
+struct BriefView<'a> {
+    page: &'a PageView<'a>,
+    active: &'a ActiveBrief,
+    editor: StudioView<'a>,
+}
+
+impl BriefView<'_> {
+    fn screen(&self) -> Screen {
+        let caption = el("p")
+            .id("run-caption")
+            .text(self.active.caption().to_owned());
+        let step = self.page.state.session().step_index();
+        let tools = el("div")
+            .class("studio-tools")
+            .child(self.editor.charts_button())
+            .child_some((!self.active.goal().is_challenge()).then(|| self.page.step_picker(step)));
+        Screen {
+            class: "lesson playground studio architect",
+            top: Some(self.top().into()),
+            stage: Some(self.editor.board().child(caption).into()),
+            card: self.card().into(),
+            ..self.editor.frame(self.sentence().into(), tools)
+        }
+    }
+
+    fn top(&self) -> El {
+        let (editor, lesson) = (&self.editor, self.page.state.lesson());
+        let title = el("div")
+            .class("title")
+            .id("title")
+            .child(el("h1").text(lesson.title.as_str()))
+            .child(
+                el("small")
+                    .class("wide-only")
+                    .text(lesson.subtitle.as_str()),
+            );
+        let undo = editor
+            .press("goal-undo", "Undo", Press::Undo)
+            .class("plain")
+            .state("aria-disabled", !self.active.can_undo());
+        let items = [
+            editor.press("redo", "Redo", Press::Redo),
+            self.goal_button(
+                "goal-again",
+                "Start this design again",
+                GoalMessage::Restart,
+            ),
+            editor.press("share", "Share", Press::Share),
+            self.studio_button(),
+            editor.download_button("").id("download-design"),
+            editor.panel_item("words", "In words", Door::Words),
+            editor.press("present", "Presenter mode (F)", Press::Present),
+            editor.press("help", "Help", Press::Help),
+        ];
+        let items = items.into_iter().chain(self.page.device_items());
+        el("header")
+            .class("top studio-top")
+            .child(home_link())
+            .child(title)
+            .child(el("span").class("space"))
+            .child(undo)
+            .child(
+                editor
+                    .press("share-run", "Share", Press::Share)
+                    .class("plain wide-only"),
+            )
+            .child(more_menu(
+                el("ul").children(items.map(|item| el("li").child(item))),
+            ))
+    }
+
+    /// Opens a copy of the design without the brief's rules. A link would be encoded at every redraw.
+    fn studio_button(&self) -> El {
+        let design = self.active.studio().design().clone();
+        let seed = self.active.goal().start.seed;
+        button_of("", "Open in the free studio")
+            .id("to-studio")
+            .on_click(Callback::from(move |_| {
+                let run = Run {
+                    params: vec![("design".to_owned(), design.to_toml())],
+                    ..Run::of_system("studio", seed)
+                };
+                if let Ok(address) = Address::of_run(&run, false) {
+                    dom::go(&address.to_string());
+                }
+            }))
+    }
+
+    fn goal_button(&self, id: &'static str, words: &'static str, message: GoalMessage) -> El {
+        button_of("", words)
+            .id(id)
+            .on_click(self.editor.sender.with(move |_| Message::Goal(message)))
+    }
+}

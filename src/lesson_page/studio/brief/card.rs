@@ -1,0 +1,163 @@
+//! Beside the board: the promises, and beneath them the terms, the scores or a part's settings.
+
+use faultline_exports::html::unbroken;
+use faultline_goals::{Line, Mark};
+use faultline_page::brief::{BriefMessage, Panel, ScoreRow};
+use faultline_page::goal::Author;
+use faultline_page::studio::StudioMessage;
+use faultline_sharing::Address;
+
+use super::BriefView;
+use crate::app::el::{El, button_of, el};
+use crate::content::LessonRef;
+use crate::lesson_page::goal::card::sign;
+use crate::lesson_page::studio::inspector::choices;
+
+impl BriefView<'_> {
+    pub(super) fn card(&self) -> El {
+        let active = self.active;
+        let detail = self.editor.detail().unwrap_or_else(|| {
+            let (name, content) = match active.panel() {
+                Some(Panel::Scores) => ("Scores", self.debrief()),
+                _ => (
+                    "The brief",
+                    self.terms()
+                        .child_some(self.adjustable())
+                        .child_some((!active.is_untouched()).then(|| self.task().class("muted"))),
+                ),
+            };
+            el("section")
+                .id("brief-panel")
+                .key(name)
+                .set("aria-label", name)
+                .set("tabindex", "0")
+                .flag("data-open", active.panel().is_some())
+                .child(content)
+                .into()
+        });
+        el("div")
+            .class("studio-side")
+            .child(self.promises())
+            .child(detail)
+    }
+
+    fn promises(&self) -> El {
+        let lines = self.active.checklist();
+        let line = |line: &Line| {
+            let standing = match line.mark {
+                Mark::Met => "Kept",
+                Mark::Holding => "Kept until the test stopped",
+                Mark::Missed => "Broken",
+                _ => "Not tested yet",
+            };
+            el("li")
+                .set("data-mark", line.mark.name())
+                .set("title", standing)
+                .child(sign(line.mark).set("aria-label", format!("{standing}:")))
+                .child(el("span").text(unbroken(&line.says)))
+                .child(el("b").text(unbroken(&line.shows)))
+        };
+        let is_busy = self.active.progress().is_some();
+        el("section")
+            .id("promises")
+            .set("aria-labelledby", "event")
+            .set_some("aria-busy", is_busy.then_some("true"))
+            .child(
+                el("h2")
+                    .id("event")
+                    .text(unbroken(&self.active.goal().title)),
+            )
+            .child(el("ul").children(lines.iter().map(line)))
+    }
+
+    /// The traffic, what the test will do, and the facts that the learner needs.
+    pub(super) fn terms(&self) -> El {
+        let brief = self.active.brief();
+        let facts = [
+            ("Demand. ", brief.terms().traffic.clone()),
+            ("The test. ", brief.announcement().join(" ")),
+            ("Good to know. ", brief.goal().rules.join(" ")),
+        ];
+        let facts = facts.into_iter().filter(|(_, text)| !text.is_empty());
+        el("div").children(facts.map(|(name, text)| {
+            el("p")
+                .child(el("b").text(name))
+                .child(el("span").text(unbroken(&text)))
+        }))
+    }
+
+    /// The picture does not show which of its parts and connections are open to change.
+    fn adjustable(&self) -> Option<El> {
+        let studio = self.active.studio();
+        let items = studio.rules().adjustable(studio.design());
+        let button = |item| {
+            button_of("btn", studio.design().label(item))
+                .on_click(self.editor.sender.sends(StudioMessage::Select(Some(item))))
+        };
+        choices("You can change", items.into_iter().map(button).collect())
+    }
+
+    fn debrief(&self) -> El {
+        let (active, brief) = (self.active, self.active.brief());
+        let changes = (active.author() != Author::Learner).then(|| {
+            let lines = active.studio().changes_from(brief.starter());
+            el("p")
+                .id("changes")
+                .child(el("b").text("What changed. "))
+                .children(
+                    lines
+                        .into_iter()
+                        .map(|line| el("span").text(unbroken(&line))),
+                )
+        });
+        let headings = ["Design", "Cost", "p99", "Availability"]
+            .map(|name| el("th").set("scope", "col").text(name));
+        let table = el("table")
+            .id("brief-scores")
+            .child(el("thead").child(el("tr").children(headings)))
+            .child(el("tbody").children(active.scores().into_iter().map(|row| self.score(row))));
+        let lessons = brief
+            .terms()
+            .lessons
+            .iter()
+            .filter_map(|slug| LessonRef::find(slug));
+
+        el("div")
+            .child_some(changes)
+            .child(table)
+            .child_some(active.invitation().map(|words| el("p").text(words)))
+            .child_some(links("Learn more:", lessons.collect()))
+    }
+
+    fn score(&self, row: ScoreRow) -> El {
+        let name = match row.index {
+            Some(index) => button_of("", row.name)
+                .set("title", "Bring this design back")
+                .on_click(self.editor.sender.sends(BriefMessage::Restore(index))),
+            None => el("span").text(row.name),
+        };
+        let figure = |(text, meets_par): (String, bool)| {
+            el("td")
+                .flag("data-par", meets_par)
+                .text(text)
+                .child_some(meets_par.then(|| el("span").class("said").text(", par or better")))
+        };
+        el("tr")
+            .child(el("th").set("scope", "row").child(name))
+            .children(row.figures.into_iter().zip(row.meets_par).map(figure))
+    }
+}
+
+fn links(name: &'static str, lessons: Vec<LessonRef>) -> Option<El> {
+    let link = |LessonRef(lesson)| {
+        el("a")
+            .set("href", Address::lesson(&lesson.slug).to_string())
+            .text(lesson.title.as_str())
+    };
+    (!lessons.is_empty()).then(|| {
+        el("p")
+            .class("brief-links")
+            .child(el("b").text(name))
+            .children(lessons.into_iter().map(link))
+    })
+}

@@ -1,0 +1,203 @@
+//! Beneath the board: the one thing to read now, and the buttons.
+
+use faultline_exports::html::unbroken;
+use faultline_page::brief::{BriefMessage, Panel, Pointer};
+use faultline_page::goal::{Author, GoalMessage};
+
+use super::BriefView;
+use crate::app::el::{El, button_of, el};
+use crate::app::prose;
+use crate::lesson_page::effects::link_to;
+use crate::lesson_page::goal::screen::hint_line;
+use crate::workspace::keys::Press;
+
+impl BriefView<'_> {
+    pub(super) fn sentence(&self) -> El {
+        let active = self.active;
+        let prompt = active
+            .prompt()
+            .map(|(words, _)| el("p").id("prompt").child(el("mark").text(unbroken(words))));
+        let link = (active.was_link_copied() == Some(false)).then(|| {
+            el("input")
+                .class("field")
+                .flag("readonly", true)
+                .set("aria-label", "Link to your design")
+                .value(link_to(self.page.state.session()))
+        });
+        let say = self
+            .progress()
+            .or_else(|| self.verdict())
+            .unwrap_or_else(|| match active.is_untouched() {
+                true => self.task().class("say").id("say"),
+                false => self.editor.commentary(),
+            });
+        let words = el("div")
+            .class("studio-words")
+            .set("tabindex", "0")
+            .child_some(self.page.refusal())
+            .child_some(link)
+            .child_some(self.editor.remark())
+            .child_some(self.ownership())
+            .child_some(active.hint().map(hint_line).or(prompt))
+            .child(say)
+            .child_some(
+                active
+                    .is_untouched()
+                    .then(|| self.terms().class("narrow-only")),
+            );
+        let go = button_of("black", active.main_button(self.page.state))
+            .id("go")
+            .state("aria-disabled", active.progress().is_some())
+            .flag("data-pointed", self.editor.pointer == Some(Pointer::Test))
+            .on_click(self.page.presses(Press::Onward));
+        let actions = el("div")
+            .class("studio-actions")
+            .child(self.second_button())
+            .child(go);
+        el("section")
+            .class("studio-sentence")
+            .set("aria-label", "What is happening")
+            .child(words)
+            .child(
+                el("div")
+                    .class("brief-actions")
+                    .child(self.help())
+                    .child(actions),
+            )
+    }
+
+    pub(super) fn task(&self) -> El {
+        let state = self.page.state;
+        match &self.active.goal().task {
+            Some(task) => el("p").text(unbroken(task)),
+            None => el("p").child(prose::sentence(
+                &state.lesson().steps[state.session().step_index()],
+            )),
+        }
+    }
+
+    fn progress(&self) -> Option<El> {
+        let progress = self.active.progress()?;
+        let total = progress.total.max(1);
+        let bar = el("progress")
+            .set("aria-label", "Runs passed")
+            .set("max", total.to_string())
+            .set("value", progress.done.to_string());
+        let place = format!("Run {} of {total}: ", total.min(progress.done + 1));
+        Some(
+            el("p")
+                .id("test-progress")
+                .child(el("b").text(place))
+                .child(el("span").text(progress.words))
+                .child(bar),
+        )
+    }
+
+    fn verdict(&self) -> Option<El> {
+        let report = self.active.report()?;
+        Some(
+            el("p")
+                .id("verdict")
+                .class(if report.is_won() { "won" } else { "lost" })
+                .child(el("b").text(format!("{} ", report.heading)))
+                .child(el("span").text(unbroken(&report.sentence) + " "))
+                .child(el("span").class("muted").text(unbroken(&report.advice))),
+        )
+    }
+
+    /// A win's heading says whose it is.
+    fn ownership(&self) -> Option<El> {
+        let words = match self.active.author() {
+            _ if self.active.is_won() => return None,
+            Author::Learner => return None,
+            Author::Link => {
+                "This design came from a link, so it is not saved and does not count as yours."
+            }
+            Author::Solution => {
+                "This design comes from Show me, so it is not saved and does not count as yours."
+            }
+        };
+        Some(el("p").class("feedback muted").id("ownership").text(words))
+    }
+
+    fn second_button(&self) -> El {
+        let active = self.active;
+        let (id, words, message) = match active.failure() {
+            _ if active.progress().is_some() => ("stop-test", "Stop", BriefMessage::StopTest),
+            Some(replay) if replay.follow.is_some() => (
+                "follow-request",
+                "Follow this request",
+                BriefMessage::FollowFailure,
+            ),
+            _ if active.is_won() && active.author() != Author::Learner => {
+                return self.return_button().class("btn");
+            }
+            _ if active.is_won() && active.panel().is_some() => {
+                ("improve", "Improve it", BriefMessage::Show(None))
+            }
+            _ => {
+                return self
+                    .editor
+                    .follow_button(!active.is_untouched() && active.report().is_none());
+            }
+        };
+        button_of("btn", words)
+            .id(id)
+            .on_click(self.editor.sender.sends(message))
+    }
+
+    fn return_button(&self) -> El {
+        let words = match self.active.has_own_design() {
+            true => "Back to my design",
+            false => "Try it yourself",
+        };
+        button_of("", words)
+            .id("own-design")
+            .on_click(self.editor.sender.sends(BriefMessage::ReturnToOwn))
+    }
+
+    /// The quiet buttons that every goal has, and those that open the panels.
+    fn help(&self) -> El {
+        let (active, goal) = (self.active, self.active.goal());
+        let (is_open, is_own) = (!active.is_won(), active.author() == Author::Learner);
+        let toggle = |id: &'static str, words: &'static str, panel| {
+            let is_shown = active.panel() == Some(panel);
+            button_of("", words)
+                .id(id)
+                .state("aria-expanded", is_shown)
+                .on_click(
+                    self.editor
+                        .sender
+                        .sends(BriefMessage::Show((!is_shown).then_some(panel))),
+                )
+        };
+        let skip = match goal.is_challenge() {
+            true => "Leave",
+            false if active.is_solved() => "Go on",
+            false => "Skip",
+        };
+        let copy = match active.was_link_copied() {
+            Some(true) => "Link copied",
+            _ => "Copy link",
+        };
+        let can_show = is_open && is_own && !goal.solution.is_empty();
+        el("div")
+            .class("brief-help")
+            .child(toggle("show-terms", "Brief", Panel::Terms).class("narrow-only"))
+            .child_some(
+                (active.is_solved() || !is_open)
+                    .then(|| toggle("show-scores", "Scores", Panel::Scores)),
+            )
+            .child_some(is_open.then(|| self.goal_button("goal-hint", "Hint", GoalMessage::Hint)))
+            .child_some(can_show.then(|| self.editor.press("goal-show", "Show me", Press::Solve)))
+            .child_some((is_open && !is_own).then(|| self.return_button()))
+            .child_some(is_open.then(|| self.goal_button("goal-skip", skip, GoalMessage::Skip)))
+            .child_some((!is_open && is_own).then(|| {
+                self.goal_button("goal-copy", copy, GoalMessage::CopyLink)
+                    .set(
+                        "title",
+                        "A link that tests your design again, to share or hand in",
+                    )
+            }))
+    }
+}

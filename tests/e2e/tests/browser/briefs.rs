@@ -1,0 +1,79 @@
+//! A design brief by keyboard, and on a phone.
+
+use anyhow::Result;
+use faultline_e2e::{Page, Visit, visit};
+
+use super::support::keyboard::{Key, press, tab_to};
+use super::support::lesson;
+
+fn still(size: (u32, u32)) -> Visit {
+    Visit {
+        size,
+        still: true,
+        ..Visit::default()
+    }
+}
+
+async fn activate(page: &Page, control: &str) -> Result<()> {
+    page.wait_for(control).await?;
+    tab_to(page, control).await?;
+    press(page, [Key::Enter.into()]).await
+}
+
+#[tokio::test]
+async fn the_first_brief_is_won_by_keyboard_and_its_link_proves_it() -> Result<()> {
+    visit("brief-keyboard", still((1366, 680)), async |page| {
+        lesson::open(page, "#/81-launch-day").await?;
+        lesson::go_on(page).await?;
+        page.wait_for("[data-pointed]").await?;
+        lesson::shown(page).await?;
+        page.assert_accessible().await?;
+        activate(page, "#add-load-balancer").await?;
+        page.wait_for("#item-settings:focus").await?;
+        activate(page, ".items [data-item=Shop]").await?;
+        page.wait_for("#item-settings:focus #setting-instances")
+            .await?;
+        page.wait_for("#item-settings:not(:has(#setting-service_time)) #fixed-settings")
+            .await?;
+        activate(page, "[aria-label='Increase: Instances']").await?;
+        page.until("document.getElementById('setting-instances').value === '2'")
+            .await?;
+        press(page, [Key::Enter.into()]).await?;
+        page.until("document.getElementById('setting-instances').value === '3'")
+            .await?;
+        activate(page, "#go").await?;
+        page.wait_for_text("#brief-scores", "This design").await?;
+        page.assert_accessible().await?;
+
+        let link = page
+            .run("localStorage.clear(); return location.hash;")
+            .await?;
+        lesson::follow(page, "#/81-launch-day").await?;
+        lesson::follow(page, link.as_str().unwrap_or_default()).await?;
+        page.wait_for_text("#verdict.won", "shared in a link")
+            .await?;
+        page.click("#go").await?;
+        page.wait_for("#main:not(.architect)").await?;
+        lesson::shown(page).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_phone_follows_the_lost_order_without_being_told_the_remedy() -> Result<()> {
+    visit("brief-phone", still((390, 750)), async |page| {
+        page.open("#/86-missing-orders?step=design").await?;
+        page.click("#show-terms").await?;
+        page.wait_for_text("#brief-panel[data-open]", "Demand")
+            .await?;
+        page.click("#go").await?;
+        page.wait_for("#verdict.lost").await?;
+        page.wait_for("#promises [data-mark=missed]").await?;
+        page.assert_accessible().await?;
+        page.click("#follow-request").await?;
+        page.wait_for("#follow:not(:has(#follow-remedy)) .follow-causes")
+            .await?;
+        Ok(())
+    })
+    .await
+}

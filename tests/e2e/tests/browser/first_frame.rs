@@ -1,0 +1,147 @@
+//! A lesson before its program has arrived, and its own page.
+
+use anyhow::{Error, Result, ensure};
+use faultline_e2e::{Page, Visit, eventually, visit};
+use faultline_site::{Site, output};
+
+use super::support::keyboard::{Key, press};
+use super::support::lesson::{self, SHARDING};
+use super::support::site::Copy;
+
+/// The program begins with the course's index, and a worker fetches the tapes.
+const HOLD: &str = "{
+    const held = (name) => new Promise((resolve) => (window[name] = resolve));
+    const [program, tapes] = [held('releaseProgram'), held('releaseTapes')];
+    const [{ fetch }, { postMessage }] = [window, Worker.prototype];
+    window.fetch = async (address, options) => {
+        if (String(address).endsWith('/index.bin')) await program;
+        return fetch(address, options);
+    };
+    Worker.prototype.postMessage = function (...values) {
+        tapes.then(() => postMessage.apply(this, values));
+    };
+}";
+const STILL: &str = "document.querySelector('.first-frame')?.shadowRoot";
+/// The places of a step's parts, and its words.
+const LAYOUT: &str = "((root) => {
+    const all = (selector) => [...root.querySelectorAll(selector)];
+    const words = '#title h1, #article, #event, #say, #go, .answer, #jump, #tools';
+    const box = (part) => Object.values(part.getBoundingClientRect().toJSON()).map(Math.round);
+    return [all(words).map((part) => part.textContent), all(`${words}, #stages, #press-play`).map(box)];
+})";
+
+async fn open_still(page: &Page, address: &str) -> Result<()> {
+    page.open(address).await?;
+    page.wait_for(".first-frame.covering").await.map(drop)
+}
+
+async fn go_live(page: &Page) -> Result<()> {
+    page.run("releaseProgram(); releaseTapes();").await?;
+    page.until(&format!("!{STILL}")).await
+}
+
+#[tokio::test]
+async fn the_live_page_takes_the_stills_place_exactly() -> Result<()> {
+    for (address, size, has_tools) in [
+        (SHARDING, (1366, 680), false),
+        (SHARDING, (390, 750), true),
+        ("#/09-bully", (390, 750), false),
+        ("#/31-echo", (1366, 680), true),
+        ("#/91-table-errors", (1366, 680), false),
+    ] {
+        let visitor = Visit {
+            size,
+            has_tools,
+            still: true,
+            dark: has_tools,
+            ..Visit::default()
+        };
+        visit("first-frame", visitor, async |page| {
+            page.before_load(HOLD).await?;
+            open_still(page, address).await?;
+            page.assert_accessible().await?;
+            let before = page.run(&format!("return {LAYOUT}({STILL});")).await?;
+            go_live(page).await?;
+            eventually(async || {
+                let after = page.run(&format!("return {LAYOUT}(document);")).await?;
+                ensure!(after == before, "{address} at {size:?}:\n{before}\n{after}");
+                Ok(())
+            })
+            .await
+        })
+        .await?;
+    }
+    Ok(())
+}
+
+#[tokio::test]
+async fn early_presses_take_one_step() -> Result<()> {
+    visit("early-press", Visit::default(), async |page| {
+        page.before_load(HOLD).await?;
+        for is_by_key in [false, true] {
+            open_still(page, SHARDING).await?;
+            for _ in 0..3 {
+                match is_by_key {
+                    true => press(page, [Key::Enter.into()]).await?,
+                    false => drop(
+                        page.run(&format!("{STILL}.getElementById('go').click();"))
+                            .await?,
+                    ),
+                }
+            }
+            go_live(page).await?;
+            page.wait_for("#back").await?;
+            lesson::rest(page).await?;
+            assert_eq!(lesson::step(page).await?.0, 2);
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_picture_stays_until_a_programs_run_is_drawn() -> Result<()> {
+    visit("first-frame-python", Visit::default(), async |page| {
+        page.before_load(HOLD).await?;
+        open_still(page, "#/31-echo").await?;
+        page.run("releaseProgram();").await?;
+        page.wait_for("#code-run").await?;
+        let fills_stage = format!(
+            "Math.abs({STILL}.querySelector('#app > svg').getBoundingClientRect().width
+                - document.getElementById('stages').clientWidth) < 1"
+        );
+        page.until(&fills_stage).await?;
+        go_live(page).await?;
+        lesson::shown(page).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_address_is_the_open_lessons_own_page() -> Result<()> {
+    // The site that one works on gets these pages only when it is placed.
+    let site = Copy::new("own-pages")?;
+    let files = Site::read(site.folder()).map_err(Error::msg)?.preview();
+    site.remove("")?;
+    output::write(site.folder(), &files).map_err(Error::msg)?;
+    let in_a_folder = Visit {
+        base: "/lab/",
+        ..site.visit()
+    };
+    visit("own-pages", in_a_folder, async |page| {
+        let is_at = async |path: &str| {
+            page.until(&format!("location.pathname === '/lab/{path}'"))
+                .await
+        };
+        lesson::open(page, "05-sharding.html").await?;
+        lesson::follow(page, "#/09-bully").await?;
+        is_at("09-bully.html").await?;
+        page.click(".logo").await?;
+        page.wait_for("#begin").await?;
+        is_at("").await?;
+        page.run("history.go(-2);").await?;
+        page.wait_for_text("#title", "Consistent hashing").await?;
+        is_at("05-sharding.html").await
+    })
+    .await
+}

@@ -44,11 +44,17 @@ async function answer(request) {
   const file = isPage ? origin + pathname.replace(/\/index\.html$/, "/") : request;
   if (isPage && (await cache.match(`${file}/`, { ignoreVary: true }))) return Response.redirect(`${file}/`);
   const kept = await cache.match(isPage && isLessonPage(file) ? "./" : file, { ignoreVary: true });
-  return kept ?? fetch(request);
+  return kept ?? (pathname.endsWith(".still.json") ? fetchStill(request) : fetch(request));
+}
+
+// Stills are not kept, because the program that they stand in for is. To the page, null means none.
+async function fetchStill(request) {
+  const response = await fetch(request).catch(() => null);
+  return response?.ok ? response : new Response("null");
 }
 
 // A lesson's own page differs from the home page only for chats, so one copy serves for all.
 function isLessonPage(address) {
   const slug = address.slice(registration.scope.length).replace(/\.html$/, "");
-  return Object.keys(FILES).some((path) => path.endsWith(`/course/${slug}.wide.still.json`));
+  return /^\d+-[\w-]+$/.test(slug) && Object.keys(FILES).some((path) => path.endsWith(`/course/${slug}.bin`));
 }

@@ -124,29 +124,10 @@ window.addEventListener("hashchange", () => showOpening().catch(() => {}));
 prefetchCourse("index.bin");
 if (lessons.includes(lesson)) prefetchCourse(`${lesson}.bin`);
 
-// Waits until the first words are on the screen, where the browser tells, but never for long.
-function firstPaint() {
-  const type = "largest-contentful-paint";
-  if (document.hidden || !PerformanceObserver.supportedEntryTypes.includes(type)) return;
-  return new Promise((resolve) => {
-    const observer = new PerformanceObserver((paints) => {
-      if (paints.getEntries().every(({ id }) => id === "progress")) return;
-      observer.disconnect();
-      resolve();
-    });
-    observer.observe({ type, buffered: true });
-    setTimeout(resolve, 700);
-  });
-}
-
 // The published program's main module, with the part that this address needs close behind it.
 async function downloadProgram() {
   const modules = ["loader.js", "app.js"].map((name) => import(new URL(name, site)));
   const part = lesson ? allTitles().then((titles) => titles[lesson]?.[1], () => {}) : Promise.resolve("course_page");
-  // On a slow link, crates/xtask/src/head-start.js has requested it. On a fast one, unpacking it
-  // would hold up a page that can already be read.
-  const isReadable = !query && (!lesson || lessons.includes(lesson));
-  if (isReadable && !document.querySelector("link[href$='/app.bin']")) await firstPaint();
   const [{ download, prefetch }] = await Promise.all(modules);
   const main = download("app");
   // The first words go first. On a slow connection the main module is still arriving by then.

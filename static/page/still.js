@@ -14,6 +14,9 @@ const THEMES = ["light", "dark", "projector"];
 const STRETCH_MAX = 0.12;
 const FADE_MS = 160;
 
+/** @type {HTMLElement | undefined} Of two stills for one address, each would pass a press on. */
+let latest;
+
 /** @param {string} query */
 const matches = (query) => matchMedia(`(${query})`).matches;
 const isCalm = () => matches("prefers-reduced-motion: reduce");
@@ -48,12 +51,14 @@ export async function showStill(site, slug, former) {
   const app = Object.assign(document.createElement("div"), { id: "app" });
   root.append(sheet, app);
   document.body.append(host);
+  latest = host;
 
   const file = `course/${slug}.${reader.isPhone ? "narrow" : "wide"}${isCalm() ? "-calm" : ""}.still.json`;
   /** @type {Promise<Still | null>} */
   const fetched = fetch(new URL(file, site)).then((response) => response.json());
   const [still] = await Promise.all([fetched, styled]).catch(() => [null]);
-  if (!still || location.hash !== hash || progress(former) === "over") {
+  // A development server answers with a note while it builds.
+  if (!still?.stages || host !== latest || location.hash !== hash || progress(former) === "over") {
     host.remove();
     return false;
   }
@@ -67,7 +72,7 @@ export async function showStill(site, slug, former) {
     app.querySelector(".logo span")?.append(name);
     host.hidden = false;
     host.classList.add("covering");
-    fillStage(app, still);
+    fillStage(root, still);
   }
   giveWay(host, root, still, former);
   return covers;
@@ -102,12 +107,12 @@ function pictureFor({ stages }, room) {
   return { stage, svg: start + stage.picture.slice("<svg".length) };
 }
 
-/** @type {(app: Element, still: Still) => void} */
-function fillStage(app, still) {
-  const { stage, svg } = pictureFor(still, app.querySelector("#stages") ?? app);
+/** @type {(root: ShadowRoot, still: Still) => void} */
+function fillStage(root, still) {
+  const { stage, svg } = pictureFor(still, root.getElementById("stages") ?? root.host);
   const parts = { "#stages": svg, ".legend": stage.legend, ".view-switch": viewSwitch(still, stage) };
   for (const [selector, html] of Object.entries(parts)) {
-    const part = app.querySelector(selector);
+    const part = root.querySelector(selector);
     if (part) part.innerHTML = html ?? "";
   }
 }
@@ -135,9 +140,12 @@ function giveWay(host, root, still, former) {
   const [covering, following] = [new AbortController(), new AbortController()];
   const input = host.hidden ? null : new EarlyInput(root, covering.signal);
   let isPressed = false;
+  // Without its editor, the live page would take the program's text away and move the stage.
+  const lacksEditor = () => root.getElementById("program") && document.querySelector("#program > .loading[role=status]");
+  const isLoading = () => progress(former) === "loading" || lacksEditor();
   const observer = new MutationObserver(() => {
     // Input goes to the live controls from the moment that they exist.
-    if (!isPressed && progress(former) !== "loading") {
+    if (!isPressed && !isLoading()) {
       covering.abort();
       host.style.pointerEvents = "none";
     }
@@ -150,13 +158,12 @@ function giveWay(host, root, still, former) {
     following.abort();
   };
   function look() {
-    const now = progress(former);
     // A button that went away under the reader's finger would lose its click.
-    if (now === "loading" || isPressed || following.signal.aborted) return;
+    if (isLoading() || isPressed || following.signal.aborted) return;
     if (host.matches(".covering")) input?.toControls();
     covering.abort();
     underlay(host, root, still);
-    if (now === "undrawn") return;
+    if (progress(former) === "undrawn") return;
     stop();
     input?.toStage();
     fadeOut(host);
@@ -173,7 +180,10 @@ function giveWay(host, root, still, former) {
       }, 50);
     });
   }
-  on(window, "resize", look);
+  on(window, "resize", () => {
+    if (host.matches(".covering")) fillStage(root, still);
+    look();
+  });
   on(window, "hashchange", () => {
     stop();
     host.remove();

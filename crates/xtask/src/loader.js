@@ -10,8 +10,8 @@ const parts = [];
 /** @type {Map<string, Promise<Response>>} Files that are on their way before they are needed. */
 const prefetched = new Map();
 
-/** @param {string} name */
-const request = (name) => fetch(new URL(`${name}.bin`, import.meta.url));
+/** @type {(name: string, options?: RequestInit) => Promise<Response>} */
+const request = (name, options) => fetch(new URL(`${name}.bin`, import.meta.url), options);
 
 /**
  * Requests a part that the program is about to ask for, which saves a round trip.
@@ -20,7 +20,8 @@ const request = (name) => fetch(new URL(`${name}.bin`, import.meta.url));
 export function prefetch(name) {
   const packs = parts.find((one) => one.includes(name)) ?? [];
   for (const pack of packs.filter((one) => !started.has(one))) {
-    const response = request(pack);
+    // It must not overtake the main module, which index.html preloads with this priority.
+    const response = request(pack, { priority: "low" });
     prefetched.set(pack, response);
     response.catch(() => prefetched.delete(pack));
   }

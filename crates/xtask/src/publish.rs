@@ -31,11 +31,12 @@ const OPTIMISE: &str = include_str!("optimise.mjs");
 const PROFILE: &str = "page";
 
 /// What index.html preloads of the program: in development, and once it is split and compressed.
+/// A slow link must not lie idle, but the first frame's few files may overtake the program.
 const PRELOAD: [&str; 2] = [
     r#"<link rel="preload" href="app_bg.wasm" as="fetch" type="application/wasm" crossorigin>"#,
     r#"<link rel="modulepreload" href="loader.js">
     <link rel="modulepreload" href="parts.js">
-    <script type="module" src="head-start.js" async fetchpriority="high"></script>"#,
+    <link rel="preload" href="app.bin" as="fetch" crossorigin fetchpriority="low">"#,
 ];
 
 /// Builds the site.
@@ -147,10 +148,8 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
         fs::remove_file(script)?;
     }
     fs::rename(bundled, start)?;
-    for name in ["loader.js", "head-start.js"] {
-        let script = context.root.join("crates/xtask/src").join(name);
-        packages.bundle_module(context, &script, &site.join(name))?;
-    }
+    let loader = context.root.join("crates/xtask/src/loader.js");
+    packages.bundle_module(context, &loader, &site.join("loader.js"))?;
     for script in files(site, "js")? {
         if script != site.join(SERVICE_WORKER) {
             packages.minify(context, &script)?;

@@ -260,6 +260,8 @@ fn a_site_has_the_chosen_lessons_under_its_own_title() {
             format!("{slug}.html"),
             format!("{}/course/{slug}.card.png", site.version),
         ]);
+        let still = |kind| format!("{}/course/{slug}.{kind}.still.json", site.version);
+        spare.extend(["wide", "wide-calm", "narrow", "narrow-calm"].map(still));
     }
     spare.sort();
     assert!(site.files.keys().filter(|name| !is_listed(name)).eq(&spare));

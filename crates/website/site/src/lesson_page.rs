@@ -11,6 +11,7 @@ const LIST: &str = "course/pages.json";
 /// What precedes the slugs of these lessons in every such page, and in `index.html`.
 const SLUGS: &str = "name=\"lessons\" content=\"";
 const CARD: &str = ".card.png";
+const STILL: &str = ".still.json";
 
 pub struct LessonPage {
     slug: String,
@@ -46,9 +47,9 @@ pub fn is_page(name: &str) -> bool {
     name != crate::INDEX && name.ends_with(".html") && !name.contains('/')
 }
 
-/// Whether it is the picture that such a page offers to chats.
-pub fn is_card(name: &str) -> bool {
-    name.ends_with(CARD)
+/// Whether it only stands in for a lesson: in a chat, or until the program has downloaded.
+pub fn is_stand_in(name: &str) -> bool {
+    is_page(name) || name.ends_with(CARD) || name.ends_with(STILL)
 }
 
 impl LessonPage {

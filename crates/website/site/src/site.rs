@@ -155,10 +155,8 @@ impl Site {
         let (version, worker) = (short_hash(hash), self.worker.clone());
         let mut files = self.placed(&version, &version);
         // Every visitor downloads what the service worker lists, and hardly any needs the source.
-        // Cards are for chats, and it answers for a lesson's page with the home page.
         let source = format!("{version}/{SOURCE}");
-        let is_spare =
-            |name: &str| name == source || lesson_page::is_card(name) || lesson_page::is_page(name);
+        let is_spare = |name: &str| name == source || lesson_page::is_stand_in(name);
         let spare: Files = files.extract_if(.., |name, _| is_spare(name)).collect();
         let worker = offline::filled(&worker, &files)?;
         files.extend(spare);

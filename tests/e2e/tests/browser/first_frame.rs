@@ -8,13 +8,15 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING};
 use super::support::site::Copy;
 
-/// The program begins with the course's index, and a worker fetches the tapes.
+/// The program begins with the course's index, and a worker fetches the tapes. Only a published
+/// site has a file for the editor's part.
 const HOLD: &str = "{
     const held = (name) => new Promise((resolve) => (window[name] = resolve));
-    const [program, tapes] = [held('releaseProgram'), held('releaseTapes')];
+    const [program, editor, tapes] = ['releaseProgram', 'releaseEditor', 'releaseTapes'].map(held);
     const [{ fetch }, { postMessage }] = [window, Worker.prototype];
     window.fetch = async (address, options) => {
         if (String(address).endsWith('/index.bin')) await program;
+        if (String(address).endsWith('/code_tools.bin')) await editor;
         return fetch(address, options);
     };
     Worker.prototype.postMessage = function (...values) {
@@ -36,7 +38,8 @@ async fn open_still(page: &Page, address: &str) -> Result<()> {
 }
 
 async fn go_live(page: &Page) -> Result<()> {
-    page.run("releaseProgram(); releaseTapes();").await?;
+    page.run("releaseProgram(); releaseEditor(); releaseTapes();")
+        .await?;
     page.until(&format!("!{STILL}")).await
 }
 
@@ -105,6 +108,10 @@ async fn the_picture_stays_until_a_programs_run_is_drawn() -> Result<()> {
         page.before_load(HOLD).await?;
         open_still(page, "#/31-echo").await?;
         page.run("releaseProgram();").await?;
+        page.wait_for("#program").await?;
+        let has_text = "return Boolean(document.querySelector('.covering, .code-editor'));";
+        assert_eq!(page.run(has_text).await?, true);
+        page.run("releaseEditor();").await?;
         page.wait_for("#code-run").await?;
         let fills_stage = format!(
             "Math.abs({STILL}.querySelector('#app > svg').getBoundingClientRect().width

@@ -45,7 +45,8 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
             let lesson = course::COURSE.lesson(address.trim_start_matches("#/"));
             let is_brief = lesson.is_some_and(|lesson| lesson.opening.system == "studio");
             let is_needless = |file: &String| {
-                file.contains("studio") && !(is_brief && file.ends_with("/studio.bin"))
+                let is_system = matches!(file.split_once('/'), Some((_, "studio.bin")));
+                file.contains("studio") && !(is_brief && is_system)
             };
             ensure!(
                 !files.iter().any(is_needless),

@@ -1,13 +1,15 @@
 //! `faultline goal` for a design brief: tests one design.
 
+use std::collections::BTreeMap;
 use std::io::Write;
 use std::process::ExitCode;
 
+use faultline_briefs::terms::VARIABLES;
 use faultline_briefs::{Brief, Outcome, Report};
 use faultline_course::goal::{Goal, Line};
 use faultline_course::{Address, Course, Run, Session};
 use faultline_design::Design;
-use faultline_goals::translate::evaluate;
+use faultline_goals::translate::Translator;
 use serde_json::{Map, Value, json};
 
 use super::{Args, Format, write_checklist};
@@ -32,7 +34,7 @@ pub fn command(
     let tested = Tested {
         brief: &brief,
         report: &report,
-        shown: run.map_or(Ok(Vec::new()), |run| shown(&args.show, course, goal, run))?,
+        shown: shown(&args.show, &brief, &design, &report).map_err(Failure::Refused)?,
         replay: run.map(|run| link_to(course, run)).transpose()?,
         link: link_to(course, &brief.run(&design))?,
     };
@@ -67,28 +69,23 @@ fn design(args: &Args, brief: &Brief) -> Result<Design, Failure> {
     design.with_parameters(&settings).map_err(Failure::refused)
 }
 
-/// Some expressions, each with its value at the end of a run.
+/// Some expressions, each with its value at the end of the run that a report replays.
 fn shown(
     expressions: &[String],
-    course: &Course,
-    goal: &Goal,
-    run: &Run,
-) -> Result<Vec<(String, String)>, Failure> {
-    if expressions.is_empty() {
+    brief: &Brief,
+    design: &Design,
+    report: &Report,
+) -> Result<Vec<(String, String)>, String> {
+    let system = faultline_systems::find(&brief.goal().start.system);
+    let (Some(system), Some(replay)) = (system, &report.replay) else {
         return Ok(Vec::new());
-    }
-    let start = Run {
-        at: 0,
-        ..run.clone()
     };
-    let mut session = Session::open(course, start.clone()).map_err(Failure::refused)?;
-    session.confine(Some(goal.period().into_inner()));
-    session.seek(goal.until, u64::MAX);
     let value = |text: &String| {
-        Ok((
-            text.clone(),
-            evaluate(&session, &start, text).map_err(Failure::Refused)?,
-        ))
+        let expr = Translator::new(system, BTreeMap::new(), &VARIABLES).expression(text)?;
+        match brief.mistakes_in(&expr).pop() {
+            Some(mistake) => Err(mistake),
+            None => Ok((text.clone(), brief.evaluate(&expr, design, replay)?.name())),
+        }
     };
     expressions.iter().map(value).collect()
 }

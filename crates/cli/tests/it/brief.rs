@@ -53,6 +53,18 @@ fn a_design_gets_a_verdict_with_its_figures() {
         0,
         "now = 12",
     );
+    says(
+        &here,
+        &format!("{GOAL} --show target"),
+        1,
+        "target = Tickets1",
+    );
+    says(
+        &here,
+        &format!("{GOAL} --show machines(target_kind)"),
+        1,
+        "machines(target_kind) = 1",
+    );
     says(&here, &format!("{GOAL} mine.toml"), 2, "--design FILE");
     says(
         &here,

@@ -41,7 +41,7 @@ enum Moment {
     Early,
     /// Keys are moving, or else the traffic is at its heaviest.
     Busy,
-    /// There is the most to lose, and the least time to recover.
+    /// The very end, when there is the most to lose, and the least time to recover.
     Late,
 }
 
@@ -173,6 +173,7 @@ impl Target {
 
 impl Moment {
     fn within(self, (from, to): (Time, Time), plain: &Lab) -> Time {
+        // The busy moment leaves time for an ambush.
         let late = Time(to.0.saturating_sub(AMBUSH.0 / 2)).max(from);
         let run = plain.scene::<Studio>();
         let moving = || {
@@ -198,7 +199,7 @@ impl Moment {
             Self::Busy => moving()
                 .or_else(busiest)
                 .unwrap_or(Time(from.0.midpoint(late.0))),
-            Self::Late => late,
+            Self::Late => to,
         }
     }
 }

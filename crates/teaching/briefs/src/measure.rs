@@ -10,7 +10,7 @@ use faultline_studio::Studio;
 
 use crate::terms::VARIABLES;
 use crate::trial::Trial;
-use crate::{Brief, Score};
+use crate::{Brief, Replay, Score};
 
 /// What a finished run came to.
 pub(crate) struct Measured {
@@ -33,22 +33,22 @@ impl Brief {
         lab.is_ok_and(|lab| self.memory(&lab).scope(&lab, &[]).holds(condition))
     }
 
-    /// The promises at the cursor of any run of the studio: each `Holding` or `Open`.
-    pub fn promises_at(&self, lab: &Lab) -> Vec<Line> {
-        let lab = lab.untraced();
+    /// The value of an expression at the end of a design's replay, as a promise would see it.
+    pub fn evaluate(&self, expr: &Expr, design: &Design, replay: &Replay) -> Result<Value, String> {
+        let mut lab = replay.trial.start(self, design)?;
+        lab.seek(self.goal().until, u64::MAX);
         let memory = self.memory(&lab);
-        let scope = VARIABLES
-            .into_iter()
-            .fold(memory.scope(&lab, &[]), |scope, name| scope.with(name, ""));
-        self.lines(&scope, Mark::Open)
+        Ok(self
+            .with_variables(memory.scope(&lab, &[]), &replay.trial, design)
+            .value(expr))
     }
 
-    fn lines(&self, scope: &Scope, unmet: Mark) -> Vec<Line> {
+    fn lines(&self, scope: &Scope) -> Vec<Line> {
         let line = |one: &checklist::Item| {
             let mark = if scope.holds(&one.condition) {
                 Mark::Holding
             } else {
-                unmet
+                Mark::Missed
             };
             Line::new(
                 one.says.clone(),
@@ -59,9 +59,13 @@ impl Brief {
         self.terms().promises.iter().map(line).collect()
     }
 
-    pub(crate) fn measure(&self, trial: Trial, lab: &Lab) -> Measured {
-        let (terms, memory) = (self.terms(), self.memory(lab));
-        let (design, strike) = (lab.scene::<Studio>().system.design(), trial.strikes.first());
+    fn with_variables<'a>(
+        &self,
+        mut scope: Scope<'a>,
+        trial: &Trial,
+        design: &Design,
+    ) -> Scope<'a> {
+        let strike = trial.strikes.first();
         let values = [
             trial.scenario(self).map(|one| one.name.as_str()),
             strike.map(|one| one.threat.harm.name()),
@@ -69,10 +73,16 @@ impl Brief {
             strike.map(|one| design.parts[one.part].kind.name()),
             strike.map(|one| one.role),
         ];
-        let mut scope = memory.scope(lab, &[]);
         for (name, value) in VARIABLES.into_iter().zip(values) {
             scope = scope.with(name, value.unwrap_or_default());
         }
+        scope
+    }
+
+    pub(crate) fn measure(&self, trial: Trial, lab: &Lab) -> Measured {
+        let (terms, memory) = (self.terms(), self.memory(lab));
+        let design = lab.scene::<Studio>().system.design();
+        let scope = self.with_variables(memory.scope(lab, &[]), &trial, design);
         let figure = |own: &Option<Expr>, metric: &str| {
             let usual = Expr::Call(Function::Metric, vec![Expr::text(metric)]);
             scope
@@ -90,7 +100,7 @@ impl Brief {
             };
             alone.margins(&scope).first().copied().unwrap_or(1.0)
         };
-        let promises = self.lines(&scope, Mark::Missed);
+        let promises = self.lines(&scope);
         let broken = promises.iter().position(|line| line.mark == Mark::Missed);
         Measured {
             margins: terms.promises.iter().map(margin).collect(),

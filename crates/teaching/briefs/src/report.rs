@@ -9,6 +9,7 @@ use faultline_sim::Time;
 use faultline_studio::follow::Subject;
 
 use crate::Score;
+use crate::trial::Trial;
 
 /// How far a test has come.
 #[derive(Clone, Debug, PartialEq)]
@@ -76,6 +77,7 @@ pub struct Replay {
     pub part: Option<usize>,
     /// A request that shows the trouble, at that moment.
     pub follow: Option<Subject>,
+    pub(crate) trial: Trial,
 }
 
 impl Report {

@@ -14,11 +14,17 @@ use crate::report::dollars;
 use crate::trial::Trial;
 use crate::{Brief, Outcome, Progress, Replay, Report};
 
-/// The most events in a run and in a test. Being counts, they give every machine the same verdict.
+/// The most events in a run, and in a whole test.
 const RUN_EVENTS_MAX: u64 = 3_000_000;
 const TEST_EVENTS_MAX: u64 = 30_000_000;
 /// A replay starts so long before the trouble does.
 const LEAD: Span = Span::from_secs(1);
+
+/// Numbers of simulated events: in the current run, and in the whole test.
+struct Events {
+    run: u64,
+    test: u64,
+}
 
 /// A design on its way to a verdict, which does not depend on the size of the slices.
 pub struct Test {
@@ -35,8 +41,9 @@ pub struct Test {
     shrunk: Vec<Trial>,
     /// The same trial without the brief's events, if that fails too. They are then not blamed.
     control: Option<Trial>,
-    /// Those of the runs that have ended, and of the one that is running.
-    events: (u64, u64),
+    spent: Events,
+    /// Being counts, these give every machine the same verdict.
+    allowed: Events,
     words: String,
     report: Option<Report>,
 }
@@ -54,7 +61,11 @@ impl Test {
             failure: None,
             shrunk: Vec::new(),
             control: None,
-            events: (0, 0),
+            spent: Events { run: 0, test: 0 },
+            allowed: Events {
+                run: RUN_EVENTS_MAX,
+                test: TEST_EVENTS_MAX,
+            },
             words: "Starting".to_owned(),
             report: None,
         };
@@ -69,6 +80,15 @@ impl Test {
             test.cases = cases(&test.brief, &test.design);
         }
         test
+    }
+
+    /// The same test with other limits on the events in one run, and in all of them.
+    #[must_use]
+    pub fn with_limits(self, run: u64, test: u64) -> Self {
+        Self {
+            allowed: Events { run, test },
+            ..self
+        }
     }
 
     /// How far it has come.
@@ -143,21 +163,24 @@ impl Test {
             Some(plain) => trial.fork(plain),
             None => trial.start(&self.brief, &self.design),
         }?;
-        self.events = (self.events.0 + self.events.1, 0);
+        self.spent.run = 0;
         self.running = Some((trial, lab));
         Ok(())
     }
 
     fn run(&mut self, trial: Trial, mut lab: Lab, max_events: u64) -> Result<(), String> {
-        let most = RUN_EVENTS_MAX.min(TEST_EVENTS_MAX.saturating_sub(self.events.0));
-        let left = most.saturating_sub(self.events.1);
+        let left = u64::min(
+            self.allowed.run.saturating_sub(self.spent.run),
+            self.allowed.test.saturating_sub(self.spent.test),
+        );
         if left == 0 {
             return Err(
                 "it sends too many messages, so try fewer retries or fewer parts".to_owned(),
             );
         }
         let progress = lab.seek(self.brief.goal().until, max_events.clamp(1, left));
-        self.events.1 += progress.events;
+        self.spent.run += progress.events;
+        self.spent.test += progress.events;
         if !progress.reached {
             self.running = Some((trial, lab));
             return Ok(());
@@ -196,7 +219,7 @@ impl Test {
             score: None,
             replay: None,
             runs,
-            events: self.events.0 + self.events.1,
+            events: self.spent.test,
             flaw: failure.chain(&self.passed).find_map(|one| one.flaw.clone()),
         }
     }
@@ -269,6 +292,7 @@ impl Test {
             },
             part: None,
             follow: None,
+            trial: trial.clone(),
         }
     }
 }

@@ -98,6 +98,33 @@ fn the_report_is_the_same_in_slices() {
 }
 
 #[test]
+fn a_test_stops_at_its_limits_whatever_the_slices() {
+    let (brief, design) = (brief("data"), design("starter", SAFE));
+    let half = brief.judge(&design).events / 2;
+    for (run, all) in [(500, u64::MAX), (u64::MAX, half)] {
+        for slice in [97, u64::MAX] {
+            let mut test = brief.test(&design).with_limits(run, all);
+            let report = (0..100_000).find_map(|_| test.advance(slice)).unwrap();
+            assert_eq!(
+                (report.outcome, report.events),
+                (Outcome::Refused, run.min(all))
+            );
+            assert_says(&report.sentence, "too many messages");
+        }
+    }
+}
+
+#[test]
+fn a_fault_is_tried_at_the_very_end_of_its_window() {
+    let mut test = brief("data").test(&design("starter", SAFE));
+    let mut tried = Vec::new();
+    while test.advance(u64::MAX).is_none() {
+        tried.push(test.progress().words);
+    }
+    assert_says(&tried.join("\n"), "A1 crashes at 4 s");
+}
+
+#[test]
 fn a_counterexample_replays_in_an_ordinary_session() {
     let (brief, design) = (brief("data"), design("starter", "A.replicate_every=1ms"));
     assert_eq!(brief.judge(&design).outcome, Outcome::Broken(0));

@@ -139,6 +139,16 @@ impl From<Unloaded> for OpenError {
     }
 }
 
+/// Reading a first design is a third of the work of starting one, so it is a [`warm_up`] of its own.
+/// As a macro, this keeps the reader out of the other systems' parts.
+macro_rules! warm_up_system {
+    (studio) => {{
+        use faultline_systems::studio::{INFO, design_of};
+        std::hint::black_box(design_of(&Values::defaults(INFO.params)));
+    }};
+    ($other:ident) => {};
+}
+
 macro_rules! load_system {
     ($($system:ident)*) => {
         /// Loads the system of a name. Each is a part of the published program.
@@ -149,6 +159,7 @@ macro_rules! load_system {
             $(
                 lazy! { $system:
                     fn $system() -> Result<&'static SystemInfo, Unloaded> {
+                        warm_up_system!($system);
                         Ok(&faultline_systems::$system::INFO)
                     }
                 }
@@ -210,7 +221,7 @@ pub async fn open(
     let only = Course::of(lesson.0.clone());
     let SavedRun { run, fingerprint } =
         run.unwrap_or_else(|| first_run(lesson.0, &extras.goals, &dom::fragment()).into());
-    warm_up::parameters(system, &run.params).await;
+    dom::yield_to_browser().await;
     let mut session = Session::open_among(&[system], &only, run)?;
     warm_up::settle(&mut session).await;
     expected.extend(expectation(&session, fingerprint, is_older));

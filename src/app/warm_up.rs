@@ -7,7 +7,6 @@
 use std::hint::black_box;
 
 use faultline_session::Session;
-use faultline_systems::SystemInfo;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::picture::Stage;
 use faultline_view::theme::Theme;
@@ -21,15 +20,6 @@ use crate::workspace::canvas::Canvas;
 /// A phone takes several times as long over the last bite, and must still stay below 50 ms.
 const SLICE_MS: f64 = 5.0;
 const BITE_EVENTS_MAX: u64 = 64;
-
-/// Reads a run's parameters. For a design, that takes starting the default one and parsing its own.
-pub async fn parameters(system: &SystemInfo, given: &[(String, String)]) {
-    dom::yield_to_browser().await;
-    black_box(system.default_values());
-    dom::yield_to_browser().await;
-    black_box(system.values(given).is_ok());
-    dom::yield_to_browser().await;
-}
 
 /// Computes a run up to its cursor.
 pub async fn settle(session: &mut Session) {

@@ -181,9 +181,14 @@ fn standing(props: &Props, lesson: &'static LessonOutline, ask_again: Callback<M
     };
     let questions = question_ids(lesson, props.main_part);
     let (count, correct) = (questions.len(), correct(questions, &results));
+    let answered = questions.iter().filter_map(|id| results.answer(id)).count();
+    let words = match answered {
+        0 => "Not answered yet".to_owned(),
+        _ => format!("{correct} of {count} answered correctly"),
+    };
     let score = el("span")
         .class(if correct == count { "right" } else { "muted" })
-        .text(format!("{correct} of {count} answered correctly"));
+        .text(words);
     let again = button_of("btn", "Back to the questions")
         .id("ask-again")
         .on_click(ask_again);

@@ -4,7 +4,7 @@ use faultline_design::Item;
 use faultline_page::Message;
 use faultline_page::brief::Pointer;
 use faultline_page::state::ViewChoice;
-use faultline_page::studio::{StudioMessage, placing};
+use faultline_page::studio::{Offer, StudioMessage, placing};
 use faultline_studio::picture::Layout;
 use faultline_view::display::{Point, Size};
 use web_sys::Element;
@@ -21,6 +21,10 @@ use crate::workspace::compare;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
 use crate::workspace::watch::SizeWatch;
+
+const PLUS: &str = "M12 6v12M6 12h12";
+const SLIDERS: &str = "M5 9h14M9 6.5v5M5 15h14M15 12.5v5";
+const INFORMATION: &str = "M12 6.5v1M12 11v6";
 
 impl StudioView<'_> {
     pub fn board(&self) -> El {
@@ -131,15 +135,25 @@ impl StudioView<'_> {
                 let (at, connection) = (layout.plus(index), &design.connections[index]);
                 let [from, to] =
                     [connection.from, connection.to].map(|part| design.parts[part].label());
+                let offer = studio.offer(index);
+                let (icon, action) = match offer {
+                    Offer::Part if studio.rules().is_free() => {
+                        (PLUS, "add a part or change settings")
+                    }
+                    Offer::Part => (PLUS, "add a part"),
+                    Offer::Settings => (SLIDERS, "change settings"),
+                    Offer::Nothing => (INFORMATION, "see its fixed settings"),
+                };
                 el("button")
                     .class("plus")
+                    .flag("data-fixed", offer == Offer::Nothing)
                     .set("style", place(at.x, at.y))
-                    .set("title", "Add a part here, or set timeouts and retries")
+                    .set("title", format!("Connection: {action}"))
                     .set(
                         "aria-label",
-                        format!("Connection from {from} to {to}: add a part or change settings"),
+                        format!("Connection from {from} to {to}: {action}"),
                     )
-                    .child(outline("M12 6v12M6 12h12"))
+                    .child(outline(icon))
             }
         };
         let drop = studio.board().accepts(item).map(|accepts| match accepts {

@@ -7,7 +7,7 @@ use faultline_sharing::Address;
 use yew::prelude::*;
 
 use super::sender::Sender;
-use super::setting::{control, fact, text_field};
+use super::setting::{control, fact, help, text_field};
 use crate::app::el::{El, button, button_of, el};
 use crate::app::icon::Icon;
 use crate::content::LessonRef;
@@ -131,6 +131,7 @@ impl Props {
         );
         Some(
             row.key(name)
+                .child_some((!self.rules.is_free()).then(|| help(setting)))
                 .flag("data-pointed", self.pointer == Some(Pointer::Setting(name))),
         )
     }
@@ -227,6 +228,7 @@ impl Props {
             .class("item-foot")
             .set("role", "group")
             .set("aria-label", "Machines")
+            .child_some((!self.rules.is_free()).then(|| el("span").text("In the preview only:")))
             .children(self.faults.iter().map(fault))
             .child_some(
                 (self.faults.len() > 1 && self.rules.is_free()).then(|| self.all_machines()),

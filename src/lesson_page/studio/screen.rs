@@ -52,7 +52,7 @@ impl StudioView<'_> {
     }
 
     /// What matters most at the cursor.
-    pub fn commentary(&self) -> El {
+    fn commentary(&self) -> El {
         let [before, marked, after] = self.studio.explanation().pieces().map(str::to_owned);
         el("p")
             .class("say")
@@ -129,11 +129,11 @@ impl StudioView<'_> {
         })
     }
 
-    /// Its words refer to the commentary only if that is on the screen.
-    pub fn follow_button(&self, has_commentary: bool) -> El {
+    /// Its words refer to the commentary only in the free studio, since a brief has none.
+    pub fn follow_button(&self) -> El {
         let explanation = self.studio.explanation();
         let (label, subject) = match explanation.follow {
-            Some(subject) if has_commentary => (explanation.follow_label, subject),
+            Some(subject) if self.studio.rules().is_free() => (explanation.follow_label, subject),
             subject => ("Follow a request", subject.unwrap_or(Subject::TYPICAL)),
         };
         button_of("btn", label)
@@ -159,7 +159,7 @@ impl StudioView<'_> {
         });
         el("div")
             .class("studio-actions")
-            .child(self.follow_button(true))
+            .child(self.follow_button())
             .child(test)
             .child_some(search)
     }

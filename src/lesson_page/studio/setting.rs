@@ -2,7 +2,7 @@
 
 use faultline_design::Setting;
 use faultline_page::studio::stepper::step;
-use faultline_page::studio::words::{number_text, value_text};
+use faultline_page::studio::words::{choice_help, number_text, value_text};
 use faultline_systems::{ParamKind, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -57,6 +57,28 @@ pub fn control(
         )),
     };
     row.child_some(why.map(|why| el("p").class("fault").set("role", "alert").text(why)))
+}
+
+/// A question mark that unfolds what a setting means, since a finger cannot reach a tooltip.
+pub fn help(setting: &Setting) -> El {
+    let spec = setting.spec;
+    let options: Options = match spec.kind {
+        ParamKind::Choice { options, .. } => options,
+        _ => &[],
+    };
+    let choices = options.iter().filter_map(|&(name, label)| {
+        let words = format!(" {}", choice_help(name)?);
+        Some(
+            el("p")
+                .child(el("b").text(label))
+                .child(el("span").text(words)),
+        )
+    });
+    el("details")
+        .class("setting-help")
+        .child(el("summary").set("aria-label", format!("Explain: {}", spec.label)))
+        .child(el("p").text(spec.help))
+        .children(choices)
 }
 
 /// A setting that a brief does not let the learner change.

@@ -45,7 +45,7 @@ pub use message::{Edit, StudioDialog, StudioMessage};
 use pace::Pace;
 use placing::Board;
 use results::Row;
-pub use rules::EditRules;
+pub use rules::{EditRules, Offer};
 use test::Test;
 pub use text::TextEditor;
 
@@ -60,6 +60,8 @@ pub struct Studio {
     pane: usize,
     design: Design,
     rules: EditRules,
+    /// For each connection. Finding them takes too long to do at every frame.
+    offers: Vec<Offer>,
     selected: Option<Item>,
     /// What was selected last, to which the keyboard returns.
     last_selected: Option<Item>,
@@ -93,6 +95,7 @@ impl Studio {
         Self {
             run: without_cursor(session),
             pane,
+            offers: EditRules::default().offers(&design),
             design,
             rules: EditRules::default(),
             selected: None,
@@ -119,6 +122,7 @@ impl Studio {
             ..Self::new(session, storage)
         };
         studio.design = studio.design_in(session, 0);
+        studio.offers = studio.rules.offers(&studio.design);
         studio
     }
 
@@ -130,6 +134,11 @@ impl Studio {
     /// What may be done to the design.
     pub fn rules(&self) -> &EditRules {
         &self.rules
+    }
+
+    /// What may be done to one of its connections.
+    pub fn offer(&self, connection: usize) -> Offer {
+        self.offers[connection]
     }
 
     /// The design on the stage.
@@ -251,6 +260,7 @@ impl Studio {
             if self.rules.is_free() {
                 self.library.follow(&design);
             }
+            self.offers = self.rules.offers(&design);
             self.design = design;
             if self.dialog == Some(StudioDialog::Designs) {
                 self.library.read_list();
@@ -288,7 +298,10 @@ impl Studio {
             self.results = rows;
         }
         let explanation = explain(lab);
-        if (explanation.topic, explanation.part) != (self.explanation.topic, self.explanation.part)
+        // A brief has no commentary, which knows nothing of its promises.
+        if self.rules.is_free()
+            && (explanation.topic, explanation.part)
+                != (self.explanation.topic, self.explanation.part)
         {
             page.status.announce(&explanation.text);
         }

@@ -13,17 +13,29 @@ use crate::content::LessonRef;
 use crate::lesson_page::goal::card::sign;
 use crate::lesson_page::studio::inspector::choices;
 
+const SCORES_KEY: &str = "Par is our target; one design may not reach all three. \
+    p99 is the tail latency: 1 request in 100 is slower. \
+    Availability is the share that succeed.";
+
 impl BriefView<'_> {
     pub(super) fn card(&self) -> El {
         let active = self.active;
         let detail = self.editor.detail().unwrap_or_else(|| {
             let (name, content) = match active.panel() {
                 Some(Panel::Scores) => ("Scores", self.debrief()),
+                None if active.is_solved() => (
+                    "Scores and the brief",
+                    el("div")
+                        .child(self.scores())
+                        .child_some(self.adjustable())
+                        .child(self.terms())
+                        .child(self.folded_task()),
+                ),
                 _ => (
                     "The brief",
                     self.terms()
                         .child_some(self.adjustable())
-                        .child_some((!active.is_untouched()).then(|| self.task().class("muted"))),
+                        .child_some((!active.is_untouched()).then(|| self.folded_task())),
                 ),
             };
             el("section")
@@ -41,6 +53,13 @@ impl BriefView<'_> {
             .child(detail)
     }
 
+    /// A verdict takes the task's place, but the task may define a term that is still needed.
+    fn folded_task(&self) -> El {
+        el("details")
+            .child(el("summary").text("The task"))
+            .child(self.task())
+    }
+
     fn promises(&self) -> El {
         let lines = self.active.checklist();
         let line = |line: &Line| {
@@ -48,7 +67,8 @@ impl BriefView<'_> {
                 Mark::Met => "Kept",
                 Mark::Holding => "Kept until the test stopped",
                 Mark::Missed => "Broken",
-                _ => "Not tested yet",
+                _ if line.shows.is_empty() => "Not tested yet",
+                _ => "Not tested since the last change",
             };
             el("li")
                 .set("data-mark", line.mark.name())
@@ -110,12 +130,6 @@ impl BriefView<'_> {
                         .map(|line| el("span").text(unbroken(&line))),
                 )
         });
-        let headings = ["Design", "Cost", "p99", "Availability"]
-            .map(|name| el("th").set("scope", "col").text(name));
-        let table = el("table")
-            .id("brief-scores")
-            .child(el("thead").child(el("tr").children(headings)))
-            .child(el("tbody").children(active.scores().into_iter().map(|row| self.score(row))));
         let lessons = brief
             .terms()
             .lessons
@@ -124,9 +138,20 @@ impl BriefView<'_> {
 
         el("div")
             .child_some(changes)
-            .child(table)
+            .child(self.scores())
             .child_some(active.invitation().map(|words| el("p").text(words)))
+            .child(el("p").id("scores-key").text(SCORES_KEY))
             .child_some(links("Learn more:", lessons.collect()))
+    }
+
+    fn scores(&self) -> El {
+        let headings = ["Design", "Cost", "p99", "Availability"]
+            .map(|name| el("th").set("scope", "col").text(name));
+        let rows = self.active.scores().into_iter().map(|row| self.score(row));
+        el("table")
+            .id("brief-scores")
+            .child(el("thead").child(el("tr").children(headings)))
+            .child(el("tbody").children(rows))
     }
 
     fn score(&self, row: ScoreRow) -> El {

@@ -27,10 +27,7 @@ impl BriefView<'_> {
         let say = self
             .progress()
             .or_else(|| self.verdict())
-            .unwrap_or_else(|| match active.is_untouched() {
-                true => self.task().class("say").id("say"),
-                false => self.editor.commentary(),
-            });
+            .or_else(|| Some(self.guidance()?.class("say").id("say")));
         let words = el("div")
             .class("studio-words")
             .set("tabindex", "0")
@@ -39,7 +36,7 @@ impl BriefView<'_> {
             .child_some(self.editor.remark())
             .child_some(self.ownership())
             .child_some(active.hint().map(hint_line).or(prompt))
-            .child(say)
+            .child_some(say)
             .child_some(
                 active
                     .is_untouched()
@@ -64,6 +61,25 @@ impl BriefView<'_> {
                     .child(self.help())
                     .child(actions),
             )
+    }
+
+    /// What to do while the design has no verdict.
+    fn guidance(&self) -> Option<El> {
+        let active = self.active;
+        if active.prompt().is_some() && !active.is_untouched() {
+            return None;
+        }
+        Some(match (active.last_loss(), active.next_task()) {
+            (Some(report), _) => el("p")
+                .child(el("span").text("Test again to see whether that helps. "))
+                .child(
+                    el("span")
+                        .class("muted")
+                        .text(format!("Last time: {}", unbroken(&report.sentence))),
+                ),
+            (None, Some(task)) => el("p").text(unbroken(&task)),
+            (None, None) => self.task(),
+        })
     }
 
     pub(super) fn task(&self) -> El {
@@ -135,11 +151,7 @@ impl BriefView<'_> {
             _ if active.is_won() && active.panel().is_some() => {
                 ("improve", "Improve it", BriefMessage::Show(None))
             }
-            _ => {
-                return self
-                    .editor
-                    .follow_button(!active.is_untouched() && active.report().is_none());
-            }
+            _ => return self.editor.follow_button(),
         };
         button_of("btn", words)
             .id(id)

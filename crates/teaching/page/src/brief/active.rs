@@ -44,6 +44,8 @@ pub struct ActiveBrief {
     pub(super) test: Option<Test>,
     /// The latest report, and the design that it is about.
     pub(super) tested: Option<(Design, Report)>,
+    /// How many runs passed in that test.
+    pub(super) runs_passed: usize,
     /// The failure's request is to be followed once the cursor has reached it.
     pub(super) wants_to_follow: bool,
     pub(super) coach: Coach,
@@ -71,6 +73,7 @@ impl ActiveBrief {
             .filter(|_| matches!(entry, Entry::Link));
         let is_reload = linked.as_ref() == Some(work.own());
         let linked = linked.filter(|design| design != brief.starter());
+        let draft = work.own().clone();
         let author = linked
             .as_ref()
             .map_or(Author::Learner, |design| work.recognise(page, design));
@@ -97,6 +100,11 @@ impl ActiveBrief {
         page.emit(Effect::Focus(Control::Page));
         let mut studio = Studio::for_brief(page.session(), storage, Rc::clone(&brief));
         studio.take_over(page);
+        // A link to an earlier win takes the place of the design in progress.
+        let displaced = (draft != *work.own()).then(|| Version {
+            run: brief.run(&draft),
+            author,
+        });
         let mut active = Self {
             coach: Coach::new(Rc::clone(&brief)),
             brief,
@@ -106,10 +114,11 @@ impl ActiveBrief {
                 run: without_cursor(page.session()),
                 author,
             },
-            undo: Vec::new(),
+            undo: Vec::from_iter(displaced),
             redo: Vec::new(),
             test: None,
             tested: None,
+            runs_passed: 0,
             wants_to_follow: false,
             hints: Hints::default(),
             panel: None,
@@ -185,14 +194,14 @@ impl ActiveBrief {
     }
 
     /// The promises, and last the budget. After an edit, a promise has no mark until the next test.
+    /// Its words stay the same, or they would wrap differently and move the settings beneath them.
     pub fn checklist(&self) -> Vec<Line> {
         let mut lines = self.brief.promises();
         if let Some(report) = self.report() {
             lines.clone_from(&report.promises);
         } else if let Some((_, earlier)) = &self.tested {
-            let measured = lines.iter_mut().zip(&earlier.promises);
-            for (line, old) in measured.filter(|(_, old)| !old.shows.is_empty()) {
-                line.shows = format!("was {}", old.shows);
+            for (line, old) in lines.iter_mut().zip(&earlier.promises) {
+                line.shows.clone_from(&old.shows);
             }
         }
         lines.push(self.brief.budget(self.studio.design()));
@@ -201,14 +210,8 @@ impl ActiveBrief {
 
     pub(super) fn sync(&mut self, page: &mut LessonState) {
         page.panels.close_if(|door| !door.is_text());
-        let announcement = page.status.announcement().to_owned();
         self.follow_failure_if_due(page);
         self.studio.sync(page);
-        // The running commentary must not interrupt the task, a prompt or a verdict.
-        let is_guided = self.is_untouched || self.announced_prompt.is_some();
-        if is_guided || self.test.is_some() || self.report().is_some() {
-            page.status.announce(announcement);
-        }
         if without_cursor(page.session()) != self.current.run {
             let is_edit = design_in(&self.current.run).as_ref() != Ok(self.studio.design());
             let adopts = is_edit && self.author() == Author::Link && self.work.may_adopt(page);
@@ -221,6 +224,9 @@ impl ActiveBrief {
                     self.author()
                 },
             );
+            if is_edit {
+                self.replay_failure(page);
+            }
         }
         if self.studio.selected().is_some() || self.studio.following().is_some() {
             (self.is_untouched, self.panel) = (false, None);

@@ -36,7 +36,7 @@ impl ActiveBrief {
         let mut rows = Vec::from_iter(score.map(|score| row("This design", score, None)));
         rows.push(ScoreRow {
             meets_par: [false; 3],
-            ..row("Par", par, None)
+            ..row("Par for each", par, None)
         });
         let is_own_win = score.is_some() && self.author() == Author::Learner;
         for (index, (design, score)) in self.work.wins().iter().enumerate().rev() {
@@ -47,21 +47,50 @@ impl ActiveBrief {
         rows
     }
 
-    /// After the learner's own win, what is left to try for.
+    /// After the learner's own win, what it has achieved and what is left to try for.
     pub fn invitation(&self) -> Option<String> {
         let score = self.score().filter(|_| self.author() == Author::Learner)?;
-        let behind: Vec<_> = ["cheaper", "faster", "more available"]
-            .into_iter()
-            .zip(score.matches(&self.brief.terms().par))
-            .filter_map(|(better, is_met)| (!is_met).then_some(better))
+        let wins = self.work.wins().iter();
+        let others: Vec<_> = wins
+            .filter(|(design, _)| design != self.studio.design())
+            .map(|(_, other)| other.matches(&score))
             .collect();
-        Some(match behind.is_empty() {
-            true => "You have reached par, our target, on all three. Can you improve on one, and at what price?".to_owned(),
-            false => format!("Par is our target for each measure. Can you make your design {}?", listed(behind, "or")),
-        })
+        let is_best = [0, 1, 2].map(|measure| {
+            !others.is_empty() && others.iter().all(|is_as_good| !is_as_good[measure])
+        });
+        let is_par = score.matches(&self.brief.terms().par);
+        let sentences = [
+            those(["cheapest", "fastest", "most available"], is_best, "and")
+                .map(|best| format!("This is your {best} design yet.")),
+            those(["cost", "latency", "availability"], is_par, "and")
+                .map(|measures| format!("You have reached par for {measures}.")),
+            those(
+                ["cheaper", "faster", "more available"],
+                is_par.map(|is_met| !is_met),
+                "or",
+            )
+            .map(|better| format!("Can you make it {better}?")),
+        ];
+        Some(Vec::from_iter(sentences.into_iter().flatten()).join(" "))
+    }
+
+    /// What takes the task's place once the brief is solved.
+    pub fn next_task(&self) -> Option<String> {
+        let par = self.brief.terms().par;
+        self.is_solved()
+            .then(|| format!("Keep the promises, and try to beat par on any one measure: {par}."))
     }
 
     fn score(&self) -> Option<Score> {
         self.report().filter(|report| report.is_won())?.score
     }
+}
+
+/// Lists the words for the chosen measures, if there are any.
+fn those(words: [&str; 3], chosen: [bool; 3], conjunction: &str) -> Option<String> {
+    let pairs = words.into_iter().zip(chosen);
+    let words: Vec<_> = pairs
+        .filter_map(|(word, is_chosen)| is_chosen.then_some(word))
+        .collect();
+    (!words.is_empty()).then(|| listed(words, conjunction))
 }

@@ -1,7 +1,8 @@
 //! *Test my design*: the attack in slices between the browser's turns, and the replay of its result.
 
-use faultline_briefs::{Progress, Replay, Report, Test};
+use faultline_briefs::{Outcome, Progress, Replay, Report, Test};
 use faultline_run::Run;
+use faultline_sim::Time;
 
 use super::{ActiveBrief, Panel};
 use crate::goal::Author;
@@ -43,8 +44,14 @@ impl ActiveBrief {
             .as_ref()
     }
 
-    /// Which run the stage shows.
-    pub fn caption(&self) -> &str {
+    /// The latest verdict, if it was a failure. The design may have changed since.
+    pub fn last_loss(&self) -> Option<&Report> {
+        let (_, report) = self.tested.as_ref()?;
+        matches!(report.outcome, Outcome::Broken(_)).then_some(report)
+    }
+
+    /// The latest test's replay, while the stage has its seed and its faults.
+    fn shown_replay(&self) -> Option<&Replay> {
         let run = &self.current.run;
         let is_shown = |replay: &&Replay| {
             let other = &replay.run;
@@ -55,10 +62,29 @@ impl ActiveBrief {
             .tested
             .as_ref()
             .and_then(|(_, report)| report.replay.as_ref());
-        match replay.filter(is_shown) {
+        replay.filter(is_shown)
+    }
+
+    /// Which run the stage shows.
+    pub fn caption(&self) -> &str {
+        match self.shown_replay() {
             Some(replay) if self.report().is_some() => &replay.caption,
-            Some(_) => "A preview of this design in the run that was last replayed.",
+            Some(_) => "The same run again, with your changes.",
             None => "A preview of one run. The test tries several.",
+        }
+    }
+
+    /// A counterexample is paused at its worst moment, when even a mended design may be failing.
+    /// So after an edit it plays again, right to its end.
+    pub(super) fn replay_failure(&self, page: &mut LessonState) {
+        let Some(replay) = self.last_loss().and(self.shown_replay()) else {
+            return;
+        };
+        if page.environment.reduces_motion {
+            page.playback.seek(self.goal().until);
+        } else {
+            page.playback.seek(Time::from_nanos(replay.run.at));
+            page.playback.play_to_end();
         }
     }
 
@@ -97,6 +123,7 @@ impl ActiveBrief {
 
     fn conclude(&mut self, page: &mut LessonState, mut report: Report) {
         let design = self.studio.design().clone();
+        self.note_headway(&mut report);
         self.coach.note_test(&self.studio);
         self.panel = None;
         if let Some(score) = report.score.filter(|_| report.is_won()) {
@@ -111,7 +138,10 @@ impl ActiveBrief {
         if let Some(replay) = &mut report.replay {
             self.show(page, &replay.run);
             // The session has put the run into its normal form, by which it is recognised later.
-            replay.run = page.session().edits();
+            replay.run = Run {
+                at: replay.run.at,
+                ..page.session().edits()
+            };
             match page.environment.reduces_motion {
                 true => page.playback.seek(replay.moment),
                 false => page.playback.play_until(replay.moment),
@@ -120,6 +150,22 @@ impl ActiveBrief {
         (self.test, self.tested) = (None, Some((design, report)));
         page.status.announce(self.status());
         page.emit(Effect::Reveal(Region::Verdict));
+    }
+
+    /// A better design gets as far as a harder run, whose figures may well look worse.
+    fn note_headway(&mut self, report: &mut Report) {
+        let passed = self.progress().map_or(0, |progress| progress.done);
+        let before = std::mem::replace(&mut self.runs_passed, passed);
+        if passed > before
+            && self.last_loss().is_some()
+            && matches!(report.outcome, Outcome::Broken(_))
+        {
+            report.heading = format!(
+                "Closer: the test stopped at run {} before, and now reaches run {}.",
+                before + 1,
+                passed + 1
+            );
+        }
     }
 
     /// The request that failed exists only in the counterexample, and only from its moment on.

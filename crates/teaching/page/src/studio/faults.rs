@@ -25,8 +25,9 @@ pub fn machine_faults(part: &Part, lab: &Lab) -> Vec<MachineFault> {
         } else {
             ("Crash", "crash")
         };
+        let shown = if name == part.id() { &part.name } else { &name };
         Some(MachineFault {
-            label: format!("{label} {name}"),
+            label: format!("{label} {shown}"),
             command: format!("{verb} {name}"),
             is_down,
         })

@@ -11,6 +11,17 @@ use faultline_systems::ParamKind;
 
 use super::{Edit, placing};
 
+/// The most that may be done to a connection.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Offer {
+    /// A part may be added there.
+    Part,
+    /// A setting may be changed.
+    Settings,
+    /// It can only be looked at.
+    Nothing,
+}
+
 /// See the module.
 #[derive(Clone, Default)]
 pub struct EditRules(pub(super) Option<Rc<Brief>>);
@@ -61,6 +72,24 @@ impl EditRules {
                 .any(|one| self.range(design, item, one).is_some())
         });
         items
+    }
+
+    pub(super) fn offers(&self, design: &Design) -> Vec<Offer> {
+        let adjustable = self.adjustable(design);
+        let offer = |item| {
+            let fits = |kind| self.allows(design, &Edit::Add(kind, Some(item)));
+            if self.is_free() || self.kinds().into_iter().any(fits) {
+                Offer::Part
+            } else if adjustable.contains(&item) {
+                Offer::Settings
+            } else {
+                Offer::Nothing
+            }
+        };
+        (0..design.connections.len())
+            .map(Item::Connection)
+            .map(offer)
+            .collect()
     }
 
     /// Whether an edit would be accepted.

@@ -20,6 +20,27 @@ pub fn value_text(spec: &ParamSpec, value: Value) -> String {
     }
 }
 
+/// What one of a setting's choices does, where its label is a term of art.
+pub fn choice_help(name: &str) -> Option<&'static str> {
+    Some(match name {
+        "random" => "picks any instance.",
+        "round-robin" => "picks each in turn.",
+        "least-connections" => "picks the one with the fewest unanswered requests.",
+        "power-of-two" => "picks the less busy of two random instances.",
+        "adaptive" => "favours those that are idle and have been fast.",
+        "modulo" => {
+            "divides the key\u{2019}s hash by the number of owners, and uses the remainder."
+        }
+        "ring" => "puts keys and owners on a circle, and gives each key to the next owner.",
+        "token-bucket" => "saves up unused allowance for a burst.",
+        "leaky-bucket" => "queues a burst, and lets it through evenly.",
+        "fixed-window" => "counts requests, starting afresh in each period.",
+        "sliding-log" => "counts exactly the requests that passed recently.",
+        "sliding-counter" => "estimates that count from two periods.",
+        _ => return None,
+    })
+}
+
 /// A number, or a time with a space before its unit.
 pub fn number_text(value: Value) -> String {
     let mut text = value.to_string();

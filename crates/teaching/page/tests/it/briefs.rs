@@ -7,10 +7,12 @@ use faultline_design::{Design, Item, Kind};
 use faultline_goals::Mark;
 use faultline_page::brief::{ActiveBrief, BriefMessage, Pointer};
 use faultline_page::goal::{Author, GoalMessage, Records as _};
-use faultline_page::studio::{Edit, StudioMessage};
+use faultline_page::studio::words::choice_help;
+use faultline_page::studio::{Edit, Offer, StudioMessage, machine_faults};
 use faultline_sharing::Address;
 use faultline_storage::results::GoalResult;
 use faultline_storage::studio;
+use faultline_systems::ParamKind;
 
 use crate::support::{Device, Tab, assert_says, opening};
 
@@ -111,7 +113,9 @@ fn an_edit_cancels_the_test_and_takes_the_ticks_away() {
     assert_eq!(tab.scale_to(3).rest().brief().report(), None);
     assert_eq!(tab.test_design(), Outcome::Won);
     assert!(tab.ticks() > 0);
+    let figure = tab.brief().checklist().remove(0).shows;
     assert_eq!(tab.scale_to(2).ticks(), 0);
+    assert_eq!(tab.brief().checklist()[0].shows, figure);
     assert!(tab.press("z").brief().is_won());
     tab.press("z z z z z");
     assert_eq!(&tab.design(), tab.brief().brief().starter());
@@ -153,9 +157,10 @@ fn an_earlier_win_is_listed_and_can_be_restored() {
     let first = tab.design();
     let mut tab = open_on(&tab.device, LAUNCH);
     assert_eq!(tab.scale_to(3).test_design(), Outcome::Won);
+    assert_says(tab.brief().invitation().unwrap(), "your cheapest");
     let rows = tab.brief().scores();
     let names: Vec<_> = rows.iter().map(|row| &*row.name).collect();
-    assert_eq!(names, ["This design", "Par", "Attempt 1"]);
+    assert_eq!(names, ["This design", "Par for each", "Attempt 1"]);
     assert_eq!(tab.send(BriefMessage::Restore(0)).rest().design(), first);
     assert_eq!(tab.brief().scores()[0].figures, rows[2].figures);
 }
@@ -174,6 +179,9 @@ fn a_link_proves_its_result_and_leaves_the_readers_work_alone() {
     assert_eq!(tab.device.result(SLUG, "design"), None);
     assert_eq!(open_on(&tab.device, LAUNCH).design(), own);
     assert_eq!(tab.send(GoalMessage::Restart).press("z").design(), own);
+
+    let draft = author.scale_to(5).design();
+    assert_eq!(open_on(&author.device, &link).press("z").design(), draft);
 }
 
 #[test]
@@ -215,4 +223,50 @@ fn a_remote_control_tests_shows_the_solution_and_goes_on() {
     assert!(tab.press("PageDown").rest().brief().is_won());
     assert_eq!(tab.press("PageDown").rest().session().step_id(), "debrief");
     assert_eq!(tab.device.result(SLUG, "design"), None);
+}
+
+#[test]
+fn surviving_one_fault_is_remarked_although_another_breaks_the_design() {
+    let mut tab = open("#/83-night-shift?step=design");
+    tab.test_design();
+    assert_says(tab.announcement(), "Not yet");
+    let balancer = tab.design().parts_of(Kind::Balancer).next().unwrap();
+    tab.scale_to(3)
+        .send(Edit::Set(
+            Item::Part(balancer),
+            "health_checks",
+            "true".into(),
+        ))
+        .rest();
+    assert_eq!(tab.session().now(), tab.brief().goal().until);
+    assert!(matches!(tab.test_design(), Outcome::Broken(_)));
+    assert_says(tab.announcement(), "Closer");
+}
+
+#[test]
+fn a_connection_offers_only_what_can_be_done_to_it() {
+    let has = |tab: &Tab, offer| {
+        (0..tab.design().connections.len()).any(|index| tab.brief().studio().offer(index) == offer)
+    };
+    let mut tab = open(LAUNCH);
+    assert!(has(&tab, Offer::Part));
+    tab.scale_to(2);
+    assert!(!has(&tab, Offer::Part) && !has(&tab, Offer::Settings));
+    assert!(has(
+        &open("#/87-double-charge?step=design"),
+        Offer::Settings
+    ));
+}
+
+#[test]
+fn a_balancer_is_named_and_explained_in_plain_words() {
+    let mut tab = open(LAUNCH);
+    let design = tab.scale_to(2).rest().design();
+    let part = design.parts_of(Kind::Balancer).next().unwrap();
+    let faults = machine_faults(&design.parts[part], tab.session().lab(0));
+    assert_eq!(faults[0].label, "Crash Load balancer");
+    let ParamKind::Choice { options, .. } = design.settings(Item::Part(part))[0].spec.kind else {
+        panic!("the policy is not the first setting");
+    };
+    assert!(options.iter().all(|(name, _)| choice_help(name).is_some()));
 }

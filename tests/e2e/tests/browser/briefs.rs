@@ -1,6 +1,6 @@
 //! A design brief by keyboard, and on a phone.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, press, tab_to};
@@ -35,12 +35,19 @@ async fn the_first_brief_is_won_by_keyboard_and_its_link_proves_it() -> Result<(
             .await?;
         page.wait_for("#item-settings:not(:has(#setting-service_time)) #fixed-settings")
             .await?;
+        let place = "const { x, y } = document.getElementById('setting-instances')
+            .getBoundingClientRect(); return [x, y];";
+        let before = page.run(place).await?;
         activate(page, "[aria-label='Increase: Instances']").await?;
         page.until("document.getElementById('setting-instances').value === '2'")
             .await?;
         press(page, [Key::Enter.into()]).await?;
         page.until("document.getElementById('setting-instances').value === '3'")
             .await?;
+        ensure!(
+            page.run(place).await? == before,
+            "an edit moved its control"
+        );
         activate(page, "#go").await?;
         page.wait_for_text("#brief-scores", "This design").await?;
         page.assert_accessible().await?;

@@ -121,6 +121,20 @@ impl Test {
         self.report.clone()
     }
 
+    /// The fault or scenario of an earlier design's failure, as a clause, if this design has
+    /// survived one like it and has not failed on another like it.
+    pub fn survived(&self, earlier: &Replay) -> Option<String> {
+        let is_alike = |one: &Measured| one.trial.is_like(&earlier.trial);
+        if self.failure.as_ref().is_some_and(|(one, _)| is_alike(one)) {
+            return None;
+        }
+        let passed = self
+            .passed
+            .iter()
+            .find(|one| is_alike(one) && one.trial.seed == earlier.trial.seed)?;
+        passed.trial.clause(&self.brief)
+    }
+
     fn plain_run(&self, trial: &Trial) -> Option<&Lab> {
         let found = self
             .plain

@@ -163,6 +163,21 @@ impl Trial {
         [fewer, rounder].concat()
     }
 
+    /// Whether both have the same scenario, and the same faults in the same parts and roles.
+    pub fn is_like(&self, other: &Self) -> bool {
+        // An edit can renumber the parts, but their machines are named after them.
+        let aim = |one: &Strike| {
+            let part = one.machine.trim_end_matches(|c: char| c.is_ascii_digit());
+            (one.threat.harm, part.to_owned(), one.role)
+        };
+        self.scenario == other.scenario
+            && self
+                .strikes
+                .iter()
+                .map(aim)
+                .eq(other.strikes.iter().map(aim))
+    }
+
     /// What sets it apart, as a clause: "the customers surge and A1 crashes at 6 s".
     pub fn clause(&self, brief: &Brief) -> Option<String> {
         let strikes = self.strikes.iter().map(|one| {

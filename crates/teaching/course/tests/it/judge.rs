@@ -125,6 +125,19 @@ fn a_fault_is_tried_at_the_very_end_of_its_window() {
 }
 
 #[test]
+fn a_test_knows_whether_an_earlier_failure_has_been_mended() {
+    let brief = brief("data");
+    let earlier = brief.judge(brief.starter()).replay.unwrap();
+    let survived = |settings| {
+        let mut test = brief.test(&design("starter", settings));
+        while test.advance(u64::MAX).is_none() {}
+        test.survived(&earlier)
+    };
+    assert_eq!(survived("A.replicate_every=1ms"), None);
+    assert_says(&survived("A.replication=sync").unwrap(), "A1 crashes");
+}
+
+#[test]
 fn a_counterexample_replays_in_an_ordinary_session() {
     let (brief, design) = (brief("data"), design("starter", "A.replicate_every=1ms"));
     assert_eq!(brief.judge(&design).outcome, Outcome::Broken(0));

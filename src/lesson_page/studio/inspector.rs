@@ -1,7 +1,9 @@
 //! The settings of a part or a connection, and what else can be done to it.
 
 use faultline_design::{Design, Item, Kind, Setting};
+use faultline_exports::html::unbroken;
 use faultline_page::brief::Pointer;
+use faultline_page::studio::words::value_text;
 use faultline_page::studio::{Edit, EditRules, MachineFault, StudioMessage};
 use faultline_sharing::Address;
 use yew::prelude::*;
@@ -98,11 +100,17 @@ impl Props {
 
     /// A brief allows few settings, so none is folded away. The others can be read.
     fn allowed_settings(&self, body: El, part: Option<usize>) -> El {
-        let (open, fixed): (Vec<_>, Vec<_>) = self
+        let (open, mut fixed): (Vec<_>, Vec<_>) = self
             .design
             .settings(self.item)
             .into_iter()
             .partition(|setting| self.rules.range(&self.design, self.item, setting).is_some());
+        // "Writes 0%" would seem to contradict "Payments 70%".
+        fixed.retain(|one| value_text(one.spec, one.value) != "0%");
+        let demand = self
+            .rules
+            .demand()
+            .map(|words| el("p").id("demand").text(unbroken(words)));
         let facts = (!fixed.is_empty()).then(|| {
             el("details")
                 .id("fixed-settings")
@@ -113,6 +121,7 @@ impl Props {
         body.children(open.iter().filter_map(|setting| self.setting(setting)))
             .child_some(part.map_or_else(|| self.offers(), |part| self.targets(part)))
             .child_some(facts)
+            .child_some(demand)
     }
 
     fn setting(&self, setting: &Setting) -> Option<El> {

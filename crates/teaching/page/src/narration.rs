@@ -318,6 +318,9 @@ impl LessonState {
         let unsolved = extras.diagnosis.as_ref().filter(|id| !session.is_done(id));
         let diagnosis = steps.iter().position(|step| Some(&step.id) == unsolved);
         let diagnosis = diagnosis.filter(|place| *place >= current);
+        let brief = (current..steps.len()).find(|place| {
+            self.content.may_have_brief() && self.content.has_goal(&steps[*place].id)
+        });
         let entry = |(index, step): (usize, &Step)| {
             let is_goal = self.content.has_goal(&step.id);
             // The heading after a question states its answer.
@@ -327,6 +330,8 @@ impl LessonState {
                 && !session.is_done(&steps[index - 1].id);
             let title = if diagnosis.is_some_and(|place| index > place) {
                 "After the diagnosis".to_owned()
+            } else if brief.is_some_and(|place| index > place) && !is_goal {
+                "After your design".to_owned()
             } else if is_spoiler {
                 format!("After the question in step {index}")
             } else {

@@ -44,8 +44,6 @@ pub struct ActiveBrief {
     pub(super) test: Option<Test>,
     /// The latest report, and the design that it is about.
     pub(super) tested: Option<(Design, Report)>,
-    /// How many runs passed in that test.
-    pub(super) runs_passed: usize,
     /// The failure's request is to be followed once the cursor has reached it.
     pub(super) wants_to_follow: bool,
     pub(super) coach: Coach,
@@ -118,7 +116,6 @@ impl ActiveBrief {
             redo: Vec::new(),
             test: None,
             tested: None,
-            runs_passed: 0,
             wants_to_follow: false,
             hints: Hints::default(),
             panel: None,

@@ -153,18 +153,12 @@ impl ActiveBrief {
     }
 
     /// A better design gets as far as a harder run, whose figures may well look worse.
-    fn note_headway(&mut self, report: &mut Report) {
-        let passed = self.progress().map_or(0, |progress| progress.done);
-        let before = std::mem::replace(&mut self.runs_passed, passed);
-        if passed > before
-            && self.last_loss().is_some()
-            && matches!(report.outcome, Outcome::Broken(_))
+    fn note_headway(&self, report: &mut Report) {
+        if matches!(report.outcome, Outcome::Broken(_))
+            && let Some(earlier) = self.last_loss().and_then(|loss| loss.replay.as_ref())
+            && let Some(fault) = self.test.as_ref().and_then(|test| test.survived(earlier))
         {
-            report.heading = format!(
-                "Closer: the test stopped at run {} before, and now reaches run {}.",
-                before + 1,
-                passed + 1
-            );
+            report.heading = format!("Closer: it now copes when {fault}, but another run fails.");
         }
     }
 

@@ -42,6 +42,11 @@ impl EditRules {
         self.0.is_none()
     }
 
+    /// A brief's traffic, for which the parts must be sized.
+    pub fn demand(&self) -> Option<&str> {
+        self.0.as_ref().map(|brief| brief.terms().traffic.as_str())
+    }
+
     /// The kinds of part on the palette.
     pub fn kinds(&self) -> Vec<Kind> {
         self.rules().map_or(Kind::ALL.into(), Rules::kinds)

@@ -67,6 +67,8 @@ impl Tab {
 #[test]
 fn a_beginner_wins_the_first_brief_by_following_its_prompts() {
     let mut tab = open(LAUNCH);
+    let debrief = tab.state.step_list().entries.pop().unwrap();
+    assert_eq!(debrief.title, "After your design");
     for _ in 0..10 {
         let Some((words, pointer)) = tab.brief().prompt() else {
             break;
@@ -240,7 +242,7 @@ fn surviving_one_fault_is_remarked_although_another_breaks_the_design() {
         .rest();
     assert_eq!(tab.session().now(), tab.brief().goal().until);
     assert!(matches!(tab.test_design(), Outcome::Broken(_)));
-    assert_says(tab.announcement(), "Closer");
+    assert_says(tab.announcement(), "Closer: it now copes when Shop");
 }
 
 #[test]

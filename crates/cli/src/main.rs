@@ -67,7 +67,7 @@ Examples:
   faultline list sharding
   faultline run sharding --set strategy=modulo
   faultline run sharding --set nodes=5 --at 2s \"crash A\" --format json
-  faultline run sharding --seeds 1..200
+  faultline run service --seeds 1..50
   faultline check bully --faults partition
   faultline grade 34-cut-cable hand-ins --format csv
   faultline test -w broadcast --bin ./node --time-limit 20 --nemesis partition

@@ -130,7 +130,7 @@ Examples:
   faultline run sharding --at 1s \"crash A\" --format run > my-run.json
   faultline run my-run.json --set strategy=ring
   faultline run sharding --code hash.py --format json
-  faultline run sharding --seeds 1..200 --format json
+  faultline run service --seeds 1..50 --format json
   faultline run studio --design shop.toml --set A.replicas=2 --at 20s \"crash A1\"
   faultline run sharding --set nodes=5 --link";
 

@@ -24,13 +24,15 @@ impl Design {
             .values(item)
             .iter()
             .filter(|(spec, _)| self.is_relevant(item, spec.name));
-        let (mut main, rest): (Vec<_>, Vec<_>) = relevant
+        let (mut main, mut rest): (Vec<_>, Vec<_>) = relevant
             .map(|(spec, value)| Setting {
                 spec,
                 value,
                 is_main: self.is_main(item, spec.name),
             })
             .partition(|setting| setting.is_main);
+        // The size of a retry budget follows its switch, which is the last of the main settings.
+        rest.sort_by_key(|setting| setting.spec.name != "budget");
         main.extend(rest);
         main
     }

@@ -191,6 +191,9 @@ impl Meters {
                 connection, answer, ..
             } => {
                 let status = &mut self.current.connections[usize::from(connection)];
+                if !answer.outcome.failure().is_some_and(Failure::is_redirect) {
+                    status.ended += 1.0;
+                }
                 match answer.outcome {
                     Outcome::Failed(failure) if !failure.is_redirect() => {
                         status.errors += 1.0;

@@ -40,12 +40,27 @@ pub struct Status {
 pub struct ConnectionStatus {
     /// Attempts sent, including retries.
     pub rate: f64,
+    /// Attempts that succeeded or failed, whenever they were sent.
+    pub ended: f64,
     /// Attempts that failed, including timeouts.
     pub errors: f64,
     /// Attempts that timed out.
     pub timeouts: f64,
     /// Retries sent.
     pub retries: f64,
+}
+
+impl ConnectionStatus {
+    /// The share of the attempts that ended which failed. Those that were sent are no measure,
+    /// because a timeout belongs to an earlier second, whose traffic may have been very different.
+    pub fn failing(&self) -> f64 {
+        self.errors / self.ended.max(1.0)
+    }
+
+    /// The share of the attempts that ended which timed out.
+    pub fn timing_out(&self) -> f64 {
+        self.timeouts / self.ended.max(1.0)
+    }
 }
 
 /// The recent load on a part or a machine.
@@ -55,6 +70,8 @@ pub struct Load {
     pub rate: f64,
     /// Requests that ended in failure, here or further on.
     pub errors: f64,
+    /// Their share of the requests that ended.
+    pub failing: f64,
     /// Requests that it refused itself, because of a full queue, a rate limit or an open breaker.
     pub shed: f64,
     /// The share of its workers or consumers that were busy, if it has any. For a database, this
@@ -264,7 +281,7 @@ pub enum AnomalyKind {
         missed: Request,
         /// When it was confirmed.
         confirmed: Time,
-        /// For how long the value had been out of date when the read began.
+        /// How long before the read began the first write that it missed was confirmed.
         age: Span,
         /// Whether the same user made both.
         own: bool,

@@ -85,3 +85,10 @@ fn more_machines_and_larger_ones_cost_more() {
         assert!(larger.cost_usd() > design.cost_usd(), "{name}");
     }
 }
+
+#[test]
+fn the_size_of_a_retry_budget_follows_its_switch() {
+    let settings = [("Shop.A.retries", "1"), ("Shop.A.retry_budget", "true")];
+    let design = small().with_parameters(&settings).unwrap();
+    assert_eq!(shown(&design, "Shop.A")[3..5], ["retry_budget", "budget"]);
+}

@@ -3,7 +3,7 @@
 use faultline_runtime::text::{counted, grouped, listed};
 use faultline_sim::Span;
 
-use super::words::duration;
+use super::words::after;
 use super::{Explanation, Moment, Topic};
 use crate::follow::{Subject, moment as time};
 use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause};
@@ -129,7 +129,10 @@ pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
     }
     moment.status.anomalies.iter().find_map(|anomaly| {
         let AnomalyKind::Stale {
-            age, own, cause, ..
+            confirmed,
+            own,
+            cause,
+            ..
         } = anomaly.kind
         else {
             return None;
@@ -148,12 +151,12 @@ pub(super) fn stale_reads(moment: &Moment) -> Option<Explanation> {
         let write = if own {
             "the user's own write"
         } else {
-            "a confirmed write"
+            "a write"
         };
         let example = format!(
-            ". For example, read {} missed {write} and was {} out of date, because {why}.",
+            ". For example, read {} missed {write} {} it was confirmed, because {why}.",
             anomaly.request.id,
-            duration(age)
+            after(anomaly.request.began.since(confirmed))
         );
         Some(
             about(

@@ -18,6 +18,10 @@ const HOT: f64 = 2.0;
 const POOR_HITS: f64 = 0.7;
 /// For so many seconds after a restart, that is put down to the restart.
 const WARMING: u64 = 15;
+/// A cache is not warming up while this share of the calls that would fill it fail.
+const STARVED: f64 = 0.9;
+/// Timeouts are named beside rejections if they add this much to the share that fail.
+const ALSO_FAILING: f64 = 0.05;
 /// A queue whose oldest message is older than this has a backlog.
 const BEHIND: Span = Span::from_secs(1);
 /// Two parts are tied if the less busy has these shares of the other's utilisation: over the whole
@@ -48,11 +52,23 @@ pub(super) fn overload(moment: &Moment) -> Option<Explanation> {
         .filter(|part| has_workers(moment, *part));
     let part = parts.find(|part| is_saturated(*part) || rejected(moment, *part) >= 0.01)?;
     let effect = match (rejected(moment, part), moment.failing()) {
-        (share, _) if share >= 0.01 => format!(
-            "its queue overflows, so it rejects {} of its {} requests a second",
-            percent(share),
-            rounded(moment.load(part).rate)
-        ),
+        (share, failing) if share >= 0.01 => {
+            let rejects = format!(
+                "its queue overflows, so it rejects {} of its {} requests a second",
+                percent(share),
+                rounded(moment.load(part).rate)
+            );
+            let times_out =
+                |index: usize| moment.status.connections[index].timing_out() >= ALSO_FAILING;
+            if failing >= share + ALSO_FAILING && moment.upstream(part).into_iter().any(times_out) {
+                format!(
+                    "{rejects}. Others time out, and {} of all requests fail",
+                    percent(failing)
+                )
+            } else {
+                rejects
+            }
+        }
         (_, failing) => {
             let wait = moment
                 .machines(part)
@@ -80,7 +96,7 @@ pub(super) fn overload(moment: &Moment) -> Option<Explanation> {
                 &moment.status.connections[connection],
             );
             let (caller, retries) = (moment.called(ends.from), percent(share));
-            let timeouts = flow.timeouts / flow.rate.max(1.0);
+            let timeouts = flow.timing_out();
             let rest = if timeouts >= 0.01 {
                 format!(
                     ": {} of the calls from {caller} time out after {}, and {retries} are retries. {name} still works on calls that have timed out{}.",
@@ -137,13 +153,17 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
         return fault(moment, part)
             .map(|fault| format!("{fault}, which leaves more for the rest to do"));
     }
+    // Until keys have moved, their old shard has their traffic, however evenly they are placed.
+    if let Some(takers) = takers(moment).filter(|_| moment.status.parts[part].moving.is_none()) {
+        return Some(format!("Keys have not finished moving to {takers}"));
+    }
     let mut callers = moment
         .upstream(part)
         .into_iter()
         .map(|index| design.connections[index].from);
-    if let Some(cache) = callers
+    if let Some((caller, cache)) = callers
         .find_map(|caller| design.cache(caller))
-        .map(|index| design.connections[index].to)
+        .map(|index| (design.connections[index].from, design.connections[index].to))
     {
         if let Some(fault) = fault(moment, cache) {
             return Some(format!(
@@ -161,15 +181,17 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
         match moment.load(cache).hit_rate {
             None if is_cold => return Some(format!("{name} has only just come back")),
             Some(hits) if hits < POOR_HITS && is_mostly_read => {
-                let state = if is_cold {
-                    "is still warming up, and "
+                let answers = format!("answers only {} of reads", percent(hits));
+                let is_starved = design
+                    .next(caller)
+                    .is_some_and(|index| moment.status.connections[index].failing() >= STARVED);
+                return Some(if is_starved {
+                    format!("{name} {answers}, and failed reads cannot fill it")
+                } else if is_warming(moment, cache) {
+                    format!("{name} is still warming up, and {answers}")
                 } else {
-                    ""
-                };
-                return Some(format!(
-                    "{name} {state}answers only {} of reads",
-                    percent(hits)
-                ));
+                    format!("{name} {answers}")
+                });
             }
             _ => {}
         }
@@ -177,15 +199,30 @@ fn cause(moment: &Moment, part: usize) -> Option<String> {
     hot_shard(moment, part)
 }
 
+/// A cache node is as warm as it will get once it is full, or its first entries have expired.
+fn is_warming(moment: &Moment, cache: usize) -> bool {
+    let limits = settings::Cache::read(moment.settings(cache));
+    moment.machines(cache).iter().any(|machine| {
+        moment.is_back(machine, WARMING)
+            && machine.load.entries < limits.capacity
+            && moment.status.now.since(machine.since) < limits.ttl
+    })
+}
+
 fn hot_shard(moment: &Moment, part: usize) -> Option<String> {
+    // What a shard receives would count retries and redirects too.
+    let demand = |shard: usize| {
+        let keys = &moment.status.parts[shard].keys;
+        keys.other_reads + keys.writes + keys.failed_reads + keys.failed_writes
+    };
     let design = &moment.design;
     let others = || {
         design
             .parts_of(Kind::Database)
             .filter(|other| *other != part)
-            .map(|other| moment.load(other).rate)
+            .map(demand)
     };
-    let (own, rest) = (moment.load(part).rate, others().sum::<f64>());
+    let (own, rest) = (demand(part), others().sum::<f64>());
     (rest > 0.0 && others().all(|rate| own > HOT * rate)).then(|| {
         format!(
             "It is a hot shard, with {} of the traffic",
@@ -246,25 +283,33 @@ fn prefetch_limit(moment: &Moment, queue: usize, consumer: usize) -> Option<Stri
     })
 }
 
+fn joining(moment: &Moment) -> impl Iterator<Item = usize> {
+    moment
+        .parts()
+        .filter(|part| moment.status.parts[*part].moving.is_some())
+}
+
+/// Names the shards to which keys are moving, if there are any.
+fn takers(moment: &Moment) -> Option<String> {
+    let names: Vec<_> = joining(moment).map(|part| moment.called(part)).collect();
+    match names.len() {
+        0 => None,
+        1 | 2 => Some(listed(names, "and")),
+        count => Some(format!("{count} shards")),
+    }
+}
+
 pub(super) fn moving_keys(moment: &Moment) -> Option<Explanation> {
-    let joining = || {
-        moment
-            .parts()
-            .filter(|part| moment.status.parts[*part].moving.is_some())
+    let part = joining(moment).next()?;
+    let effect = format!("keys are moving to {}", takers(moment)?);
+    let news = match joining(moment).count() {
+        1 => "A shard has joined, so ",
+        _ => "The database has grown, so ",
     };
-    let part = joining().next()?;
-    let effect = format!(
-        "keys are moving to {}",
-        listed(joining().take(3).map(|part| moment.called(part)), "and")
-    );
     Some(Explanation::new(
         Topic::Resharding,
         part,
-        [
-            "A shard has joined, so ",
-            &effect,
-            " while requests are still being served.",
-        ],
+        [news, &effect, " while requests are still being served."],
     ))
 }
 

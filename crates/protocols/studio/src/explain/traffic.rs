@@ -152,7 +152,7 @@ fn timeouts(moment: &Moment, connection: usize) -> Option<Explanation> {
     } else {
         ".".to_owned()
     };
-    let share = percent((flow.timeouts / flow.rate.max(1.0)).max(FEW));
+    let share = percent(flow.timing_out().max(FEW));
     let calls = format!(
         "In the last second, {share} of the calls from {} to {} ",
         moment.called(ends.from),

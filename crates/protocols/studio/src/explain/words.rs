@@ -29,6 +29,14 @@ pub fn duration(span: Span) -> String {
     }
 }
 
+/// How soon one thing followed another: "straight after" or "84 ms after".
+pub fn after(gap: Span) -> String {
+    match gap == Span::ZERO {
+        true => "straight after".to_owned(),
+        false => format!("{} after", duration(gap)),
+    }
+}
+
 fn tenths(count: u64) -> String {
     match count % 10 {
         0 => grouped(count / 10),

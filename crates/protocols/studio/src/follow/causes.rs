@@ -23,13 +23,19 @@ pub(super) async fn of(anomaly: &Anomaly, trail: &Trail, replay: &mut Replay) ->
         replay,
         steps: Vec::new(),
     };
-    story.sending(trail);
+    // A read can begin in the instant that its write is confirmed, and must be told after that.
+    if !matches!(anomaly.kind, AnomalyKind::Stale { .. }) {
+        story.sending(trail);
+    }
     match anomaly.kind {
         AnomalyKind::Lost { .. } => story.lost(anomaly).await,
         AnomalyKind::Duplicate { first, .. } => story.duplicate(trail, first, anomaly.at),
         AnomalyKind::Stale {
-            missed, age, own, ..
-        } => story.stale(anomaly, trail, missed, age, own).await,
+            missed,
+            confirmed,
+            own,
+            ..
+        } => story.stale(anomaly, trail, missed, confirmed, own).await,
         AnomalyKind::Ghost { write } => story.ghost(anomaly, trail, write).await,
     }
     story.steps

@@ -66,7 +66,8 @@ impl Painter<'_, '_> {
                 .list
                 .rect(card.rect, card.radius(), tint, Some(edge));
             self.bars(part, card);
-            self.queue(card.queue(), self.moment.load(part));
+            let badges = self.bar_badges(part, card);
+            self.queue(card.queue(), self.moment.load(part), &badges);
         }
         if card.detail > Detail::Bars {
             self.cylinders(card, machines);
@@ -163,11 +164,12 @@ impl Painter<'_, '_> {
                 Kind::Limiter => {
                     load.rate / f64::from(settings::Limiter::read(moment.settings(part)).rate)
                 }
-                Kind::Clients | Kind::Breaker => load.errors / load.rate.max(1.0),
+                Kind::Clients | Kind::Breaker => load.failing,
                 Kind::Service | Kind::Database => load.utilisation.unwrap_or(0.0),
             };
             let tone = match kind {
-                Kind::Cache => FLOW,
+                // Unlike every other bar, this one is better when it is fuller.
+                Kind::Cache => Tone::Ok,
                 Kind::Clients | Kind::Breaker => Tone::Bad,
                 _ if load.shed > 0.0 || moment.is_saturated(machine) => Tone::Bad,
                 _ if share >= NEAR_LIMIT => STRAIN,
@@ -175,6 +177,11 @@ impl Painter<'_, '_> {
             };
             self.pen.bar(segment, share as f32, tone);
         }
+    }
+
+    /// Marks the bars of faulty instances, and returns the room that the badges take.
+    fn bar_badges(&mut self, part: usize, card: &Card) -> Vec<Rect> {
+        let (moment, mut taken) = (self.moment, Vec::new());
         for (index, machine) in moment.machines(part).iter().enumerate() {
             let is_cut_off = moment
                 .is_cut_off(machine.node)
@@ -184,9 +191,12 @@ impl Painter<'_, '_> {
                 .filter(|_| card.stack().0 > 0)
             {
                 let segment = card.segment(index);
-                self.badge(segment.at(0.5, 0.7), segment.height * 0.95, badge);
+                let (at, radius) = (segment.at(0.5, 0.7), segment.height * 0.95);
+                self.badge(at, radius, badge);
+                taken.push(Rect::around(at, radius, radius));
             }
         }
+        taken
     }
 
     /// A balancer or a router has no limit, so its bar shows how it divides the traffic.
@@ -216,8 +226,8 @@ impl Painter<'_, '_> {
         }
     }
 
-    /// A dot for each waiting request, as far as the row goes.
-    fn queue(&mut self, row: Rect, load: &Load) {
+    /// A dot for each waiting request, as far as the row goes, and clear of the badges.
+    fn queue(&mut self, row: Rect, load: &Load, badges: &[Rect]) {
         let pitch = row.height * 1.3;
         let places = (row.width / pitch) as u32;
         let tone = match load.queue >= places {
@@ -226,7 +236,13 @@ impl Painter<'_, '_> {
             false => Tone::Muted,
         };
         let dot = |index: u32| row.at(0.0, 0.5).moved((index as f32 + 0.4) * pitch, 0.0);
-        let dots = (0..load.queue.min(places)).map(dot);
+        let dots = (0..places)
+            .map(dot)
+            .filter(|at| {
+                let room = Rect::around(*at, row.height, row.height);
+                !badges.iter().any(|badge| badge.overlaps(&room))
+            })
+            .take(load.queue as usize);
         self.pen
             .list
             .circles(dots, row.height / 2.0, Some(tone.into()), None);

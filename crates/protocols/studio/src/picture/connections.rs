@@ -22,11 +22,14 @@ fn width(rate: f64) -> f32 {
 
 /// The shares of the attempts that failed and that were retries, where they are notable.
 fn troubles(flow: &ConnectionStatus) -> [(Option<f64>, Tone, &'static str); 2] {
-    let share =
-        |count: f64| Some((count / flow.rate.max(1.0)).min(1.0)).filter(|share| *share >= NOTABLE);
+    let notable = |share: f64| (share >= NOTABLE).then_some(share);
     [
-        (share(flow.errors), Tone::Bad, "fail"),
-        (share(flow.retries), STRAIN, "retries"),
+        (notable(flow.failing()), Tone::Bad, "fail"),
+        (
+            notable(flow.retries / flow.rate.max(1.0)),
+            STRAIN,
+            "retries",
+        ),
     ]
 }
 
@@ -179,12 +182,23 @@ impl Painter<'_, '_> {
             + 2.0;
         let high = lines.len() as f32 * style.size * 0.55;
         let gap = self.layout.plus_radius() + 3.0;
+        let margin = self.pen.unit * 0.5;
         let sides = [
             (0.0, -gap - high),
             (0.0, gap + high),
             (gap + wide, 0.0),
             (-gap - wide, 0.0),
+            (margin, -gap - high),
+            (margin, gap + high),
         ];
+        // Where there is a choice, the words must not seem to run on from a part's name.
+        let crowds = |rect: &Rect| {
+            let padded = rect.inset(-margin, 0.0);
+            self.layout
+                .cards
+                .iter()
+                .any(|card| card.rect.overlaps(&padded))
+        };
         let is_clear = |rect: &Rect| {
             self.pen.area.contains(rect)
                 && self.pen.is_free(*rect)
@@ -195,7 +209,7 @@ impl Painter<'_, '_> {
                     .any(|route| route.crosses(rect.inset(-3.0, -3.0)))
         };
         let places = sides.map(|(x, y)| Rect::around(plus.moved(x, y), wide, high));
-        let Some(rect) = places.into_iter().find(is_clear) else {
+        let Some(rect) = places.into_iter().filter(is_clear).min_by_key(crowds) else {
             return false;
         };
         for (index, line) in lines.iter().enumerate() {

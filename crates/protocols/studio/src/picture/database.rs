@@ -2,7 +2,7 @@
 
 use faultline_sim::Status as State;
 use faultline_view::Tone;
-use faultline_view::display::{Dash, Paint, Point, Stroke};
+use faultline_view::display::{Dash, Paint, Stroke};
 use faultline_view::mechanism::Badge;
 
 use super::cards::fault_badge;
@@ -14,6 +14,9 @@ use crate::status::{MachineStatus, Role};
 impl Painter<'_, '_> {
     pub(super) fn cylinders(&mut self, card: &Card, machines: &[MachineStatus]) {
         let has_captions = card.detail == Detail::Captions;
+        if has_captions {
+            self.replication(card, machines);
+        }
         for (index, machine) in machines.iter().enumerate() {
             let rect = card.machine(index);
             let tone = fault_badge(machine).map_or(Tone::Ink, |(_, tone)| tone);
@@ -44,20 +47,31 @@ impl Painter<'_, '_> {
                     self.small(caption.tone).centered(),
                 );
             }
-            if has_captions && index % card.columns() > 0 {
-                let gap = self.pen.unit * 0.3;
-                let from = card.machine(index - 1).at(1.0, 0.55).moved(gap, 0.0);
-                self.replication(
-                    (from, rect.at(0.0, 0.55).moved(-gap, 0.0)),
-                    [&machines[index - 1], machine],
-                );
+        }
+    }
+
+    /// Every replica copies from the primary, so those in its row are linked to it alone.
+    fn replication(&mut self, card: &Card, machines: &[MachineStatus]) {
+        let leads =
+            |machine: &MachineStatus| matches!(machine.role, Role::Primary | Role::NewPrimary);
+        let primary = machines.iter().position(leads).unwrap_or(0);
+        for replica in 0..machines.len() {
+            if replica != primary && replica / card.columns() == primary / card.columns() {
+                self.link(card, machines, primary.min(replica), primary.max(replica));
             }
         }
     }
 
-    /// The link between two neighbouring machines.
-    fn replication(&mut self, (from, to): (Point, Point), [one, other]: [&MachineStatus; 2]) {
-        let unit = self.pen.unit;
+    /// The link between two machines in a row, which passes over any that stands between them.
+    fn link(&mut self, card: &Card, machines: &[MachineStatus], left: usize, right: usize) {
+        let (unit, one, other) = (self.pen.unit, &machines[left], &machines[right]);
+        let from = card.machine(left).at(1.0, 0.55).moved(unit * 0.3, 0.0);
+        let to = card.machine(right).at(0.0, 0.55).moved(-unit * 0.3, 0.0);
+        let mut points = vec![from, to];
+        if right > left + 1 {
+            let between = card.machine(left + 1).inset(-unit * 0.3, -unit * 0.22);
+            points = vec![from, between.at(0.0, 0.0), between.at(1.0, 0.0), to];
+        }
         let is_cut = self.moment.is_cut(one.node, other.node);
         let stroke = match is_cut || one.state != State::Up || other.state != State::Up {
             true => Stroke::new(Tone::Muted, unit * 0.1)
@@ -65,8 +79,17 @@ impl Painter<'_, '_> {
                 .faded(0.7),
             false => Stroke::new(FLOW, unit * 0.15).faded(0.3),
         };
-        self.pen.line(from, to, stroke);
+        self.pen
+            .list
+            .polyline(points.iter().copied(), false, None, Some(stroke));
         if is_cut {
+            // At the replica's end, which no other link shares.
+            let start = if one.role == Role::Replica {
+                0
+            } else {
+                points.len() - 2
+            };
+            let (from, to) = (points[start], points[start + 1]);
             self.cut((from.toward(to, 0.5), from.direction_to(to)), unit);
         }
     }

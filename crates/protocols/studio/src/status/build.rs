@@ -70,6 +70,7 @@ fn rates(run: &Scene<Studio>, node: NodeId, counts: Counts) -> Load {
     Load {
         rate: counts.requests as f64,
         errors: counts.failed as f64,
+        failing: 1.0 - counts.availability(),
         shed: counts.shed as f64,
         utilisation: part.occupancy().map(|_| counts.utilisation()),
         wait: counts.mean_wait(),

@@ -44,6 +44,7 @@ flash-sale | Fulfilment.workers=1 Fulfilment.service_time=15ms | | 13s | Orders 
 flash-sale | Customers.read_back=100 | | 3s | A | the write was still in the queue
 duplicate-payments | | | 8s | A | charged twice
 cold-cache | | 16s crash Cache1; 17s restart Cache1 | 18s | A | still warming up
+starter | A.replica_reads=true Customers.read_back=100 | | 4s | A | own write straight after it was confirmed
 flash-sale | | | 15s | Orders | Orders has a backlog
 noisy-neighbour | | | 10s | Rate limiter | the others suffer too
 noisy-neighbour | RateLimiter.per_group=true | | 10s | Rate limiter | other clients are unaffected";
@@ -205,5 +206,70 @@ fn popular_keys_explain_why_one_of_two_shards_takes_most_requests_with_it() {
             "{popularity}: {failed} of {sent}"
         );
         assert_eq!(is_told, popularity == "zipf");
+    }
+}
+
+#[test]
+fn an_overload_is_put_down_to_what_is_really_happening() {
+    let cached = "Users>Shop>A Shop>Cache";
+    let restart = "2s crash Cache1; 2100ms restart Cache1";
+    for (routes, settings, commands, words) in [
+        (
+            "Users>Shop>A",
+            "Shop.A.timeout=100ms",
+            "",
+            "Others time out, and 100% of all requests fail",
+        ),
+        (
+            cached,
+            "Shop.A.timeout=100ms",
+            restart,
+            "only 0% of reads, and failed reads cannot fill it",
+        ),
+        (
+            cached,
+            "A.queue=10",
+            restart,
+            "The cache is still warming up",
+        ),
+        (
+            cached,
+            "A.queue=10 Cache.capacity=10",
+            restart,
+            "The cache answers only",
+        ),
+        (
+            cached,
+            "A.queue=10 Cache.ttl=500ms",
+            restart,
+            "The cache answers only",
+        ),
+        (
+            "Users>Shop>Router>A Router>B",
+            "B.joins_at=2s A.move_time=2ms",
+            "",
+            "Keys have not finished moving to Database B",
+        ),
+    ] {
+        let settings = format!(
+            "Users.rate=200 Users.popularity=uniform Shop.workers=64 A.workers=1 A.read_time=20ms {settings}"
+        );
+        let text = explain(&crate::parts::play(routes, &settings, commands, "5s")).text;
+        assert!(text.contains(words), "{settings}: {text}");
+    }
+}
+
+#[test]
+fn a_connection_fails_as_often_as_its_clients_while_traffic_rises_and_falls() {
+    let settings = "Users.rate=50 Users.traffic=spike Users.surge=10 Users.surge_at=2s Users.surge_for=2s Users.Shop.loss=20 Shop.workers=64";
+    let mut lab = crate::parts::play("Users>Shop>A", settings, "", "1s");
+    for second in 2..7 {
+        seek(&mut lab, &format!("{second}s"));
+        let status = Status::of(lab.scene::<Studio>());
+        let last = status.seconds[second - 1];
+        let share = f64::from(last.failed) / f64::from(last.failed + last.succeeded);
+        assert!(0.0 < share && share < 1.0);
+        assert_eq!(status.connections[0].failing(), share);
+        assert!((status.parts[0].load.failing - share).abs() < 1e-9);
     }
 }

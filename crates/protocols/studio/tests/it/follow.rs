@@ -318,7 +318,13 @@ fn a_stale_read_is_followed_to_where_its_value_came_from() {
             CACHED,
             "Cache.invalidate=false",
             "",
-            "A1 answers | Cache1 stores | a new value | Nothing tells Cache1 | Cache1 answers | out of date",
+            "A1 answers | Cache1 stores | a new value | Nothing tells Cache1 | Cache1 answers | s after the write was confirmed",
+        ),
+        (
+            PLAIN,
+            "A.replica_reads=true Users.read_back=100",
+            "",
+            "has succeeded | A client sends read | A2 answers | straight after the write was confirmed",
         ),
         (
             CACHED,

@@ -378,3 +378,36 @@ fn a_machine_is_marked_as_down_from_its_own_crash() {
         "{words}"
     );
 }
+
+#[test]
+fn both_replicas_are_linked_to_the_primary() {
+    let design = variant("starter", "A.replicas=2");
+    let card = Layout::new(&design, LAPTOP).part(design.find("A").unwrap());
+    let list = paint(&play(&design, "", "2s"), LAPTOP, &[]);
+    let starts: Vec<_> = list
+        .shapes()
+        .iter()
+        .filter(|shape| {
+            shape
+                .stroke
+                .is_some_and(|stroke| stroke.paint.tone == Tone::Series(0))
+        })
+        .filter_map(|shape| match shape.geometry {
+            Geometry::Polyline { points, .. } => Some(list.points(points)[0]),
+            _ => None,
+        })
+        .filter(|start| start.x > card.x)
+        .collect();
+    assert_eq!(starts, [starts[0]; 2]);
+}
+
+#[test]
+fn only_a_hit_rate_has_a_green_bar() {
+    let has_green_bar = |name| {
+        let list = paint(&play(&variant(name, ""), "", "2s"), LAPTOP, &[]);
+        list.shapes().iter().any(|shape| {
+            matches!(shape.geometry, Geometry::Rect { .. }) && shape.fill == Some(Tone::Ok.into())
+        })
+    };
+    assert_eq!(["shop", "starter"].map(has_green_bar), [true, false]);
+}

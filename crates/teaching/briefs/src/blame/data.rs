@@ -15,11 +15,19 @@ use crate::rules::called;
 
 /// The audit still has a stale read this long afterwards.
 const CLOSE: Span = Span::from_millis(200);
+/// Until then the picture has no rates or lag to show, so a later example is a better one.
+const SETTLED: Time = Time::from_secs(2);
+const OWN_MISSED: &str = "read_your_writes_violations";
 
 pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
     let earlier = match concern {
         Some(Concern::Staleness) => at_peak(lab, "stale_age_ms_max", f64::MAX),
-        Some(Concern::OwnWrites) => at_peak(lab, "read_your_writes_violations", 1.0),
+        Some(Concern::OwnWrites) => {
+            let mut start = lab.untraced();
+            start.seek(SETTLED.min(lab.now()), u64::MAX);
+            number(&start.metrics(), OWN_MISSED)
+                .and_then(|early| at_peak(lab, OWN_MISSED, early + 1.0))
+        }
         _ => None,
     };
     let run = earlier.as_ref().unwrap_or(lab).scene::<Studio>();
@@ -41,16 +49,19 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
         )
     };
     // A promise may allow some staleness, so the oldest value is the one to show.
-    let age = |one: &&Anomaly| match one.kind {
-        AnomalyKind::Stale { age, .. } if concern == Some(Concern::Staleness) => age,
-        _ => Span::ZERO,
+    let merit = |one: &&Anomaly| match one.kind {
+        AnomalyKind::Stale { age, .. } if concern == Some(Concern::Staleness) => {
+            (age, one.at > SETTLED)
+        }
+        AnomalyKind::Stale { .. } => (Span::ZERO, one.at > SETTLED),
+        _ => (Span::ZERO, false),
     };
     if let Some(anomaly) = status
         .anomalies
         .iter()
         .rev()
         .filter(is_evidence)
-        .max_by_key(age)
+        .max_by_key(merit)
     {
         return Some(Blame {
             began: anomaly.request.began,

@@ -260,3 +260,22 @@ fn mistakes_and_loopholes_in_the_terms_are_found() {
         terms.scenarios[0].set[0].value = "0".into()
     });
 }
+
+#[test]
+fn a_missed_write_is_shown_once_the_picture_has_its_figures() {
+    let mut files = files();
+    let goals = files.get_mut("01-shop/goals.toml").unwrap();
+    let rules = r#"scenarios = [{ name = "users check", set.Users = { read_back = 100 } }]
+change.database = { replica_reads = "any","#;
+    *goals = goals
+        .replacen("lost_writes", "read_your_writes_violations", 1)
+        .replacen("change.database = {", rules, 1);
+    let goals = goals_of(&files, &compile(&files).unwrap().lessons[0]);
+    let brief = Brief::of(goals.iter().find(|goal| goal.id == "data").unwrap()).unwrap();
+    let report = brief.judge(&design(
+        "starter",
+        "A.replica_reads=true A.replicate_every=200ms",
+    ));
+    assert_says(&report.sentence, "missed the user's own write");
+    assert!(report.replay.unwrap().moment.as_nanos() > 2_000_000_000);
+}

@@ -1,10 +1,11 @@
 //! Why a read returned an old value, or one that had been lost.
 
 use faultline_design::Kind;
-use faultline_sim::{NodeId, Span, Time};
+use faultline_sim::{NodeId, Time};
 
 use super::{Content, Story, Trail, final_reply, words};
 use crate::event::Event;
+use crate::explain::words::after;
 use crate::message::{Answer, Outcome, Request, Value};
 use crate::status::Anomaly;
 
@@ -35,13 +36,14 @@ impl Story<'_> {
         anomaly: &Anomaly,
         read: &Trail,
         missed: Request,
-        age: Span,
+        confirmed: Time,
         own: bool,
     ) {
         let (value, write) = (value_read(read), words::request(missed));
         let sources = self.provenance(read, anomaly.at).await;
         let trail = self.replay.trail(missed, |_| true).await;
         self.write(&trail, &format!(", a new value for key {}", missed.key));
+        self.sending(read);
         let stored = trail
             .visits
             .iter()
@@ -62,7 +64,10 @@ impl Story<'_> {
         let whose = if own { "the same user's " } else { "" };
         let state = match stored.is_none_or(|(stored, _)| stored > read.request.began) {
             true => "The write had yet to get from the queue to the database".into(),
-            false => format!("Its value is {} out of date", words::duration(age)),
+            false => format!(
+                "It was sent {} the write was confirmed, so its value is stale",
+                after(read.request.began.since(confirmed))
+            ),
         };
         self.blame(
             anomaly.at,

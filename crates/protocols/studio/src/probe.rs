@@ -1,11 +1,11 @@
-//! What a fault search needs to see in order to strike at a telling moment.
+//! What a fault search needs to see in order to strike at a telling moment, and to show the harm.
 
 use faultline_design::Kind;
 use faultline_runtime::Lab;
 use faultline_sim::NodeId;
 
 use crate::Studio;
-use crate::message::{Change, Operation};
+use crate::message::{Change, Operation, RequestId};
 
 /// The write or payment that a primary has stored at this very instant, if this machine has yet to
 /// finish its share of the work: copying it, passing on the reply or forgetting the old value.
@@ -25,4 +25,9 @@ pub fn write_in_progress(lab: &Lab, node: NodeId) -> Option<Operation> {
         };
         is_involved.then_some(record.request.operation)
     })
+}
+
+/// The write that has waited longest in this machine of a queue.
+pub fn oldest_queued(lab: &Lab, node: NodeId) -> Option<RequestId> {
+    Some(lab.scene::<Studio>().disk(node).backlog.oldest()?.id)
 }

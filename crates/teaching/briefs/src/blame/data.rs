@@ -6,6 +6,7 @@ use faultline_runtime::text::counted;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_studio::Studio;
 use faultline_studio::follow::{Subject, duration};
+use faultline_studio::probe::oldest_queued;
 use faultline_studio::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Status};
 
 use super::{Blame, Concern};
@@ -73,7 +74,7 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
             )
         });
     }
-    let (story, part) = match concern? {
+    match concern? {
         Concern::Backlog => {
             let backlog = |part: &usize| status.parts[*part].load.queue;
             let part = design
@@ -81,27 +82,23 @@ pub(super) fn blame(lab: &Lab, concern: Option<Concern>) -> Option<Blame> {
                 .filter(|part| backlog(part) > 0)
                 .max_by_key(backlog)?;
             let writes = counted(backlog(&part).into(), "write was", "writes were");
-            (
-                format!(
-                    "{writes} still waiting in {} when the run ended",
-                    called(&design.parts[part])
-                ),
-                Some(part),
-            )
+            let queue = called(&design.parts[part]);
+            let story = format!("{writes} still waiting in {queue} when the run ended");
+            let mut machines = status.parts[part].machines.iter();
+            let oldest = machines.find_map(|machine| oldest_queued(lab, machine.node));
+            Some(Blame {
+                follow: oldest.map(Subject::Request),
+                ..Blame::at(status.now, story, Some(part))
+            })
         }
-        Concern::Moving => match status.parts.iter().position(|part| part.moving.is_some()) {
-            Some(part) => (
-                format!(
-                    "keys were still moving to {} when the run ended",
-                    called(&design.parts[part])
-                ),
-                Some(part),
-            ),
-            None => return None,
-        },
-        _ => return None,
-    };
-    Some(Blame::at(status.now, story, part))
+        Concern::Moving => {
+            let part = status.parts.iter().position(|part| part.moving.is_some())?;
+            let shard = called(&design.parts[part]);
+            let story = format!("keys were still moving to {shard} when the run ended");
+            Some(Blame::at(status.now, story, Some(part)))
+        }
+        _ => None,
+    }
 }
 
 /// The run soon after a rising metric reached its final value, or `enough`. The audit keeps only the

@@ -279,3 +279,11 @@ change.database = { replica_reads = "any","#;
     assert_says(&report.sentence, "missed the user's own write");
     assert!(report.replay.unwrap().moment.as_nanos() > 2_000_000_000);
 }
+
+#[test]
+fn a_backlog_offers_a_waiting_write_to_follow() {
+    let design = design("full", "Shop.workers=8 Queue.prefetch=1 Cache.ttl=1s");
+    let report = brief("surge").judge(&design);
+    assert_says(&report.sentence, "still waiting in the queue");
+    assert!(report.replay.unwrap().follow.is_some());
+}

@@ -6,6 +6,7 @@ use faultline_view::display::{Anchor, DisplayList, Family, Geometry, Point, Size
 use faultline_view::mechanism::CONTROLS;
 use faultline_view::theme::Theme;
 use faultline_view::{Tone, measure};
+use zeno::{Fill, Join, Stroke, Style};
 
 use super::raster::Raster;
 use super::{Opening, drawing, outline, png};
@@ -66,23 +67,25 @@ fn rasterise(list: &DisplayList, theme: &Theme) -> Raster {
             if let Geometry::Text(text) = shape.geometry {
                 colour = theme.letters(fill.tone, text.on);
                 if text.halo {
-                    raster.fill(
-                        &outline::stroked(&paths, text.halo_width(), &[]),
-                        theme.paper,
-                        1.0,
-                    );
+                    raster.paint(&paths, pen(text.halo_width(), &[]), theme.paper, 1.0);
                 }
             }
-            raster.fill(&paths, colour, fill.opacity);
+            raster.paint(&paths, Fill::NonZero.into(), colour, fill.opacity);
         }
         if let Some(stroke) = shape.stroke {
-            let band = outline::stroked(&paths, stroke.width, stroke.dash.pattern());
-            raster.fill(
-                &band,
-                theme.graphic(stroke.paint.tone),
-                stroke.paint.opacity,
-            );
+            let scaled = |length: &f32| length * stroke.width.max(1.0);
+            let dashes: Vec<_> = stroke.dash.pattern().iter().map(scaled).collect();
+            let (colour, opacity) = (theme.graphic(stroke.paint.tone), stroke.paint.opacity);
+            raster.paint(&paths, pen(stroke.width, &dashes), colour, opacity);
         }
     }
     raster
+}
+
+fn pen(width: f32, dashes: &[f32]) -> Style<'_> {
+    Style::Stroke(Stroke {
+        join: Join::Round,
+        dashes,
+        ..Stroke::new(width.min(STAGE.width))
+    })
 }

@@ -1,4 +1,4 @@
-//! Shapes, letters and strokes as polygons.
+//! Shapes and letters as polygons.
 
 use faultline_view::display::{DisplayList, Geometry, Point, Rect, Text, Weight, arrow_corners};
 use faultline_view::measure;
@@ -67,50 +67,6 @@ fn rounded(rect: Rect, radius: f32) -> Path {
     ];
     let corner = |(x, y, turn): (f32, f32, f32)| arc(Point::new(x, y), radius, turn, turn + 0.25);
     closed(corners.into_iter().flat_map(corner))
-}
-
-/// What a pen covers, with flat ends and round joins. All of it is clockwise, so overlaps add up.
-pub fn stroked(paths: &[Path], width: f32, dashes: &[f32]) -> Vec<Path> {
-    let mut pieces = Vec::new();
-    for path in paths
-        .iter()
-        .flat_map(|path| dashed(path, dashes, width.max(1.0)))
-    {
-        for (index, (from, to)) in path.iter().zip(path.iter().skip(1)).enumerate() {
-            if index > 0 || path.last() == Some(from) {
-                pieces.push(arc(*from, width / 2.0, 0.0, 1.0).collect());
-            }
-            let scale = width / 2.0 / from.distance(*to).max(f32::EPSILON);
-            let (dx, dy) = ((to.y - from.y) * scale, (from.x - to.x) * scale);
-            pieces.push(vec![
-                from.moved(dx, dy),
-                to.moved(dx, dy),
-                to.moved(-dx, -dy),
-                from.moved(-dx, -dy),
-            ]);
-        }
-    }
-    pieces
-}
-
-fn dashed(path: &[Point], pattern: &[f32], unit: f32) -> Vec<Path> {
-    let mut lengths = pattern.iter().cycle();
-    let mut next_length = || lengths.next().map_or(f32::INFINITY, |length| length * unit);
-    let (mut pieces, mut piece, mut cut_at) = (Vec::new(), Path::new(), next_length());
-    for (from, to) in path.iter().zip(path.iter().skip(1)) {
-        piece.push(*from);
-        let length = from.distance(*to);
-        // A lesson's own drawing may reach absurdly far beyond the picture.
-        while cut_at < length.min(1e4) {
-            let cut = from.toward(*to, cut_at / length);
-            piece.push(cut);
-            pieces.push(std::mem::replace(&mut piece, vec![cut]));
-            cut_at += next_length();
-        }
-        cut_at = (cut_at - length).max(0.0);
-    }
-    piece.extend(path.last());
-    pieces.into_iter().chain([piece]).step_by(2).collect()
 }
 
 fn font(weight: Weight) -> Face<'static> {

@@ -1,4 +1,7 @@
-//! The least of PNG that holds a raster.
+//! Wraps a raster in a PNG file.
+//!
+//! The png crate would add a second miniz_oxide to every build, and change the features of the one
+//! that the page uses.
 
 use miniz_oxide::deflate::compress_to_vec_zlib;
 
@@ -24,14 +27,7 @@ pub fn encode(raster: &Raster) -> Vec<u8> {
         let chunk = [kind.as_bytes(), &data].concat();
         file.extend((data.len() as u32).to_be_bytes());
         file.extend(&chunk);
-        file.extend(crc32(&chunk).to_be_bytes());
+        file.extend(crc32fast::hash(&chunk).to_be_bytes());
     }
     file
-}
-
-fn crc32(bytes: &[u8]) -> u32 {
-    let shift = |crc: u32, _: u8| (crc >> 1) ^ ((crc & 1) * 0xedb8_8320);
-    !bytes.iter().fold(u32::MAX, |crc, byte| {
-        (0..8).fold(crc ^ u32::from(*byte), shift)
-    })
 }

@@ -62,6 +62,7 @@ impl StudioView<'_> {
             .child_some(other.map(edit_other))
             .child(self.page.stage());
         let (kinds, pointer) = (studio.rules().kinds(), self.pointer);
+        let used_up = studio.used_up().to_vec();
         let viewport = el("div")
             .id("viewport")
             .flag("data-scrolls", overflow != [None; 2])
@@ -73,8 +74,9 @@ impl StudioView<'_> {
             .child_some(self.pane_switch())
             .child(viewport)
             .child_some(
-                (!kinds.is_empty())
-                    .then(|| html! { <Palette {kinds} {pointer} sender={sender.clone()} /> }),
+                (!kinds.is_empty()).then(
+                    || html! { <Palette {kinds} {used_up} {pointer} sender={sender.clone()} /> },
+                ),
             )
     }
 

@@ -71,7 +71,7 @@ pub fn Inspector(props: &Props) -> Html {
         .set("aria-labelledby", "item-title")
         .child(head)
         .child(body)
-        .child_some((!props.faults.is_empty()).then(|| props.foot()))
+        .child_some((is_free && !props.faults.is_empty()).then(|| props.foot()))
         .into()
 }
 
@@ -120,6 +120,7 @@ impl Props {
         });
         body.children(open.iter().filter_map(|setting| self.setting(setting)))
             .child_some(part.map_or_else(|| self.offers(), |part| self.targets(part)))
+            .child_some((!self.faults.is_empty()).then(|| self.foot()))
             .child_some(facts)
             .child_some(demand)
     }
@@ -237,7 +238,7 @@ impl Props {
             .class("item-foot")
             .set("role", "group")
             .set("aria-label", "Machines")
-            .child_some((!self.rules.is_free()).then(|| el("span").text("In the preview only:")))
+            .child_some((!self.rules.is_free()).then(|| el("span").text("See what happens:")))
             .children(self.faults.iter().map(fault))
             .child_some(
                 (self.faults.len() > 1 && self.rules.is_free()).then(|| self.all_machines()),

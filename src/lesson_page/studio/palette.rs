@@ -18,6 +18,7 @@ const DRAG_FROM: i32 = 8;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub kinds: Vec<Kind>,
+    pub used_up: Vec<Kind>,
     pub pointer: Option<Pointer>,
     pub sender: Sender,
 }
@@ -84,6 +85,7 @@ impl Component for Palette {
             button_of("btn", kind.label())
                 .id(format!("add-{}", kind.name()))
                 .set("title", kind.help())
+                .state("aria-disabled", ctx.props().used_up.contains(&kind))
                 .flag(
                     "data-pointed",
                     ctx.props().pointer == Some(Pointer::Add(kind)),

@@ -125,7 +125,8 @@ impl StudioView<'_> {
         self.is_untouched().then(|| {
             el("p")
                 .class("muted narrow-only")
-                .text("Tap a part to change it or to crash it.")
+                .child(el("span").text("Tap a part to change or crash it. "))
+                .child_some(self.brief_link("Or start with a guide."))
         })
     }
 

@@ -42,7 +42,7 @@ impl StudioView<'_> {
     }
 
     /// The way to the first design brief that the reader has not finished, if the course has any.
-    pub fn brief_link(&self) -> Option<El> {
+    pub fn brief_link(&self, words: &'static str) -> Option<El> {
         let is_done = |lesson: &&Lesson| {
             self.page.site.progress.of(&lesson.slug).done.len() + 1 >= lesson.steps.len()
         };
@@ -54,7 +54,7 @@ impl StudioView<'_> {
             el("a")
                 .set("href", Address::lesson(&lesson.slug).to_string())
                 .on_click(self.sender.sends(StudioMessage::Leave))
-                .text(format!("Try a design brief: {}", lesson.title)),
+                .text(words),
         )
     }
 
@@ -154,6 +154,6 @@ impl StudioView<'_> {
             .child_some(has_note.then(|| el("p").text(note.clone())))
             .child(el("p").class("muted").text("Select a part to change it or to crash one of its machines. Press + on a connection to add a part there. The layout is automatic."))
             .child(self.opens("btn", "Open another example", StudioDialog::Designs).id("examples"))
-            .child_some(self.brief_link().map(|link| link.id("to-briefs")))
+            .child_some(self.brief_link("Try a guided design brief").map(|link| link.id("to-briefs")))
     }
 }

@@ -107,7 +107,7 @@ impl StudioView<'_> {
                 .children(
                     always
                         .into_iter()
-                        .chain(self.brief_link())
+                        .chain(self.brief_link("Try a guided design brief"))
                         .chain(self.page.device_items())
                         .map(|item| el("li").child(item)),
                 ),

@@ -11,6 +11,9 @@ use faultline_studio::follow::Subject;
 use crate::Score;
 use crate::trial::Trial;
 
+/// How the heading of a failure begins if the design has part of the answer.
+const CLOSER: &str = "Closer:";
+
 /// How far a test has come.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Progress {
@@ -73,6 +76,8 @@ pub struct Replay {
     pub moment: Time,
     /// Which run this is, in a sentence.
     pub caption: String,
+    /// What sets it apart from a plain run, such as "A1 crashes at 6 s".
+    pub clause: Option<String>,
     /// The part to blame.
     pub part: Option<usize>,
     /// A request that shows the trouble, at that moment.
@@ -84,6 +89,22 @@ impl Report {
     /// Whether the design has won.
     pub fn is_won(&self) -> bool {
         self.outcome == Outcome::Won
+    }
+
+    /// Whether it has lost, but with a heading that gives credit for a step in the right direction.
+    pub fn is_closer(&self) -> bool {
+        self.heading.starts_with(CLOSER)
+    }
+
+    /// A right move can make the figures worse, so the author's credit for it is read first.
+    pub(crate) fn advise(&mut self, remark: &str) {
+        self.advice = match remark.split_once(". ") {
+            Some((credit, rest)) if credit.starts_with(CLOSER) => {
+                self.heading = format!("{credit}.");
+                rest.to_owned()
+            }
+            _ => remark.to_owned(),
+        };
     }
 }
 

@@ -121,18 +121,15 @@ impl Test {
         self.report.clone()
     }
 
-    /// The fault or scenario of an earlier design's failure, as a clause, if this design has
-    /// survived one like it and has not failed on another like it.
-    pub fn survived(&self, earlier: &Replay) -> Option<String> {
+    /// Whether this design has survived a run like an earlier design's failure, and has not failed
+    /// on another like it.
+    pub fn survived(&self, earlier: &Replay) -> bool {
         let is_alike = |one: &Measured| one.trial.is_like(&earlier.trial);
-        if self.failure.as_ref().is_some_and(|(one, _)| is_alike(one)) {
-            return None;
-        }
-        let passed = self
-            .passed
-            .iter()
-            .find(|one| is_alike(one) && one.trial.seed == earlier.trial.seed)?;
-        passed.trial.clause(&self.brief)
+        !self.failure.as_ref().is_some_and(|(one, _)| is_alike(one))
+            && self
+                .passed
+                .iter()
+                .any(|one| is_alike(one) && one.trial.seed == earlier.trial.seed)
     }
 
     fn plain_run(&self, trial: &Trial) -> Option<&Lab> {
@@ -247,8 +244,9 @@ impl Test {
             "{}, which broke the promise “{}”.",
             found.story, failure.promises[*promise].says
         );
+        let mut report = self.report(Outcome::Broken(*promise), sentence);
+        report.advise(&failure.remark);
         Some(Report {
-            advice: failure.remark.clone(),
             promises: failure.promises.clone(),
             score: Some(failure.score),
             replay: Some(Replay {
@@ -261,7 +259,7 @@ impl Test {
                     "This is the simplest run that failed",
                 )
             }),
-            ..self.report(Outcome::Broken(*promise), sentence)
+            ..report
         })
     }
 
@@ -304,6 +302,7 @@ impl Test {
                 Some(clause) => format!("{caption}: {clause}."),
                 None => format!("{caption}."),
             },
+            clause: trial.clause(&self.brief),
             part: None,
             follow: None,
             trial: trial.clone(),

@@ -22,7 +22,7 @@ pub mod words;
 use std::rc::Rc;
 
 use faultline_briefs::{Brief, design_in};
-use faultline_design::{Design, Item};
+use faultline_design::{Design, Item, Kind};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sharing::Address;
@@ -62,6 +62,7 @@ pub struct Studio {
     rules: EditRules,
     /// For each connection. Finding them takes too long to do at every frame.
     offers: Vec<Offer>,
+    used_up: Vec<Kind>,
     selected: Option<Item>,
     /// What was selected last, to which the keyboard returns.
     last_selected: Option<Item>,
@@ -96,6 +97,7 @@ impl Studio {
             run: without_cursor(session),
             pane,
             offers: EditRules::default().offers(&design),
+            used_up: Vec::new(),
             design,
             rules: EditRules::default(),
             selected: None,
@@ -123,6 +125,7 @@ impl Studio {
         };
         studio.design = studio.design_in(session, 0);
         studio.offers = studio.rules.offers(&studio.design);
+        studio.used_up = studio.rules.used_up(&studio.design);
         studio
     }
 
@@ -139,6 +142,11 @@ impl Studio {
     /// What may be done to one of its connections.
     pub fn offer(&self, connection: usize) -> Offer {
         self.offers[connection]
+    }
+
+    /// The kinds of part on a brief's palette of which no more can be added.
+    pub fn used_up(&self) -> &[Kind] {
+        &self.used_up
     }
 
     /// The design on the stage.
@@ -261,6 +269,7 @@ impl Studio {
                 self.library.follow(&design);
             }
             self.offers = self.rules.offers(&design);
+            self.used_up = self.rules.used_up(&design);
             self.design = design;
             if self.dialog == Some(StudioDialog::Designs) {
                 self.library.read_list();

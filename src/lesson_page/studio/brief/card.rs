@@ -13,7 +13,7 @@ use crate::content::LessonRef;
 use crate::lesson_page::goal::card::sign;
 use crate::lesson_page::studio::inspector::choices;
 
-const SCORES_KEY: &str = "Par is our target; one design may not reach all three. \
+const SCORES_KEY: &str = "One design may not reach all three targets. \
     p99 is the tail latency: 1 request in 100 is slower. \
     Availability is the share that succeed.";
 
@@ -65,7 +65,7 @@ impl BriefView<'_> {
         let line = |line: &Line| {
             let standing = match line.mark {
                 Mark::Met => "Kept",
-                Mark::Holding => "Kept until the test stopped",
+                Mark::Holding => "Kept in this run",
                 Mark::Missed => "Broken",
                 _ if line.shows.is_empty() => "Not tested yet",
                 _ => "Not tested since the last change",
@@ -85,25 +85,25 @@ impl BriefView<'_> {
             .child(
                 el("h2")
                     .id("event")
-                    .text(unbroken(&self.active.goal().title)),
+                    .text(unbroken(&self.active.checklist_heading())),
             )
             .child(el("ul").children(lines.iter().map(line)))
     }
 
     /// The traffic, what the test will do, and the facts that the learner needs.
-    pub(super) fn terms(&self) -> El {
+    fn terms(&self) -> El {
+        self.conditions().child_some(self.background())
+    }
+
+    pub(super) fn conditions(&self) -> El {
         let brief = self.active.brief();
-        let facts = [
-            ("Demand. ", brief.terms().traffic.clone()),
-            ("The test. ", brief.announcement().join(" ")),
-            ("Good to know. ", brief.goal().rules.join(" ")),
-        ];
-        let facts = facts.into_iter().filter(|(_, text)| !text.is_empty());
-        el("div").children(facts.map(|(name, text)| {
-            el("p")
-                .child(el("b").text(name))
-                .child(el("span").text(unbroken(&text)))
-        }))
+        el("div")
+            .child_some(fact("Demand. ", &brief.terms().traffic))
+            .child_some(fact("The test. ", &brief.announcement().join(" ")))
+    }
+
+    pub(super) fn background(&self) -> Option<El> {
+        fact("Good to know. ", &self.active.goal().rules.join(" "))
     }
 
     /// The picture does not show which of its parts and connections are open to change.
@@ -171,6 +171,14 @@ impl BriefView<'_> {
             .child(el("th").set("scope", "row").child(name))
             .children(row.figures.into_iter().zip(row.meets_par).map(figure))
     }
+}
+
+fn fact(name: &'static str, text: &str) -> Option<El> {
+    (!text.is_empty()).then(|| {
+        el("p")
+            .child(el("b").text(name))
+            .child(el("span").text(unbroken(text)))
+    })
 }
 
 fn links(name: &'static str, lessons: Vec<LessonRef>) -> Option<El> {

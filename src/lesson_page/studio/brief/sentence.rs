@@ -37,11 +37,7 @@ impl BriefView<'_> {
             .child_some(self.ownership())
             .child_some(active.hint().map(hint_line).or(prompt))
             .child_some(say)
-            .child_some(
-                active
-                    .is_untouched()
-                    .then(|| self.terms().class("narrow-only")),
-            );
+            .child_some(self.phone_terms());
         let go = button_of("black", active.main_button(self.page.state))
             .id("go")
             .state("aria-disabled", active.progress().is_some())
@@ -63,6 +59,21 @@ impl BriefView<'_> {
             )
     }
 
+    /// A phone has room for half of the terms: the conditions at first, and the background in the
+    /// task's place once the learner has set to work.
+    fn phone_terms(&self) -> Option<El> {
+        let active = self.active;
+        let has_news = active.progress().is_some()
+            || active.report().or(active.last_loss()).is_some()
+            || active.prompt().is_some()
+            || active.is_solved();
+        let terms = match active.is_untouched() {
+            true => self.conditions(),
+            false => self.background().filter(|_| !has_news)?.id("background"),
+        };
+        Some(terms.class("narrow-only"))
+    }
+
     /// What to do while the design has no verdict.
     fn guidance(&self) -> Option<El> {
         let active = self.active;
@@ -70,13 +81,18 @@ impl BriefView<'_> {
             return None;
         }
         Some(match (active.last_loss(), active.next_task()) {
-            (Some(report), _) => el("p")
-                .child(el("span").text("Test again to see whether that helps. "))
-                .child(
+            (Some(report), _) => {
+                let reminder = if report.advice.is_empty() {
+                    &report.sentence
+                } else {
+                    &report.advice
+                };
+                el("p").child(el("span").text("Test it again. ")).child(
                     el("span")
                         .class("muted")
-                        .text(format!("Last time: {}", unbroken(&report.sentence))),
-                ),
+                        .text(format!("Last time: {}", unbroken(reminder))),
+                )
+            }
             (None, Some(task)) => el("p").text(unbroken(&task)),
             (None, None) => self.task(),
         })
@@ -115,9 +131,13 @@ impl BriefView<'_> {
             el("p")
                 .id("verdict")
                 .class(if report.is_won() { "won" } else { "lost" })
+                .flag("data-closer", report.is_closer())
                 .child(el("b").text(format!("{} ", report.heading)))
                 .child(el("span").text(unbroken(&report.sentence) + " "))
-                .child(el("span").class("muted").text(unbroken(&report.advice))),
+                .child_some(
+                    (!report.advice.is_empty())
+                        .then(|| el("span").id("advice").text(unbroken(&report.advice))),
+                ),
         )
     }
 
@@ -172,9 +192,9 @@ impl BriefView<'_> {
     fn help(&self) -> El {
         let (active, goal) = (self.active, self.active.goal());
         let (is_open, is_own) = (!active.is_won(), active.author() == Author::Learner);
-        let toggle = |id: &'static str, words: &'static str, panel| {
+        let toggle = |id: &'static str, words: [&'static str; 2], panel| {
             let is_shown = active.panel() == Some(panel);
-            button_of("", words)
+            button_of("", words[usize::from(is_shown)])
                 .id(id)
                 .state("aria-expanded", is_shown)
                 .on_click(
@@ -195,10 +215,12 @@ impl BriefView<'_> {
         let can_show = is_open && is_own && !goal.solution.is_empty();
         el("div")
             .class("brief-help")
-            .child(toggle("show-terms", "Brief", Panel::Terms).class("narrow-only"))
+            .child(
+                toggle("show-terms", ["Brief", "Close brief"], Panel::Terms).class("narrow-only"),
+            )
             .child_some(
                 (active.is_solved() || !is_open)
-                    .then(|| toggle("show-scores", "Scores", Panel::Scores)),
+                    .then(|| toggle("show-scores", ["Scores", "Close scores"], Panel::Scores)),
             )
             .child_some(is_open.then(|| self.goal_button("goal-hint", "Hint", GoalMessage::Hint)))
             .child_some(can_show.then(|| self.editor.press("goal-show", "Show me", Press::Solve)))

@@ -162,9 +162,9 @@ fn story(lab: &Lab, anomaly: &Anomaly, concern: Option<Concern>) -> String {
                 StaleCause::Overwritten => "an older write had replaced it".to_owned(),
             };
             match own && concern == Some(Concern::OwnWrites) {
-                true => format!("{request} missed the user's own write because {why}"),
+                true => format!("a user did not see their own change because {why}"),
                 false => format!(
-                    "{request} missed a write from {} earlier because {why}",
+                    "a user did not see a change made {} earlier because {why}",
                     duration(age)
                 ),
             }

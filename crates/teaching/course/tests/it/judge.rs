@@ -133,8 +133,8 @@ fn a_test_knows_whether_an_earlier_failure_has_been_mended() {
         while test.advance(u64::MAX).is_none() {}
         test.survived(&earlier)
     };
-    assert_eq!(survived("A.replicate_every=1ms"), None);
-    assert_says(&survived("A.replication=sync").unwrap(), "A1 crashes");
+    assert!(!survived("A.replicate_every=1ms"));
+    assert!(survived("A.replication=sync"));
 }
 
 #[test]
@@ -276,7 +276,7 @@ change.database = { replica_reads = "any","#;
         "starter",
         "A.replica_reads=true A.replicate_every=200ms",
     ));
-    assert_says(&report.sentence, "missed the user's own write");
+    assert_says(&report.sentence, "did not see their own change");
     assert!(report.replay.unwrap().moment.as_nanos() > 2_000_000_000);
 }
 

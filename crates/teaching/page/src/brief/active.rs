@@ -190,6 +190,20 @@ impl ActiveBrief {
         self.coach.prompt(&self.studio).filter(|_| is_wanted)
     }
 
+    /// What stands above the promises. After a failure, their marks and figures are those of one
+    /// run, and cannot be compared with another's.
+    pub fn checklist_heading(&self) -> String {
+        match self
+            .last_loss()
+            .and_then(|loss| loss.replay.as_ref())
+            .map(|replay| &replay.clause)
+        {
+            Some(Some(clause)) => format!("When {clause}:"),
+            Some(None) => "In the run that failed:".to_owned(),
+            None => self.goal().title.clone(),
+        }
+    }
+
     /// The promises, and last the budget. After an edit, a promise has no mark until the next test.
     /// Its words stay the same, or they would wrap differently and move the settings beneath them.
     pub fn checklist(&self) -> Vec<Line> {

@@ -25,18 +25,14 @@ impl ActiveBrief {
         let (par, score) = (self.brief.terms().par, self.score());
         let row = |name: &str, score: Score, index| ScoreRow {
             name: name.to_owned(),
-            figures: [
-                format!("${}", grouped(score.cost.into())),
-                format!("{} ms", grouped(score.latency_ms as u64)),
-                format!("{}%", score.availability),
-            ],
+            figures: figures(score),
             meets_par: score.matches(&par),
             index,
         };
         let mut rows = Vec::from_iter(score.map(|score| row("This design", score, None)));
         rows.push(ScoreRow {
             meets_par: [false; 3],
-            ..row("Par for each", par, None)
+            ..row("Par (target)", par, None)
         });
         let is_own_win = score.is_some() && self.author() == Author::Learner;
         for (index, (design, score)) in self.work.wins().iter().enumerate().rev() {
@@ -76,14 +72,35 @@ impl ActiveBrief {
 
     /// What takes the task's place once the brief is solved.
     pub fn next_task(&self) -> Option<String> {
-        let par = self.brief.terms().par;
-        self.is_solved()
-            .then(|| format!("Keep the promises, and try to beat par on any one measure: {par}."))
+        let (par, wins) = (self.brief.terms().par, self.work.wins());
+        let is_open =
+            [0, 1, 2].map(|measure| wins.iter().all(|(_, score)| !score.matches(&par)[measure]));
+        let [cost, latency, availability] = figures(par);
+        let targets = [
+            format!("a cost of {cost}"),
+            format!("a p99 latency of {latency}"),
+            format!("{availability} availability"),
+        ];
+        self.is_solved().then(|| {
+            match those(targets.each_ref().map(String::as_str), is_open, "or") {
+                Some(targets) => format!("Keep the promises, and try to reach par: {targets}."),
+                None => "You have reached every par. Can you make it cheaper or faster still?"
+                    .to_owned(),
+            }
+        })
     }
 
     fn score(&self) -> Option<Score> {
         self.report().filter(|report| report.is_won())?.score
     }
+}
+
+fn figures(score: Score) -> [String; 3] {
+    [
+        format!("${}", grouped(score.cost.into())),
+        format!("{} ms", grouped(score.latency_ms as u64)),
+        format!("{}%", score.availability),
+    ]
 }
 
 /// Lists the words for the chosen measures, if there are any.

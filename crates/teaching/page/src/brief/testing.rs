@@ -156,9 +156,14 @@ impl ActiveBrief {
     fn note_headway(&self, report: &mut Report) {
         if matches!(report.outcome, Outcome::Broken(_))
             && let Some(earlier) = self.last_loss().and_then(|loss| loss.replay.as_ref())
-            && let Some(fault) = self.test.as_ref().and_then(|test| test.survived(earlier))
+            && self
+                .test
+                .as_ref()
+                .is_some_and(|test| test.survived(earlier))
+            && !report.is_closer()
         {
-            report.heading = format!("Closer: it now copes when {fault}, but another run fails.");
+            "Closer: it got past the last failure, but met a new one."
+                .clone_into(&mut report.heading);
         }
     }
 

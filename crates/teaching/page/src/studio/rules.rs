@@ -97,6 +97,12 @@ impl EditRules {
             .collect()
     }
 
+    pub(super) fn used_up(&self, design: &Design) -> Vec<Kind> {
+        let mut kinds = self.rules().map(Rules::kinds).unwrap_or_default();
+        kinds.retain(|kind| !self.allows(design, &Edit::Add(*kind, None)));
+        kinds
+    }
+
     /// Whether an edit would be accepted.
     pub fn allows(&self, design: &Design, edit: &Edit) -> bool {
         self.apply(design, edit).is_ok()

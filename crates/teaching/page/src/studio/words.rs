@@ -1,6 +1,7 @@
 //! Settings, and the differences between two designs, in words.
 
 use faultline_design::{Design, Item, Part};
+use faultline_sim::Span;
 use faultline_systems::text::listed;
 use faultline_systems::{ParamKind, ParamSpec, Value};
 
@@ -43,7 +44,11 @@ pub fn choice_help(name: &str) -> Option<&'static str> {
 
 /// A number, or a time with a space before its unit.
 pub fn number_text(value: Value) -> String {
-    let mut text = value.to_string();
+    let mut text = match value {
+        // "1 m" would read as a metre.
+        Value::Span(span) if span >= Span::from_secs(60) => format!("{}s", span.as_secs_f64()),
+        _ => value.to_string(),
+    };
     if let Some(unit) = text.find(char::is_alphabetic) {
         text.insert(unit, ' ');
     }

@@ -156,13 +156,18 @@ fn an_earlier_win_is_listed_and_can_be_restored() {
     let mut tab = open(LAUNCH);
     assert_eq!(tab.scale_to(4).test_design(), Outcome::Won);
     assert_says(tab.brief().invitation().unwrap(), "cheaper");
+    let task = tab.brief().next_task().unwrap();
+    assert!(
+        task.contains("$225") && !task.contains("availability"),
+        "{task}"
+    );
     let first = tab.design();
     let mut tab = open_on(&tab.device, LAUNCH);
     assert_eq!(tab.scale_to(3).test_design(), Outcome::Won);
     assert_says(tab.brief().invitation().unwrap(), "your cheapest");
     let rows = tab.brief().scores();
     let names: Vec<_> = rows.iter().map(|row| &*row.name).collect();
-    assert_eq!(names, ["This design", "Par for each", "Attempt 1"]);
+    assert_eq!(names, ["This design", "Par (target)", "Attempt 1"]);
     assert_eq!(tab.send(BriefMessage::Restore(0)).rest().design(), first);
     assert_eq!(tab.brief().scores()[0].figures, rows[2].figures);
 }
@@ -228,21 +233,29 @@ fn a_remote_control_tests_shows_the_solution_and_goes_on() {
 }
 
 #[test]
-fn surviving_one_fault_is_remarked_although_another_breaks_the_design() {
+fn a_right_move_gets_credit_although_its_figures_are_worse() {
     let mut tab = open("#/83-night-shift?step=design");
     tab.test_design();
     assert_says(tab.announcement(), "Not yet");
     let balancer = tab.design().parts_of(Kind::Balancer).next().unwrap();
-    tab.scale_to(3)
-        .send(Edit::Set(
-            Item::Part(balancer),
-            "health_checks",
-            "true".into(),
-        ))
-        .rest();
+    tab.send(Edit::Set(
+        Item::Part(balancer),
+        "health_checks",
+        "true".into(),
+    ))
+    .rest();
     assert_eq!(tab.session().now(), tab.brief().goal().until);
     assert!(matches!(tab.test_design(), Outcome::Broken(_)));
-    assert_says(tab.announcement(), "Closer: it now copes when Shop");
+    assert_says(
+        &tab.brief().report().unwrap().heading,
+        "Closer: health checks",
+    );
+    let heading = tab.brief().checklist_heading();
+    assert_says(&heading, "When Shop1 crashes");
+    assert_eq!(tab.scale_to(3).rest().brief().checklist_heading(), heading);
+    tab.test_design();
+    assert!(tab.brief().report().unwrap().is_closer());
+    assert_says(tab.brief().checklist_heading(), "When A1 crashes");
 }
 
 #[test]
@@ -251,8 +264,8 @@ fn a_connection_offers_only_what_can_be_done_to_it() {
         (0..tab.design().connections.len()).any(|index| tab.brief().studio().offer(index) == offer)
     };
     let mut tab = open(LAUNCH);
-    assert!(has(&tab, Offer::Part));
-    tab.scale_to(2);
+    assert!(has(&tab, Offer::Part) && tab.brief().studio().used_up().is_empty());
+    assert_eq!(tab.scale_to(2).brief().studio().used_up(), [Kind::Balancer]);
     assert!(!has(&tab, Offer::Part) && !has(&tab, Offer::Settings));
     assert!(has(
         &open("#/87-double-charge?step=design"),

@@ -14,8 +14,8 @@ use crate::lesson_page::goal::card::sign;
 use crate::lesson_page::studio::inspector::choices;
 
 const SCORES_KEY: &str = "One design may not reach all three targets. \
-    p99 is the tail latency: 1 request in 100 is slower. \
-    Availability is the share that succeed.";
+    p99 is the tail latency: 1 successful request in 100 is slower. \
+    Availability is the share of requests that succeed.";
 
 impl BriefView<'_> {
     pub(super) fn card(&self) -> El {

@@ -34,10 +34,15 @@ impl ActiveBrief {
             meets_par: [false; 3],
             ..row("Par (target)", par, None)
         });
-        let is_own_win = score.is_some() && self.author() == Author::Learner;
-        for (index, (design, score)) in self.work.wins().iter().enumerate().rev() {
-            if !is_own_win || design != self.studio.design() {
-                rows.push(row(&format!("Attempt {}", index + 1), *score, Some(index)));
+        for (index, (design, earlier)) in self.work.wins().iter().enumerate().rev() {
+            if self.author() != Author::Learner || design != self.studio.design() {
+                rows.push(row(
+                    &format!("Attempt {}", index + 1),
+                    *earlier,
+                    Some(index),
+                ));
+            } else if score.is_none() {
+                rows.insert(0, row("This design", *earlier, None));
             }
         }
         rows

@@ -10,7 +10,7 @@ use faultline_studio::design_of;
 use faultline_systems::text::listed;
 
 use super::baseline::{Baseline, SettingId};
-use super::{Edit, Studio, StudioDialog, faults};
+use super::{Edit, Studio, StudioDialog, faults, words};
 use crate::keys::Press;
 use crate::{Control, Effect, LessonState};
 
@@ -68,6 +68,11 @@ impl Studio {
             // On a phone, the settings would cover the palette and much of what was added.
             self.selected = (!self.board.is_narrow()).then_some(part);
             self.last_selected = Some(part);
+            if !self.rules.is_free()
+                && let Some(remark) = words::side_effects(&before, &design)
+            {
+                self.remark = Some(remark);
+            }
             page.status
                 .announce(format!("Added {}.", design.label(part)));
             page.emit(Effect::Focus(

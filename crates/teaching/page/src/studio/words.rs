@@ -1,6 +1,6 @@
 //! Settings, and the differences between two designs, in words.
 
-use faultline_design::{Design, Item, Part};
+use faultline_design::{Design, Item, Kind, Part};
 use faultline_sim::Span;
 use faultline_systems::text::listed;
 use faultline_systems::{ParamKind, ParamSpec, Value};
@@ -73,6 +73,23 @@ pub(super) fn only_in(one: &Design, other: &Design) -> Vec<String> {
         .filter(|part| other.find(&part.name).is_none())
         .map(Part::label)
         .collect()
+}
+
+/// What is easy to miss about adding a part: that it brought another, or that it joins later.
+pub(super) fn side_effects(old: &Design, new: &Design) -> Option<String> {
+    let added = only_in(new, old);
+    let mut sentences = Vec::new();
+    if added.len() > 1 {
+        sentences.push(format!("That added {}.", listed(added, "and")));
+    }
+    for part in new.parts_of(Kind::Database).map(|part| &new.parts[part]) {
+        let delay = part.settings.span("joins_at");
+        if delay > Span::ZERO && old.find(&part.name).is_none() {
+            let time = number_text(Value::Span(delay));
+            sentences.push(format!("{} joins at {time}.", part.label()));
+        }
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 /// Where an item got its settings: a new part copies the first of its kind, and a connection keeps

@@ -163,6 +163,7 @@ fn an_earlier_win_is_listed_and_can_be_restored() {
     );
     let first = tab.design();
     let mut tab = open_on(&tab.device, LAUNCH);
+    assert_eq!(tab.brief().scores()[0].name, "This design");
     assert_eq!(tab.scale_to(3).test_design(), Outcome::Won);
     assert_says(tab.brief().invitation().unwrap(), "your cheapest");
     let rows = tab.brief().scores();
@@ -256,6 +257,26 @@ fn a_right_move_gets_credit_although_its_figures_are_worse() {
     tab.test_design();
     assert!(tab.brief().report().unwrap().is_closer());
     assert_says(tab.brief().checklist_heading(), "When A1 crashes");
+}
+
+#[test]
+fn surviving_one_fault_is_remarked_although_another_breaks_the_design() {
+    let mut tab = open("#/86-missing-orders?step=design");
+    tab.test_design();
+    let database = Item::Part(tab.design().find("A").unwrap());
+    tab.send(Edit::Set(database, "replication", "sync".into()))
+        .rest()
+        .test_design();
+    assert_says(tab.announcement(), "Closer: it got past the last failure");
+}
+
+#[test]
+fn a_part_that_brings_another_says_so() {
+    let mut tab = open("#/90-ten-times-bigger?step=design");
+    tab.send(Edit::Add(Kind::Router, None));
+    let remark = tab.brief().studio().remark().unwrap();
+    assert_says(remark, "That added");
+    assert_says(remark, "Database B joins at 10 s.");
 }
 
 #[test]

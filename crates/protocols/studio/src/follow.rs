@@ -5,6 +5,7 @@
 //! block the page, so it is written as a future that yields after every slice of events.
 
 mod causes;
+mod delays;
 mod faults;
 mod remedy;
 mod replay;
@@ -25,7 +26,7 @@ use crate::status::Finished;
 use replay::Replay;
 pub use report::{Phase, Report, Segment, Step, Waterfall};
 pub use subject::{Category, Subject};
-pub use words::{duration, moment};
+pub use words::{duration, moment, part_named};
 
 /// Follows the requests and anomalies that a run had up to its cursor.
 pub struct Follower {
@@ -164,7 +165,7 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
         None => replay.find_loss(request, cursor).await,
         known => known,
     };
-    let waterfall = waterfall::of(&trail, &replay);
+    let (waterfall, delay) = waterfall::of(&trail, &replay);
     let causes = match &anomaly {
         Some(anomaly) => causes::of(anomaly, &trail, &mut replay).await,
         None => Vec::new(),
@@ -172,7 +173,7 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
     Ok(Report {
         request,
         title: words::title(request, anomaly.as_ref()),
-        summary: words::summary(&trail, replay.run().config()),
+        summary: words::summary(&trail, delay, replay.run().config()),
         causes,
         remedy: anomaly.and_then(|anomaly| {
             remedy::of(

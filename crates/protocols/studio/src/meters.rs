@@ -13,7 +13,7 @@ use faultline_sim::{NodeId, Span, Time, World};
 
 use crate::Machine;
 use crate::audit::Findings;
-use crate::event::Event;
+use crate::event::{Event, Notice};
 use crate::message::{Failure, Outcome, RequestId};
 use crate::plan::Plan;
 use crate::status::{ConnectionStatus, Finished, KeyTraffic, Second};
@@ -235,6 +235,7 @@ impl Meters {
             }
             Event::Copied { id } => meter.time_copies(world, node, id),
             Event::Dequeued { .. } | Event::Exporting => meter.sample(world, node),
+            Event::Notice(Notice::Promoted(_)) => meter.promoted = world.now(),
             Event::Adopted { keys } => self.keys_moved += u64::from(keys),
             _ => {}
         }

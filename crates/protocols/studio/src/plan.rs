@@ -117,6 +117,12 @@ impl Plan {
         self.design.parts[part].machine_name(self.parts[part].index_of(node) as u32)
     }
 
+    /// A machine within a sentence.
+    pub(crate) fn called(&self, node: NodeId) -> String {
+        let part = self.part_of(node);
+        crate::explain::words::machine(&self.design.parts[part], self.parts[part].index_of(node))
+    }
+
     /// The part that a connection leads to.
     pub(crate) fn target(&self, connection: usize) -> &PartPlan {
         &self.parts[self.links[connection].to]

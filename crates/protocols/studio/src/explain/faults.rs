@@ -4,7 +4,7 @@ use faultline_design::{Kind, settings};
 use faultline_runtime::text::{counted, listed};
 use faultline_sim::Status as State;
 
-use super::words::{duration, percent, rounded};
+use super::words::{duration, is_numbered, percent, rounded};
 use super::{Explanation, Moment, Topic, is_primary};
 use crate::status::Role;
 
@@ -26,12 +26,8 @@ pub(super) fn fault(moment: &Moment, part: usize) -> Option<String> {
         State::Paused => ["is paused", "are paused"],
         State::Up => ["is cut off", "are cut off"],
     };
-    let is_numbered = matches!(
-        moment.kind(part),
-        Kind::Service | Kind::Cache | Kind::Database
-    );
     Some(match out.len() {
-        1 if is_numbered => format!("{} {one}", out[0].name),
+        1 if is_numbered(moment.kind(part)) => format!("{} {one}", out[0].name),
         1 => format!("{} {one}", moment.subject(part)),
         2 | 3 => format!(
             "{} {several}",

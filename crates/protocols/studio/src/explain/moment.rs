@@ -7,6 +7,7 @@ use faultline_design::{Design, Kind, settings};
 use faultline_runtime::{Scene, Values};
 use faultline_sim::{NodeId, Span, Status as State, Time};
 
+use super::words;
 use crate::Studio;
 use crate::status::{Load, MachineStatus, Role, Second, Status};
 
@@ -30,6 +31,8 @@ pub(crate) struct Moment {
     /// The database machines whose logs an election can rely on.
     pub in_sync: Vec<NodeId>,
     cut_off: Vec<NodeId>,
+    /// For each node, when it last started, resumed or became a primary.
+    serving_since: Vec<Time>,
     /// For each node, its part and its place there.
     places: Vec<(usize, usize)>,
 }
@@ -95,6 +98,11 @@ impl Moment {
                 .filter(|node| run.disk(*node).store.in_sync)
                 .collect(),
             cut_off: Vec::new(),
+            serving_since: meters
+                .machines
+                .iter()
+                .map(|meter| meter.since.max(meter.promoted))
+                .collect(),
             places: parts
                 .flat_map(|part| (0..nodes(part).len()).map(move |index| (part, index)))
                 .collect(),
@@ -134,10 +142,7 @@ impl Moment {
 
     /// A part within a sentence: "Shop", or "the load balancer" if it has no name of its own.
     pub fn called(&self, part: usize) -> String {
-        match (self.label(part), self.kind(part)) {
-            (label, kind) if label == kind.label() => format!("the {}", kind.noun()),
-            (label, _) => label,
-        }
+        words::called(&self.design.parts[part])
     }
 
     /// The same at the start of a sentence. A name keeps its own case.
@@ -167,6 +172,12 @@ impl Moment {
     pub fn machine(&self, node: NodeId) -> &MachineStatus {
         let (part, index) = self.places[node.index()];
         &self.machines(part)[index]
+    }
+
+    /// A machine within a sentence.
+    pub fn machine_called(&self, node: NodeId) -> String {
+        let (part, index) = self.places[node.index()];
+        words::machine(&self.design.parts[part], index)
     }
 
     pub fn callers(&self, part: usize) -> impl Iterator<Item = usize> {
@@ -218,6 +229,11 @@ impl Moment {
         machine.state == State::Up && !self.is_cut_off(machine.node)
     }
 
+    fn serves(&self, machine: &MachineStatus) -> bool {
+        self.can_answer(machine)
+            && (self.kind(self.part_of(machine.node)) != Kind::Database || is_primary(machine))
+    }
+
     /// Whether a part that is in use has no machine that can do its job.
     pub fn is_out(&self, part: usize) -> bool {
         let in_use = || {
@@ -225,10 +241,7 @@ impl Moment {
                 .iter()
                 .filter(|machine| machine.role != Role::Spare)
         };
-        let serves = |machine| {
-            self.can_answer(machine) && (self.kind(part) != Kind::Database || is_primary(machine))
-        };
-        in_use().next().is_some() && !in_use().any(serves)
+        in_use().next().is_some() && !in_use().any(|machine| self.serves(machine))
     }
 
     /// Whether a database has a replica that is answering reads.
@@ -264,6 +277,19 @@ impl Moment {
         machine.state == State::Up
             && machine.since > Time::ZERO
             && self.status.now.since(machine.since) < Span::from_secs(seconds)
+    }
+
+    /// Whether a part is back at work, but its last whole second still measures the outage.
+    pub fn is_recovering(&self, part: usize) -> bool {
+        let start = Time::from_secs((self.status.seconds.len() as u64).saturating_sub(1));
+        let serving = self
+            .machines(part)
+            .iter()
+            .filter(|machine| self.serves(machine));
+        serving
+            .map(|machine| self.serving_since[machine.node.index()])
+            .min()
+            > Some(start)
     }
 
     /// The last whole second.

@@ -118,15 +118,16 @@ fn timeouts(moment: &Moment, connection: usize) -> Option<Explanation> {
         .iter()
         .find(|machine| moment.is_back(machine, 2))
     {
+        let name = super::words::capitalised(moment.machine_called(back.node));
         let rest = ", although requests that were sent while it was away have timed out.";
         return Some(Explanation::new(
             Topic::Survived,
             ends.to,
-            ["", &format!("{} is running again", back.name), rest],
+            ["", &format!("{name} is running again"), rest],
         ));
     }
     let (link, name) = (settings::Link::read(&ends.settings), |node| {
-        &moment.machine(node).name
+        moment.machine_called(node)
     });
     let slow = moment
         .slow

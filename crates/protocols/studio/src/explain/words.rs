@@ -1,7 +1,36 @@
-//! Figures, rounded so that they are quick to read and seldom change.
+//! Names, and figures that are rounded so that they are quick to read and seldom change.
 
+use faultline_design::{Kind, Part};
 use faultline_runtime::text::grouped;
 use faultline_sim::Span;
+
+/// A part within a sentence: "Shop", or "the load balancer" if it has no name of its own.
+pub(crate) fn called(part: &Part) -> String {
+    match part.label() {
+        label if label == part.kind.label() => format!("the {}", part.kind.noun()),
+        label => label,
+    }
+}
+
+/// Whether a kind's machines have names of their own, such as "Shop2".
+pub(crate) fn is_numbered(kind: Kind) -> bool {
+    matches!(kind, Kind::Service | Kind::Cache | Kind::Database)
+}
+
+/// A machine within a sentence. Only commands spell a part as `LoadBalancer`.
+pub(crate) fn machine(part: &Part, index: usize) -> String {
+    match is_numbered(part.kind) {
+        true => part.machine_name(index as u32),
+        false => called(part),
+    }
+}
+
+/// Capitalises an opening article, but never a machine's name.
+pub(crate) fn capitalised(text: String) -> String {
+    text.strip_prefix("the ")
+        .map(|rest| format!("The {rest}"))
+        .unwrap_or(text)
+}
 
 /// A whole number with two significant digits: "7", "84" or "1,200".
 pub fn rounded(value: f64) -> String {

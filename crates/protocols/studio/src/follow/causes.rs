@@ -4,7 +4,6 @@ mod duplicate;
 mod lost;
 mod stale;
 
-use faultline_runtime::commands::Names;
 use faultline_sim::{Fault, MessageId, NodeId, Time};
 use faultline_view::Label;
 
@@ -76,11 +75,7 @@ impl Story<'_> {
 
     fn fault(&mut self, fault: Option<(Time, Fault)>) {
         if let Some((at, fault)) = fault {
-            self.blame(
-                at,
-                None,
-                words::fault(&fault, Names(&self.replay.run().names)),
-            );
+            self.blame(at, None, words::fault(&fault, self.replay.run()));
         }
     }
 

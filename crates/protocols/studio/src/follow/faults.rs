@@ -59,6 +59,12 @@ impl Faults {
         found.map(|(_, fault)| fault.clone())
     }
 
+    /// When a fault was put right by healing the network or restarting the machine, and by which.
+    pub fn repair_of(&self, fault: &(Time, Fault)) -> Option<&(Time, Fault)> {
+        self.end(self.0.iter().position(|one| one == fault)?)
+            .filter(|(_, end)| matches!(end, Fault::Heal | Fault::Restart { .. }))
+    }
+
     /// When each of a machine's pauses began and ended.
     pub fn pauses(&self, node: NodeId) -> impl DoubleEndedIterator<Item = (Time, Time)> {
         let pauses = self
@@ -71,7 +77,11 @@ impl Faults {
 
     /// When a crash, pause, partition or cut ended.
     fn repaired(&self, index: usize) -> Time {
-        let end = self.0[index + 1..]
+        self.end(index).map_or(Time::MAX, |(at, _)| *at)
+    }
+
+    fn end(&self, index: usize) -> Option<&(Time, Fault)> {
+        self.0[index + 1..]
             .iter()
             .find(|(_, later)| match (&self.0[index].1, later) {
                 (
@@ -83,8 +93,7 @@ impl Faults {
                 (Fault::Partition { .. }, Fault::Heal | Fault::Partition { .. })
                 | (Fault::Link { .. }, Fault::Heal) => true,
                 _ => false,
-            });
-        end.map_or(Time::MAX, |(at, _)| *at)
+            })
     }
 }
 

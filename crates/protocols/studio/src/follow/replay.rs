@@ -61,7 +61,7 @@ impl Replay {
     pub fn name(&self, node: NodeId) -> Label {
         match self.run().config().kind_of(node) {
             Kind::Clients => "the client".into(),
-            _ => self.run().name(node),
+            _ => self.run().config().called(node).into(),
         }
     }
 

@@ -3,27 +3,32 @@
 use faultline_design::{Kind, settings};
 use faultline_sim::{Fault, MessageId, NodeId, Span, Time};
 
+use super::delays::Delays;
 use super::faults::Faults;
 use super::replay::Replay;
-use super::trail::{Attempt, Trail, Visit};
+use super::trail::{Attempt, Loss, Trail, Visit};
 use super::{Phase, Segment, Waterfall, words};
+use crate::explain::words::is_numbered;
 use crate::message::{Failure, Outcome};
 
 /// Work that takes so many times its mean needs explaining.
 const LONG_WORK: f64 = 3.0;
 
-pub(super) fn of(trail: &Trail, replay: &Replay) -> Waterfall {
+/// A waterfall, and a sentence about what delayed the client, if anything did.
+pub(super) fn of(trail: &Trail, replay: &Replay) -> (Waterfall, Option<String>) {
     let mut builder = Builder {
         trail,
         replay,
         faults: replay.faults(),
         segments: Vec::new(),
+        delays: Delays::default(),
         depth: 0,
         gave_up: None,
     };
     if !trail.visits.is_empty() {
         builder.visit(0);
     }
+    let delays = std::mem::take(&mut builder.delays);
     // A queue answers first, and delivers afterwards.
     builder.depth = 1;
     for (index, visit) in trail.visits.iter().enumerate() {
@@ -40,11 +45,18 @@ pub(super) fn of(trail: &Trail, replay: &Replay) -> Waterfall {
         }
     }
     let began = trail.request.began;
-    Waterfall {
+    let waterfall = Waterfall {
         began,
         latency: trail.finished.map(|(at, _)| at.since(began)),
         segments: builder.segments,
-    }
+    };
+    let has_timeout = waterfall
+        .critical_path()
+        .any(|one| one.phase == Phase::Timeout);
+    let delay = waterfall
+        .latency
+        .and_then(|latency| delays.sentence(latency, has_timeout));
+    (waterfall, delay)
 }
 
 struct Builder<'a> {
@@ -52,6 +64,7 @@ struct Builder<'a> {
     replay: &'a Replay,
     faults: Faults,
     segments: Vec<Segment>,
+    delays: Delays,
     depth: usize,
     /// The first of the callers above to time out, and when.
     gave_up: Option<(Time, NodeId)>,
@@ -74,6 +87,53 @@ impl Builder<'_> {
         });
     }
 
+    /// Until when the client's answer depended on the present attempt. It never does on a duplicate.
+    fn awaited_until(&self) -> Time {
+        match self.gave_up {
+            Some((at, _)) => at,
+            None if self.depth == 0 => Time::MAX,
+            None => Time::ZERO,
+        }
+    }
+
+    fn note_delay(&mut self, phase: Phase, (from, to): (Time, Time), place: &str) {
+        let to = to.min(self.awaited_until());
+        if from < to {
+            self.delays.add(phase, place.into(), to.since(from));
+        }
+    }
+
+    fn note_loss(&mut self, at: Time, sentence: String) {
+        if at <= self.awaited_until() {
+            self.delays.loss = Some(words::capitalised(sentence));
+        }
+    }
+
+    /// What follows "It spent 5 ms" for a phase at a machine.
+    fn place(&self, phase: Phase, node: NodeId) -> String {
+        let name = self.replay.name(node);
+        // Queueing can be told from work only once a worker has finished.
+        let is_served = |visit: &Visit| visit.node == node && visit.served.is_some();
+        match phase {
+            Phase::Queueing if self.trail.visits.iter().any(is_served) => {
+                format!("in the queue at {name}")
+            }
+            Phase::Work => format!("being worked on at {name}"),
+            Phase::Replication => format!("at {name}, waiting for a replica"),
+            Phase::Backoff => format!("waiting for {name} to retry"),
+            _ => format!("held up at {name}"),
+        }
+    }
+
+    /// A machine as the picture names it.
+    fn heading(&self, node: NodeId) -> String {
+        let plan = self.replay.run().config();
+        match is_numbered(self.kind(node)) {
+            true => plan.name(node),
+            false => plan.design.parts[plan.part_of(node)].label(),
+        }
+    }
+
     /// Time at a machine, apart from its pauses, which are shown as such.
     fn stay(
         &mut self,
@@ -88,8 +148,12 @@ impl Builder<'_> {
             .pauses(node)
             .filter(|&(start, end)| start.max(from) < end.min(to))
             .collect();
+        let place = self.place(phase, node);
         for (start, end) in pauses {
+            let paused = format!("at {}, which was paused", self.replay.name(node));
+            self.note_delay(Phase::Held, (start.max(from), end.min(to)), &paused);
             if from < start {
+                self.note_delay(phase, (from, start), &place);
                 self.push(phase, from, start, label.into(), None);
             }
             self.push(
@@ -102,6 +166,7 @@ impl Builder<'_> {
             from = end;
         }
         if from < to {
+            self.note_delay(phase, (from, to), &place);
             self.push(phase, from, to, label.into(), note);
         }
     }
@@ -120,8 +185,20 @@ impl Builder<'_> {
                 note,
             ),
         };
+        self.note_delay(Phase::Network, (sent, to), "crossing the network");
+        if let Some((at, loss)) = packet.lost {
+            let fate = match loss {
+                Loss::Down => format!("lost because {receiver} was down"),
+                _ => words::loss(loss, &receiver),
+            };
+            let sender = self.replay.name(id.from);
+            self.note_loss(
+                at,
+                format!("A message from {sender} to {receiver} was {fate}."),
+            );
+        }
         let label = [id.from, packet.to]
-            .map(|node| self.replay.run().name(node).to_string())
+            .map(|node| self.heading(node))
             .join(" → ");
         let message = Some(self.replay.message_name(id));
         self.segments.push(Segment {
@@ -192,6 +269,7 @@ impl Builder<'_> {
         }
         let is_answered = visit.reply.is_some() || index == 0 && self.trail.finished.is_some();
         if let Some(at) = visit.ended.filter(|_| !is_answered) {
+            self.note_loss(at, format!("{name} crashed while handling it."));
             self.push(Phase::Lost, at, at, format!("{name} crashes"), None);
         }
     }

@@ -1,11 +1,15 @@
 //! Times, outcomes and faults in words.
 
-use faultline_design::Kind;
+use faultline_design::{Design, Kind};
+use faultline_runtime::Scene;
 use faultline_runtime::commands::{Names, fault_text};
 use faultline_sim::{Fault, NodeId, Span, Time};
 
 use super::Category;
 use super::trail::{Loss, Trail};
+use crate::Studio;
+pub(super) use crate::explain::words::capitalised;
+use crate::explain::words::{called, is_numbered};
 use crate::message::{Failure, Outcome, Request, Value};
 use crate::plan::Plan;
 use crate::status::Anomaly;
@@ -26,11 +30,24 @@ pub fn moment(at: Time) -> String {
     format!("{}.{:03}\u{a0}s", ms / 1_000, ms % 1_000)
 }
 
-/// Capitalises an opening article, but never a machine's name.
-pub(super) fn capitalised(text: String) -> String {
-    text.strip_prefix("the ")
-        .map(|rest| format!("The {rest}"))
-        .unwrap_or(text)
+/// The first part whose machine a step or a segment names.
+pub fn part_named(design: &Design, text: &str) -> Option<usize> {
+    let find = |name: &String| {
+        let (at, _) = text.match_indices(name.as_str()).find(|(at, _)| {
+            !text[..*at].ends_with(char::is_alphanumeric)
+                && !text[at + name.len()..].starts_with(char::is_alphanumeric)
+        })?;
+        // "Queue 2" begins with another part's name.
+        Some((at, std::cmp::Reverse(name.len())))
+    };
+    let mentions = design.parts.iter().enumerate().filter_map(|(index, part)| {
+        let names = match is_numbered(part.kind) {
+            true => part.machine_names().collect(),
+            false => vec![part.label(), called(part), capitalised(called(part))],
+        };
+        Some((names.iter().filter_map(find).min()?, index))
+    });
+    mentions.min().map(|(_, index)| index)
 }
 
 /// "write 4182".
@@ -60,7 +77,17 @@ pub(super) fn title(request: Request, anomaly: Option<&Anomaly>) -> String {
     format!("{} {}{verdict}", request.operation.label(), request.id)
 }
 
-pub(super) fn summary(trail: &Trail, plan: &Plan) -> String {
+/// How a request ended, what delayed it, and what became of it afterwards.
+pub(super) fn summary(trail: &Trail, delay: Option<String>, plan: &Plan) -> String {
+    let sentences = [Some(ending(trail, plan)), delay, aftermath(trail, plan)];
+    sentences
+        .into_iter()
+        .flatten()
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
+fn ending(trail: &Trail, plan: &Plan) -> String {
     let Request { key, began, .. } = trail.request;
     let start = format!("It was sent at {} for key {key}, and", moment(began));
     let Some((at, answer)) = trail.finished else {
@@ -69,7 +96,7 @@ pub(super) fn summary(trail: &Trail, plan: &Plan) -> String {
             None => format!("{start} still had no answer at {}.", moment(trail.now)),
         };
     };
-    let (by, latency) = (plan.name(answer.by), duration(at.since(began)));
+    let (by, latency) = (plan.called(answer.by), duration(at.since(began)));
     let why = match answer.outcome {
         Outcome::Failed(Failure::TimedOut) => format!("no reply came from {by} in time"),
         Outcome::Failed(Failure::Shed) if plan.kind_of(answer.by) == Kind::Queue => {
@@ -86,12 +113,41 @@ pub(super) fn summary(trail: &Trail, plan: &Plan) -> String {
         _ if trail.request.is_read() => return format!("{start} answered from {by} in {latency}."),
         _ => return format!("{start} confirmed by {by} in {latency}."),
     };
-    let stored = trail.visits.iter().find(|visit| visit.stored.is_some());
-    let effect = stored.map(|visit| format!(" {} applied it all the same.", plan.name(visit.node)));
-    format!(
-        "{start} failed after {latency} because {why}.{}",
-        effect.unwrap_or_default()
-    )
+    format!("{start} failed after {latency} because {why}.")
+}
+
+/// What the client's answer does not tell it.
+fn aftermath(trail: &Trail, plan: &Plan) -> Option<String> {
+    let (_, answer) = trail.finished?;
+    let stored = trail
+        .visits
+        .iter()
+        .filter_map(|visit| Some((visit.stored?, visit.node)))
+        .min();
+    if answer.outcome.failure().is_some() {
+        return Some(format!(
+            "{} applied it all the same.",
+            plan.called(stored?.1)
+        ));
+    }
+    if answer.outcome != Outcome::Queued {
+        return None;
+    }
+    let mut visits = trail.visits.iter().filter(|visit| visit.node == answer.by);
+    let Some((at, database)) = stored else {
+        return visits
+            .any(|visit| visit.is_queued)
+            .then(|| format!("It was still there at {}.", moment(trail.now)));
+    };
+    let accepted = visits
+        .find(|visit| visit.outcome() == Some(Outcome::Queued))?
+        .received;
+    Some(format!(
+        "It stayed there for {} before {} stored it, at {}.",
+        duration(at.since(accepted)),
+        plan.called(database),
+        moment(at)
+    ))
 }
 
 /// What completes "It is" for a message to this machine.
@@ -103,21 +159,24 @@ pub(super) fn loss(loss: Loss, receiver: &str) -> String {
     }
 }
 
-pub(super) fn fault(fault: &Fault, names: Names) -> String {
+pub(super) fn fault(fault: &Fault, run: &Scene<Studio>) -> String {
+    let plan = run.config();
     let list = |group: &Vec<NodeId>| {
         group
             .iter()
-            .map(|node| names.of(*node))
+            .map(|node| plan.called(*node))
             .collect::<Vec<_>>()
             .join(", ")
     };
     match *fault {
-        Fault::Crash { node } => format!("{} crashes.", names.of(node)),
-        Fault::Pause { node } => format!("{} pauses.", names.of(node)),
+        Fault::Crash { node } => format!("{} crashes.", plan.called(node)),
+        Fault::Pause { node } => format!("{} pauses.", plan.called(node)),
         Fault::Restart {
             node,
             empty_disk: true,
-        } => format!("{} restarts with an empty disk.", names.of(node)),
+        } => format!("{} restarts with an empty disk.", plan.called(node)),
+        Fault::Restart { node, .. } => format!("{} restarts.", plan.called(node)),
+        Fault::Heal => "The network heals.".into(),
         Fault::Partition { ref groups } => {
             format!(
                 "A partition cuts off {}.",
@@ -130,10 +189,13 @@ pub(super) fn fault(fault: &Fault, names: Names) -> String {
         }
         Fault::Link { from, to, .. } => format!(
             "The link from {} to {} is cut.",
-            names.of(from),
-            names.of(to)
+            plan.called(from),
+            plan.called(to)
         ),
         Fault::Loss { percent } => format!("The network starts to lose {percent}% of messages."),
-        _ => format!("The fault “{}” takes effect.", fault_text(fault, names)),
+        _ => format!(
+            "The fault “{}” takes effect.",
+            fault_text(fault, Names(&run.names))
+        ),
     }
 }

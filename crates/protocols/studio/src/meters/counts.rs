@@ -110,6 +110,8 @@ pub(crate) struct MachineMeter {
     timed: u32,
     /// When it last crashed, paused, resumed or started.
     pub since: Time,
+    /// When it last became a primary.
+    pub promoted: Time,
 }
 
 impl MachineMeter {

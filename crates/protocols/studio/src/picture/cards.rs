@@ -165,6 +165,7 @@ impl Painter<'_, '_> {
                     load.rate / f64::from(settings::Limiter::read(moment.settings(part)).rate)
                 }
                 Kind::Clients | Kind::Breaker => load.failing,
+                Kind::Service | Kind::Database if figures::is_swamped(machine) => 1.0,
                 Kind::Service | Kind::Database => load.utilisation.unwrap_or(0.0),
             };
             let tone = match kind {

@@ -8,10 +8,9 @@ use super::layout::Route;
 use super::{FLOW, Painter, STRAIN, connection_mark};
 use crate::explain::Moment;
 use crate::explain::words::{percent, rounded};
-use crate::status::ConnectionStatus;
 
 /// A smaller share of errors or retries is not shown.
-const NOTABLE: f64 = 0.02;
+pub(super) const NOTABLE: f64 = 0.02;
 
 /// The width of a flow, in units. The scale is the same for all designs, so that panes compare; the
 /// root keeps both 10 and 10,000 requests a second visible.
@@ -21,10 +20,20 @@ fn width(rate: f64) -> f32 {
 }
 
 /// The shares of the attempts that failed and that were retries, where they are notable.
-fn troubles(flow: &ConnectionStatus) -> [(Option<f64>, Tone, &'static str); 2] {
+fn troubles(moment: &Moment, connection: usize) -> [(Option<f64>, Tone, &'static str); 2] {
+    let (ends, flow) = (
+        &moment.design.connections[connection],
+        &moment.status.connections[connection],
+    );
+    // An outage's failures are not held against a part that is back, but clients still meet them.
+    let is_current = moment.kind(ends.from) == Kind::Clients || !moment.is_recovering(ends.to);
     let notable = |share: f64| (share >= NOTABLE).then_some(share);
     [
-        (notable(flow.failing()), Tone::Bad, "fail"),
+        (
+            notable(flow.failing()).filter(|_| is_current),
+            Tone::Bad,
+            "fail",
+        ),
         (
             notable(flow.retries / flow.rate.max(1.0)),
             STRAIN,
@@ -70,7 +79,7 @@ impl Painter<'_, '_> {
                 self.stroke(route, Stroke::new(Tone::Muted, unit * 0.1).faded(0.5));
             } else {
                 self.stroke(route, Stroke::new(FLOW, width).faded(0.38));
-                let mut cores = troubles(flow);
+                let mut cores = troubles(moment, index);
                 if cores[0].0 < cores[1].0 {
                     cores.reverse();
                 }
@@ -135,7 +144,7 @@ impl Painter<'_, '_> {
             let names_failures = moment.kind(ends.from) == Kind::Clients
                 || !moment.is_dead(index)
                     && 2.0 * (flow.timeouts + moment.load(ends.to).shed) > flow.errors;
-            for (share, tone, noun) in troubles(flow)
+            for (share, tone, noun) in troubles(moment, index)
                 .into_iter()
                 .skip(usize::from(!names_failures))
             {
@@ -231,7 +240,7 @@ pub(super) fn describe(moment: &Moment, connection: usize) -> String {
     );
     let (from, to) = (moment.label(ends.from), moment.label(ends.to));
     let mut words = format!("From {from} to {to}: {} req/s", rounded(flow.rate));
-    for (share, tone, noun) in troubles(flow) {
+    for (share, tone, noun) in troubles(moment, connection) {
         let noun = if tone == Tone::Bad {
             "of attempts fail"
         } else {

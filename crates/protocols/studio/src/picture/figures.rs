@@ -7,10 +7,14 @@ use faultline_sim::{Span, Status as State};
 use faultline_view::Tone;
 
 use super::STRAIN;
+use super::connections::NOTABLE;
 use super::layout::Detail;
 use crate::explain::words::{duration, percent, rounded};
 use crate::explain::{Moment, NEAR_LIMIT, is_primary};
 use crate::status::{AnomalyKind, LossCause, MachineStatus, Role};
+
+/// So many requests seldom wait by chance at a machine that has time to spare.
+const LONG_QUEUE: u32 = 12;
 
 /// A few words, in ever shorter versions for ever smaller cards.
 pub(super) struct Figure {
@@ -83,16 +87,23 @@ fn fault(moment: &Moment, part: usize) -> Option<Figure> {
 fn overload(moment: &Moment, part: usize) -> Option<Figure> {
     let load = moment.load(part);
     let rejected = load.shed / load.rate.max(1.0);
+    let is_saturated = moment
+        .machines(part)
+        .iter()
+        .any(|machine| moment.is_saturated(machine));
     if rejected >= 0.01 && moment.kind(part) != Kind::Breaker {
+        // If the rest wait until they time out, the rejected share understates the failures beside it.
+        let mut incoming = moment.design.incoming(part);
+        if is_saturated
+            && incoming.any(|index| moment.status.connections[index].timing_out() >= NOTABLE)
+        {
+            return Some(figure(Tone::Bad, &["overloaded", "too busy"]));
+        }
         return Some(figure(
             Tone::Bad,
             &[&format!("{} rejected", percent(rejected)), "rejecting"],
         ));
     }
-    let is_saturated = moment
-        .machines(part)
-        .iter()
-        .any(|machine| moment.is_saturated(machine));
     is_saturated.then(|| {
         figure(
             Tone::Bad,
@@ -102,6 +113,12 @@ fn overload(moment: &Moment, part: usize) -> Option<Figure> {
             ],
         )
     })
+}
+
+/// Whether a machine has a long queue now, although it had time to spare in the last whole second.
+pub(super) fn is_swamped(machine: &MachineStatus) -> bool {
+    let load = &machine.load;
+    machine.state == State::Up && load.queue >= LONG_QUEUE && load.utilisation < Some(NEAR_LIMIT)
 }
 
 fn loss(moment: &Moment, part: usize) -> Option<Figure> {
@@ -160,7 +177,7 @@ fn usual(moment: &Moment, part: usize) -> Figure {
             match settings::Balancer::read(values).policy {
                 Policy::Random => &["random"],
                 Policy::RoundRobin => &["round robin", "in turn"],
-                Policy::LeastConnections => &["least connections", "least busy"],
+                Policy::LeastConnections => &["least connections", "least conn", "fewest"],
                 Policy::PowerOfTwo => &["two choices", "best of 2"],
                 Policy::Adaptive => &["adaptive"],
             },
@@ -176,6 +193,13 @@ fn usual(moment: &Moment, part: usize) -> Figure {
         (Kind::Queue, _) => measured(quiet, &rounded(load.queue.into()), "waiting"),
         (Kind::Breaker, Role::Closed) => figure(quiet, &["closed"]),
         (Kind::Breaker, state) => figure(Tone::Bad, &[role(state)]),
+        (Kind::Service | Kind::Database, _) if moment.machines(part).iter().any(is_swamped) => {
+            let waiting = format!("{} waiting", rounded(load.queue.into()));
+            figure(STRAIN, &[&waiting, "queueing"])
+        }
+        (Kind::Service | Kind::Database, _) if moment.is_recovering(part) => {
+            figure(quiet, &["resuming"])
+        }
         (Kind::Service | Kind::Database, _) => {
             let busy = load.utilisation.unwrap_or(0.0);
             measured(
@@ -204,10 +228,13 @@ pub(super) fn role(role: Role) -> &'static str {
 /// What stands beneath a cylinder.
 pub(super) fn caption(moment: &Moment, machine: &MachineStatus) -> Figure {
     // The lag itself falls to nothing with every batch, so it is shown only once copying stalls.
-    let stalled = machine
+    // A batch's oldest write has waited about twice as long as the mean.
+    let second = Span::from_secs(1);
+    let usual = machine
         .load
-        .lag
-        .map(|lag| Span::from_secs(lag.as_secs_f64() as u64));
+        .copy_delay
+        .map_or(second, |mean| second.min(mean * 2));
+    let stalled = machine.load.lag.filter(|lag| *lag > usual);
     let has_primary = moment
         .machines(moment.part_of(machine.node))
         .iter()
@@ -233,10 +260,11 @@ pub(super) fn describe_machine(moment: &Moment, machine: &MachineStatus) -> Stri
         machine.name.to_string(),
         caption(moment, machine).wordings.swap_remove(0),
     ];
-    let busy = machine
-        .load
-        .utilisation
-        .filter(|_| machine.state == State::Up);
+    let busy = machine.load.utilisation.filter(|_| {
+        machine.state == State::Up
+            && !is_swamped(machine)
+            && !moment.is_recovering(moment.part_of(machine.node))
+    });
     words.extend(busy.map(|share| format!("{} busy", percent(share))));
     words.retain(|word| !word.is_empty());
     words.join(", ")

@@ -8,6 +8,7 @@ use super::{Studio, metrics};
 use crate::Machine;
 use crate::audit::Findings;
 use crate::event::Event;
+use crate::explain::words::capitalised;
 use crate::message::{Failure, Request};
 use crate::plan::Plan;
 use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Status};
@@ -31,15 +32,17 @@ impl Narrator {
         match *event {
             Event::Notice(notice) => {
                 let predicate = notice.predicate(|other| plan.name(other));
-                self.journal
-                    .tell(now, format!("{} {predicate}.", plan.name(node)));
+                self.journal.tell(
+                    now,
+                    capitalised(format!("{} {predicate}.", plan.called(node))),
+                );
             }
             Event::Finished { request, answer } => match answer.outcome.failure() {
                 Some(failure) => self.journal.sometimes(now, "failure", || {
                     format!(
                         "{} fails, because {} {}.",
                         named(request),
-                        plan.name(answer.by),
+                        plan.called(answer.by),
                         excuse(failure)
                     )
                 }),

@@ -6,12 +6,15 @@ use faultline_runtime::Lab;
 use faultline_runtime::testing::{number, seek};
 use faultline_sim::{Span, Time};
 use faultline_studio::event::Event;
-use faultline_studio::follow::{Category, Follower, Phase, Report, Subject, duration, moment};
+use faultline_studio::follow::{
+    Category, Follower, Phase, Report, Subject, duration, moment, part_named,
+};
 use faultline_studio::message::RequestId;
 use faultline_testing::seeds;
 
 use crate::audit::troubled;
 use crate::parts::play;
+use crate::picture;
 use crate::watch::watch;
 
 const PLAIN: &str = "Users>Shop>A";
@@ -201,7 +204,7 @@ fn a_waterfall_names_each_kind_of_wait() {
             "Users.writes=100 Queue.prefetch=1",
             "",
             Category::Typical,
-            "confirmed by Queue | > Waiting in Queue | > Work at A1",
+            "confirmed by the queue | It stayed there for | before A1 stored it | > Waiting in the queue | > Work at A1",
         ),
         (
             "Users>Limiter>Shop",
@@ -231,7 +234,7 @@ fn a_lost_write_is_followed_to_its_failover_or_its_disk() {
         (
             QUEUED,
             "0s crash Worker1; 1s restart Queue --empty",
-            "Queue accepts | has succeeded | empty disk | so it is lost",
+            "The queue accepts | has succeeded | empty disk | so it is lost",
         ),
     ] {
         expect_told(
@@ -300,7 +303,7 @@ fn a_duplicate_is_followed_to_both_of_its_attempts() {
             QUEUED,
             "Queue.redeliver_after=200ms",
             "1s cut Worker1>Queue",
-            "is cut | reply from Worker1 to Queue is lost | no acknowledgement | applies it again",
+            "is cut | reply from Worker1 to the queue is lost | no acknowledgement | applies it again",
         ),
     ] {
         expect_told(
@@ -360,7 +363,7 @@ fn a_stale_read_is_followed_to_where_its_value_came_from() {
             QUEUED,
             "Worker.service_time=100ms",
             "",
-            "Queue accepts | A1 answers | from the queue | A1 stores",
+            "The queue accepts | A1 answers | from the queue | A1 stores",
         ),
     ] {
         expect_told(
@@ -508,4 +511,74 @@ fn a_remedy_is_named_only_where_it_works() {
         "3s",
     );
     assert_eq!(remedy(&lab, Category::Stale), None);
+}
+
+#[test]
+fn a_summary_names_the_cause_beneath_a_timeout() {
+    for (set, faults, cause) in [
+        (
+            "A.replicas=1 A.replication=sync",
+            "1s crash A2",
+            "at A1, waiting for a replica. A1 applied it",
+        ),
+        (
+            "A.workers=1 A.write_time=200ms A.read_time=200ms Customers.rate=20",
+            "",
+            "in the queue at A1.",
+        ),
+        (
+            "A.replicas=0",
+            "1s crash A1",
+            "was lost because A1 was down.",
+        ),
+        (
+            "A.replicas=0",
+            "1s pause A1; 5s resume A1",
+            "at A1, which was paused.",
+        ),
+    ] {
+        let lab = picture::play(&picture::variant("starter", set), faults, "3s");
+        let report = follow(&lab, Subject::FAILED);
+        let told = text(&report);
+        assert!(report.summary.contains(cause), "{told}");
+        assert!(
+            told.contains("→ Load balancer") && !told.contains("LoadBalancer"),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn a_summary_says_that_a_confirmed_write_is_still_queued() {
+    let lab = play(QUEUED, "Users.writes=100", "0s crash Worker1", "1s");
+    let summary = follow(&lab, Subject::TYPICAL).summary;
+    assert!(summary.contains("It was still there at"), "{summary}");
+}
+
+#[test]
+fn a_stale_read_from_a_synchronous_replica_tells_who_acknowledged_and_what_healed() {
+    let set = "Users.keys=3 Users.writes=30 Users.rate=200 A.replicas=2 A.replication=sync A.replica_reads=true A.replica_latency=40ms";
+    expect_told(
+        &play(PLAIN, set, "1s partition A2; 1500ms heal", "2s"),
+        Category::Stale,
+        "cuts off A2 | A3 copies | has succeeded | The network heals | A2 answers",
+    );
+}
+
+#[test]
+fn a_step_leads_to_the_first_part_that_it_names() {
+    let design = picture::variant("starter", "");
+    for (text, part) in [
+        ("Load balancer → Shop1", Some("Load balancer")),
+        (
+            "The load balancer times out on Shop1",
+            Some("Load balancer"),
+        ),
+        ("Backoff at the load balancer", Some("Load balancer")),
+        ("Shop1 → Load balancer", Some("Shop")),
+        ("A client waits for A12.", None),
+    ] {
+        let found = part_named(&design, text).map(|part| &*design.parts[part].name);
+        assert_eq!(found, part, "{text}");
+    }
 }

@@ -411,3 +411,68 @@ fn only_a_hit_rate_has_a_green_bar() {
     };
     assert_eq!(["shop", "starter"].map(has_green_bar), [true, false]);
 }
+
+#[test]
+fn a_sudden_queue_replaces_the_last_seconds_utilisation() {
+    let design = variant("starter", "");
+    for (until, is_swamped) in [("1900ms", false), ("2800ms", true)] {
+        let list = paint(&play(&design, "2s slow A1 100", until), LAPTOP, &[]);
+        assert_eq!(says(&list, "waiting"), is_swamped, "{:?}", list.texts());
+    }
+}
+
+#[test]
+fn a_new_primary_is_not_given_the_figures_of_the_outage() {
+    let design = variant("starter", "A.replicas=2 A.replication=sync");
+    let mut lab = play(&design, "1200ms crash A1", "3900ms");
+    let list = paint(&lab, LAPTOP, &[]);
+    assert!(
+        says(&list, "new primary") && says(&list, "resuming"),
+        "{:?}",
+        list.texts()
+    );
+    // Only the clients' connection still reports failures.
+    let failures = list
+        .texts()
+        .into_iter()
+        .filter(|text| text.contains("fail"));
+    assert_eq!(failures.count(), 1);
+    seek(&mut lab, "5s");
+    assert!(!says(&paint(&lab, LAPTOP, &[]), "resuming"));
+}
+
+#[test]
+fn a_replica_that_stalls_shows_the_age_of_the_write_that_it_lacks() {
+    let design = variant("starter", "A.replicas=2 A.replication=sync");
+    let lab = play(&design, "2s cut A1>A2", "2600ms");
+    let lag = faultline_runtime::testing::number(&lab, "part.A.lag_ms");
+    let (list, shown) = (paint(&lab, LAPTOP, &[]), (lag / 10.0).round() * 10.0);
+    assert!(
+        lag > 100.0 && says(&list, &format!("{shown} ms")),
+        "{lag} {:?}",
+        list.texts()
+    );
+}
+
+#[test]
+fn no_share_is_called_rejected_when_the_rest_time_out() {
+    for (queue, figure) in [(200, "overloaded"), (10, "% rejected")] {
+        let set = format!("Users.rate=200 Shop.service_time=40ms Shop.queue={queue}");
+        let list = paint(
+            &crate::parts::play("Users>Shop", &set, "", "6s"),
+            LAPTOP,
+            &[],
+        );
+        assert!(says(&list, figure), "{:?}", list.texts());
+    }
+}
+
+#[test]
+fn least_connections_keeps_its_name_at_every_size() {
+    let design = variant("starter", "LoadBalancer.policy=least-connections");
+    let lab = play(&design, "", "1s");
+    for room in ROOMS {
+        let list = paint(&lab, needed(&design, room), &[]);
+        assert!(says(&list, "least conn"), "{room:?} {:?}", list.texts());
+    }
+}

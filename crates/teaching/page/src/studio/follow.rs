@@ -2,7 +2,7 @@
 
 use faultline_design::Design;
 use faultline_sim::Time;
-use faultline_studio::follow::{Category, Follower, Report, Subject};
+use faultline_studio::follow::{Category, Follower, Report, Subject, part_named};
 use faultline_studio::message::RequestId;
 use faultline_systems::Lab;
 
@@ -87,17 +87,10 @@ impl Following {
                 .max_by_key(|one| one.span())
                 .map(|one| &one.label),
         ];
-        let owner = |word: &str| {
-            design
-                .parts
-                .iter()
-                .position(|part| part.machine_names().any(|name| name == word))
-        };
         steps
             .into_iter()
             .flatten()
-            .flat_map(|text| text.split(|c: char| !c.is_alphanumeric()))
-            .find_map(owner)
+            .find_map(|text| part_named(design, text))
     }
 
     /// Why the reader's last choice cannot be shown.

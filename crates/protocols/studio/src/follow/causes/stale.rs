@@ -201,6 +201,43 @@ impl Story<'_> {
         }
     }
 
+    /// The replicas that let a synchronous primary confirm a write without the others.
+    fn acknowledgements(&mut self, write: &Trail) {
+        let confirmed = write
+            .visits
+            .iter()
+            .find_map(|visit| visit.stored.and(visit.ended));
+        let (copied, noun) = (
+            Event::Copied {
+                id: write.request.id,
+            },
+            words::request(write.request),
+        );
+        let copies: Vec<_> = self
+            .replay
+            .run()
+            .ids()
+            .filter_map(|node| Some((write.time_of(node, copied)?, node)))
+            .filter(|(at, _)| Some(*at) < confirmed)
+            .collect();
+        for (at, node) in copies {
+            self.tell(
+                at,
+                None,
+                format!("{} copies {noun} and acknowledges it.", self.name(node)),
+            );
+        }
+    }
+
+    /// How a replica that a write's copy could not reach came to answer a read.
+    fn repair(&mut self, write: &Trail, replica: NodeId, answered: Time) {
+        let copy = write.packets.sent_to(replica, Content::Copy).next();
+        let repair = copy.and_then(|copy| self.faults.repair_of(&self.faults.behind_loss(copy)?));
+        if let Some((at, repair)) = repair.filter(|(at, _)| *at <= answered).cloned() {
+            self.tell(at, None, words::fault(&repair, self.replay.run()));
+        }
+    }
+
     /// Why a database's machine lacked a write that another had stored.
     async fn lag(&mut self, write: Request, node: NodeId, at: Time) {
         self.replay.seek(at).await;
@@ -221,6 +258,8 @@ impl Story<'_> {
             .trail(write, |trail| trail.time_of(node, copied).is_some())
             .await;
         self.missing_copy(&trail, node, at);
+        self.acknowledgements(&trail);
+        self.repair(&trail, node, at);
         self.blame(
             at,
             None,

@@ -55,7 +55,10 @@ fn node_assembles_the_same_files_as_the_native_program() -> Result<()> {
     under_node(&site, "lessons", &scratch, "")?;
     for entry in fs::read_dir(site.join("course"))? {
         let address = format!("course/{}", entry?.file_name().display());
-        if !address.ends_with(".figures.bin") && !address.ends_with("inventory.json") {
+        let is_on_demand = [".figures.bin", ".still.json", ".card.png"]
+            .iter()
+            .any(|ending| address.ends_with(ending));
+        if !is_on_demand && !address.ends_with("inventory.json") {
             let is_same = fs::read(scratch.join(&address))? == fs::read(site.join(&address))?;
             ensure!(is_same, "{address} differs");
         }
@@ -65,8 +68,9 @@ fn node_assembles_the_same_files_as_the_native_program() -> Result<()> {
         serde_json::from_slice(&fs::read(site.join("code/tapes/index.json"))?)?;
     let tape = format!("code/tapes/{}.bin", tapes[0]);
     let article = ["read/31-echo/index.html", "course/31-echo.figures.bin"];
+    let opening = ["course/31-echo.wide.still.json", "course/31-echo.card.png"];
     let (mut asked, mut expected) = ("read/no-lesson/index.html\n".to_owned(), b"\n".to_vec());
-    for address in article.into_iter().chain([&*tape]) {
+    for address in article.into_iter().chain(opening).chain([&*tape]) {
         let content = fs::read(site.join(address))?;
         asked += &format!("{address}\n");
         expected.extend(format!("{}\n", content.len()).bytes().chain(content));

@@ -118,21 +118,31 @@ if (["light", "dark", "projector"].includes(theme)) document.documentElement.dat
 followFragment();
 const { slug: lesson, query } = route();
 // The program works without either.
-if (lesson) preview(lesson, !query).catch(() => {});
+const previewed = lesson && preview(lesson, !query).catch(() => {});
 window.addEventListener("hashchange", () => showOpening().catch(() => {}));
 
 prefetchCourse("index.bin");
 if (lessons.includes(lesson)) prefetchCourse(`${lesson}.bin`);
 
-// The published program's main module, with the part that this address needs close behind it.
+// Asks for whatever else the first stage needs, which the program would ask for one round trip after
+// another. The first words go first; on a slow connection the main module is still arriving by then.
+async function prefetchStage(prefetchParts) {
+  if (!lesson) return prefetchParts(["course_page"]);
+  const [titles] = await Promise.all([allTitles(), previewed]);
+  if (!Object.hasOwn(titles, lesson)) return;
+  const [, parts, protocol] = titles[lesson];
+  if (protocol) prefetchCourse(`${protocol}.protocol.bin`);
+  // The worker that plays a program's tape will find these in the browser's cache.
+  const files = parts.includes("code_tools") ? ["code/worker.js", "code/tapes/index.json"] : [];
+  const cache = async (file) => (await fetch(new URL(file, site), { priority: "low" })).blob();
+  await Promise.all([prefetchParts(parts), ...files.map(cache)]);
+}
+
+// The published program's main module, with the parts that this address needs beside it.
 async function downloadProgram() {
   const modules = ["loader.js", "app.js"].map((name) => import(new URL(name, site)));
-  const part = lesson ? allTitles().then((titles) => titles[lesson]?.[1], () => {}) : Promise.resolve("course_page");
   const [{ download, prefetch }] = await Promise.all(modules);
-  const main = download("app");
-  // The first words go first. On a slow connection the main module is still arriving by then.
-  part.then((name) => setTimeout(prefetch, 300, name)).catch(() => {});
-  return main;
+  return download("app", prefetchStage(prefetch).catch(() => {}));
 }
 
 // The stage is laid out with this font's widths, and a canvas is not repainted when a font arrives.

@@ -2,42 +2,60 @@
 
 import { XzReadableStream } from "xz-decompress";
 
-/** A pack has hundreds of chunks, and it takes a while just to hand one to the compiler. */
-const CHUNKS_PER_TASK = 64;
+/** @typedef {{ number: number, module: Promise<WebAssembly.Module> }} Chunk */
+
+/** A pack has hundreds of chunks, and it takes a while to compile or instantiate each. */
+const CHUNKS_PER_TASK = 32;
 
 /** @type {string[][]} The packs of each part, one of which has the part's name. */
 const parts = [];
-/** @type {Map<string, Promise<Response>>} Files that are on their way before they are needed. */
+/** @type {Map<string, Promise<Chunk[]>>} Packs that are on their way before they are needed. */
 const prefetched = new Map();
 
 /** @type {(name: string, options?: RequestInit) => Promise<Response>} */
-const request = (name, options) => fetch(new URL(`${name}.bin`, import.meta.url), options);
+async function request(name, options) {
+  const response = await fetch(new URL(`${name}.bin`, import.meta.url), options);
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return response;
+}
+
+/** @param {Response} response */
+async function whenComplete(response) {
+  await response.clone().arrayBuffer();
+  return response;
+}
 
 /**
- * Requests a part that the program is about to ask for, which saves a round trip.
- * @param {string} name
+ * Downloads and compiles the parts that the program is about to ask for.
+ * @param {string[]} names
  */
-export function prefetch(name) {
-  const packs = parts.find((one) => one.includes(name)) ?? [];
-  for (const pack of packs.filter((one) => !started.has(one))) {
+export async function prefetch(names) {
+  const packs = names.flatMap((name) => parts.find((one) => one.includes(name)) ?? []);
+  for (const pack of new Set(packs.filter((one) => !started.has(one)))) {
     // It must not overtake the main module, which index.html preloads with this priority.
-    const response = request(pack, { priority: "low" });
-    prefetched.set(pack, response);
-    response.catch(() => prefetched.delete(pack));
+    const chunks = request(pack, { priority: "low" }).then(whenComplete).then(decompress).then(compile);
+    prefetched.set(pack, chunks);
+    chunks.catch(() => prefetched.delete(pack));
   }
+  await Promise.allSettled(prefetched.values());
 }
 
 /**
  * Downloads and decompresses a file of the program.
  * @param {string} name
- * @returns {Promise<ArrayBuffer>}
+ * @param {Promise<unknown>} [smaller] The decoder takes one file at a time, so these get their turn
+ *   while this one is still arriving.
  */
-export async function download(name) {
-  const pending = prefetched.get(name) ?? request(name);
-  prefetched.delete(name);
-  const response = await pending;
-  if (!response.ok || !response.body) throw new Error(`${response.url}: ${response.status}`);
-  // A prefetched file would otherwise be decoded in the task that asked for it.
+export async function download(name, smaller) {
+  const response = await request(name);
+  if (smaller) await Promise.race([smaller, whenComplete(response)]);
+  return decompress(response);
+}
+
+/** @type {(response: Response) => Promise<ArrayBuffer>} */
+async function decompress(response) {
+  if (!response.body) throw new Error(`${response.url} is empty`);
+  // A cached file would otherwise be decoded in the task that asked for it.
   await nextTask();
   const reader = new XzReadableStream(response.body).getReader();
   const blocks = [];
@@ -62,13 +80,14 @@ async function nextTask() {
   port1.close();
 }
 
-/** @type {Map<string | number, Promise<unknown>>} Packs by name, and chunks by number. */
+/** @type {Map<string | number, Promise<unknown>>} Packs by name, and chunks' modules and instances. */
 const started = new Map();
 
 /**
  * Does something only once, unless it fails.
+ * @template T
  * @param {string | number} key
- * @param {() => Promise<unknown>} start
+ * @param {() => Promise<T>} start
  */
 function once(key, start) {
   if (!started.has(key)) {
@@ -76,7 +95,24 @@ function once(key, start) {
     promise.catch(() => started.delete(key));
     started.set(key, promise);
   }
-  return started.get(key);
+  return /** @type {Promise<T>} */ (started.get(key));
+}
+
+/**
+ * Starts compiling the chunks of a pack.
+ * @param {ArrayBuffer} bytes
+ * @returns {Promise<Chunk[]>}
+ */
+async function compile(bytes) {
+  const pack = new DataView(bytes);
+  const chunks = [];
+  for (let at = 0; at < pack.byteLength; ) {
+    const [number, code] = [pack.getUint32(at), new Uint8Array(bytes, at + 8, pack.getUint32(at + 4))];
+    chunks.push({ number, module: once(`module ${number}`, () => WebAssembly.compile(code)) });
+    at += 8 + code.length;
+    if (chunks.length % CHUNKS_PER_TASK === 0) await nextTask();
+  }
+  return chunks;
 }
 
 /**
@@ -85,15 +121,14 @@ function once(key, start) {
  * @param {WebAssembly.Exports} main
  */
 async function loadPack(name, main) {
-  const pack = new DataView(await download(name));
-  const chunks = [];
-  for (let at = 0; at < pack.byteLength; ) {
-    const code = new Uint8Array(pack.buffer, at + 8, pack.getUint32(at + 4));
-    chunks.push(once(pack.getUint32(at), () => WebAssembly.instantiate(code, { __wasm_split: main })));
-    at += 8 + code.length;
-    if (chunks.length % CHUNKS_PER_TASK === 0) await nextTask();
+  const chunks = prefetched.get(name) ?? download(name).then(compile);
+  prefetched.delete(name);
+  const instances = [];
+  for (const { number, module } of await chunks) {
+    if (instances.length % CHUNKS_PER_TASK === 0) await nextTask();
+    instances.push(once(number, async () => WebAssembly.instantiate(await module, { __wasm_split: main })));
   }
-  await Promise.all(chunks);
+  await Promise.all(instances);
 }
 
 /**

@@ -3,7 +3,7 @@
 //! | file | what is in it |
 //! | --- | --- |
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
-//! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the part of the program to prefetch |
+//! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the parts of the program and the protocol to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
 //! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, and the size of its main part |
 //! | `SLUG.goals.bin` | its goals |
@@ -165,30 +165,36 @@ fn without_spoilers(sources: &Files, course: &Course) -> Course {
     course
 }
 
-/// What each lesson and playground shows while it loads: its address, its title with the part of
-/// the program that it needs, and its subtitle with a paragraph.
-fn previews(course: &Course) -> Vec<(&str, [String; 2], String)> {
-    let part = |system: &str, is_protocol: bool| match is_protocol {
+/// An entry of `titles.json`: the title, the parts of the program that the first stage needs, and the
+/// name of its protocol if that is written in Python.
+type Preview<'a> = (&'a str, Vec<String>, Option<&'a str>);
+
+fn preview<'a>(title: &'a str, system: &'a str, is_protocol: bool, has_code: bool) -> Preview<'a> {
+    let mut parts = vec![match is_protocol {
         true => "hosted".to_owned(),
         false => faultline_systems::module_name(system),
-    };
+    }];
+    if is_protocol || has_code {
+        parts.push("code_tools".to_owned());
+    }
+    (title, parts, is_protocol.then_some(system))
+}
+
+/// What each lesson and playground shows while it loads: its address, its [`Preview`], and its
+/// subtitle with a paragraph.
+fn previews(course: &Course) -> Vec<(&str, Preview<'_>, String)> {
     let lessons = course.lessons.iter().map(|lesson| {
         let narration = lesson.steps.first().map(|step| plain(&step.say));
-        let titles = [
-            lesson.title.clone(),
-            part(&lesson.opening.system, lesson.has_protocol),
-        ];
+        let (system, has_code) = (&lesson.opening.system, !lesson.opening.code.is_empty());
+        let preview = preview(&lesson.title, system, lesson.has_protocol, has_code);
         let text = format!("{}\n{}", lesson.subtitle, narration.unwrap_or_default());
-        (&*lesson.slug, titles, text)
+        (&*lesson.slug, preview, text)
     });
     let systems = course.systems().into_iter().map(|system| {
-        let titles = [
-            system.title.into(),
-            part(system.name, system.protocol.is_some()),
-        ];
+        let preview = preview(system.title, system.name, system.protocol.is_some(), false);
         (
             system.name,
-            titles,
+            preview,
             format!("Playground\n{}", system.summary),
         )
     });

@@ -118,7 +118,7 @@ if (["light", "dark", "projector"].includes(theme)) document.documentElement.dat
 followFragment();
 const { slug: lesson, query } = route();
 // The program works without either.
-const previewed = lesson && preview(lesson, !query).catch(() => {});
+if (lesson) preview(lesson, !query).catch(() => {});
 window.addEventListener("hashchange", () => showOpening().catch(() => {}));
 
 prefetchCourse("index.bin");
@@ -127,8 +127,9 @@ if (lessons.includes(lesson)) prefetchCourse(`${lesson}.bin`);
 // Asks for whatever else the first stage needs, which the program would ask for one round trip after
 // another. The first words go first; on a slow connection the main module is still arriving by then.
 async function prefetchStage(prefetchParts) {
+  const titles = lesson && (await allTitles());
+  await new Promise((resolve) => setTimeout(resolve, 300));
   if (!lesson) return prefetchParts(["course_page"]);
-  const [titles] = await Promise.all([allTitles(), previewed]);
   if (!Object.hasOwn(titles, lesson)) return;
   const [, parts, protocol] = titles[lesson];
   if (protocol) prefetchCourse(`${protocol}.protocol.bin`);

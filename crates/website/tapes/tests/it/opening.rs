@@ -57,3 +57,23 @@ fn a_card_is_a_png_of_the_first_step() {
     let ratio = moved_keys(0) / moved_keys(1);
     assert!((ratio - 746.0 / 246.0).abs() < 0.3, "{ratio}");
 }
+
+#[test]
+fn the_titles_name_what_each_first_stage_needs() {
+    let assembly = checkout::compile(&FileSystem, Path::new("../../../lessons")).unwrap();
+    let titles: Value = serde_json::from_slice(&assembly.files()["course/titles.json"]).unwrap();
+    for (slug, parts, protocol) in [
+        ("05-sharding", json!(["sharding"]), None),
+        ("40-own-store", json!(["own_nodes", "code_tools"]), None),
+        (
+            "94-api-errors",
+            json!(["hosted", "code_tools"]),
+            Some("customer-api"),
+        ),
+    ] {
+        assert_eq!(
+            (&titles[slug][1], titles[slug][2].as_str()),
+            (&parts, protocol)
+        );
+    }
+}

@@ -1,6 +1,6 @@
 //! End-to-end tests: the finished site in a real browser.
 
-use std::io::{BufRead as _, BufReader, Write as _};
+use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
@@ -18,7 +18,7 @@ use crate::test;
 
 /// The test of the browser itself. Without frames, each other test would wait until it timed out.
 const PREFLIGHT: &str = "preflight::the_browser_draws_frames";
-/// How long a driver may take to start, on a machine that is busy with other work.
+/// How long a driver may take to start or stop, on a machine that is busy with other work.
 const DRIVER_PATIENCE: Duration = Duration::from_secs(120);
 
 /// Which tests run in Chromium. Other browsers run what every browser must do.
@@ -182,18 +182,21 @@ impl Driver {
         }
         Ok(driver)
     }
+
+    /// Waits for the reply, which chromedriver sends once its browsers have closed.
+    fn shut_down(&self) -> io::Result<()> {
+        let mut connection = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
+        connection.set_read_timeout(Some(DRIVER_PATIENCE))?;
+        let request = "GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
+        connection.write_all(request.as_bytes())?;
+        connection.read_exact(&mut [0])
+    }
 }
 
 impl Drop for Driver {
     fn drop(&mut self) {
         // Asked to, chromedriver closes the browsers it has opened; killed, it leaves them.
-        if let Ok(mut connection) = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)) {
-            let request = "GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
-            let asked = connection.write_all(request.as_bytes());
-            if asked.is_ok() {
-                thread::sleep(Duration::from_millis(500));
-            }
-        }
+        let _ = self.shut_down();
         for process in self.processes.iter_mut().rev() {
             // It may have ended by itself, which is as good.
             let _ = process.kill();
@@ -204,6 +207,8 @@ impl Drop for Driver {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::mpsc;
+
     use anyhow::ensure;
 
     use super::*;
@@ -222,6 +227,25 @@ mod tests {
         assert_eq!(runs(false), (vec![PREFLIGHT.to_owned()], false));
         let rest = format!("share:: --skip {PREFLIGHT}");
         assert_eq!(runs(true), (vec![PREFLIGHT.to_owned(), rest], true));
+    }
+
+    #[test]
+    fn a_slow_driver_has_time_to_close_its_browsers() {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
+        let driver = Driver {
+            port: listener.local_addr().unwrap().port(),
+            processes: Vec::new(),
+        };
+        let (finish, finished) = mpsc::channel();
+        thread::spawn(move || {
+            let (mut connection, _) = listener.accept().unwrap();
+            let request = BufReader::new(&connection).lines().next().unwrap();
+            thread::sleep(Duration::from_secs(1));
+            finish.send(request.unwrap()).unwrap();
+            connection.write_all(b"HTTP/1.1 200 OK\r\n\r\n").unwrap();
+        });
+        drop(driver);
+        assert_eq!(finished.try_recv().unwrap(), "GET /shutdown HTTP/1.1");
     }
 
     /// A filter that matches no test passes.

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use faultline_assembler::{Cache, Maker};
-use faultline_course::author::{Files, Selection, compile, lint, screens};
+use faultline_course::author::{Files, Selection, compile, goals_of, lint, screens};
 use faultline_course::{
     Course, Engine, ProgramError, Recorded, RecordingRequest, Runner, Script, Session,
 };
@@ -91,6 +91,8 @@ fn the_lessons_have_no_fault() {
         &mut watch,
     );
     faults.extend(linted.iter().map(ToString::to_string));
+    // The lint has just recorded the goals' solutions, so playing them again costs little.
+    faults.extend(illegible_goals(is_wanted));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     let all = course()
         .lessons
@@ -99,6 +101,20 @@ fn the_lessons_have_no_fault() {
         .map(|lesson| lesson.steps.len())
         .sum::<usize>();
     assert_eq!(steps, all);
+}
+
+/// What cannot be read on some screen while the solutions to these lessons' goals are played.
+fn illegible_goals(is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
+    let (files, course, engine) = (lessons(), course(), taped());
+    let mut faults = Vec::new();
+    for lesson in course.lessons.iter().filter(|one| is_wanted(&one.slug)) {
+        for goal in goals_of(&files, lesson) {
+            for fault in screens::goal_faults(&course, &goal, Some(&engine)) {
+                faults.push(format!("{}, {}: {fault}", lesson.slug, goal.id));
+            }
+        }
+    }
+    faults
 }
 
 /// The canary: what does a step is no wrong program.
@@ -265,11 +281,11 @@ fn the_learners_raft_carries_over_and_no_solution_is_shown_early() {
 }
 
 #[test]
-fn goals_are_legible_and_every_lesson_that_is_not_an_exercise_has_one() {
+fn every_lesson_that_is_not_an_exercise_has_a_goal() {
     const FIRST_TOPICS: [u32; 7] = [3, 4, 5, 6, 8, 9, 10];
     let (files, course, mut faults) = (lessons(), course(), Vec::new());
     for lesson in &course.lessons {
-        let goals = faultline_course::author::goals_of(&files, lesson);
+        let goals = goals_of(&files, lesson);
         let first = lesson
             .steps
             .iter()
@@ -280,14 +296,6 @@ fn goals_are_legible_and_every_lesson_that_is_not_an_exercise_has_one() {
         }
         if FIRST_TOPICS.contains(&lesson.number) && (first > Some(2) || goals.len() < 3) {
             faults.push(format!("{} needs an early goal and two more", lesson.slug));
-        }
-        for goal in &goals {
-            let found = screens::goal_faults(&course, goal, Some(&engine()));
-            faults.extend(
-                found
-                    .iter()
-                    .map(|fault| format!("{}, {}: {fault}", lesson.slug, goal.id)),
-            );
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

@@ -12,7 +12,7 @@ use anyhow::{Context as _, Result, bail};
 use crate::assembler::Assembler;
 use crate::context::Context;
 use crate::process;
-use crate::setup::browser::Browser;
+use crate::setup::browser::{Browser, headless_shell};
 use crate::setup::{apt, npm};
 use crate::test;
 
@@ -79,9 +79,12 @@ pub fn run(
         Suite::Development => Scheduling::Batch,
         Suite::Published | Suite::Smoke => Scheduling::Normal,
     };
+    // The shell is quicker, but a site that will be published is tested in the whole browser.
+    let shell = headless_shell().filter(|_| suite == Suite::Development);
     after_preflight(&filters(browser, suite, only), |filters| {
         let (_driver, mut tests) = tests(context, site, "browser", browser, scheduling)?;
         tests.envs((suite == Suite::Published).then_some(test::SWEEP));
+        tests.envs(shell.map(|shell| ("FAULTLINE_CHROMIUM", shell)));
         // libtest would otherwise hold a failure's message back until every test has ended.
         process::run(tests.args(["--", "--nocapture"]).args(filters))
     })

@@ -69,6 +69,16 @@ const HAS_TOOLS: &str = "{
     };
 }";
 
+/// The headless shell's pointer rests on the page's top left pixel, where it would open the
+/// presenter's toolbar. This covers that pixel, so that only a test's own moves hover over anything.
+const PARKS_POINTER: &str = "{
+    const sheet = new CSSStyleSheet({ media: 'screen' });
+    sheet.replaceSync(`html::after {
+        content: ''; position: fixed; top: 0; left: 0; width: 1px; height: 1px; z-index: 1000;
+    }`);
+    document.adoptedStyleSheets.push(sheet);
+}";
+
 /// Runs the test, and checks that the console is empty
 /// and that no other host was asked for anything.
 ///
@@ -153,6 +163,7 @@ where
         page.before_load(include_str!("timers.js")).await?;
         if is_development()? {
             page.before_load(include_str!("pacing.js")).await?;
+            page.before_load(PARKS_POINTER).await?;
         }
         if visit.at_start {
             page.open("").await?;

@@ -69,6 +69,8 @@ const MAC_BROWSERS: [&str; 2] = [
     "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
     "/Applications/Chromium.app/Contents/MacOS/Chromium",
 ];
+/// Where Debian puts it. The script on PATH would leave it running when the driver stops.
+const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// Finds chromedriver, or installs it and Chromium where that is possible.
 pub fn chromedriver() -> Result<PathBuf> {
@@ -76,7 +78,7 @@ pub fn chromedriver() -> Result<PathBuf> {
         return Ok(driver);
     }
     if apt::is_debian() {
-        let packages = ["chromium", "chromium-driver"];
+        let packages = ["chromium", "chromium-driver", "chromium-headless-shell"];
         apt::install("a browser for the tests", &packages)?;
         if let Some(driver) = find() {
             return Ok(driver);
@@ -84,13 +86,23 @@ pub fn chromedriver() -> Result<PathBuf> {
     }
     bail!(
         "the tests need Chromium or Chrome and a chromedriver of the same major version on PATH.\n\
-         Debian: apt-get install chromium chromium-driver\n\
+         Debian: apt-get install chromium chromium-driver chromium-headless-shell\n\
          Fedora: dnf install chromium chromedriver\n\
          Arch:   pacman -S chromium\n\
          macOS:  brew install --cask google-chrome chromedriver\n\
          others: npx @puppeteer/browsers install chromedriver@stable\n\
          A driver elsewhere is named by the environment variable CHROMEDRIVER."
     )
+}
+
+/// Chromium without the tabs and toolbar that it draws even in headless mode, if that is installed.
+/// It gives way to a browser or a driver that the environment names, whose version may differ.
+pub fn headless_shell() -> Option<&'static Path> {
+    let is_named = ["FAULTLINE_CHROMIUM", "CHROMEDRIVER"]
+        .iter()
+        .any(|name| env::var_os(name).is_some());
+    let shell = Path::new(HEADLESS_SHELL);
+    (!is_named && shell.is_file()).then_some(shell)
 }
 
 fn find() -> Option<PathBuf> {

@@ -147,7 +147,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         return nodes::run(context, options.program.as_deref());
     }
     if options.page {
-        return report_page(&of_page(context, "figures", "six minutes")?);
+        return report_page(&of_page(context, "figures", "ten minutes")?);
     }
     if options.studio {
         return report_studio(&of_page(context, "studio_minutes", "two minutes")?);

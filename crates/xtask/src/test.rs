@@ -200,7 +200,7 @@ impl Step {
             Self::Lint => "lesson folders (seconds)",
             Self::Site => "the site with its tapes and articles (3 minutes, then seconds)",
             Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
-            Self::E2e => "the page in a browser (15 minutes)",
+            Self::E2e => "the page in a browser (10 minutes)",
             Self::Doc => "documentation (a minute the first time, then seconds)",
             Self::Published => "the site as it is published (30 minutes the first time)",
             Self::Smoke => "every lesson of the site in dist/ (3 minutes)",

@@ -39,19 +39,23 @@ pub(super) fn work(run: &Scene<Service>, member: &Member) -> Span {
         .scaled(own * run.network().slowness(member.id))
 }
 
-/// One of the counts as a percentage. It is rounded to the nearest, except that the smallest
-/// remainders are dropped where the total would exceed 100. Equal counts always read the same.
-pub(super) fn whole_percent(count: u32, counts: &[u32]) -> u64 {
+/// The counts as percentages. Each is rounded to the nearest, except that the smallest remainders
+/// are dropped where the total would exceed 100. Equal counts always read the same.
+pub(super) fn whole_percents(counts: &[u32]) -> Vec<u64> {
     let total = counts.iter().copied().map(u64::from).sum::<u64>().max(1);
     let split = |count: &u32| {
         let scaled = 100 * u64::from(*count);
         (scaled / total, scaled % total)
     };
-    let (whole, remainder) = split(&count);
-    let spare = 100 - counts.iter().map(|one| split(one).0).sum::<u64>();
-    let rank = counts
-        .iter()
-        .filter(|one| split(one).1 >= remainder)
-        .count();
-    whole + u64::from(2 * remainder >= total && rank as u64 <= spare)
+    let parts: Vec<_> = counts.iter().map(split).collect();
+    let spare = 100 - parts.iter().map(|(whole, _)| whole).sum::<u64>();
+    // The remainders of a half or more. There are at most 200, however many counts there are.
+    let large: Vec<u64> = (parts.iter().map(|&(_, remainder)| remainder))
+        .filter(|remainder| 2 * remainder >= total)
+        .collect();
+    let rounded = |&(whole, remainder): &(u64, u64)| {
+        let rank = || large.iter().filter(|&&other| other >= remainder).count() as u64;
+        whole + u64::from(2 * remainder >= total && rank() <= spare)
+    };
+    parts.iter().map(rounded).collect()
 }

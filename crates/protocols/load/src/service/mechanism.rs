@@ -18,7 +18,7 @@ use faultline_view::display::Point;
 use faultline_view::mechanism::{Diagram, Pen, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
-use super::figures::whole_percent;
+use super::figures::whole_percents;
 use super::process::{CLIENT, Message};
 use super::questions::{given_up, request};
 use super::settings::Pace;
@@ -85,6 +85,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
     let shows_workers =
         is_few && !compares && (by_hand || drawn.len() == 1 || drawn.iter().any(has_pool));
     let counts: Vec<u32> = members.iter().map(|one| one.count).collect();
+    let percents = whole_percents(&counts);
     let lane = |(index, one): (usize, &Member)| {
         let queued = match is_fifo && !one.down {
             true => one.server.station.waiting() as u32,
@@ -108,7 +109,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
             active: one.active(),
             peak: one.server.peak,
             share: one.share as f32,
-            percent: whole_percent(one.count, &counts),
+            percent: percents[index],
             latency: median_ms.map(|ms| Span::from_millis(1).scaled(ms)),
             workers: shows_workers.then(|| Workers::of(run, one)),
             exchange: (by_hand && is_few).then(|| Exchange::with(run, one)),

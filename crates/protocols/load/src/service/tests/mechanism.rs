@@ -5,7 +5,7 @@ use faultline_runtime::testing::{illegible, seek};
 use faultline_view::Tone;
 
 use super::run;
-use crate::service::figures::whole_percent;
+use crate::service::figures::whole_percents;
 use crate::testing::mechanism_on_a_phone;
 
 pub fn expect_described(lab: &Lab, words: &str) {
@@ -119,8 +119,16 @@ fn the_mechanism_is_legible_in_every_state() {
 }
 
 #[test]
+fn a_crowd_of_equal_shares_is_rounded_up_only_if_all_of_it_fits() {
+    assert_eq!(whole_percents(&[3; 100]), [1; 100]);
+    assert_eq!(whole_percents(&[3; 101]), [0; 101]);
+    let shares = whole_percents(&[vec![9; 50], vec![1; 950]].concat());
+    assert_eq!(shares, [vec![1; 50], vec![0; 950]].concat());
+}
+
+#[test]
 fn shares_never_add_up_to_more_than_the_whole() {
-    let shares = |counts: [u32; 3]| counts.map(|count| whole_percent(count, &counts));
+    let shares = |counts: [u32; 3]| whole_percents(&counts);
     assert_eq!(shares([478, 457, 65]), [48, 46, 6]);
     assert_eq!(shares([7, 7, 7]), [33; 3]);
     assert_eq!(shares([0, 0, 0]), [0; 3]);

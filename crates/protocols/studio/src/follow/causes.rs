@@ -17,37 +17,37 @@ use crate::status::{Anomaly, AnomalyKind};
 
 /// The causes of an anomaly, given the trail of its request.
 pub(super) async fn of(anomaly: &Anomaly, trail: &Trail, replay: &mut Replay) -> Vec<Step> {
-    let mut story = Story {
+    let mut chain = CauseChain {
         faults: replay.faults(),
         replay,
         steps: Vec::new(),
     };
     // A read can begin in the instant that its write is confirmed, and must be told after that.
     if !matches!(anomaly.kind, AnomalyKind::Stale { .. }) {
-        story.sending(trail);
+        chain.sending(trail);
     }
     match anomaly.kind {
-        AnomalyKind::Lost { .. } => story.lost(anomaly).await,
-        AnomalyKind::Duplicate { first, .. } => story.duplicate(trail, first, anomaly.at),
+        AnomalyKind::Lost { .. } => chain.lost(anomaly).await,
+        AnomalyKind::Duplicate { first, .. } => chain.duplicate(trail, first, anomaly.at),
         AnomalyKind::Stale {
             missed,
             confirmed,
             own,
             ..
-        } => story.stale(anomaly, trail, missed, confirmed, own).await,
-        AnomalyKind::Ghost { write } => story.ghost(anomaly, trail, write).await,
+        } => chain.stale(anomaly, trail, missed, confirmed, own).await,
+        AnomalyKind::Ghost { write } => chain.ghost(anomaly, trail, write).await,
     }
-    story.steps
+    chain.steps
 }
 
-struct Story<'a> {
+struct CauseChain<'a> {
     replay: &'a mut Replay,
     faults: Faults,
     /// By time, then in the order in which they were told.
     steps: Vec<Step>,
 }
 
-impl Story<'_> {
+impl CauseChain<'_> {
     fn name(&self, node: NodeId) -> Label {
         self.replay.name(node)
     }

@@ -3,7 +3,7 @@
 use faultline_design::Kind;
 use faultline_sim::{MessageId, Time};
 
-use super::{Story, Trail, words};
+use super::{CauseChain, Trail, words};
 
 /// An attempt, the message that delivered it, and the visit that followed.
 type Hop = (usize, MessageId, usize);
@@ -30,7 +30,7 @@ fn path(trail: &Trail, until: Time) -> Vec<Hop> {
     path
 }
 
-impl Story<'_> {
+impl CauseChain<'_> {
     pub(super) fn duplicate(&mut self, trail: &Trail, first: Time, again: Time) {
         let mut paths = [path(trail, first), path(trail, again)];
         let [Some(&(_, message, visit)), Some(&(_, repeat, revisit))] =

@@ -3,10 +3,10 @@
 use faultline_design::settings::Replication;
 use faultline_sim::Fault;
 
-use super::{Content, Story, words};
+use super::{CauseChain, Content, words};
 use crate::status::{Anomaly, AnomalyKind, LossCause};
 
-impl Story<'_> {
+impl CauseChain<'_> {
     pub(super) async fn lost(&mut self, anomaly: &Anomaly) {
         let Anomaly {
             at,

@@ -3,7 +3,7 @@
 use faultline_design::Kind;
 use faultline_sim::{NodeId, Time};
 
-use super::{Content, Story, Trail, final_reply, words};
+use super::{CauseChain, Content, Trail, final_reply, words};
 use crate::event::Event;
 use crate::explain::words::after;
 use crate::message::{Answer, Outcome, Request, Value};
@@ -30,7 +30,7 @@ fn value_read(trail: &Trail) -> Value {
     }
 }
 
-impl Story<'_> {
+impl CauseChain<'_> {
     pub(super) async fn stale(
         &mut self,
         anomaly: &Anomaly,

@@ -79,6 +79,7 @@ impl ProgramError {
 
     /// Whether the engine broke down, which says nothing about the program: no verdict may rest on it.
     pub fn is_engine_fault(&self) -> bool {
+        // This released type cannot gain a field, so the engine reserves the prefix as a tag.
         self.message.starts_with(Self::ENGINE_FAULT)
     }
 }

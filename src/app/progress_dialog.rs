@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use faultline_run::format::text::decode;
 use faultline_storage::backup::{Backup, MAX_BYTES};
+use faultline_view::plural::pluralise;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -250,6 +251,6 @@ async fn take_over(site: &Site, file: &web_sys::File) -> Result<String, String> 
         }
         false => "",
     };
-    let unit = if steps == 1 { "step" } else { "steps" };
-    Ok(format!("Backup restored: {steps} {unit} done.{rest}"))
+    let steps = pluralise(steps, "step");
+    Ok(format!("Backup restored: {steps} done.{rest}"))
 }

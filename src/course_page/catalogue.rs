@@ -66,8 +66,7 @@ pub fn Catalogue(props: &Props) -> Html {
             let hits = index.search(&query);
             let count = match hits.len() {
                 0 => "No lessons found".to_owned(),
-                1 => "1 lesson found".to_owned(),
-                count => format!("{count} lessons found"),
+                count => format!("{} found", pluralise(count, "lesson")),
             };
             let term = index.term(&query);
             (

@@ -1,6 +1,7 @@
 //! A vote on the page: hands are counted one by one or typed, then shown as bars with the answer.
 
 use faultline_page::tally::Tally;
+use faultline_view::plural::{noun_for, pluralise};
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
@@ -20,10 +21,6 @@ pub fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
         .id("vote")
         .set("aria-label", "Audience vote")
         .children(choices.iter().enumerate().map(choice))
-}
-
-fn unit(hands: u32) -> &'static str {
-    if hands == 1 { "vote" } else { "votes" }
 }
 
 /// A button that counts one hand, above a field for the total.
@@ -55,7 +52,8 @@ fn counter(index: usize, words: &str, hands: u32, on_press: &Callback<Press>) ->
         })
         .on_input(on_press.reform(typed))
         .on_key_down(Callback::from(key));
-    let count = el("span").child(field).child(el("span").text(unit(hands)));
+    let unit = el("span").text(noun_for(hands, "vote"));
+    let count = el("span").child(field).child(unit);
     let sign = (index < 9).then(|| el("kbd").text(format!("key {}", index + 1)));
     // Tab goes from total to total: on a button, the digits of the next one would count as hands.
     let button = button_of("", words.to_owned()).set("tabindex", "-1");
@@ -69,7 +67,7 @@ fn bar(words: &str, hands: u32, all: u32, is_right: bool) -> El {
     let percent = (hands * 100 + all / 2) / all.max(1);
     let count = el("span")
         .class("hands")
-        .text(format!("{hands} {}, {percent}%", unit(hands)))
+        .text(format!("{}, {percent}%", pluralise(hands, "vote")))
         .child(el("span").text(if is_right { "\u{2713}" } else { "" }));
     el("div")
         .class_if("ballot", is_right, "right")

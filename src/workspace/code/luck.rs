@@ -3,6 +3,7 @@
 use faultline_sweeps::{EarlyEnds, SeedResult, metrics};
 use faultline_systems::SystemInfo;
 use faultline_systems::text::listed;
+use faultline_view::plural::noun_for;
 
 use super::designs::{VERDICT, is_judged, rounded};
 use super::seeds::Tally;
@@ -45,7 +46,7 @@ fn verdicts(outcomes: &[SeedResult]) -> String {
     let passed = outcomes.len() - failed.len() - undecided.len();
     let mut words = format!("{passed} of {} seeds passed.", outcomes.len());
     for (seeds, verdict) in [(failed, "failed"), (undecided, "could not be judged")] {
-        let noun = if seeds.len() == 1 { "Seed" } else { "Seeds" };
+        let noun = noun_for(seeds.len(), "Seed");
         if !seeds.is_empty() {
             words += &format!(" {noun} {} {verdict}.", listed(seeds, "and"));
         }

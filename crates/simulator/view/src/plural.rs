@@ -32,9 +32,14 @@ impl Noun for (&str, &str) {
 
 /// "1 key" or "5 keys". The count is written as it is given, so it may be a text such as "1,200".
 pub fn pluralise(count: impl Display, noun: impl Noun) -> String {
+    format!("{count} {}", noun_for(&count, noun))
+}
+
+/// "key" or "keys", where the count is shown elsewhere or not at all.
+pub fn noun_for(count: impl Display, noun: impl Noun) -> String {
     match count.to_string().as_str() {
-        "1" => format!("1 {}", noun.singular()),
-        count => format!("{count} {}", noun.plural()),
+        "1" => noun.singular().to_owned(),
+        _ => noun.plural(),
     }
 }
 

@@ -7,6 +7,7 @@ use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Line};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, column, either, figure, text};
+use faultline_view::plural::noun_for;
 use faultline_view::{Label, Tone, View};
 
 use super::process::{Keep, Line as Happened, SERVER, Semantics};
@@ -53,10 +54,9 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
 fn headline(run: &Scene<Rpc>) -> Block {
     let system = &run.system;
     if let (1, Some((order, fate))) = (system.orders.totals.orders, system.orders.iter().next()) {
-        let plural = if fate.times == 1 { "" } else { "s" };
         return figure(fate.times.to_string())
             .tone(failure_tone(fate.times > 1))
-            .and(format!("execution{plural} of {order}"));
+            .and(format!("{} of {order}", noun_for(fate.times, "execution")));
     }
     let [once, twice, never] = system.outcomes.each_ref().map(Count::value);
     let all = u64::from(once + twice + never);

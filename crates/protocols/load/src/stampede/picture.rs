@@ -6,6 +6,7 @@ use faultline_runtime::text::{counted, grouped};
 use faultline_sim::{NodeId, Time};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::{Block, Picture, either, figure, text};
+use faultline_view::plural::noun_for;
 use faultline_view::{Label, Tone, View};
 
 use super::mechanism::{self, QUERY, SHARED};
@@ -49,7 +50,7 @@ fn sharing(run: &Scene<Stampede>) -> usize {
 /// The queries, and what they cost the clients: the longest wait in a burst, or the peak of the chart.
 fn headline(run: &Scene<Stampede>) -> Block {
     let queries = run.counter("db_queries");
-    let noun = if queries == 1 { "query" } else { "queries" };
+    let noun = noun_for(queries, ("query", "queries"));
     if run.config().asks == Asks::Again {
         let most = run
             .system

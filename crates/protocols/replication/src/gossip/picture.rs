@@ -7,6 +7,7 @@ use faultline_runtime::text::grouped;
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::display::Rect;
 use faultline_view::picture::{Block, Picture, chart, column, drawing, figure, text};
+use faultline_view::plural::noun_for;
 use faultline_view::{Tone, View};
 
 use super::mechanism::UPDATE;
@@ -119,7 +120,7 @@ fn headline(run: &Scene<Gossip>) -> Block {
         };
     }
     let rounds = run.system.spread_rounds(run);
-    let unit = if rounds == 1 { "round" } else { "rounds" };
+    let unit = noun_for(rounds, "round");
     figure(rounds.to_string()).and(format!("{unit} to reach\nall {live} nodes"))
 }
 

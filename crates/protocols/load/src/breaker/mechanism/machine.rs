@@ -6,6 +6,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Bounds, Point, Rect, Stroke, TargetKind};
 use faultline_view::mechanism::{Badge, CONTROLS, Pen, TextStyle};
 use faultline_view::number::push_moment;
+use faultline_view::plural::pluralise;
 
 use super::tone;
 use crate::breaker::circuit_breaker::Rules;
@@ -105,10 +106,7 @@ impl Machine {
     /// The threshold in a sentence, as a label of its own so that a lesson can highlight it.
     pub fn paint_threshold(&self, at: Point, style: TextStyle, pen: &mut Pen) {
         let end = pen.text("Each breaker opens after", at, style).right();
-        let failures = match self.rules.threshold {
-            1 => "1 failure".to_owned(),
-            threshold => format!("{threshold} failures"),
-        };
+        let failures = pluralise(self.rules.threshold, "failure");
         pen.text(
             &failures,
             Point::new(end + 0.4 * pen.unit, at.y),

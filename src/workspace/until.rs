@@ -155,6 +155,7 @@ fn Until(props: &Props) -> Html {
         ))
     });
     el("form")
+        .class("until")
         .set("aria-label", "Run until a condition holds")
         .on_submit(on_submit)
         .child(

@@ -83,6 +83,24 @@ async fn a_search_stops_where_its_condition_holds() -> Result<()> {
 }
 
 #[tokio::test]
+async fn a_long_condition_stays_in_its_column() -> Result<()> {
+    visit("until-width", Visit::default(), async |page| {
+        lesson::open_with_figures(page, "#/raft").await?;
+        let script = "const list = document.getElementById('until-what');
+            const right = (element) => element.getBoundingClientRect().right;
+            return right(list) - right(list.form);";
+        for (width, height) in [(1366, 680), (390, 750)] {
+            page.resize(width, height).await?;
+            page.wait_for("#until-what").await?;
+            let excess: f64 = serde_json::from_value(page.run(script).await?)?;
+            ensure!(excess < 1.0, "{excess} px too wide at {width} px");
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn close_marks_are_gathered_and_can_still_be_edited() -> Result<()> {
     visit("timeline-group", Visit::default(), async |page| {
         lesson::open(page, "#/quorum").await?;

@@ -3,6 +3,8 @@
 //! `cargo test` runs them one after another, and a process can run only one Python program at a
 //! time, which would leave all cores but one idle for most of the step.
 
+pub mod named;
+
 use std::cmp::Reverse;
 use std::fs;
 use std::path::PathBuf;
@@ -41,12 +43,7 @@ pub struct Tests {
 impl Tests {
     /// Compiles them. Without a scope, all of them will run.
     pub fn build(context: &Context, is_full: bool, scope: Option<&Scope>) -> Result<Self> {
-        let build = format!("cargo test {WORKSPACE} --tests --no-run --quiet --message-format");
-        let mut build = process::parsed(&build, &context.root);
-        let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
-        // The largest have the Python engine and take longest, so they must not start last.
-        let size = |one: &Program| fs::metadata(&one.file).map_or(0, |it| it.len());
-        programs.sort_by_cached_key(|one| Reverse(size(one)));
+        let programs = compile(context)?;
         let filters =
             |package: &str| scope.map_or(Some(Vec::new()), |scope| scope.filters(package));
 
@@ -65,7 +62,7 @@ impl Tests {
         let mut lint: Vec<_> = shares(&lessons, cores::count()).map(lint_job).collect();
 
         let job = |one: &Program| {
-            let mut job = one.job(format!("{} ({})", one.package, one.target));
+            let mut job = one.job(one.title());
             job.command
                 .args(filters(&one.package)?)
                 .args(["--skip", LINT_TEST]);
@@ -108,6 +105,17 @@ impl Tests {
     }
 }
 
+/// Compiles the test programs, and returns them in the order in which they should start.
+fn compile(context: &Context) -> Result<Vec<Program>> {
+    let build = format!("cargo test {WORKSPACE} --tests --no-run --quiet --message-format");
+    let mut build = process::parsed(&build, &context.root);
+    let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
+    // The largest have the Python engine and take longest, so they must not start last.
+    let size = |one: &Program| fs::metadata(&one.file).map_or(0, |it| it.len());
+    programs.sort_by_cached_key(|one| Reverse(size(one)));
+    Ok(programs)
+}
+
 /// The names of the lesson folders, in order.
 fn lessons(context: &Context) -> Result<Vec<String>> {
     let entries = fs::read_dir(context.root.join("lessons"))?.flatten();
@@ -147,6 +155,10 @@ fn programs(messages: &str) -> Vec<Program> {
 }
 
 impl Program {
+    fn title(&self) -> String {
+        format!("{} ({})", self.package, self.target)
+    }
+
     fn has_lint(&self) -> bool {
         self.package == LINT_PACKAGE && self.target == "it"
     }

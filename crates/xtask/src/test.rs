@@ -38,7 +38,8 @@ pub struct Options {
     /// browser must do, and no other step.
     #[arg(long, value_enum, default_value = "chromium")]
     browser: Browser,
-    /// Only the browser tests whose names contain this; may be repeated.
+    /// Only the browser tests whose names contain this; may be repeated. If no step tests the page,
+    /// it selects native tests instead, and may also be PACKAGE or PACKAGE::NAME.
     #[arg(long, value_name = "NAME")]
     only: Vec<String>,
 }
@@ -140,14 +141,30 @@ fn run_steps(
                 .try_for_each(|step| step.prepare(context, options.browser))
         })?;
     }
+    let tests_page = |step: &Step| matches!(step, Step::E2e | Step::Published | Step::Smoke);
+    let selects_native = !options.only.is_empty() && !wanted.iter().any(tests_page);
     let mut lint = None;
     for step in wanted {
         let name = step.name();
+        let is_selection = selects_native && *step == Step::Native;
         let again = match step.native() {
             Some(native) => native.to_owned(),
+            None if is_selection => {
+                format!(
+                    "cargo xtask test {name} --only {}",
+                    options.only.join(" --only ")
+                )
+            }
             None => format!("cargo xtask test {name}"),
         };
+        let expectation = match is_selection {
+            true => "the selected tests, once every test program is up to date",
+            false => step.expectation(),
+        };
         let perform = || match step {
+            Step::Native if is_selection => {
+                native::named::run(context, &options.only, options.full)
+            }
             // The browser tests wait often enough for the lint to run in their pauses.
             Step::Native if wanted.contains(&Step::E2e) => {
                 let mut tests = native::Tests::build(context, options.full, scope)?;
@@ -156,7 +173,7 @@ fn run_steps(
             }
             _ => step.perform(context, options, scope),
         };
-        let result = steps.run(name, step.expectation(), &again, perform);
+        let result = steps.run(name, expectation, &again, perform);
         // After a failure too, because the lint may name its cause.
         if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
             let expectation = "the lessons' lint, which has run in the background at low priority";

@@ -35,8 +35,9 @@ fn every_system_has_its_fingerprints() {
     assert!(
         found == SYSTEMS,
         "runs that are not as in tests/conformance/systems.txt:\n{}\n\
-         If that is meant, say so in the changelog, because shared links change with it, and run:\n\
-         {UPDATE}=1 cargo test -p faultline-conformance",
+         A change to an existing system alters shared links, so it belongs in the changelog.\n\
+         To accept these runs:\n\
+         {UPDATE}=1 cargo xtask test native --only faultline-conformance",
         new.join("\n")
     );
 }

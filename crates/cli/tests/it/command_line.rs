@@ -1,5 +1,5 @@
 //! Arguments, help and lists. A change of the wording is accepted with
-//! `INSTA_UPDATE=always cargo test -p faultline-cli`.
+//! `INSTA_UPDATE=always cargo xtask test native --only command_line::`.
 
 use std::io::Read;
 use std::process::{Command, Stdio};

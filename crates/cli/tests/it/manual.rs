@@ -28,7 +28,7 @@ fn check_page(page: &str, parts: &[(&str, String)]) {
     } else {
         assert!(
             found == wanted,
-            "{page} is stale; run UPDATE_MANUAL=1 cargo test -p faultline-cli manual"
+            "{page} is stale; run UPDATE_MANUAL=1 cargo xtask test native --only manual::"
         );
     }
 }

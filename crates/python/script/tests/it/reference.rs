@@ -241,7 +241,7 @@ fn the_references_are_current() {
         } else {
             assert!(
                 fs::read_to_string(path(file)).is_ok_and(|found| found == wanted),
-                "{file} is stale; run UPDATE_MANUAL=1 cargo test -p faultline-script reference"
+                "{file} is stale; run UPDATE_MANUAL=1 cargo xtask test native --only reference::"
             );
         }
     }

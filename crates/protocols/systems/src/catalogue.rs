@@ -1,4 +1,4 @@
-//! The systems there are. Adding one takes a file and a line here.
+//! The systems there are. `docs/systems.md` explains how to add one.
 
 use crate::SystemInfo;
 

@@ -1,4 +1,8 @@
 //! What opens beneath the stage, one at a time.
+//!
+//! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Door`]
+//! needs one in `src/workspace/strip.rs`, whose row is already full on a phone, and another in the
+//! studio's menu (`src/lesson_page/studio/top.rs`). Hot-keys are in [`crate::keys`].
 
 use serde::{Deserialize, Serialize};
 

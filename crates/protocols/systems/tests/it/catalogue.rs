@@ -140,7 +140,11 @@ fn check_face(lab: &Lab) {
     let view = lab.view();
     check_stage(lab, &view);
     assert!(!view.title.is_empty(), "no title: {}", replay(lab));
-    assert!(!lab.text().trim().is_empty(), "no text: {}", replay(lab));
+    assert!(
+        !lab.text().trim().is_empty(),
+        "no text; call `Outbox::log` or implement `System::text`: {}",
+        replay(lab)
+    );
     assert!(!lab.node_names().is_empty(), "no nodes: {}", replay(lab));
 }
 

@@ -29,9 +29,13 @@ impl Design {
                 _ => (false, is_consumer, height),
             }
         };
-        let fits = |&part: &usize| self.clone().with(kind, Item::Part(part)).is_some();
-        let best = (0..self.parts.len()).filter(fits).min_by_key(rank);
-        best.map(Item::Part)
+        let fits = |place: Item| self.clone().with(kind, place).is_some();
+        (0..self.parts.len())
+            .filter(|&part| fits(Item::Part(part)))
+            .min_by_key(rank)
+            .map(Item::Part)
+            // What cannot serve all of a part's callers may still fit on one connection.
+            .or_else(|| self.items().find(|&place| fits(place)))
             .ok_or_else(|| DesignError::new(self.why_no_place(kind)))
     }
 

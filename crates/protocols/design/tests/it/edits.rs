@@ -155,3 +155,17 @@ fn any_name_gives_machines_that_a_command_can_name() {
         assert!(small().rename(1, name).is_err(), "{name:?}");
     }
 }
+
+#[test]
+fn a_balancer_goes_on_the_connection_that_bypasses_the_other() {
+    let design = with(&[Kind::Balancer, Kind::Clients]);
+    let place = item(&design, "Visitors.LoadBalancer");
+    let (design, limiter) = design.insert(Kind::Limiter, place).unwrap();
+    let shop = design.parts_of(Kind::Service).next().unwrap();
+    let bypassing = design.connect(limiter, shop).unwrap();
+    let wiring = wiring(&bypassing.add(Kind::Balancer).unwrap().0);
+    assert!(
+        wiring.ends_with("RateLimiter.LoadBalancerB LoadBalancerB.Shop"),
+        "{wiring}"
+    );
+}

@@ -23,7 +23,7 @@ pub const MAX_EVENT: usize = 90;
 pub struct Prose {
     pub intro: Vec<Block>,
     pub steps: Vec<StepProse>,
-    /// What stands under each of [`SECTIONS`].
+    /// What stands under each of `SECTIONS`.
     pub sections: [Vec<Block>; 3],
 }
 
@@ -34,7 +34,7 @@ pub struct StepProse {
     pub span: Range<usize>,
     /// Its first paragraph.
     pub say: Vec<Inline>,
-    /// The paragraph under [`FEEDBACK`].
+    /// The paragraph under `FEEDBACK`.
     pub feedback: Vec<Inline>,
     /// The rest.
     pub why: Vec<Block>,

@@ -1,7 +1,7 @@
 //! Who may pass, and when: five ways to hold requests to a quota, all in whole numbers.
 //!
 //! A [`Gate`] counts in *ticks*: a quota of `r` requests a second gains `r` ticks every
-//! nanosecond, and a request is worth [`TOKEN`] of them. So levels, windows and waiting times are
+//! nanosecond, and a request is worth `TOKEN` of them. So levels, windows and waiting times are
 //! exact for every rate, and the same on every platform.
 
 use faultline_derive::Choice;

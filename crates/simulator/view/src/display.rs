@@ -30,6 +30,9 @@ pub struct DisplayList {
     targets: Vec<Target>,
     #[serde(skip)]
     omitted: Vec<String>,
+    /// The ascending indices of the shapes that plotters drew for a chart.
+    #[serde(skip)]
+    series: Vec<usize>,
     #[serde(skip)]
     pub(crate) scratch: Scratch,
     /// In a picture's drawing, a chart that becomes shapes once its size is known. A variant of
@@ -67,6 +70,7 @@ impl DisplayList {
         self.text.clear();
         self.targets.clear();
         self.omitted.clear();
+        self.series.clear();
     }
 
     /// Records text that was left out or cut for lack of room, so that a test can fail on it.
@@ -86,6 +90,21 @@ impl DisplayList {
     #[must_use]
     pub fn shapes(&self) -> &[Shape] {
         &self.shapes
+    }
+
+    /// Whether plotters drew the shape at this index: one of a chart's lines, areas or bars, or of
+    /// the grid behind them. The page paints those with plotters' canvas backend.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_series(&self, index: usize) -> bool {
+        self.series.binary_search(&index).is_ok()
+    }
+
+    /// Adds shapes for which [`Self::is_series`] holds.
+    pub(crate) fn add_series(&mut self, draw: impl FnOnce(&mut Self)) {
+        let first = self.shapes.len();
+        draw(self);
+        self.series.extend(first..self.shapes.len());
     }
 
     /// The targets, in reading order.
@@ -169,8 +188,12 @@ impl DisplayList {
             _ => false,
         };
         let backdrop = self.shapes.iter().rposition(is_backdrop);
-        self.shapes
-            .insert(backdrop.map_or(0, |index| index + 1), shape);
+        let place = backdrop.map_or(0, |index| index + 1);
+        self.series.retain(|index| *index < self.shapes.len());
+        for index in self.series.iter_mut().filter(|index| **index >= place) {
+            *index += 1;
+        }
+        self.shapes.insert(place, shape);
     }
 
     /// Adds a shape.
@@ -248,7 +271,10 @@ impl DisplayList {
     /// Words that would be smaller than the least size are left out.
     pub fn add_list(&mut self, other: &Self, origin: Point, scale: f32, least: f32) {
         let place = |at: &Point| Point::new(origin.x + at.x * scale, origin.y + at.y * scale);
-        for shape in &other.shapes {
+        for (index, shape) in other.shapes.iter().enumerate() {
+            if other.is_series(index) {
+                self.series.push(self.shapes.len());
+            }
             let mut shape = *shape;
             if let Some(stroke) = &mut shape.stroke {
                 stroke.width *= scale;

@@ -22,7 +22,7 @@ pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     backdrop(chart, layout, list);
     if chart.has_values() {
         let style = Cell::new(Stroke::new(Tone::Ink, 1.0));
-        Plotter::new(list, &style, layout).draw(chart);
+        list.add_series(|list| Plotter::new(list, &style, layout).draw(chart));
     }
     lanes(chart, layout, list);
     axis(layout, list);

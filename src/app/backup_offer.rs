@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use faultline_page::site::reminder::{self, Occasion};
 use gloo_events::EventListener;
 use yew::prelude::*;
 
 use super::dom;
 use super::el::{button_of, el};
 use super::progress::Progress;
-use super::reminder::{self, Occasion};
 use super::storage::Local;
 use crate::lesson_page::tools;
 

@@ -17,7 +17,6 @@ pub mod progress_dialog;
 pub mod prose;
 pub(crate) mod quiz;
 mod recovery;
-mod reminder;
 pub mod results;
 pub(crate) mod splash;
 pub mod storage;
@@ -26,6 +25,7 @@ pub(crate) mod warm_up;
 
 use std::rc::Rc;
 
+use faultline_page::site::theme::Choice;
 use faultline_sharing::{Address, AddressError};
 pub use faultline_storage::progress;
 use faultline_view::theme::Theme;
@@ -49,7 +49,7 @@ pub struct Site {
     /// The colours now.
     pub theme: &'static Theme,
     /// The reader's choice of theme.
-    pub choice: theme::Choice,
+    pub choice: Choice,
     /// Goes on to the next theme.
     pub on_theme: Callback<()>,
     /// Something is presented to a room, or no more: the colours follow.
@@ -77,9 +77,9 @@ pub struct App {
     address: Result<Address, AddressError>,
     /// Counts the addresses opened, so that each gets a page of its own.
     visit: u32,
-    choice: theme::Choice,
+    choice: Choice,
     /// The reader's choice before presenting began.
-    before: Option<theme::Choice>,
+    before: Option<Choice>,
     device_dark: bool,
     /// What is printed is dark on light paper.
     printing: bool,
@@ -207,7 +207,7 @@ impl Component for App {
         let app = Self {
             address: Address::parse(&dom::fragment()),
             visit: 0,
-            choice: storage::read(theme::KEY, theme::Choice::parse),
+            choice: storage::read(theme::KEY, Choice::parse),
             before: None,
             device_dark,
             printing: false,
@@ -257,7 +257,7 @@ impl Component for App {
                     // Without it panels still open, beneath the stage.
                     spawn_local(async { _ = load_style("room/panels.css").await });
                     self.before.get_or_insert(self.choice);
-                    self.choice = theme::Choice::Projector;
+                    self.choice = Choice::Projector;
                 } else if let Some(before) = self.before.take() {
                     self.choice = before;
                     dom::leave_full_screen();
@@ -275,7 +275,7 @@ impl Component for App {
                 self.progress = Rc::new(stored_progress());
                 self.letter_keys = storage::read(LetterKeys::KEY, LetterKeys::parse);
                 if self.before.is_none() {
-                    self.choice = storage::read(theme::KEY, theme::Choice::parse);
+                    self.choice = storage::read(theme::KEY, Choice::parse);
                     theme::apply(self.theme());
                 }
             }

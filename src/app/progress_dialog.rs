@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use faultline_page::site::reminder;
 use faultline_run::format::text::decode;
 use faultline_storage::backup::{Backup, MAX_BYTES};
 use faultline_view::plural::pluralise;
@@ -12,7 +13,7 @@ use yew::prelude::*;
 use super::el::{El, el};
 use super::progress::{self, Progress, Standing};
 use super::storage::{self, Local};
-use super::{Site, backup_offer, dom, reminder, results};
+use super::{Site, backup_offer, dom, results};
 use crate::content::course;
 use crate::workspace::download::File;
 

@@ -1,5 +1,6 @@
 //! Brings back stored values that were set aside as unreadable.
 
+use faultline_page::site::theme::Choice;
 use faultline_storage::{Store, recovery};
 
 use super::storage::{self, Local};
@@ -24,7 +25,7 @@ pub async fn attempt() -> bool {
 
 fn is_setting(key: &str, text: &str) -> bool {
     match key {
-        theme::KEY => theme::Choice::parse(text).is_some(),
+        theme::KEY => Choice::parse(text).is_some(),
         LetterKeys::KEY => LetterKeys::parse(text).is_some(),
         _ => false,
     }

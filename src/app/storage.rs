@@ -3,11 +3,12 @@
 
 use std::cell::RefCell;
 
+use faultline_page::site::reminder;
 use faultline_storage::measured::Measured;
 use faultline_storage::{Full, Store, history, recovery};
 use yew::Callback;
 
-use super::{backup_offer, reminder};
+use super::backup_offer;
 
 /// What the learner is told when the device keeps nothing.
 const OFF: &str = "Your work cannot be saved, because this browser's storage is full or \

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use faultline_page::panes::only;
 use faultline_run::Action;
 use faultline_session::Session;
 use faultline_systems::{COMMON_COMMANDS, CommandSpec, LogEntry, PlacedCommand};
@@ -15,7 +16,6 @@ use crate::app::el::{El, button_of, el};
 use crate::app::icon::{Icon, icon};
 use crate::content::LessonRef;
 use crate::workspace::clock;
-use crate::workspace::compare::only;
 use crate::workspace::explore;
 use crate::workspace::inspector::inspector;
 use crate::workspace::intent::{Intent, Workspace};

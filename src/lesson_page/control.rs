@@ -1,10 +1,10 @@
 //! A parameter's control: a segmented choice, a slider with a number field, or a switch.
 
+use faultline_page::controls::scale;
 use faultline_systems::{ParamKind, ParamSpec, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::scale;
 use crate::app::el::{El, el};
 use crate::app::icon::{Icon, icon};
 

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use faultline_page::panes;
 use faultline_session::Session;
 use faultline_view::paint::{preferred_height, title};
 use faultline_view::{Label, Panel, Table, sentences};
@@ -11,7 +12,6 @@ use yew::prelude::*;
 use super::measured::Measured;
 use super::tools::DoorProps;
 use crate::app::el::{El, el};
-use crate::workspace::compare;
 use crate::workspace::intent::Workspace;
 use crate::workspace::picture::Still;
 use crate::workspace::rules::rule;
@@ -62,7 +62,7 @@ pub fn head(text: &str) -> El {
 
 fn properties(workspace: &Workspace, pane: usize) -> Option<El> {
     let (name, reports) = workspace.player.read(|session| {
-        let name = (session.pane_count() > 1).then(|| compare::title(session, pane));
+        let name = (session.pane_count() > 1).then(|| panes::title(session, pane));
         (name, session.lab(pane).properties())
     });
     (!reports.is_empty()).then(|| {
@@ -78,9 +78,7 @@ fn properties(workspace: &Workspace, pane: usize) -> Option<El> {
 /// A run's other pictures and tables.
 fn pictures(workspace: &Workspace, pane: usize) -> Option<El> {
     let view = workspace.player.view(pane);
-    let name = workspace
-        .player
-        .read(|session| compare::title(session, pane));
+    let name = workspace.player.read(|session| panes::title(session, pane));
     let picture = |panel: &Panel| {
         let body: Html = match panel {
             Panel::Table(data) => table(data).into(),

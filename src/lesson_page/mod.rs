@@ -24,7 +24,6 @@ mod program;
 mod recap;
 mod rehearsal;
 mod room_keys;
-mod scale;
 mod sentence;
 mod speaker;
 mod stages;

@@ -1,13 +1,13 @@
 //! The switch between the stage's views, and between the runs whose cluster it can show.
 
 use faultline_page::Message;
+use faultline_page::panes::title;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::state::ViewChoice;
 use faultline_view::arrangement::Shown;
 
 use super::view::PageView;
 use crate::app::el::{El, button_of, el};
-use crate::workspace::compare::title;
 
 impl PageView<'_> {
     pub(super) fn view_switch(&self) -> El {

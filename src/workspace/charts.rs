@@ -3,7 +3,6 @@
 //! A run keeps no metrics of the past. They are sampled from a copy of it, a few milliseconds a
 //! frame, as far as the run is known; after a change, from the change on.
 
-mod data;
 pub mod drawn;
 mod many;
 mod plot;
@@ -12,6 +11,8 @@ mod table;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_page::metrics::chart_data::{self, Data};
+use faultline_page::metrics::names;
 use faultline_session::Session;
 use faultline_session::samples::Samples;
 use faultline_sim::{Span, Time};
@@ -23,9 +24,7 @@ use super::frames::{Frames, within};
 use super::intent::{Intent, Workspace};
 use crate::app::dom;
 use crate::app::el::{El, el};
-pub use data::{titles, without_unit};
 
-use data::Data;
 use many::Many;
 use plot::Plot;
 use table::Table;
@@ -242,9 +241,9 @@ impl Charts {
         let player = &ctx.props().workspace.player;
         if self.chosen.is_none() {
             // Once it has something to show it stays.
-            let shows = |spec| data::changes(table, spec);
+            let shows = |spec| chart_data::changes(table, spec);
             if !self.first.is_some_and(shows) {
-                self.first = player.read(|session| data::worth_a_chart(session, table));
+                self.first = player.read(|session| chart_data::worth_a_chart(session, table));
             }
         }
         let data = |spec| player.read(|session| Data::new(session, table, spec, shown(session)));
@@ -303,7 +302,7 @@ impl Charts {
     fn chooser(&self, ctx: &Context<Self>) -> El {
         let metrics = ctx.props().workspace.player.read(|session| {
             let info = session.system();
-            data::numeric(session)
+            chart_data::numeric(session)
                 .into_iter()
                 .map(|spec| (spec, info.charts.contains(&spec.name)))
                 .collect::<Vec<_>>()
@@ -316,7 +315,7 @@ impl Charts {
                     .set("value", spec.name)
                     .set("title", spec.help)
                     .flag("selected", now == Some(spec.name))
-                    .text(data::titled(spec))
+                    .text(names::titled(spec))
             })
         };
         let group = |label, first| el("optgroup").set("label", label).children(options(first));

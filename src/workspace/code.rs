@@ -12,7 +12,6 @@ mod history;
 mod kept;
 mod luck;
 mod measures;
-mod origin;
 mod ranks;
 mod recording;
 pub mod seeds;
@@ -22,6 +21,8 @@ mod unrun;
 mod waiting;
 pub mod wire;
 
+use faultline_page::program;
+use faultline_page::program::origin::Origin;
 use faultline_run::ProgramError;
 use faultline_session::Session;
 use faultline_storage::draft::Draft;
@@ -42,7 +43,6 @@ use engine::Doing;
 use file::File;
 pub use history::dialog as history_dialog;
 use measures::Measures;
-use origin::Origin;
 pub use recording::record;
 use recording::worded;
 pub use waiting::{awaiting_build, content as waiting};
@@ -241,7 +241,7 @@ impl Component for Code {
             tab: if has_failed { tabs::OUTPUT } else { tabs::TASK },
             tab_before_error: has_failed.then_some(tabs::TASK),
             step,
-            lit: origin::of_selection(workspace, &text),
+            lit: workspace.origin(&text),
             draft: draft(file, &text),
             unrun: None,
             is_resumed,
@@ -290,7 +290,7 @@ impl Component for Code {
             (self.wants_tests, self.reads_protocol) = (false, false);
         }
         self.is_maximised &= ctx.props().layout != Layout::Closed;
-        self.lit = origin::of_selection(workspace, &self.text);
+        self.lit = workspace.origin(&self.text);
         true
     }
 
@@ -532,7 +532,7 @@ impl Component for Code {
                 self.show_outcome();
             }
         }
-        self.lit = origin::of_selection(workspace, &self.text);
+        self.lit = workspace.origin(&self.text);
         true
     }
 
@@ -617,7 +617,8 @@ impl Code {
 
     fn keep_unrun(&mut self, ctx: &Context<Self>) {
         let player = &ctx.props().workspace.player;
-        let note = player.read(|session| unrun::note(self.step, session.code(), &self.text));
+        let note =
+            player.read(|session| program::unrun::note(self.step, session.code(), &self.text));
         if note != self.unrun {
             unrun::keep(self.file, note.as_deref());
             self.unrun = note;

@@ -2,6 +2,7 @@
 //! what it finds is put on the timeline.
 
 use faultline_attempts::Puzzles;
+use faultline_page::panes::title;
 use faultline_run::explore::{ExploreRequest, Explored};
 use faultline_run::{EngineReply, EngineRequest, TimedCommand};
 use faultline_session::Session;
@@ -13,7 +14,6 @@ use yew::prelude::*;
 
 use super::clock;
 use super::code::wire::{self, Heard, Wire};
-use super::compare::title;
 use super::faults::has_python_nodes;
 use super::intent::{Intent, Workspace};
 use super::puzzles;

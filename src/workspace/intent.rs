@@ -3,6 +3,7 @@
 
 use faultline_page::faults::{self, Seen};
 pub use faultline_page::intent::{Intent, Selected, Tested};
+use faultline_page::program::origin::{self, Origin};
 use faultline_systems::MessageReport;
 use faultline_view::Selection;
 use faultline_view::theme::Theme;
@@ -47,6 +48,12 @@ impl Workspace {
     pub fn seen(&self) -> Option<Seen> {
         self.player
             .read(|session| faults::seen(session, &self.selected))
+    }
+
+    /// The line of an editor's text that the selection comes from, if it comes from the program.
+    pub fn origin(&self, text: &str) -> Option<Origin> {
+        self.player
+            .read(|session| origin::of_selection(session, &self.selected, text))
     }
 
     /// Whether a message of the selected pane is held back.

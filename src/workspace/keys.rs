@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use faultline_page::keys::{Key, Keyboard};
+use faultline_page::keys::{Key, Keyboard, on_latin_keys};
 pub use faultline_page::keys::{Mode, Press};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -151,15 +151,6 @@ fn key_of(event: &Event) -> Option<Key> {
     })
 }
 
-/// The letter that Latin keyboards have on the key, where this one has a letter of another script
-/// there.
-fn on_latin_keys(name: String, code: &str) -> String {
-    match code.strip_prefix("Key") {
-        Some(letter) if !name.is_ascii() => letter.to_owned(),
-        _ => name,
-    }
-}
-
 /// Whether an element needs the key for itself.
 fn keeps(target: &Element, key: &str, press: Press) -> bool {
     if target.matches(".vote input") == Ok(true) {
@@ -184,17 +175,4 @@ fn keeps(target: &Element, key: &str, press: Press) -> bool {
         _ => "input:not([type=range]):not([type=checkbox]):not([type=radio]), select, textarea",
     };
     target.matches(selector).unwrap_or(false)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn other_alphabets_have_the_same_keys() {
-        let read = |name: &str, code| on_latin_keys(name.to_owned(), code);
-        assert_eq!(read("л", "KeyK"), "K");
-        assert_eq!(read("k", "KeyE"), "k", "Dvorak's own letter counts");
-        assert_eq!(read("?", "Minus"), "?");
-    }
 }

@@ -1,14 +1,14 @@
 //! The log of a pane: every entry of its trace up to the cursor, of which only those in sight
 //! are on the page.
 
-mod book;
-mod row;
 mod table;
 mod tools;
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_page::log::book::{Book, Filter};
+use faultline_page::log::row::Kinds;
 use faultline_session::Session;
 use faultline_systems::{Lab, LogEntry};
 use faultline_view::{Label, Selection};
@@ -22,8 +22,6 @@ use super::player::SidePicture;
 use super::watch::SizeWatch;
 use crate::app::dom;
 use crate::app::el::el;
-use book::{Book, Filter};
-use row::Kinds;
 use table::Table;
 
 /// The field that is searched by.

@@ -3,11 +3,11 @@
 
 mod editor;
 mod group;
-mod label;
-mod layout;
 
 use std::rc::Rc;
 
+use faultline_page::marks::{label, layout};
+use faultline_page::panes::only;
 use faultline_session::Session;
 use faultline_systems::{PlacedCommand, PropertyState};
 use wasm_bindgen::JsCast;
@@ -15,7 +15,6 @@ use web_sys::{Element, HtmlElement, KeyboardEvent, PointerEvent};
 use yew::prelude::*;
 
 use super::clock;
-use super::compare::only;
 use super::intent::{Intent, Selected, Workspace, mark_of};
 use crate::app::dom;
 use crate::app::el::{El, el};

@@ -15,7 +15,6 @@ pub mod keys;
 pub mod log;
 pub mod marks;
 pub mod network;
-pub(crate) mod overlay;
 pub mod picture;
 pub mod player;
 pub mod popover;

@@ -5,7 +5,6 @@
 //! are updated a few times a second, and at once when the reader did something.
 
 mod clock_face;
-mod lateness;
 mod rings;
 mod side_picture;
 
@@ -13,6 +12,7 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
 
+use faultline_page::playback::lateness::{Extra, Lateness};
 use faultline_page::playback::{HasPlayback, Playback, STEP_EVERY_MS, Tick};
 use faultline_session::Session;
 use faultline_sim::Time;
@@ -30,7 +30,6 @@ use yew::Callback;
 use super::canvas::Canvas;
 use crate::app::dom;
 use clock_face::ClockFace;
-use lateness::{Extra, Lateness};
 use side_picture::Slot;
 pub use side_picture::{FrameTask, SidePicture};
 

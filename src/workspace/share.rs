@@ -8,6 +8,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_exports::{Export, Format};
+use faultline_page::panes;
 use faultline_session::Session;
 use faultline_sharing::{Address, Story};
 use faultline_sim::Span;
@@ -489,7 +490,7 @@ impl Share {
 
     /// Which pane pictures and events are of.
     fn panes(&self, ctx: &Context<Self>) -> Option<El> {
-        let titles = ctx.props().workspace.player.read(super::charts::titles);
+        let titles = ctx.props().workspace.player.read(panes::titles);
         let on_pick = ctx.link().callback(|event: Event| {
             let list = event.target_unchecked_into::<HtmlSelectElement>();
             Msg::Pane(usize::try_from(list.selected_index()).unwrap_or_default())

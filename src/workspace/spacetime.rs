@@ -4,7 +4,6 @@
 //! key, becomes an [`Intent`]; the page carries it out, and the diagram shows what came of it.
 
 mod answers;
-mod camera;
 mod diagram;
 mod edit;
 mod hand;

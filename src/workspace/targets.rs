@@ -13,6 +13,7 @@ mod pointer;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_page::stage::overlay;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;
 use faultline_view::{Label, Selection};
@@ -22,7 +23,6 @@ use web_sys::{Element, Event, HtmlElement, KeyboardEvent, MouseEvent, PointerEve
 use yew::Callback;
 
 use super::intent::{Intent, Selected, Workspace};
-use super::overlay;
 use super::player::Player;
 use crate::app::dom;
 use buttons::Buttons;

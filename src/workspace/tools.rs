@@ -1,9 +1,9 @@
 //! Controls that several parts of *Look inside* have.
 
+use faultline_page::panes::title;
 use faultline_view::Label;
 use yew::Callback;
 
-use super::compare::title;
 use super::player::Player;
 use crate::app::el::{El, el};
 

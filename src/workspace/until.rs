@@ -1,11 +1,11 @@
 //! Run until: a metric or a property, how to compare, and with what.
 
 use faultline_curriculum::{Check, Comparison, Found, Readings};
+use faultline_page::panes::title;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::clock;
-use super::compare::title;
 use super::intent::{Intent, Workspace};
 use crate::app::el::{El, el};
 

@@ -3,6 +3,7 @@
 use faultline_design::Item;
 use faultline_page::Message;
 use faultline_page::brief::Pointer;
+use faultline_page::panes;
 use faultline_page::state::ViewChoice;
 use faultline_page::studio::{Offer, StudioMessage, placing};
 use faultline_studio::picture::Layout;
@@ -17,7 +18,6 @@ use crate::app::el::{El, button_of, el};
 use crate::app::icon::outline;
 use crate::lesson_page::Msg;
 use crate::workspace::canvas::picture_size;
-use crate::workspace::compare;
 use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
 use crate::workspace::watch::SizeWatch;
@@ -181,7 +181,7 @@ impl StudioView<'_> {
         let (session, shown) = (self.page.state.session(), self.studio.pane());
         self.studio.other_pane(session)?;
         let choice = |pane| {
-            button_of("", compare::title(session, pane).to_string())
+            button_of("", panes::title(session, pane).to_string())
                 .state("aria-pressed", pane == shown)
                 .on_click(
                     self.sender

@@ -2,6 +2,7 @@
 
 use faultline_curriculum::Lesson;
 use faultline_design::Item;
+use faultline_page::panes;
 use faultline_page::studio::results::Row;
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
 use faultline_sharing::Address;
@@ -12,7 +13,6 @@ use super::inspector::Inspector;
 use super::screen::StudioView;
 use crate::app::el::{El, button_of, el};
 use crate::content::course;
-use crate::workspace::compare;
 
 impl StudioView<'_> {
     pub fn side(&self) -> El {
@@ -63,7 +63,7 @@ impl StudioView<'_> {
         let has_reference = rows.iter().any(|row| row.reference.is_some());
         let names = match self.studio.other_pane(session) {
             Some(other) => {
-                [other, self.studio.pane()].map(|pane| compare::title(session, pane).to_string())
+                [other, self.studio.pane()].map(|pane| panes::title(session, pane).to_string())
             }
             None => ["Before", "Now"].map(str::to_owned),
         };

@@ -6,6 +6,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_page::metrics::chart_data::short;
+use faultline_page::metrics::names;
+use faultline_page::panes;
 use faultline_run::{RecordingRequest, Run};
 use faultline_session::Session;
 use faultline_sharing::Address;
@@ -18,7 +21,6 @@ use faultline_view::chart::{Axis, Bar, Chart};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::data::{self, short};
 use super::drawn::Drawn;
 use crate::app::dom;
 use crate::app::el::{El, el};
@@ -351,7 +353,7 @@ fn results_of(
     spec: &MetricSpec,
     outcomes: &[SeedResult],
 ) -> Vec<El> {
-    let titles = workspace.player.read(data::titles);
+    let titles = workspace.player.read(panes::titles);
     let mut rows: Vec<El> = Vec::new();
     let mut pictures: Vec<Html> = Vec::new();
     let mut warnings: Vec<El> = Vec::new();
@@ -367,11 +369,11 @@ fn results_of(
             if !spec.describes(&metric.name) {
                 continue;
             }
-            let name = match data::place_of(spec, &metric.name) {
+            let name = match names::place_of(spec, &metric.name) {
                 Some(place) if titles.len() > 1 => format!("{place}, {title}"),
                 Some(place) => place,
                 None if titles.len() > 1 => title.clone(),
-                None => data::titled(spec),
+                None => names::titled(spec),
             };
             rows.push(row(work, &name, &metric.name, &metric.summary));
             if pictures.len() < PICTURES {
@@ -447,7 +449,7 @@ fn chart(histogram: &Histogram, summary: &Summary, spec: &MetricSpec) -> Chart {
         Bar::new(from, from + histogram.width, *count as f64, Tone::Series(0))
     };
     Chart::new(
-        Axis::new(&data::plain(spec), spec.unit),
+        Axis::new(&names::plain(spec), spec.unit),
         Axis::new("", "runs").whole(),
     )
     .bars(histogram.counts.iter().enumerate().map(bar))

@@ -5,13 +5,13 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use faultline_page::metrics::chart_data::{Data, short, text};
 use faultline_session::samples::Number;
 use faultline_view::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, HtmlElement};
 use yew::prelude::*;
 
-use super::data::{Data, short, text};
 use super::drawn::{Frame, draw};
 use crate::app::el::{El, el};
 use crate::workspace::frames::Frames;

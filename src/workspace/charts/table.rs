@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use faultline_page::metrics::chart_data::{Data, short, text};
 use yew::prelude::*;
 
-use super::data::{Data, short, text};
 use crate::app::el::{El, el};
 
 #[derive(PartialEq, Properties)]

@@ -1,5 +1,6 @@
 //! The reader's last designs, where a system compares what programs build.
 
+use faultline_page::program::luck::VERDICT;
 use faultline_run::designs::{Design, Designs};
 use faultline_session::Session;
 use faultline_storage::Store as _;
@@ -10,9 +11,6 @@ use yew::Callback;
 use crate::app::el::{El, button_of, el};
 use crate::app::storage::{self, Local};
 use crate::workspace::player::Player;
-
-/// The metric that is 1 if a run has passed.
-pub const VERDICT: &str = "passed";
 
 /// The metric that is 0 if a design has not survived any of its simulations.
 const CAPACITY: &str = "max_rate";

@@ -1,11 +1,12 @@
 //! The bars above and beneath the editor: the file's name and buttons, and the status.
 
+use faultline_page::program::origin;
 use faultline_session::Session;
 use faultline_systems::protocol;
 use yew::prelude::*;
 
 use super::wire::{AWAITS_BUILD, Loading};
-use super::{Code, Layout, Msg, designs, kept, measures, origin};
+use super::{Code, Layout, Msg, designs, kept, measures};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon;

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
+use faultline_page::log::row::{COLUMNS, Kinds, cells, pieces};
 use faultline_systems::{LogEntry, number};
 use faultline_view::Selection;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
-use super::row::{COLUMNS, Kinds, cells, pieces};
 use crate::app::dom;
 use crate::app::el::{El, el};
 

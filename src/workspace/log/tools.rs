@@ -1,13 +1,13 @@
 //! The log's controls: search, filters, and what can be done with the row looked at.
 
+use faultline_page::log::book::{Book, Filter};
+use faultline_page::log::row::Kinds;
 use faultline_systems::LogEntry;
 use faultline_view::Label;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::book::{Book, Filter};
-use super::row::Kinds;
 use super::{Content, Msg, SEARCH};
 use crate::app::el::{El, el, search_field};
 use crate::workspace::tools::panes;

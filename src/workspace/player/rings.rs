@@ -1,10 +1,9 @@
 //! Showing on the stage what can be clicked during a goal.
 
 use faultline_goals::Subject;
+use faultline_page::stage::overlay;
 use faultline_view::display::{DisplayList, TargetKind};
 use faultline_view::paint::node_name;
-
-use crate::workspace::overlay;
 
 /// Rings these while time waits, and keeps other things from catching their clicks.
 pub fn paint(subjects: &[Subject], is_moving: bool, list: &mut DisplayList) {

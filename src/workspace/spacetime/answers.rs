@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use faultline_linearizability::{Action, Operation, Verdict};
+use faultline_linearizability::{Operation, Verdict};
+use faultline_page::spacetime::answers::told;
 use faultline_systems::Lab;
 use faultline_view::{Label, OTHERS, SpaceTime, UnexplainedAnswer};
 use yew::prelude::*;
@@ -11,9 +12,6 @@ use super::tools::Tool;
 use super::{Content, Msg};
 use crate::app::el::{El, el};
 use crate::workspace::clock;
-
-/// The most characters of a value that are told.
-const VALUE_CHARS: usize = 24;
 
 /// What is known of the answers up to a moment.
 #[derive(Default)]
@@ -100,49 +98,5 @@ impl Answers {
                 .child(show)
             }
         })
-    }
-}
-
-/// "4.2 s: client read value_3".
-fn told(operation: &Operation, name: &str) -> String {
-    let at = clock::seconds(operation.end.unwrap_or(operation.start));
-    let what = match &operation.action {
-        Action::Read { result: None } => "read nothing".to_owned(),
-        Action::Read {
-            result: Some(value),
-        } => format!("read {}", brief(value)),
-        Action::Write { .. } | Action::Append { .. } => "completed a write".to_owned(),
-        Action::Cas { changed, .. } => match changed {
-            true => "succeeded in a compare-and-set".to_owned(),
-            false => "failed a compare-and-set".to_owned(),
-        },
-    };
-    format!("{at}: {name} {what}")
-}
-
-/// A value; of a long one, or one of several lines, the end.
-fn brief(value: &str) -> String {
-    let last = value.trim_end().rsplit('\n').next().unwrap_or_default();
-    let count = last.chars().count();
-    let end: String = last
-        .chars()
-        .skip(count.saturating_sub(VALUE_CHARS))
-        .collect();
-    match end.len() == value.trim_end().len() {
-        true => format!("“{end}”"),
-        false => format!("“…{end}”"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn of_a_long_value_the_end_is_told() {
-        assert_eq!(brief("value_3"), "“value_3”");
-        assert_eq!(brief("text 1\ntext 2\n"), "“…text 2”");
-        assert_eq!(brief(&"x".repeat(30)), format!("“…{}”", "x".repeat(24)));
-        assert_eq!(brief(""), "“”");
     }
 }

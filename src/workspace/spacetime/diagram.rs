@@ -1,5 +1,6 @@
 //! The diagram itself: what it knows of the run, what it shows of it, and its two canvases.
 
+use faultline_page::spacetime::camera::Camera;
 use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::{PlacedCommand, SpaceTimeModel, Window};
@@ -10,7 +11,6 @@ use faultline_view::{Label, Selection, SpaceTime, SpaceTimeMark, SpaceTimeMessag
 use web_sys::HtmlCanvasElement;
 
 use super::answers::Answers;
-use super::camera::Camera;
 use super::hand::Hand;
 use super::overview::Overview;
 use crate::workspace::canvas::Canvas;

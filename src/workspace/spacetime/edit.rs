@@ -1,5 +1,6 @@
 //! Changes of messages and commands, by hand or by key, as intents.
 
+use faultline_page::spacetime::steps;
 use faultline_sim::Time;
 use faultline_systems::{MessageEdit, PlacedCommand, message_command};
 use faultline_view::number::push_moment;
@@ -8,20 +9,16 @@ use faultline_view::{Selection, SpaceTimeMark, SpaceTimeMessage};
 use super::diagram::Diagram;
 use crate::workspace::intent::{Intent, mark_of};
 
-/// Steps of a hand and of a key, as parts of what is to be seen.
-const HAND_STEPS: u64 = 400;
-const KEY_STEPS: u64 = 40;
-
 impl Diagram {
     /// Times set by hand are multiples of this: what a command says is short, and finer than
     /// can be seen.
     pub fn hand_step(&self) -> u64 {
-        nice(self.camera.length() / HAND_STEPS)
+        steps::of_hand(self.camera.length())
     }
 
     /// What one press of a key moves something by.
     pub fn key_step(&self) -> u64 {
-        nice(self.camera.length() / KEY_STEPS)
+        steps::of_key(self.camera.length())
     }
 
     /// Something done to a message.
@@ -145,35 +142,9 @@ impl Diagram {
     }
 }
 
-/// The largest of 1, 2, 5, 10, 20, 50 ... that is no more than that.
-fn nice(length: u64) -> u64 {
-    let mut decade = 1u64;
-    while length / decade >= 10 {
-        decade *= 10;
-    }
-    let factor = match length / decade {
-        5.. => 5,
-        2.. => 2,
-        _ => 1,
-    };
-    decade * factor
-}
-
 /// A moment as the diagram writes it.
 pub fn moment(ns: u64) -> String {
     let mut out = String::new();
     push_moment(&mut out, ns, 3);
     out
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn steps_are_round() {
-        let steps = [0, 1, 4, 5, 19, 20, 999, 5_625_000].map(nice);
-        assert_eq!(steps, [1, 1, 2, 5, 10, 20, 500, 5_000_000]);
-        assert_eq!(nice(u64::MAX), 10_000_000_000_000_000_000);
-    }
 }

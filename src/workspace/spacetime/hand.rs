@@ -1,12 +1,12 @@
 //! What the reader's hand does in the diagram: takes the head of an arrow, a command, the
 //! cursor or the ground, with one finger or two.
 
+use faultline_page::spacetime::camera::Camera;
 use faultline_sim::Time;
 use faultline_systems::MessageEdit;
 use faultline_view::display::{Point, TargetKind};
 use faultline_view::{DropPlace, MessageFate, Selection, SpaceTimeMark, SpaceTimeMessage};
 
-use super::camera::Camera;
 use super::diagram::{Diagram, Named, Preview};
 use super::edit::moment;
 use crate::workspace::intent::{Intent, Selected};

@@ -1,10 +1,10 @@
 //! The buttons over a pane's picture.
 
+use faultline_page::stage::overlay::center;
 use faultline_view::display::{DisplayList, Point, Rect, Target, TargetKind};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement};
 
-use super::super::overlay::center;
 use super::{Go, Spot};
 use crate::app::dom;
 

@@ -1,6 +1,8 @@
 //! Dragging on the stage: a stroke across links partitions the network, and one along a slider
 //! moves it.
 
+use faultline_page::stage::cut::{Line, separates};
+use faultline_page::stage::overlay;
 use faultline_systems::commands::partition_command;
 use faultline_view::Label;
 use faultline_view::display::{DisplayList, Point, TargetKind};
@@ -11,14 +13,11 @@ use web_sys::{Event, PointerEvent};
 use super::pointer::place;
 use super::{Shared, Spot, Stage, activate};
 use crate::workspace::intent::Intent;
-use crate::workspace::overlay::{self, Line};
 
 /// A stroke that is this much longer than the distance between its ends is not a straight cut.
 const WINDING: f32 = 1.15;
 /// The shortest cut in presenter mode, in the picture's units: about half the stage's height.
 const PRESENTED_CUT: f32 = 120.0;
-/// Among more nodes than this, any stroke with nodes on both sides crosses a link.
-const DENSE_NODES: usize = 64;
 
 /// What the pointer is doing while it is held down.
 pub enum Drag {
@@ -165,42 +164,5 @@ impl Stage {
             node.map_or(rest, |(_, place)| line.is_left(*place))
         };
         partition_command(&names, is_left).map_err(|why| why.0)
-    }
-}
-
-/// Whether a stroke passes between two of these places, rather than only pointing between them.
-fn separates(stroke: &Line, places: &[Point]) -> bool {
-    let side = |left: bool| {
-        places
-            .iter()
-            .filter(move |place| stroke.is_left(**place) == left)
-    };
-    let crosses = |from: Point, to: Point| {
-        let link = Line { from, to };
-        places.len() > DENSE_NODES || link.is_left(stroke.from) != link.is_left(stroke.to)
-    };
-    side(true).any(|from| side(false).any(|to| crosses(*from, *to)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_a_stroke_that_crosses_a_link_cuts_it() {
-        let nodes = [Point::new(0.0, 100.0), Point::new(200.0, 100.0)];
-        let down = |x, from, to| Line {
-            from: Point::new(x, from),
-            to: Point::new(x, to),
-        };
-        assert!(separates(&down(100.0, 50.0, 150.0), &nodes));
-        assert!(
-            !separates(&down(100.0, 0.0, 60.0), &nodes),
-            "it stops short"
-        );
-        assert!(
-            !separates(&down(300.0, 50.0, 150.0), &nodes),
-            "it passes by"
-        );
     }
 }

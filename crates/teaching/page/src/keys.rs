@@ -5,7 +5,7 @@ mod keyboard;
 use serde::{Deserialize, Serialize};
 
 use crate::door::{Door, Tab};
-pub use keyboard::{Key, Keyboard, Mode};
+pub use keyboard::{Key, Keyboard, Mode, on_latin_keys};
 
 /// What a key or a button does.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]

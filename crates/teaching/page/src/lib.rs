@@ -13,10 +13,25 @@
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how time runs | [`playback`] |
 //! | something that takes the page over | [`activity`], as [`goal`], [`incident`], [`brief`] and [`studio`] do |
+//!
+//! The page's other components keep their plain logic here too, so that it is tested natively.
+//!
+//! | to change | look in |
+//! | --- | --- |
+//! | what is selected or cut on the stage | [`stage`] |
+//! | the commands on the timeline | [`marks`] |
+//! | what a pane is called | [`panes`] |
+//! | the log's rows, filter and search | [`log`] |
+//! | the space-time diagram's window and steps | [`spacetime`] |
+//! | what charts and tables of metrics show | [`metrics`] |
+//! | a slider's scale, or a command's form | [`controls`] |
+//! | what the editor says about a program | [`program`] |
+//! | the theme, or when a backup is offered | [`site`] |
 
 pub mod activity;
 pub mod brief;
 pub mod clock;
+pub mod controls;
 pub mod door;
 mod effect;
 pub mod faults;
@@ -26,12 +41,20 @@ pub mod intent;
 pub mod journey;
 pub mod keys;
 pub mod link;
+pub mod log;
+pub mod marks;
 mod message;
+pub mod metrics;
 pub mod narration;
 pub mod opening;
+pub mod panes;
 pub mod playback;
+pub mod program;
 mod question;
+pub mod site;
+pub mod spacetime;
 pub mod speaker;
+pub mod stage;
 pub mod state;
 pub mod studio;
 pub mod tally;

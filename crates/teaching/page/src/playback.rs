@@ -1,5 +1,6 @@
 //! A session that moves in time. Whoever shows it supplies the frames.
 
+pub mod lateness;
 mod motion;
 #[cfg(test)]
 mod tests;

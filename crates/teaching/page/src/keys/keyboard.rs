@@ -20,6 +20,15 @@ pub struct Key {
     pub at_ms: f64,
 }
 
+/// The letter that Latin keyboards have on the key, where this one has a letter of another script
+/// there.
+pub fn on_latin_keys(name: String, code: &str) -> String {
+    match code.strip_prefix("Key") {
+        Some(letter) if !name.is_ascii() => letter.to_owned(),
+        _ => name,
+    }
+}
+
 /// What the meaning of a key depends on.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Mode {
@@ -88,5 +97,18 @@ impl Keyboard {
         }
         self.last = Some((press, key.at_ms));
         true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn other_alphabets_have_the_same_keys() {
+        let read = |name: &str, code| on_latin_keys(name.to_owned(), code);
+        assert_eq!(read("л", "KeyK"), "K");
+        assert_eq!(read("k", "KeyE"), "k", "Dvorak's own letter counts");
+        assert_eq!(read("?", "Minus"), "?");
     }
 }

@@ -9,10 +9,10 @@ use faultline_sim::Time;
 use faultline_systems::{MetricSpec, MetricValue};
 use faultline_view::chart::{self, Axis, Chart, Stretch};
 use faultline_view::display::Dash;
-use faultline_view::paint::node_name;
 use faultline_view::{Label, Tone};
 
-use crate::workspace::compare;
+use super::names::{place_of, plain, titled};
+use crate::panes::{subject, titles};
 
 /// Lines of a chart; more can neither be told apart nor read.
 const LINES: usize = 16;
@@ -52,31 +52,6 @@ pub fn numeric(session: &Session) -> Vec<&'static MetricSpec> {
     }
     let is_numeric = |spec: &&MetricSpec| numeric.iter().any(|name| spec.describes(name));
     session.system().metrics.iter().filter(is_numeric).collect()
-}
-
-/// A name in words, without its unit: `latency p50` for `latency_ms_p50`.
-pub fn without_unit(name: &str, unit: &str) -> String {
-    let unit = if unit == "%" { "percent" } else { unit };
-    let words = name.replace(&format!("_{unit}_"), "_");
-    let whole = words.strip_suffix(&format!("_{unit}"));
-    whole.unwrap_or(&words).replace(['_', '.'], " ")
-}
-
-/// A metric's name as people read it: `keys of each node` for `node.<name>.keys`.
-pub fn plain(spec: &MetricSpec) -> String {
-    let words = |part| without_unit(part, spec.unit);
-    match spec.name.split_once(".<").zip(spec.name.split_once(">.")) {
-        Some(((whose, _), (_, what))) => format!("{} of each {}", words(what), words(whose)),
-        None => words(spec.name),
-    }
-}
-
-/// A metric's name with its unit.
-pub fn titled(spec: &MetricSpec) -> String {
-    match spec.unit {
-        "" => plain(spec),
-        unit => format!("{} ({unit})", plain(spec)),
-    }
 }
 
 /// Whether a metric has more than one value in what was sampled.
@@ -148,7 +123,7 @@ impl Data {
         let mut warnings = Vec::new();
         for pane in 0..panes {
             if let Some(at) = table.early_end(pane).map(|at| seconds(at.as_nanos())) {
-                let subject = compare::subject(session, pane);
+                let subject = subject(session, pane);
                 let words = format!("{subject} ended early at {at:.1} s");
                 chart = chart.shade(Stretch::new(at, end.max(at), &words, Tone::Bad));
                 warnings.push(words);
@@ -232,27 +207,6 @@ fn lines(session: &Session, table: &Table, spec: &MetricSpec) -> Vec<Line> {
         .collect()
 }
 
-/// What a metric is of where there is one for each: "Node A" for `node.A.keys`.
-pub fn place_of(spec: &MetricSpec, name: &str) -> Option<String> {
-    let mut parts = spec.name.split('.').zip(name.split('.'));
-    let found = parts.find(|(form, _)| form.starts_with('<'));
-    found.map(|(_, place)| node_name(place))
-}
-
-/// The names of the panes, told apart.
-pub fn titles(session: &Session) -> Vec<String> {
-    let panes = 0..session.pane_count();
-    let plain: Vec<String> = panes
-        .map(|pane| compare::title(session, pane).to_string())
-        .collect();
-    let twice = |title: &String| plain.iter().filter(|other| *other == title).count() > 1;
-    let told = |(pane, title): (usize, &String)| match twice(title) {
-        true => format!("{title} ({})", session.pane_id(pane)),
-        false => title.clone(),
-    };
-    plain.iter().enumerate().map(told).collect()
-}
-
 /// A number for reading: measures to three decimal places.
 pub fn text(number: Number) -> String {
     match number {
@@ -265,34 +219,4 @@ pub fn text(number: Number) -> String {
 pub fn short(value: f64) -> String {
     let text = format!("{value:.3}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn metrics_have_plain_names() {
-        let spec = |name, unit| MetricSpec {
-            name,
-            unit,
-            help: "",
-        };
-        for (spec, name) in [
-            (spec("spread_ms", "ms"), "spread (ms)"),
-            (spec("latency_ms_p50", "ms"), "latency p50 (ms)"),
-            (spec("moved_percent", "%"), "moved (%)"),
-            (spec("node.<name>.keys", ""), "keys of each node"),
-            (
-                spec("client.<name>.wait_ms", "ms"),
-                "wait of each client (ms)",
-            ),
-            (spec("runtime", "s"), "runtime (s)"),
-        ] {
-            assert_eq!(titled(&spec), name);
-        }
-        let keys = spec("node.<name>.keys", "");
-        assert_eq!(place_of(&keys, "node.A.keys").as_deref(), Some("Node A"));
-        assert_eq!(place_of(&spec("keys", ""), "keys"), None);
-    }
 }

@@ -4,7 +4,7 @@ use faultline_systems::{ParamKind, Value};
 use libm::{exp, log};
 
 /// Steps of a slider whose scale is not its values themselves.
-pub const STEPS: f64 = 200.0;
+const STEPS: f64 = 200.0;
 
 /// A slider's range and step.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -26,7 +26,7 @@ const RESULTS: [&str; 7] = [
 
 /// Why the question comes up.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Occasion {
+pub enum Occasion {
     /// The site or its home page has opened, so an offer interrupts nothing.
     Arrival,
     /// The learner has written something, finished a lesson or opened another.
@@ -38,7 +38,8 @@ fn is_among(kinds: &[&str], key: &str) -> bool {
         .is_some_and(|name| kinds.iter().any(|kind| name.starts_with(kind)))
 }
 
-pub(super) fn is_writing(key: &str) -> bool {
+/// Whether a key of the store holds something that the learner has written.
+pub fn is_writing(key: &str) -> bool {
     is_among(&WRITING, key)
 }
 
@@ -61,7 +62,7 @@ fn work(store: &dyn Store) -> Option<u64> {
 }
 
 /// Whether there is work that no backup has, and the learner has been left alone for long enough.
-pub(super) fn is_due(store: &dyn Store, minute: u64, occasion: Occasion) -> bool {
+pub fn is_due(store: &dyn Store, minute: u64, occasion: Occasion) -> bool {
     let number = |key| store.get(key)?.parse::<u64>().ok();
     let is_within = |key, minutes| number(key).is_some_and(|at| minute.abs_diff(at) < minutes);
     let is_too_soon = is_within(DECLINED_AT, MINUTES_AFTER_DECLINING)
@@ -69,22 +70,25 @@ pub(super) fn is_due(store: &dyn Store, minute: u64, occasion: Occasion) -> bool
     !is_too_soon && has_new_work(store)
 }
 
-pub(super) fn has_new_work(store: &dyn Store) -> bool {
+/// Whether there is work that the last backup lacks.
+pub fn has_new_work(store: &dyn Store) -> bool {
     work(store).is_some_and(|work| store.get(BACKED_UP) != Some(work.to_string()))
 }
 
 /// Whether there is work other than completed steps.
-pub(super) fn has_more_than_progress(store: &dyn Store) -> bool {
+pub fn has_more_than_progress(store: &dyn Store) -> bool {
     (store.keys().iter()).any(|key| is_work(key) && key != progress::KEY)
 }
 
-pub(super) fn note_backup(store: &dyn Store, minute: u64) {
+/// Records that a backup has all the work there is at this minute.
+pub fn note_backup(store: &dyn Store, minute: u64) {
     store.remove(DECLINED_AT);
     note(store, SAVED_AT, minute);
     note(store, BACKED_UP, work(store).unwrap_or_default());
 }
 
-pub(super) fn decline(store: &dyn Store, minute: u64) {
+/// Records that the learner has turned an offer down.
+pub fn decline(store: &dyn Store, minute: u64) {
     note(store, DECLINED_AT, minute);
 }
 

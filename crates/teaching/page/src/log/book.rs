@@ -11,7 +11,7 @@ const PAGE: u64 = 128;
 /// Pages kept.
 const PAGES_MAX: usize = 64;
 /// Entries that one frame filters and searches; what is left waits for the next.
-pub const ENTRIES_PER_FRAME: usize = 4_000;
+const ENTRIES_PER_FRAME: usize = 4_000;
 /// How far back something is looked for, entries.
 const LOOK_BACK: u64 = 50_000;
 

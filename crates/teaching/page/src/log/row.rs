@@ -2,7 +2,7 @@
 
 use faultline_systems::LogEntry;
 
-use crate::workspace::clock;
+use crate::clock;
 
 /// The columns, with the classes of their cells.
 pub const COLUMNS: [(&str, &str); 7] = [
@@ -108,7 +108,7 @@ pub fn cells(entry: &LogEntry) -> [String; 7] {
 }
 
 /// Whether a cell has a text, given in small letters; nothing is in none.
-pub fn contains(entry: &LogEntry, needle: &str) -> bool {
+pub(super) fn contains(entry: &LogEntry, needle: &str) -> bool {
     let has = |cell: &String| cell.to_ascii_lowercase().contains(needle);
     // Numbers of entries are for going by, not for finding.
     !needle.is_empty() && cells(entry)[1..6].iter().any(has)

@@ -3,34 +3,33 @@
 use faultline_session::Session;
 use faultline_view::Selection;
 
-use crate::workspace::faults::has_python_nodes;
-use crate::workspace::intent::Workspace;
+use crate::faults::has_python_nodes;
+use crate::intent::Selected;
 
 /// A line of the editor's text, from 1, and a note on what it did.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Origin {
     /// None if the line has been edited since the run.
     pub line: Option<u32>,
+    /// What it did, such as "Creates web1".
     pub note: String,
 }
 
 /// Where the selection comes from, if from the program.
-pub fn of_selection(workspace: &Workspace, text: &str) -> Option<Origin> {
-    let pane = workspace.selected.pane;
-    workspace.player.read(|session| {
-        let lab = (pane < session.pane_count()).then(|| session.lab(pane))?;
-        let (line, note) = match &workspace.selected.what {
-            Selection::Node(name) => (lab.line_of(name)?, format!("Creates {name}")),
-            Selection::Message(id) => {
-                let sent = lab.message(id)?;
-                let note = format!("{} sends {} to {}", sent.from, sent.kind, sent.to);
-                (sent.line?, note)
-            }
-            Selection::Mark(_) | Selection::None => return None,
-        };
-        let line = follow(line, session.played_code(), text);
-        Some(Origin { line, note })
-    })
+pub fn of_selection(session: &Session, selected: &Selected, text: &str) -> Option<Origin> {
+    let pane = selected.pane;
+    let lab = (pane < session.pane_count()).then(|| session.lab(pane))?;
+    let (line, note) = match &selected.what {
+        Selection::Node(name) => (lab.line_of(name)?, format!("Creates {name}")),
+        Selection::Message(id) => {
+            let sent = lab.message(id)?;
+            let note = format!("{} sends {} to {}", sent.from, sent.kind, sent.to);
+            (sent.line?, note)
+        }
+        Selection::Mark(_) | Selection::None => return None,
+    };
+    let line = follow(line, session.played_code(), text);
+    Some(Origin { line, note })
 }
 
 /// Tells the learner what on the stage leads to a line of the program, if anything does.

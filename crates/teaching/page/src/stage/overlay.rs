@@ -6,32 +6,12 @@ use faultline_view::display::{
     Bounds, Dash, DisplayList, Geometry, Point, Shape, Stroke, Target, TargetKind,
 };
 
+use super::cut::Line;
+
 /// How far a mark stands off what it marks, pixels.
 const GAP: f32 = 4.0;
 /// A line across the stage goes on so far on both sides, in its own lengths.
 const BEYOND: f32 = 40.0;
-
-/// A line drawn across a pane.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Line {
-    /// Where it began.
-    pub from: Point,
-    /// Where it is now.
-    pub to: Point,
-}
-
-impl Line {
-    /// Whether a point is on its left, seen along it.
-    pub fn is_left(&self, at: Point) -> bool {
-        let Self { from, to } = self;
-        (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x)
-    }
-
-    /// Whether it is too short to say where it goes.
-    pub fn is_short(&self) -> bool {
-        self.from.distance(self.to) < 12.0
-    }
-}
 
 /// Marks what is selected.
 pub fn select(list: &mut DisplayList, kind: TargetKind, id: &str) {
@@ -122,25 +102,5 @@ fn outline(list: &mut DisplayList, bounds: &Bounds, stroke: Stroke) {
             stroke: Some(stroke),
         }),
         Bounds::Line { from, to } => list.segments([(from, to)], stroke),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_line_has_two_sides() {
-        let up = Line {
-            from: Point::new(10.0, 100.0),
-            to: Point::new(10.0, 0.0),
-        };
-        assert!(up.is_left(Point::new(0.0, 50.0)));
-        assert!(!up.is_left(Point::new(20.0, 500.0)));
-        let short = Line {
-            to: Point::new(10.0, 95.0),
-            ..up
-        };
-        assert!(short.is_short() && !up.is_short());
     }
 }

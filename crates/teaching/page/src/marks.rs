@@ -1,0 +1,4 @@
+//! The marks that stand for commands on the timeline.
+
+pub mod label;
+pub mod layout;

@@ -1,0 +1,66 @@
+//! A metric's name as people read it.
+
+use faultline_systems::MetricSpec;
+use faultline_view::paint::node_name;
+
+/// A name in words, without its unit: `latency p50` for `latency_ms_p50`.
+pub fn without_unit(name: &str, unit: &str) -> String {
+    let unit = if unit == "%" { "percent" } else { unit };
+    let words = name.replace(&format!("_{unit}_"), "_");
+    let whole = words.strip_suffix(&format!("_{unit}"));
+    whole.unwrap_or(&words).replace(['_', '.'], " ")
+}
+
+/// A metric's name as people read it: `keys of each node` for `node.<name>.keys`.
+pub fn plain(spec: &MetricSpec) -> String {
+    let words = |part| without_unit(part, spec.unit);
+    match spec.name.split_once(".<").zip(spec.name.split_once(">.")) {
+        Some(((whose, _), (_, what))) => format!("{} of each {}", words(what), words(whose)),
+        None => words(spec.name),
+    }
+}
+
+/// A metric's name with its unit.
+pub fn titled(spec: &MetricSpec) -> String {
+    match spec.unit {
+        "" => plain(spec),
+        unit => format!("{} ({unit})", plain(spec)),
+    }
+}
+
+/// What a metric is of where there is one for each: "Node A" for `node.A.keys`.
+pub fn place_of(spec: &MetricSpec, name: &str) -> Option<String> {
+    let mut parts = spec.name.split('.').zip(name.split('.'));
+    let found = parts.find(|(form, _)| form.starts_with('<'));
+    found.map(|(_, place)| node_name(place))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn metrics_have_plain_names() {
+        let spec = |name, unit| MetricSpec {
+            name,
+            unit,
+            help: "",
+        };
+        for (spec, name) in [
+            (spec("spread_ms", "ms"), "spread (ms)"),
+            (spec("latency_ms_p50", "ms"), "latency p50 (ms)"),
+            (spec("moved_percent", "%"), "moved (%)"),
+            (spec("node.<name>.keys", ""), "keys of each node"),
+            (
+                spec("client.<name>.wait_ms", "ms"),
+                "wait of each client (ms)",
+            ),
+            (spec("runtime", "s"), "runtime (s)"),
+        ] {
+            assert_eq!(titled(&spec), name);
+        }
+        let keys = spec("node.<name>.keys", "");
+        assert_eq!(place_of(&keys, "node.A.keys").as_deref(), Some("Node A"));
+        assert_eq!(place_of(&spec("keys", ""), "keys"), None);
+    }
+}

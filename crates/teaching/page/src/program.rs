@@ -1,0 +1,5 @@
+//! What the editor knows about the learner's program.
+
+pub mod luck;
+pub mod origin;
+pub mod unrun;

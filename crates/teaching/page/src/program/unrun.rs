@@ -1,0 +1,36 @@
+//! A note of edits that have not been run, which gives them back only to the same step and program.
+
+/// The length keeps a program from matching one that merely begins with it.
+fn heading(step: usize, running: &str) -> String {
+    format!("{step} {}\n{running}", running.len())
+}
+
+/// What there is to remember about an editor's text, if anything.
+pub fn note(step: usize, running: &str, text: &str) -> Option<String> {
+    (text != running && !text.trim().is_empty()).then(|| heading(step, running) + text)
+}
+
+/// The editor's text in a note, if the note was made at this step, beside this program.
+pub fn text_in<'a>(note: &'a str, step: usize, running: &str) -> Option<&'a str> {
+    note.strip_prefix(&heading(step, running))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn edits_return_only_to_their_own_step_and_program() {
+        let kept = note(3, "a = 12", "a = 13").unwrap();
+        assert_eq!(text_in(&kept, 3, "a = 12"), Some("a = 13"));
+        assert_eq!(text_in(&kept, 4, "a = 12"), None);
+        assert_eq!(text_in(&kept, 3, "b = 12"), None);
+        assert_eq!(text_in(&kept, 3, "a = 1"), None);
+    }
+
+    #[test]
+    fn an_unchanged_or_emptied_editor_leaves_no_note() {
+        assert_eq!(note(3, "a = 12", "a = 12"), None);
+        assert_eq!(note(3, "a = 12", " \n"), None);
+    }
+}

@@ -1,0 +1,41 @@
+//! The steps by which a hand or a key moves something in the diagram.
+
+/// Steps of a hand and of a key, as parts of what is to be seen.
+const HAND_STEPS: u64 = 400;
+const KEY_STEPS: u64 = 40;
+
+/// What times set by hand are multiples of, in a window of this length.
+pub fn of_hand(window_ns: u64) -> u64 {
+    nice(window_ns / HAND_STEPS)
+}
+
+/// What one press of a key moves something by, in a window of this length.
+pub fn of_key(window_ns: u64) -> u64 {
+    nice(window_ns / KEY_STEPS)
+}
+
+/// The largest of 1, 2, 5, 10, 20, 50 ... that is no more than that.
+fn nice(length: u64) -> u64 {
+    let mut decade = 1u64;
+    while length / decade >= 10 {
+        decade *= 10;
+    }
+    let factor = match length / decade {
+        5.. => 5,
+        2.. => 2,
+        _ => 1,
+    };
+    decade * factor
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn steps_are_round() {
+        let steps = [0, 1, 4, 5, 19, 20, 999, 5_625_000].map(nice);
+        assert_eq!(steps, [1, 1, 2, 5, 10, 20, 500, 5_000_000]);
+        assert_eq!(nice(u64::MAX), 10_000_000_000_000_000_000);
+    }
+}

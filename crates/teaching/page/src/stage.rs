@@ -1,0 +1,4 @@
+//! What the reader's hand adds to the stage.
+
+pub mod cut;
+pub mod overlay;

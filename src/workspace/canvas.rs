@@ -1,5 +1,7 @@
 //! Paints a display list on a canvas by direct 2d calls, at the density of the screen.
 
+mod series;
+
 use std::cell::Cell;
 use std::f32::consts::PI;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -256,8 +258,14 @@ impl Canvas {
     }
 
     fn shapes(&self, list: &DisplayList, theme: &Theme) {
-        for shape in list.shapes() {
-            self.shape(list, theme, shape);
+        let (shapes, mut next) = (list.shapes(), 0);
+        while let Some(shape) = shapes.get(next) {
+            let series = (next..).take_while(|index| list.is_series(*index)).count();
+            match series {
+                0 => self.shape(list, theme, shape),
+                _ => self.series(list, theme, &shapes[next..next + series]),
+            }
+            next += series.max(1);
         }
     }
 
@@ -311,18 +319,23 @@ impl Canvas {
         let context = &self.context;
         self.stroke_with(theme.graphic(stroke.paint.tone), stroke.paint.opacity);
         context.set_line_width(f64::from(stroke.width));
+        self.dashed(stroke, 1.0, || context.stroke());
+    }
+
+    /// Draws with a stroke's dashes, on a context that has so many units to one of the picture.
+    fn dashed(&self, stroke: Stroke, units: f32, draw: impl FnOnce()) {
+        let context = &self.context;
         let pattern = stroke.dash.pattern();
         if pattern.is_empty() {
-            context.stroke();
-            return;
+            return draw();
         }
-        let unit = f64::from(stroke.width.max(1.0));
+        let unit = f64::from(stroke.width.max(1.0) * units);
         let lengths: js_sys::Array = pattern
             .iter()
             .map(|length| JsValue::from_f64(f64::from(*length) * unit))
             .collect();
         let _ = context.set_line_dash(&lengths);
-        context.stroke();
+        draw();
         let _ = context.set_line_dash(&js_sys::Array::new());
     }
 

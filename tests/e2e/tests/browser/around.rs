@@ -4,28 +4,35 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::visit;
+use faultline_e2e::{Page, visit};
 
 use super::support::clock;
 use super::support::lesson::{self, SHARDING, door};
 use super::support::site::Copy;
 
+/// They share a copy of the site, which takes seconds to make.
+#[tokio::test]
+async fn the_page_copes_with_a_sandbox_and_with_a_new_release() -> Result<()> {
+    let site = Copy::new("around")?;
+    fs::write(site.folder().join("host.html"), HOST)?;
+    visit("around", site.visit(), async |page| {
+        (a_frame_that_runs_no_programs_says_so(page).await).context("in a sandbox")?;
+        (a_new_release_begins_again_with_the_run(page, &site).await).context("after a release")
+    })
+    .await
+}
+
 /// A page that shows a lesson on a program, and lets it do little.
 const HOST: &str = "<!doctype html><html lang=en><title>A host</title><link rel=icon href=data:,>
     <iframe title=Lesson sandbox=allow-scripts src=index.html#/13-hash width=1000 height=700></iframe>";
 
-#[tokio::test]
-async fn a_frame_that_runs_no_programs_says_so() -> Result<()> {
-    let site = Copy::new("sandboxed")?;
-    fs::write(site.folder().join("host.html"), HOST)?;
-    visit("sandboxed", site.visit(), async |page| {
-        page.open("host.html").await?;
-        page.client.enter_frame(0).await?;
-        page.wait_for_text("#refused", "in its own window").await?;
-        page.client.enter_parent_frame().await?;
-        Ok(())
-    })
-    .await
+async fn a_frame_that_runs_no_programs_says_so(page: &Page) -> Result<()> {
+    page.open("host.html").await?;
+    page.client.enter_frame(0).await?;
+    page.wait_for_text("#refused", "in its own window").await?;
+    page.client.enter_parent_frame().await?;
+    // The release ends by discarding what the console says.
+    page.assert_clean().await
 }
 
 /// Notes that the page has read the site's start page, which it does to look for a newer version.
@@ -47,36 +54,31 @@ fn set_version(folder: &Path, version: &str) -> Result<()> {
     Ok(fs::write(start, meta)?)
 }
 
-#[tokio::test]
-async fn after_a_new_release_the_page_begins_again_with_its_run() -> Result<()> {
-    let site = Copy::new("released")?;
+async fn a_new_release_begins_again_with_the_run(page: &Page, site: &Copy) -> Result<()> {
     set_version(site.folder(), "old")?;
-    visit("released", site.visit(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        lesson::seek(page, 1_050).await?;
-        let before = lesson::time(page).await?;
-        lesson::address(page).await?;
-        page.run("window.old = true;").await?;
-        site.remove_asset("code/editor.js")?;
-        set_version(site.folder(), "new")?;
-        door(page, "#door-code").await?;
-        page.until("!window.old").await?;
-        lesson::shown(page).await?;
-        let after = lesson::time(page).await?;
-        ensure!(after == before, "it was {before}, now it is {after}");
-        // The file is gone for good here: that is said, and the page does not begin again for ever.
-        page.run(WATCH_VERSION_CHECK).await?;
-        page.run("window.old = true;").await?;
-        door(page, "#door-code").await?;
-        page.wait_for("#code-text").await?;
-        page.until("window.hasCheckedVersion").await?;
-        clock::after_timers(page, 1_500).await?;
-        ensure!(
-            page.run("return window.old === true;").await? == true,
-            "it begins again for ever"
-        );
-        page.console().await?;
-        Ok(())
-    })
-    .await
+    lesson::open(page, SHARDING).await?;
+    lesson::seek(page, 1_050).await?;
+    let before = lesson::time(page).await?;
+    lesson::address(page).await?;
+    page.run("window.old = true;").await?;
+    site.remove_asset("code/editor.js")?;
+    set_version(site.folder(), "new")?;
+    door(page, "#door-code").await?;
+    page.until("!window.old").await?;
+    lesson::shown(page).await?;
+    let after = lesson::time(page).await?;
+    ensure!(after == before, "it was {before}, now it is {after}");
+    // The file is gone for good here: that is said, and the page does not begin again for ever.
+    page.run(WATCH_VERSION_CHECK).await?;
+    page.run("window.old = true;").await?;
+    door(page, "#door-code").await?;
+    page.wait_for("#code-text").await?;
+    page.until("window.hasCheckedVersion").await?;
+    clock::after_timers(page, 1_500).await?;
+    ensure!(
+        page.run("return window.old === true;").await? == true,
+        "it begins again for ever"
+    );
+    page.console().await?;
+    Ok(())
 }

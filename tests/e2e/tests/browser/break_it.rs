@@ -1,133 +1,131 @@
 //! Machines, messages and the network are broken by keyboard, by pointer and by command.
 
 use anyhow::{Context as _, Result, ensure};
-use faultline_e2e::{Visit, visit};
+use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, focus, press, tab_to};
 use super::support::lesson::{self, SHARDING, comes_to, door};
 use super::support::stage::{self, MECHANISM as MAP};
 
 #[tokio::test]
-async fn a_machine_is_crashed_by_keyboard_alone() -> Result<()> {
-    visit("break-by-keyboard", Visit::default(), async |page| {
+async fn nodes_messages_and_the_network_are_broken() -> Result<()> {
+    // What scrolls smoothly is not where it is clicked.
+    let still = Visit {
+        still: true,
+        ..Visit::default()
+    };
+    visit("break-it", still, async |page| {
         lesson::open(page, SHARDING).await?;
-        press(page, ['1']).await?;
-        page.wait_for(&format!("{MAP} .target")).await?;
-        tab_to(page, &format!("{MAP} .target")).await?;
-        for _ in 0..5 {
-            if !focus(page).await?.name.contains("Node B") {
-                press(page, [Key::Right.into()]).await?;
-            }
-        }
-        let at = focus(page).await?.name;
-        ensure!(at.contains("Node B"), "the arrow keys go to {at}");
-        press(page, [Key::Enter.into()]).await?;
-        page.wait_for_text("#inspector", "is up").await?;
-        page.assert_accessible().await?;
-
-        let before = lesson::done(page).await?;
-        press(page, [Key::Delete.into()]).await?;
-        page.wait_for_text("#inspector", "is down").await?;
-        comes_to(page, &format!("{before}; crash B")).await?;
-        press(page, [Key::Escape.into()]).await?;
-        let open = "return document.querySelector('#inspector .fault-buttons') !== null;";
-        ensure!(page.run(open).await? == false, "Escape closes nothing");
-        Ok(())
+        (crash_by_keyboard_alone(page).await).context("crashing a node")?;
+        (commands_do_what_their_fields_show(page).await).context("giving commands")?;
+        (lose_and_delay_a_message(page).await).context("breaking a message")?;
+        (draw_a_partition(page).await).context("drawing a partition")
     })
     .await
 }
 
-#[tokio::test]
-async fn a_message_is_lost_and_delayed_by_clicking_it() -> Result<()> {
-    visit("break-message", Visit::default(), async |page| {
-        lesson::open(page, "#/09-bully").await?;
-        door(page, "#door-break").await?;
-        page.wait_for(&format!("{MAP} .target")).await?;
-        // A message is named by its sender and a number.
-        let message = format!("{MAP} .target[data-target*='.']");
-        let flies = format!("return document.querySelector({message:?})?.dataset.target ?? null;");
-        let mut id = page.run(&flies).await?;
-        for _ in 0..200 {
-            if !id.is_null() {
-                break;
-            }
-            page.click("#press-forward").await?;
-            id = page.run(&flies).await?;
+async fn crash_by_keyboard_alone(page: &Page) -> Result<()> {
+    press(page, ['1']).await?;
+    page.wait_for(&format!("{MAP} .target")).await?;
+    tab_to(page, &format!("{MAP} .target")).await?;
+    for _ in 0..5 {
+        if focus(page).await?.name.contains("Node B") {
+            break;
         }
-        let id = id.as_str().context("no message is on its way")?.to_owned();
-        page.click(&message).await?;
-        page.wait_for_text("#inspector", &id).await?;
-        page.wait_for_text("#inspector", "arrives").await?;
-        page.assert_accessible().await?;
+        press(page, [Key::Right.into()]).await?;
+    }
+    let at = focus(page).await?.name;
+    ensure!(at.contains("Node B"), "the arrow keys go to {at}");
+    press(page, [Key::Enter.into()]).await?;
+    page.wait_for_text("#inspector", "is up").await?;
+    page.assert_accessible().await?;
 
-        page.click("[data-item=Inspect]").await?;
-        page.click("[data-fault='Drop']").await?;
-        page.wait_for_text("#inspector", "lost").await?;
-        let after = lesson::done(page).await?;
-        ensure!(after.contains(&format!("drop {id}")), "{after}");
-        // What is lost cannot be lost again: the button is still there, and says so.
-        page.click("[data-fault='Drop']").await?;
-        page.wait_for_text("#refused", "The message is already lost.")
-            .await?;
-
-        page.run("document.activeElement.blur()").await?;
-        press(page, ['z']).await?;
-        page.wait_for_text("#inspector", "arrives").await?;
-        page.click("[data-fault='Delay']").await?;
-        let after = lesson::done(page).await?;
-        ensure!(after.contains(&format!("delay {id} ")), "{after}");
-        Ok(())
-    })
-    .await
+    let before = lesson::done(page).await?;
+    press(page, [Key::Delete.into()]).await?;
+    page.wait_for_text("#inspector", "is down").await?;
+    comes_to(page, &format!("{before}; crash B")).await?;
+    press(page, [Key::Escape.into()]).await?;
+    let open = "return document.querySelector('#inspector .fault-buttons') !== null;";
+    ensure!(page.run(open).await? == false, "Escape closes nothing");
+    Ok(())
 }
 
-#[tokio::test]
-async fn a_partition_is_drawn() -> Result<()> {
-    visit("break-network", Visit::default(), async |page| {
-        lesson::open(page, "#/16-election").await?;
-        door(page, "#door-break").await?;
-        page.click("#more-faults summary").await?;
-        page.click(".network .btn").await?;
-        page.wait_for_text("#drawer", "Draw a line").await?;
-        page.assert_accessible().await?;
-        stage::cut(page, 0.45).await?;
-        page.wait_for(".mark[aria-label^=partition]").await?;
-        let cut = lesson::done(page).await?;
-        ensure!(cut.contains("partition "), "{cut}");
-        Ok(())
-    })
-    .await
+async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
+    door(page, "#door-break").await?;
+    page.click("#more-faults summary").await?;
+    let before = lesson::done(page).await?;
+    for (usage, word) in [("remove <node>", "remove"), ("crash <node>", "crash")] {
+        let form = format!("[data-command='{usage}']");
+        let script = format!("return document.querySelector(\"{form} select\").value;");
+        let shown = page.run(&script).await?;
+        page.click(&format!("{form} button")).await?;
+        let wanted = format!("{before}; {word} {}", shown.as_str().unwrap_or_default());
+        comes_to(page, &wanted).await?;
+        page.click(".done li:last-child .undo").await?;
+        comes_to(page, &before).await?;
+    }
+
+    // Typed and sent by Enter; hostile text is text.
+    let key = page.wait_for("[data-command='lookup <key>'] input").await?;
+    key.send_keys("<b>x</b>\n").await?;
+    comes_to(page, &format!("{before}; lookup <b>x</b>")).await?;
+
+    // Refused in words, and nothing is placed.
+    key.clear().await?;
+    page.click("[data-command='lookup <key>'] button").await?;
+    let refused = page.text("#refused").await?;
+    ensure!(refused.contains("lookup"), "it is refused with {refused:?}");
+    comes_to(page, &format!("{before}; lookup <b>x</b>")).await
 }
 
-#[tokio::test]
-async fn a_command_does_what_its_fields_show() -> Result<()> {
-    visit("break-commands", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        door(page, "#door-break").await?;
-        page.click("#more-faults summary").await?;
-        let before = lesson::done(page).await?;
-        for (usage, word) in [("remove <node>", "remove"), ("crash <node>", "crash")] {
-            let form = format!("[data-command='{usage}']");
-            let script = format!("return document.querySelector(\"{form} select\").value;");
-            let shown = page.run(&script).await?;
-            page.click(&format!("{form} button")).await?;
-            let wanted = format!("{before}; {word} {}", shown.as_str().unwrap_or_default());
-            comes_to(page, &wanted).await?;
-            page.click(".done li:last-child .undo").await?;
-            comes_to(page, &before).await?;
+async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/09-bully").await?;
+    door(page, "#door-break").await?;
+    page.wait_for(&format!("{MAP} .target")).await?;
+    // A message is named by its sender and a number.
+    let message = format!("{MAP} .target[data-target*='.']");
+    let flies = format!("return document.querySelector({message:?})?.dataset.target ?? null;");
+    let mut id = page.run(&flies).await?;
+    for _ in 0..200 {
+        if !id.is_null() {
+            break;
         }
+        page.click("#press-forward").await?;
+        id = page.run(&flies).await?;
+    }
+    let id = id.as_str().context("no message is on its way")?.to_owned();
+    page.click(&message).await?;
+    page.wait_for_text("#inspector", &id).await?;
+    page.wait_for_text("#inspector", "arrives").await?;
+    page.assert_accessible().await?;
 
-        // Typed and sent by Enter; hostile text is text.
-        let key = page.wait_for("[data-command='lookup <key>'] input").await?;
-        key.send_keys("<b>x</b>\n").await?;
-        comes_to(page, &format!("{before}; lookup <b>x</b>")).await?;
+    page.click("[data-item=Inspect]").await?;
+    page.click("[data-fault='Drop']").await?;
+    page.wait_for_text("#inspector", "lost").await?;
+    let after = lesson::done(page).await?;
+    ensure!(after.contains(&format!("drop {id}")), "{after}");
+    // What is lost cannot be lost again: the button is still there, and says so.
+    page.click("[data-fault='Drop']").await?;
+    page.wait_for_text("#refused", "The message is already lost.")
+        .await?;
 
-        // Refused in words, and nothing is placed.
-        key.clear().await?;
-        page.click("[data-command='lookup <key>'] button").await?;
-        let refused = page.text("#refused").await?;
-        ensure!(refused.contains("lookup"), "it is refused with {refused:?}");
-        comes_to(page, &format!("{before}; lookup <b>x</b>")).await
-    })
-    .await
+    page.run("document.activeElement.blur()").await?;
+    press(page, ['z']).await?;
+    page.wait_for_text("#inspector", "arrives").await?;
+    page.click("[data-fault='Delay']").await?;
+    let after = lesson::done(page).await?;
+    ensure!(after.contains(&format!("delay {id} ")), "{after}");
+    Ok(())
+}
+
+async fn draw_a_partition(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/16-election").await?;
+    door(page, "#door-break").await?;
+    page.click("#more-faults summary").await?;
+    page.click(".network .btn").await?;
+    page.wait_for_text("#drawer", "Draw a line").await?;
+    page.assert_accessible().await?;
+    stage::cut(page, 0.45).await?;
+    page.wait_for(".mark[aria-label^='partition ']").await?;
+    Ok(())
 }

@@ -10,7 +10,9 @@ use super::support::course::{self, COURSE};
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING};
 
-const PHONES: [(u32, u32); 2] = [(390, 750), (360, 640)];
+const LAPTOP: (u32, u32) = (1366, 680);
+const PHONE: (u32, u32) = (390, 750);
+const SMALL_PHONE: (u32, u32) = (360, 640);
 
 fn newcomer(size: (u32, u32)) -> Visit {
     Visit {
@@ -21,6 +23,17 @@ fn newcomer(size: (u32, u32)) -> Visit {
     }
 }
 
+#[tokio::test]
+async fn a_newcomer_sees_only_the_controls_that_a_step_needs() -> Result<()> {
+    visit("calm", newcomer(LAPTOP), async |page| {
+        lesson::open(page, SHARDING).await?;
+        (the_tools_wait_behind_one_button_that_remembers(page).await).context("the tools")?;
+        (a_decision_shows_its_answers_but_no_idle_button(page).await).context("a decision")?;
+        (a_goal_shows_its_checklist_and_its_moves(page).await).context("a goal on a phone")
+    })
+    .await
+}
+
 /// The ids of the controls in sight, apart from those in the picture and on the timeline.
 async fn controls(page: &Page) -> Result<Vec<String>> {
     let script = "return [...document.querySelectorAll('#app :is(a, button, select, summary)[id]')]
@@ -29,77 +42,87 @@ async fn controls(page: &Page) -> Result<Vec<String>> {
     serde_json::from_value(page.run(script).await?).context("a list of ids")
 }
 
-#[tokio::test]
-async fn the_tools_wait_behind_one_button_that_remembers() -> Result<()> {
-    visit("calm-tools", newcomer((1366, 680)), async |page| {
-        lesson::open(page, SHARDING).await?;
-        assert_eq!(
-            controls(page).await?.join(" "),
-            "title article more-toggle go jump press-play tools"
-        );
-        assert_sound(page, "body", false, "without the tools").await?;
-        page.assert_accessible().await?;
+async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<()> {
+    assert_eq!(
+        controls(page).await?.join(" "),
+        "title article more-toggle go jump press-play tools"
+    );
+    assert_sound(page, "body", false, "without the tools").await?;
+    page.assert_accessible().await?;
 
-        page.click("#more-toggle").await?;
-        let menu = controls(page).await?.join(" ");
-        let moved = "more-undo more-compare more-words more-help";
-        ensure!(
-            menu.contains(moved) && menu.contains("more-playground"),
-            "{menu}"
-        );
-        page.click("#more-toggle").await?;
+    page.click("#more-toggle").await?;
+    let menu = controls(page).await?.join(" ");
+    let moved = "more-undo more-compare more-words more-help";
+    ensure!(
+        menu.contains(moved) && menu.contains("more-playground"),
+        "{menu}"
+    );
+    page.click("#more-toggle").await?;
 
-        page.click("#tools").await?;
-        page.wait_for("#tools[aria-expanded=true]:focus").await?;
-        lesson::open(page, "#/10-breaker").await?;
-        page.click("#door-change").await?;
-        page.wait_for("#drawer").await?;
-        page.click("#tools").await?;
-        page.wait_for("[data-tools-hidden]:not(:has(#drawer))")
-            .await?;
-        Ok(())
-    })
-    .await
-}
-
-async fn fit_faults(page: &Page) -> Result<Vec<String>> {
-    lesson::frames(page).await?;
-    let script = format!("{} return fitFaults();", include_str!("support/fit.js"));
-    serde_json::from_value(page.run(&script).await?).context("a list of faults")
-}
-
-async fn use_fingers(page: &Page) -> Result<()> {
-    let touch = json!({ "enabled": true });
-    page.devtools("Emulation.setTouchEmulationEnabled", touch)
+    page.click("#tools").await?;
+    page.wait_for("#tools[aria-expanded=true]:focus").await?;
+    // Each lesson reads the choice from the storage.
+    lesson::follow(page, "#/10-breaker").await?;
+    page.click("#door-change").await?;
+    page.wait_for("#drawer").await?;
+    page.click("#tools").await?;
+    page.wait_for("[data-tools-hidden]:not(:has(#drawer))")
         .await?;
     Ok(())
 }
 
-/// Unlike [`lesson::follow`], it does not wait for a painted stage, which a post-mortem lacks.
-async fn open_step(page: &Page, address: &str) -> Result<()> {
-    let leave =
-        format!("window.oldStage = document.getElementById('stage'); location.hash = {address:?};");
-    page.run(&leave).await?;
-    page.until("!window.oldStage.isConnected").await?;
-    page.wait_for("#app:has(#stage):not(:has([aria-busy], #waiting))")
+/// A condition that holds once nothing covers or clips the middle of an element.
+fn is_in_sight(selector: &str) -> String {
+    format!(
+        "[document.querySelector({selector:?})].every((one) => {{
+            const box = one?.getBoundingClientRect();
+            return one?.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
+        }})"
+    )
+}
+
+async fn a_decision_shows_its_answers_but_no_idle_button(page: &Page) -> Result<()> {
+    open_step(page, "#/03-balancing?step=overloaded").await?;
+    page.until(&is_in_sight(".offer")).await?;
+    page.until(&format!("!{}", is_in_sight("#go"))).await
+}
+
+async fn a_goal_shows_its_checklist_and_its_moves(page: &Page) -> Result<()> {
+    page.resize(PHONE.0, PHONE.1).await?;
+    lesson::follow(page, "#/17-agreement?step=three").await?;
+    page.until(&is_in_sight("#checklist li:last-child")).await?;
+    let wrapping = "return getComputedStyle(document.querySelector('#say mark')).whiteSpace;";
+    assert_eq!(page.run(wrapping).await?, "nowrap");
+    page.run("document.querySelector('#all-moves summary').click();")
         .await?;
-    lesson::rest(page).await
+    page.until(&is_in_sight("#all-moves button")).await
 }
 
 /// The three lessons have every kind of step between them; a full sweep takes all the others too.
 #[tokio::test]
 async fn every_step_fits_a_phone() -> Result<()> {
-    visit("calm-phone", newcomer(PHONES[0]), async |page| {
-        use_fingers(page).await?;
+    visit("calm-phone", newcomer(SMALL_PHONE), async |page| {
+        let touch = json!({ "enabled": true });
+        page.devtools("Emulation.setTouchEmulationEnabled", touch)
+            .await?;
         lesson::open(page, SHARDING).await?;
+        assert_sound(page, "body", true, "on a small phone").await?;
+        page.assert_accessible().await?;
+        (a_step_that_does_not_fit_is_noticed(page).await).context("testing the check")?;
+
+        // Each step opens on the phone on which the last one ended, which saves a resize.
+        let (mut phone, mut other) = (SMALL_PHONE, PHONE);
         let mut misfits = BTreeSet::new();
         for address in course::changed_and(&["10-breaker", "13-hash", "91-table-errors"]) {
             for step in &COURSE.lesson(&address[2..]).context("a lesson")?.steps {
                 let address = format!("{address}?step={}", step.id);
                 open_step(page, &address).await?;
-                for (width, height) in PHONES {
-                    page.resize(width, height).await?;
-                    for fault in fit_faults(page).await? {
+                let first = (phone.0, fit_faults(page).await?);
+                (phone, other) = (other, phone);
+                page.resize(phone.0, phone.1).await?;
+                lesson::frames(page).await?;
+                for (width, faults) in [first, (phone.0, fit_faults(page).await?)] {
+                    for fault in faults {
                         // A full sweep takes many minutes, so each fault is shown at once.
                         eprintln!("{address} at {width} px: {fault}");
                         misfits.insert(address.clone());
@@ -113,58 +136,39 @@ async fn every_step_fits_a_phone() -> Result<()> {
     .await
 }
 
-#[tokio::test]
-async fn a_step_that_does_not_fit_is_noticed() -> Result<()> {
-    visit("calm-broken", newcomer(PHONES[1]), async |page| {
-        use_fingers(page).await?;
-        lesson::open(page, SHARDING).await?;
-        assert_sound(page, "body", true, "on a small phone").await?;
-        page.assert_accessible().await?;
-        for (style, expected) in [
-            ("margin-top: 200px", "the main button is cut off"),
-            (
-                "position: fixed; inset: 80px 0 auto; height: 200px",
-                "the picture is covered",
-            ),
-        ] {
-            page.run(&format!(
-                "document.querySelector('.go').style.cssText = {style:?};"
-            ))
-            .await?;
-            let faults = fit_faults(page).await?.join("\n");
-            ensure!(faults.contains(expected), "{style}: {faults}");
-        }
-        Ok(())
-    })
-    .await
+async fn fit_faults(page: &Page) -> Result<Vec<String>> {
+    let script = format!("{} return fitFaults();", include_str!("support/fit.js"));
+    serde_json::from_value(page.run(&script).await?).context("a list of faults")
 }
 
-/// A condition that holds once nothing covers or clips the middle of an element.
-fn is_in_sight(selector: &str) -> String {
-    format!(
-        "[document.querySelector({selector:?})].every((one) => {{
-            const box = one?.getBoundingClientRect();
-            return one?.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
-        }})"
+/// Unlike [`lesson::follow`], it does not wait for a painted stage, which a post-mortem lacks.
+async fn open_step(page: &Page, address: &str) -> Result<()> {
+    let leave =
+        format!("window.oldStage = document.getElementById('stage'); location.hash = {address:?};");
+    page.run(&leave).await?;
+    page.until(
+        "!window.oldStage.isConnected
+        && document.querySelector('#app:has(#stage):not(:has([aria-busy], #waiting))')",
     )
+    .await?;
+    lesson::rest(page).await
 }
 
-#[tokio::test]
-async fn a_goal_shows_its_checklist_and_its_moves_but_no_idle_button() -> Result<()> {
-    visit("calm-goal", newcomer(PHONES[0]), async |page| {
-        lesson::open(page, "#/17-agreement?step=three").await?;
-        page.until(&is_in_sight("#checklist li:last-child")).await?;
-        let wrapping = "return getComputedStyle(document.querySelector('#say mark')).whiteSpace;";
-        assert_eq!(page.run(wrapping).await?, "nowrap");
-        page.run("document.querySelector('#all-moves summary').click();")
-            .await?;
-        page.until(&is_in_sight("#all-moves button")).await?;
-
-        page.resize(1366, 680).await?;
-        open_step(page, "#/03-balancing?step=overloaded").await?;
-        page.until(&is_in_sight(".offer")).await?;
-        page.until(&format!("!{}", is_in_sight("#go"))).await?;
-        Ok(())
-    })
-    .await
+async fn a_step_that_does_not_fit_is_noticed(page: &Page) -> Result<()> {
+    for (style, expected) in [
+        ("margin-top: 200px", "the main button is cut off"),
+        (
+            "position: fixed; inset: 80px 0 auto; height: 200px",
+            "the picture is covered",
+        ),
+    ] {
+        page.run(&format!(
+            "document.querySelector('.go').style.cssText = {style:?};"
+        ))
+        .await?;
+        lesson::frames(page).await?;
+        let faults = fit_faults(page).await?.join("\n");
+        ensure!(faults.contains(expected), "{style}: {faults}");
+    }
+    Ok(())
 }

@@ -9,14 +9,28 @@ use super::support::keyboard::{Key, press, tab_to};
 use super::support::lesson::{self, SHARDING, door};
 use super::support::{pixels, saved};
 
-/// A run with something in it, at its end, with its charts open.
-async fn open(page: &Page) -> Result<()> {
-    saved::catch(page).await?;
-    lesson::open(page, SHARDING).await?;
-    lesson::seek_to_end(page).await?;
-    door(page, "#tab-charts").await?;
-    page.wait_for("#chart-metric").await?;
-    measured(page).await
+#[tokio::test]
+async fn a_run_is_charted_as_the_command_line_measures_it() -> Result<()> {
+    // What scrolls smoothly is not where it is clicked.
+    let still = Visit {
+        still: true,
+        ..Visit::default()
+    };
+    visit("charts", still, async |page| {
+        saved::catch(page).await?;
+        lesson::open(page, SHARDING).await?;
+        lesson::seek_to_end(page).await?;
+        door(page, "#tab-charts").await?;
+        page.wait_for("#chart-metric").await?;
+        measured(page).await?;
+        (the_table_is_the_file_is_the_command_line(page).await).context("the table")?;
+        (a_change_is_measured_from_there_on(page).await).context("a change")?;
+        (the_chart_is_read_by_keyboard_and_leads_into_the_run(page).await).context("the chart")?;
+        page.run("document.activeElement.blur()").await?;
+        lesson::seek_to_end(page).await?;
+        (many(page, "move_ms", async |_| Ok(())).await).context("many runs")
+    })
+    .await
 }
 
 /// Waits until everything is measured.
@@ -53,111 +67,99 @@ fn cells(line: &str) -> Vec<&str> {
     line.split(',').collect()
 }
 
-#[tokio::test]
-async fn the_table_is_the_file_is_the_command_line() -> Result<()> {
-    visit("charts", Visit::default(), async |page| {
-        open(page).await?;
-        eventually(async || {
-            ensure!(pixels::painted(page, ".plot canvas").await?, "no chart");
-            Ok(())
-        })
-        .await?;
-        page.assert_accessible().await?;
-        choose(page, "keys_misplaced").await?;
-        page.click("#as-table").await?;
-        page.wait_for("#chart-table").await?;
-        page.assert_accessible().await?;
-
-        let (name, file) = saved::by(page, "#chart-csv").await?;
-        ensure!(name == "faultline-sharding-seed42-over-time.csv", "{name}");
-        let lines: Vec<Vec<&str>> = file.lines().map(cells).collect();
-        let column = lines[0].iter().position(|head| *head == "keys_misplaced");
-        let column = column.context("no such column")?;
-        // The file has a row for every pane, the table a column.
-        let panes = table(page).await?[0].len() - 1;
-        ensure!(panes == 2, "{panes} panes");
-        let from_file: Vec<Vec<String>> = lines[1..]
-            .chunks(panes)
-            .map(|rows| {
-                let millis: f64 = rows[0][0].parse().unwrap_or(-1.0);
-                let seconds = [(millis / 1e3).to_string()];
-                let numbers = rows.iter().map(|row| row[column].to_owned());
-                seconds.into_iter().chain(numbers).collect()
-            })
-            .collect();
-        let shown = eventually(async || {
-            let shown = table(page).await?;
-            ensure!(
-                shown[1..] == from_file,
-                "shown {shown:?}\nfile {from_file:?}"
-            );
-            Ok(shown)
-        })
-        .await?;
-        let moves = shown[1..].iter().any(|row| row[1] != shown[1][1]);
-        ensure!(moves && shown.len() > 100, "there is nothing to see");
-
-        let every = format!("{}ms", lines[3][0]);
-        let link = link(page).await?;
-        let native = faultline(&["replay", &link, "--format", "csv", "--every", &every])?;
-        ensure!(
-            native == file,
-            "the command line has another file, every {every}"
-        );
+async fn the_table_is_the_file_is_the_command_line(page: &Page) -> Result<()> {
+    eventually(async || {
+        ensure!(pixels::painted(page, ".plot canvas").await?, "no chart");
         Ok(())
     })
-    .await
+    .await?;
+    page.assert_accessible().await?;
+    choose(page, "keys_misplaced").await?;
+    page.click("#as-table").await?;
+    page.wait_for("#chart-table").await?;
+    page.assert_accessible().await?;
+
+    let (name, file) = saved::by(page, "#chart-csv").await?;
+    ensure!(name == "faultline-sharding-seed42-over-time.csv", "{name}");
+    let lines: Vec<Vec<&str>> = file.lines().map(cells).collect();
+    let column = lines[0].iter().position(|head| *head == "keys_misplaced");
+    let column = column.context("no such column")?;
+    // The file has a row for every pane, the table a column.
+    let panes = table(page).await?[0].len() - 1;
+    ensure!(panes == 2, "{panes} panes");
+    let from_file: Vec<Vec<String>> = lines[1..]
+        .chunks(panes)
+        .map(|rows| {
+            let millis: f64 = rows[0][0].parse().unwrap_or(-1.0);
+            let seconds = [(millis / 1e3).to_string()];
+            let numbers = rows.iter().map(|row| row[column].to_owned());
+            seconds.into_iter().chain(numbers).collect()
+        })
+        .collect();
+    let shown = eventually(async || {
+        let shown = table(page).await?;
+        ensure!(
+            shown[1..] == from_file,
+            "shown {shown:?}\nfile {from_file:?}"
+        );
+        Ok(shown)
+    })
+    .await?;
+    let moves = shown[1..].iter().any(|row| row[1] != shown[1][1]);
+    ensure!(moves && shown.len() > 100, "there is nothing to see");
+
+    let every = format!("{}ms", lines[3][0]);
+    let link = link(page).await?;
+    let native = faultline(&["replay", &link, "--format", "csv", "--every", &every])?;
+    ensure!(
+        native == file,
+        "the command line has another file, every {every}"
+    );
+    Ok(())
 }
 
-#[tokio::test]
-async fn a_chart_is_read_by_keyboard_and_leads_into_the_run() -> Result<()> {
-    visit("charts-keyboard", Visit::default(), async |page| {
-        open(page).await?;
-        tab_to(page, "#chart").await?;
-        press(
-            page,
-            [Key::Home.into(), Key::PageUp.into(), Key::Right.into()],
-        )
+/// The table is open. The change is undone in the end.
+async fn a_change_is_measured_from_there_on(page: &Page) -> Result<()> {
+    let (before, commands) = (table(page).await?, lesson::done(page).await?);
+    // Without the node that joins, its keys are where they were.
+    page.click(".mark-group").await?;
+    page.run("document.querySelector(\".mark[aria-label^='add']\").focus()")
         .await?;
-        let value = "return document.getElementById('chart').getAttribute('aria-valuetext');";
-        let read = page.run(value).await?;
-        let read = read.as_str().context("a text")?.to_owned();
-        ensure!(read.contains("Modulo hashing: "), "{read}");
-        let shown = page.text(".plot-reading").await?;
-        let seconds = read.split(' ').next().unwrap_or_default().to_owned();
-        ensure!(
-            shown.starts_with(&format!("{seconds} s")),
-            "{shown} is not {read}"
-        );
-        press(page, [Key::Enter.into()]).await?;
-        let wanted: f64 = seconds.parse().context("seconds")?;
-        page.wait_for_text("[data-time]", &format!("{wanted:.0}"))
-            .await?;
+    press(page, [Key::Delete.into()]).await?;
+    measured(page).await?;
+    eventually(async || {
+        ensure!(table(page).await? != before, "the table stays as it was");
         Ok(())
     })
-    .await
+    .await?;
+    page.click("#undo").await?;
+    lesson::comes_to(page, &commands).await
 }
 
-#[tokio::test]
-async fn a_change_is_measured_from_there_on() -> Result<()> {
-    visit("charts-change", Visit::default(), async |page| {
-        open(page).await?;
-        choose(page, "keys_misplaced").await?;
-        page.click("#as-table").await?;
-        let before = table(page).await?;
-        // Without the node that joins, its keys are where they were.
-        page.click(".mark-group").await?;
-        page.run("document.querySelector(\".mark[aria-label^='add']\").focus()")
-            .await?;
-        press(page, [Key::Delete.into()]).await?;
-        measured(page).await?;
-        eventually(async || {
-            ensure!(table(page).await? != before, "the table stays as it was");
-            Ok(())
-        })
-        .await
-    })
-    .await
+async fn the_chart_is_read_by_keyboard_and_leads_into_the_run(page: &Page) -> Result<()> {
+    page.click("#as-chart").await?;
+    measured(page).await?;
+    tab_to(page, "#chart").await?;
+    press(
+        page,
+        [Key::Home.into(), Key::PageUp.into(), Key::Right.into()],
+    )
+    .await?;
+    let value = "return document.getElementById('chart').getAttribute('aria-valuetext');";
+    let read = page.run(value).await?;
+    let read = read.as_str().context("a text")?.to_owned();
+    ensure!(read.contains("Modulo hashing: "), "{read}");
+    let shown = page.text(".plot-reading").await?;
+    let seconds = read.split(' ').next().unwrap_or_default().to_owned();
+    ensure!(
+        shown.starts_with(&format!("{seconds} s")),
+        "{shown} is not {read}"
+    );
+    press(page, [Key::Enter.into()]).await?;
+    let wanted: f64 = seconds.parse().context("seconds")?;
+    page.wait_for_text("[data-time]", &format!("{wanted:.0}"))
+        .await?;
+    Ok(())
 }
 
 /// Asks for twenty runs of a metric, sees them as the command line has them, and follows the link
@@ -233,13 +235,4 @@ pub(super) async fn many(
         "{seed}"
     );
     Ok(())
-}
-
-#[tokio::test]
-async fn many_runs_come_to_what_the_command_line_comes_to() -> Result<()> {
-    visit("charts-many", Visit::default(), async |page| {
-        open(page).await?;
-        many(page, "move_ms", async |_| Ok(())).await
-    })
-    .await
 }

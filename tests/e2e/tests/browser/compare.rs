@@ -27,46 +27,54 @@ async fn assert_equal(page: &Page, when: &str) -> Result<()> {
 
 #[tokio::test]
 async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Result<()> {
-    let mut there: Option<(String, Moment)> = None;
-    visit("fork-made", Visit::default(), async |page| {
+    // What scrolls smoothly is not where it is clicked.
+    let still = Visit {
+        still: true,
+        ..Visit::default()
+    };
+    visit("compare", still, async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
-        seek(page, 3_000).await?;
-        press(page, ['b']).await?;
-        page.wait_for(".compare").await?;
-        assert_equal(page, "at the fork").await?;
-
-        // What is done goes to the changed one alone, and both go on in time together.
-        door(page, "#door-break").await?;
-        page.click("#more-faults summary").await?;
-        page.click("[data-command='add [node]'] button").await?;
-        page.wait_for(".mark[aria-label^='Changed: add']").await?;
-        door(page, "#tab-figures").await?;
-        page.click("#show-result").await?;
-        seek(page, 9_000).await?;
-        lesson::expect(page, "a", &[("node.D.keys", "251")]).await?;
-        let by = difference(page, "node.D.keys").await?;
-        ensure!(by.starts_with('\u{2212}'), "D has {by} keys");
-        let later = moment(page).await?;
-        ensure!(
-            later.pictures[0] != later.pictures[1],
-            "the pictures are equal"
-        );
-        page.assert_accessible().await?;
-        page.resize(390, 844).await?;
-        assert_sound(page, ".compare", true, "compared on a phone").await?;
-        page.resize(1280, 800).await?;
-
-        there = Some((shared(page).await?, later));
+        let made = (fork_and_change(page).await).context("making a fork")?;
+        let link = shared(page).await?;
         press(page, [Key::Escape.into()]).await?;
-
         page.click("#keep-b").await?;
         page.wait_for("body:not(:has(.compare))").await?;
-        Ok(())
+        (the_link_holds_both_runs(page, &link, &made).await).context("opening its link")
     })
-    .await?;
+    .await
+}
 
-    let (link, made) = there.context("no link")?;
-    let native = replay(&link)?;
+async fn fork_and_change(page: &Page) -> Result<Moment> {
+    seek(page, 3_000).await?;
+    press(page, ['b']).await?;
+    page.wait_for(".compare").await?;
+    assert_equal(page, "at the fork").await?;
+
+    // What is done goes to the changed one alone, and both go on in time together.
+    door(page, "#door-break").await?;
+    page.click("#more-faults summary").await?;
+    page.click("[data-command='add [node]'] button").await?;
+    page.wait_for(".mark[aria-label^='Changed: add']").await?;
+    door(page, "#tab-figures").await?;
+    page.click("#show-result").await?;
+    seek(page, 9_000).await?;
+    lesson::expect(page, "a", &[("node.D.keys", "251")]).await?;
+    let by = difference(page, "node.D.keys").await?;
+    ensure!(by.starts_with('\u{2212}'), "D has {by} keys");
+    let later = moment(page).await?;
+    ensure!(
+        later.pictures[0] != later.pictures[1],
+        "the pictures are equal"
+    );
+    page.assert_accessible().await?;
+    page.resize(390, 844).await?;
+    assert_sound(page, ".compare", true, "compared on a phone").await?;
+    page.resize(1280, 800).await?;
+    Ok(later)
+}
+
+async fn the_link_holds_both_runs(page: &Page, link: &str, made: &Moment) -> Result<()> {
+    let native = replay(link)?;
     ensure!(
         native["fingerprint"] == made.fingerprint.as_str(),
         "the page has {}, the command line {}",
@@ -76,16 +84,15 @@ async fn a_fork_is_compared_in_lock_step_and_its_link_holds_both_runs() -> Resul
     let panes = native["panes"].as_array().context("no panes")?;
     ensure!(panes.len() == 2, "{} panes", panes.len());
 
-    let part = link.split_once('#').context("no fragment")?.1.to_owned();
-    visit("fork-opened", Visit::default(), async |page| {
-        lesson::open_with_figures(page, &format!("#{part}")).await?;
-        page.wait_for(".mark[aria-label^='Changed: add']").await?;
-        let opened = moment(page).await?;
-        ensure!(
-            (&opened.time, &opened.fingerprint) == (&made.time, &made.fingerprint),
-            "made as {made:?}\nopened as {opened:?}"
-        );
-        Ok(())
-    })
-    .await
+    let (_, part) = link.split_once('#').context("no fragment")?;
+    lesson::afresh(page, &format!("#{part}")).await?;
+    page.wait_for(".mark[aria-label^='Changed: add']").await?;
+    door(page, "#tab-figures").await?;
+    page.wait_for("[data-fingerprint='run']").await?;
+    let opened = (lesson::time(page).await?, lesson::fingerprint(page).await?);
+    ensure!(
+        (&opened.0, &opened.1) == (&made.time, &made.fingerprint),
+        "made as {made:?}\nopened as {opened:?}"
+    );
+    Ok(())
 }

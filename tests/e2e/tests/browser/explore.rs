@@ -2,11 +2,11 @@
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_course::{Address, Panes, Run};
-use faultline_e2e::{Visit, visit};
+use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, door};
-use super::support::{goal, stage};
+use super::support::{clock, goal, stage};
 
 /// A run of the quorum lesson in which a search soon finds a stale read.
 pub fn weak_quorums() -> Result<String> {
@@ -30,32 +30,50 @@ async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
         ..Visit::default()
     };
     visit("puzzle", still, async |page| {
+        clock::hurry_frames(page).await?;
         lesson::open(page, "#/06-quorums").await?;
-        door(page, "#door-break").await?;
-        page.click("[data-puzzle] button").await?;
-        goal::ready(page).await?;
-        for (at_ms, key) in [(7_000, Key::Delete.into()), (7_500, 'o')] {
-            lesson::seek(page, at_ms).await?;
-            stage::click(page, "1").await?;
-            press(page, [key]).await?;
-            goal::ready(page).await?;
-        }
-        ensure!(goal::finish(page).await?.starts_with("Solved in 2 moves."));
-        page.assert_accessible().await?;
-        page.click("#go").await?;
-        door(page, "#door-break").await?;
-        let best = page.wait_for("[data-puzzle] a").await?.attr("href").await?;
-
-        page.run("localStorage.clear();").await?;
-        lesson::open(page, &best.context("the best has no link")?).await?;
-        page.wait_for_text("#verdict", "Solved in 2 moves.").await?;
-
-        lesson::follow(page, &weak_quorums()?).await?;
-        door(page, "#door-break").await?;
-        page.click("#explore").await?;
-        page.wait_for_text("#explored", "see the timeline").await?;
-        page.wait_for(".holds .violated").await?;
-        Ok(())
+        (solve_by_hand(page).await).context("by hand")?;
+        (search_while_the_panel_is_closed(page).await).context("by the search")
     })
     .await
+}
+
+async fn solve_by_hand(page: &Page) -> Result<()> {
+    door(page, "#door-break").await?;
+    page.click("[data-puzzle] button").await?;
+    goal::ready(page).await?;
+    for (at_ms, key) in [(7_000, Key::Delete.into()), (7_500, 'o')] {
+        lesson::seek(page, at_ms).await?;
+        stage::click(page, "1").await?;
+        press(page, [key]).await?;
+        goal::ready(page).await?;
+    }
+    ensure!(goal::finish(page).await?.starts_with("Solved in 2 moves."));
+    page.assert_accessible().await?;
+    page.click("#go").await?;
+    door(page, "#door-break").await?;
+    let best = page.wait_for("[data-puzzle] a").await?.attr("href").await?;
+
+    lesson::afresh(page, &best.context("the best has no link")?).await?;
+    page.wait_for_text("#verdict", "Solved in 2 moves.").await?;
+    Ok(())
+}
+
+async fn search_while_the_panel_is_closed(page: &Page) -> Result<()> {
+    lesson::follow(page, &weak_quorums()?).await?;
+    door(page, "#door-break").await?;
+    // The published site loads the panel's contents on demand.
+    page.wait_for("#explore").await?;
+    // The panel opens again when the search ends, so the page itself must see it closed.
+    page.run(
+        "new MutationObserver(() => { window.wasClosed ||= !document.getElementById('drawer'); })
+            .observe(document.body, { subtree: true, childList: true });
+        for (const id of ['explore', 'close-door']) document.getElementById(id).click();",
+    )
+    .await?;
+    page.until("window.wasClosed").await?;
+    page.wait_for("#drawer").await?;
+    page.wait_for_text("#explored", "see the timeline").await?;
+    page.wait_for(".holds .violated").await?;
+    Ok(())
 }

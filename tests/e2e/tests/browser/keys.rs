@@ -1,114 +1,112 @@
 //! The keyboard: every control is reached, hot-keys work, and dialogs give the focus back.
 
-use anyhow::{Result, ensure};
-use faultline_e2e::{Visit, visit};
+use anyhow::{Context as _, Result, ensure};
+use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{self, Key, is_on, press, tab_to};
 use super::support::lesson::{self, SHARDING};
 use super::support::{clock, layout};
 
 #[tokio::test]
-async fn every_control_is_reached_and_dialogs_give_the_focus_back() -> Result<()> {
-    visit("keyboard-round", Visit::default(), async |page| {
+async fn the_page_is_worked_by_keyboard() -> Result<()> {
+    visit("keyboard", Visit::default(), async |page| {
         lesson::open(page, SHARDING).await?;
-        // The lesson opens on its results alone.
-        press(page, ['u']).await?;
-        // Once round: every stop is seen, and every kind of control is among them.
-        for control in [
-            ".skip",
-            ".logo",
-            "#title",
-            "#article",
-            "#compare",
-            "#help",
-            "#more summary",
-            "#mechanism .target",
-            "#go",
-            "#press-play",
-            "#press-forward",
-            "#speed",
-            ".mark-group",
-            "#scrub",
-            "#door-break",
-            "#door-code",
-        ] {
-            tab_to(page, control).await?;
-        }
+        (every_control_is_reached(page).await).context("going round")?;
+        (letters_work_on_other_keyboards(page).await).context("letter keys")?;
+        (letters_can_be_switched_off(page).await).context("without letter keys")?;
 
-        // The keys of the help do what it says.
-        let before = lesson::time(page).await?;
-        press(page, ['q', 'k']).await?;
-        ensure!(lesson::plays(page).await?, "K does not play");
-        lesson::until_changed(page, "[data-time]", &before).await?;
-        press(page, ['k']).await?;
-        lesson::rest(page).await?;
-        ensure!(lesson::time(page).await? != before, "time did not run");
-
-        for (button, dialog) in [("#help", "#help-dialog"), ("#jump", "#steps-dialog")] {
-            for close in ["Escape", "the button"] {
-                tab_to(page, button).await?;
-                press(page, [Key::Enter.into()]).await?;
-                page.wait_for(&format!("{dialog}[open]:not(:has([aria-busy]))"))
-                    .await?;
-                page.assert_accessible().await?;
-                layout::assert_sound(page, dialog, false, dialog).await?;
-                if close == "Escape" {
-                    press(page, [Key::Escape.into()]).await?;
-                } else {
-                    tab_to(page, &format!("{dialog} [aria-label='Close']")).await?;
-                    press(page, [' ']).await?;
-                }
-                page.wait_for(&format!("body:not(:has({dialog}))")).await?;
-                ensure!(
-                    is_on(page, button).await?,
-                    "closed by {close}, {dialog} leaves the focus on {:?}, not on {button}",
-                    keyboard::focus(page).await?.name
-                );
-            }
-        }
-        Ok(())
-    })
-    .await
-}
-
-/// Who speaks to the computer switches letters off; who writes Russian has them all the same.
-#[tokio::test]
-async fn letters_work_on_other_keyboards_and_can_be_switched_off() -> Result<()> {
-    visit("letters", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        page.run(
-            "document.dispatchEvent(new KeyboardEvent('keydown', { key: 'л', code: 'KeyK' }));",
-        )
-        .await?;
-        ensure!(lesson::plays(page).await?, "the key of K does not play");
-        press(page, ['k']).await?;
-        lesson::rest(page).await?;
-        page.click("#more summary").await?;
-        page.click("#letter-keys").await?;
-        page.run("document.activeElement.blur()").await?;
-        press(page, ['k']).await?;
-        ensure!(!lesson::plays(page).await?, "a letter still plays");
-        press(page, [' ']).await?;
-        ensure!(lesson::plays(page).await?, "Space does not play");
-        lesson::open(page, SHARDING).await?;
-        press(page, ['k']).await?;
-        ensure!(!lesson::plays(page).await?, "the choice is forgotten");
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn space_plays_rather_than_pressing_the_button_that_was_clicked() -> Result<()> {
-    visit("space-after-click", Visit::default(), async |page| {
         clock::stop_frames(page).await?;
         lesson::open(page, "#/09-bully?step=mended").await?;
-        page.click("#back").await?;
-        let before = lesson::step(page).await?;
-        press(page, [' ']).await?;
-        ensure!(lesson::plays(page).await?, "Space does not play");
-        ensure!(lesson::step(page).await? == before, "Space goes back");
-        Ok(())
+        press(page, ['k']).await?;
+        ensure!(!lesson::plays(page).await?, "letter keys are on again");
+        (space_plays_rather_than_pressing_a_clicked_button(page).await).context("after a click")
     })
     .await
+}
+
+/// Once round: every stop is seen, and every kind of control is among them.
+async fn every_control_is_reached(page: &Page) -> Result<()> {
+    // The lesson opens on its results alone.
+    press(page, ['u']).await?;
+    for control in [".skip", ".logo", "#title", "#article", "#compare", "#help"] {
+        tab_to(page, control).await?;
+    }
+    a_dialog_gives_the_focus_back(page, "#help", "#help-dialog").await?;
+    for control in ["#more summary", "#mechanism .target", "#go", "#jump"] {
+        tab_to(page, control).await?;
+    }
+    a_dialog_gives_the_focus_back(page, "#jump", "#steps-dialog").await?;
+    for control in [
+        "#press-play",
+        "#press-forward",
+        "#speed",
+        ".mark-group",
+        "#scrub",
+        "#door-break",
+        "#door-code",
+        "#tools",
+    ] {
+        tab_to(page, control).await?;
+    }
+    Ok(())
+}
+
+/// Its button has the focus.
+async fn a_dialog_gives_the_focus_back(page: &Page, button: &str, dialog: &str) -> Result<()> {
+    for close in ["Escape", "the button"] {
+        press(page, [Key::Enter.into()]).await?;
+        page.wait_for(&format!("{dialog}[open]:not(:has([aria-busy]))"))
+            .await?;
+        if close == "Escape" {
+            page.assert_accessible().await?;
+            layout::assert_sound(page, dialog, false, dialog).await?;
+            press(page, [Key::Escape.into()]).await?;
+        } else {
+            tab_to(page, &format!("{dialog} [aria-label='Close']")).await?;
+            press(page, [' ']).await?;
+        }
+        page.wait_for(&format!("body:not(:has({dialog}))")).await?;
+        ensure!(
+            is_on(page, button).await?,
+            "closed by {close}, {dialog} leaves the focus on {:?}, not on {button}",
+            keyboard::focus(page).await?.name
+        );
+    }
+    Ok(())
+}
+
+/// Who writes Russian has them all the same.
+async fn letters_work_on_other_keyboards(page: &Page) -> Result<()> {
+    let before = lesson::time(page).await?;
+    press(page, ['q']).await?;
+    page.run("document.dispatchEvent(new KeyboardEvent('keydown', { key: 'л', code: 'KeyK' }));")
+        .await?;
+    ensure!(lesson::plays(page).await?, "the key of K does not play");
+    lesson::until_changed(page, "[data-time]", &before).await?;
+    press(page, ['k']).await?;
+    ensure!(!lesson::plays(page).await?, "K does not pause");
+    lesson::frames(page).await?;
+    ensure!(lesson::time(page).await? != before, "time did not run");
+    Ok(())
+}
+
+/// Who speaks to the computer needs that.
+async fn letters_can_be_switched_off(page: &Page) -> Result<()> {
+    page.click("#more summary").await?;
+    page.click("#letter-keys").await?;
+    page.run("document.activeElement.blur()").await?;
+    press(page, ['k']).await?;
+    ensure!(!lesson::plays(page).await?, "a letter still plays");
+    press(page, [' ']).await?;
+    ensure!(lesson::plays(page).await?, "Space does not play");
+    Ok(())
+}
+
+async fn space_plays_rather_than_pressing_a_clicked_button(page: &Page) -> Result<()> {
+    page.click("#back").await?;
+    let before = lesson::step(page).await?;
+    press(page, [' ']).await?;
+    ensure!(lesson::plays(page).await?, "Space does not play");
+    ensure!(lesson::step(page).await? == before, "Space goes back");
+    Ok(())
 }

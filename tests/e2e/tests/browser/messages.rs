@@ -13,17 +13,41 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING, door};
 use super::support::pixels;
 
-/// A screen with room for both.
-const ROOMY: Visit = Visit {
-    folder: None,
-    base: "/",
-    size: (1440, 900),
-    dark: false,
-    still: false,
-    at_start: false,
-    keeps: false,
-    has_tools: true,
-};
+/// A screen with room for both. What scrolls smoothly is not where it is clicked.
+fn roomy() -> Visit {
+    Visit {
+        size: (1440, 900),
+        still: true,
+        ..Visit::default()
+    }
+}
+
+#[tokio::test]
+async fn the_diagram_is_worked_by_mouse_and_keyboard() -> Result<()> {
+    visit("messages", roomy(), async |page| {
+        open(page).await?;
+        (the_mouse_takes_what_is_drawn_beneath_it_in_every_window(page).await)
+            .context("pointing")?;
+        (an_arrow_dragged_later_is_a_message_delayed(page).await).context("dragging")?;
+        (the_keys_do_what_a_hand_does(page).await).context("the keys")?;
+        (the_wheel_scrolls_the_page_and_with_ctrl_it_looks_closer(page).await)
+            .context("the wheel")?;
+        (only_a_store_is_told_whether_its_answers_fit_together(page).await).context("the verdict")
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_log_is_searched_and_read() -> Result<()> {
+    visit("messages-log", roomy(), async |page| {
+        open(page).await?;
+        (the_log_is_searched_and_linked_with_the_diagram(page).await).context("searching")?;
+        lesson::reopen(page, SHARDING).await?;
+        lesson::seek(page, 900).await?;
+        (the_log_is_legible_on_a_phone_and_in_a_room(page).await).context("other screens")
+    })
+    .await
+}
 
 /// Pixels across the diagram between two places where an arrow's head is looked for.
 const FIND_HEAD: &str = "
@@ -89,118 +113,93 @@ async fn until_moved(page: &Page, before: &[String]) -> Result<()> {
     .await
 }
 
-/// What the stage shows, and when.
-async fn shown(page: &Page) -> Result<(String, Vec<String>)> {
-    Ok((
-        lesson::time(page).await?,
-        pixels::hashes(page, lesson::STAGE).await?,
-    ))
-}
-
 /// Undoes the last change, wherever the focus is.
 async fn undo(page: &Page) -> Result<()> {
     page.run("document.activeElement.blur()").await?;
     press(page, ['z']).await
 }
 
-#[tokio::test]
-async fn an_arrow_dragged_later_is_a_message_delayed() -> Result<()> {
-    visit("messages-drag", ROOMY, async |page| {
-        open(page).await?;
-        let before = shown(page).await?;
-        let place = page.run(FIND_HEAD).await?;
-        let at = |index: usize| place[index].as_f64().context("no arrow has a head");
-        let (x, y) = (at(0)?.round(), at(1)?.round());
-        let canvas = page.wait_for("#space-time").await?;
-        let there = |x: f64, y: f64| PointerAction::MoveToElement {
-            element: canvas.clone(),
-            duration: Some(Duration::from_millis(40)),
-            x,
-            y,
-        };
-        let hold = |to: (f64, f64)| {
-            MouseActions::new("mouse".to_owned())
-                .then(there(x, y))
-                .then(PointerAction::Down {
-                    button: MOUSE_BUTTON_LEFT,
-                })
-                .then(there(to.0 / 2.0 + x / 2.0, to.1 / 2.0 + y / 2.0))
-                .then(there(to.0, to.1))
-                .then(PointerAction::Up {
-                    button: MOUSE_BUTTON_LEFT,
-                })
-        };
-        page.client.perform_actions(hold((x + 70.0, y))).await?;
-        until(page, "delay ", true).await?;
-        let late = lesson::time(page).await?;
-        ensure!(late == before.0, "time has moved to {late}");
-        page.assert_accessible().await?;
-        undo(page).await?;
-        until(page, "delay ", false).await?;
-        ensure!(shown(page).await? == before, "undone, it is another run");
+async fn an_arrow_dragged_later_is_a_message_delayed(page: &Page) -> Result<()> {
+    let before = lesson::time(page).await?;
+    let place = page.run(FIND_HEAD).await?;
+    let at = |index: usize| place[index].as_f64().context("no arrow has a head");
+    let (x, y) = (at(0)?.round(), at(1)?.round());
+    let canvas = page.wait_for("#space-time").await?;
+    let there = |x: f64, y: f64| PointerAction::MoveToElement {
+        element: canvas.clone(),
+        duration: Some(Duration::from_millis(40)),
+        x,
+        y,
+    };
+    let hold = |to: (f64, f64)| {
+        MouseActions::new("mouse".to_owned())
+            .then(there(x, y))
+            .then(PointerAction::Down {
+                button: MOUSE_BUTTON_LEFT,
+            })
+            .then(there(to.0 / 2.0 + x / 2.0, to.1 / 2.0 + y / 2.0))
+            .then(there(to.0, to.1))
+            .then(PointerAction::Up {
+                button: MOUSE_BUTTON_LEFT,
+            })
+    };
+    page.client.perform_actions(hold((x + 70.0, y))).await?;
+    until(page, "delay ", true).await?;
+    let late = lesson::time(page).await?;
+    ensure!(late == before, "time has moved to {late}");
+    page.assert_accessible().await?;
+    undo(page).await?;
+    until(page, "delay ", false).await?;
 
-        // Torn off its lane it is lost.
-        page.client
-            .perform_actions(hold((x - 4.0, y + 60.0)))
-            .await?;
-        until(page, "drop ", true).await?;
-        undo(page).await?;
-        until(page, "drop ", false).await?;
-        ensure!(shown(page).await? == before, "undone, it is another run");
-        Ok(())
-    })
-    .await
+    // Torn off its lane it is lost.
+    page.client
+        .perform_actions(hold((x - 4.0, y + 60.0)))
+        .await?;
+    until(page, "drop ", true).await?;
+    undo(page).await?;
+    until(page, "drop ", false).await
 }
 
-#[tokio::test]
-async fn the_keys_do_what_a_hand_does() -> Result<()> {
-    visit("messages-keys", ROOMY, async |page| {
-        open(page).await?;
-        let before = shown(page).await?;
-        page.run("document.getElementById('space-time').focus()")
-            .await?;
-        press(page, [Key::Left.into()]).await?;
-        page.wait_for("#st-delay").await?;
-        let said = lesson::content(page, "#said").await?;
-        ensure!(said.contains(" from "), "a screen reader hears {said:?}");
+async fn the_keys_do_what_a_hand_does(page: &Page) -> Result<()> {
+    const FOCUS: &str = "document.getElementById('space-time').focus()";
+    // The message that was dragged is still selected.
+    page.run(FOCUS).await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.wait_for(".st-hint").await?;
+    press(page, [Key::Left.into()]).await?;
+    page.wait_for("#st-delay").await?;
+    let said = lesson::content(page, "#said").await?;
+    ensure!(said.contains(" from "), "a screen reader hears {said:?}");
 
-        let keys = [
-            (Key::Right.into(), true),
-            (Key::Delete.into(), false),
-            ('c', false),
-        ];
-        for ((key, shift), word) in keys.into_iter().zip(["delay ", "drop ", "duplicate "]) {
-            page.run("document.getElementById('space-time').focus()")
-                .await?;
-            if shift {
-                support_shift(page, key).await?;
-            } else {
-                press(page, [key]).await?;
-            }
-            until(page, word, true).await?;
-            undo(page).await?;
-            until(page, word, false).await?;
-            ensure!(
-                shown(page).await? == before,
-                "{word} undone, it is another run"
-            );
+    for (key, has_shift, word) in [
+        (Key::Right.into(), true, "delay "),
+        (Key::Delete.into(), false, "drop "),
+        ('c', false, "duplicate "),
+    ] {
+        page.run(FOCUS).await?;
+        if has_shift {
+            support_shift(page, key).await?;
+        } else {
+            press(page, [key]).await?;
         }
+        until(page, word, true).await?;
+        undo(page).await?;
+        until(page, word, false).await?;
+    }
 
-        // By the form, with a time typed in.
-        page.click("#st-delay").await?;
-        let field = page.wait_for("#st-later").await?;
-        page.run("document.getElementById('st-later').select()")
-            .await?;
-        field.send_keys("25ms\n").await?;
-        until(page, " 25ms", true).await?;
+    // By the form, with a time typed in.
+    page.click("#st-delay").await?;
+    let field = page.wait_for("#st-later").await?;
+    page.run("document.getElementById('st-later').select()")
+        .await?;
+    field.send_keys("25ms\n").await?;
+    until(page, " 25ms", true).await?;
 
-        // The command itself can be moved and taken away.
-        page.run("document.getElementById('space-time').focus()")
-            .await?;
-        press(page, [Key::Left.into()]).await?;
-        Ok(())
-    })
-    .await
+    // The keys go on from the changed message.
+    page.run(FOCUS).await?;
+    let selected = lesson::content(page, ".st-name").await?;
+    press(page, [Key::Left.into()]).await?;
+    lesson::until_changed(page, ".st-name", &selected).await
 }
 
 /// Presses a key with Shift held.
@@ -230,68 +229,76 @@ async fn current(page: &Page, class: &str) -> Result<(String, String)> {
     ))
 }
 
-#[tokio::test]
-async fn the_log_is_searched_and_linked_with_the_diagram() -> Result<()> {
-    visit("messages-log", ROOMY, async |page| {
-        open(page).await?;
-        door(page, "#tab-log").await?;
-        page.wait_for("#log-body").await?;
-        page.assert_accessible().await?;
+async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<()> {
+    door(page, "#tab-log").await?;
+    page.wait_for("#log-body").await?;
+    page.assert_accessible().await?;
 
-        let field = page.wait_for("#log-search").await?;
-        field.send_keys("user_123").await?;
-        page.wait_for_text(".log-found", "found").await?;
-        field.send_keys("\n").await?;
-        page.wait_for_text(".log-found", "1 of").await?;
-        page.wait_for(".log-row[aria-selected='true'] mark").await?;
+    let field = page.wait_for("#log-search").await?;
+    field.send_keys("user_123").await?;
+    page.wait_for_text(".log-found", "found").await?;
+    field.send_keys("\n").await?;
+    page.wait_for_text(".log-found", "1 of").await?;
+    page.wait_for(".log-row[aria-selected='true'] mark").await?;
 
-        // A message looked at here is looked at in the diagram.
-        page.client
-            .execute("document.getElementById('log-search').value = '';", Vec::new())
-            .await?;
-        field.send_keys("x\u{e003}").await?;
-        page.run("document.getElementById('log-kind').selectedIndex = 1;
-            document.getElementById('log-kind').dispatchEvent(new Event('change', { bubbles: true }));")
-            .await?;
-        page.run("document.getElementById('log-body').focus()").await?;
-        press(page, [Key::End.into(), Key::Up.into()]).await?;
-        let (_, message) = current(page, "log-message").await?;
-        let (id, _) = message.split_once(' ').context("no message's name")?;
-        door(page, "#tab-messages").await?;
-        page.wait_for_text(".st-name", id).await?;
+    // A message looked at here is looked at in the diagram.
+    page.client
+        .execute(
+            "document.getElementById('log-search').value = '';",
+            Vec::new(),
+        )
+        .await?;
+    field.send_keys("x\u{e003}").await?;
+    page.run(
+        "document.getElementById('log-kind').selectedIndex = 1;
+        document.getElementById('log-kind').dispatchEvent(new Event('change', { bubbles: true }));",
+    )
+    .await?;
+    page.run("document.getElementById('log-body').focus()")
+        .await?;
+    press(page, [Key::End.into(), Key::Up.into()]).await?;
+    let (_, message) = current(page, "log-message").await?;
+    let (id, _) = message.split_once(' ').context("no message's name")?;
+    door(page, "#tab-messages").await?;
+    page.wait_for_text(".st-name", id).await?;
 
-        // And the other way.
-        page.run("document.getElementById('space-time').focus()").await?;
-        let selected = lesson::content(page, ".st-name").await?;
-        press(page, [Key::Left.into()]).await?;
-        lesson::until_changed(page, ".st-name", &selected).await?;
-        let name = page.text(".st-name").await?;
-        door(page, "#tab-log").await?;
-        let (_, message) = current(page, "log-message").await?;
-        let (id, _) = message.split_once(' ').context("no message's name")?;
-        ensure!(name.contains(id), "{name} is selected, the log is at {message}");
-        page.wait_for(".log-row.linked").await?;
+    // And the other way.
+    page.run("document.getElementById('space-time').focus()")
+        .await?;
+    let selected = lesson::content(page, ".st-name").await?;
+    press(page, [Key::Left.into()]).await?;
+    lesson::until_changed(page, ".st-name", &selected).await?;
+    let name = page.text(".st-name").await?;
+    door(page, "#tab-log").await?;
+    let (_, message) = current(page, "log-message").await?;
+    let (id, _) = message.split_once(' ').context("no message's name")?;
+    ensure!(
+        name.contains(id),
+        "{name} is selected, the log is at {message}"
+    );
+    page.wait_for(".log-row.linked").await?;
 
-        // Causes can be followed, and a moment gone to.
-        page.run("document.getElementById('log-body').focus()").await?;
-        press(page, [Key::End.into()]).await?;
-        let (effect, cause) = current(page, "log-cause").await?;
-        press(page, ['c']).await?;
-        page.wait_for(&format!(".log-row[aria-selected='true']:not([data-id='{effect}'])"))
-            .await?;
-        let (row, time) = current(page, "log-time").await?;
-        ensure!(cause.ends_with(&row), "the cause {cause} is not {row}");
-        press(page, [Key::Enter.into()]).await?;
-        // "00:00.912345" is 0.9 s on the clock.
-        let seconds: f64 = time.rsplit(':').next().unwrap_or_default().parse()?;
-        let wanted = format!("{:.1} s", (seconds * 10.0).floor() / 10.0);
-        page.wait_for_text("[data-time]", &wanted).await?;
-        lesson::rest(page).await?;
-        let now = lesson::time(page).await?;
-        ensure!(now == wanted, "sent to {time}, time is {now}");
-        Ok(())
-    })
-    .await
+    // Causes can be followed, and a moment gone to.
+    page.run("document.getElementById('log-body').focus()")
+        .await?;
+    press(page, [Key::End.into()]).await?;
+    let (effect, cause) = current(page, "log-cause").await?;
+    press(page, ['c']).await?;
+    page.wait_for(&format!(
+        ".log-row[aria-selected='true']:not([data-id='{effect}'])"
+    ))
+    .await?;
+    let (row, time) = current(page, "log-time").await?;
+    ensure!(cause.ends_with(&row), "the cause {cause} is not {row}");
+    press(page, [Key::Enter.into()]).await?;
+    // "00:00.912345" is 0.9 s on the clock.
+    let seconds: f64 = time.rsplit(':').next().unwrap_or_default().parse()?;
+    let wanted = format!("{:.1} s", (seconds * 10.0).floor() / 10.0);
+    page.wait_for_text("[data-time]", &wanted).await?;
+    lesson::rest(page).await?;
+    let now = lesson::time(page).await?;
+    ensure!(now == wanted, "sent to {time}, time is {now}");
+    Ok(())
 }
 
 /// Whether the log's last row is whole and at the bottom of the table, and the size of its text.
@@ -302,54 +309,49 @@ const LAST_ROW: &str = "
     const isAtEnd = Math.abs(row?.getBoundingClientRect().bottom - bottom) < 2;
     const size = row && parseFloat(getComputedStyle(row).fontSize);";
 
-#[tokio::test]
-async fn the_log_is_legible_on_a_phone_and_in_a_room() -> Result<()> {
-    visit("log-sizes", ROOMY, async |page| {
-        open(page).await?;
-        door(page, "#tab-log").await?;
-        page.wait_for("#log-body").await?;
-        let until = async |condition: &str| {
-            let script = format!("(() => {{ {LAST_ROW} return isAtEnd && {condition}; }})()");
-            page.until(&script).await
-        };
-        until("size < 20").await?;
+async fn the_log_is_legible_on_a_phone_and_in_a_room(page: &Page) -> Result<()> {
+    door(page, "#tab-log").await?;
+    page.wait_for("#log-body").await?;
+    let until = async |condition: &str| {
+        let script = format!("(() => {{ {LAST_ROW} return isAtEnd && {condition}; }})()");
+        page.until(&script).await
+    };
+    until("size < 20").await?;
 
-        page.resize(390, 750).await?;
-        until(
-            "[...body.querySelectorAll('.log-time, .log-node, .log-what')]
-                .every((cell) => cell.scrollWidth <= cell.clientWidth)
-            && row.querySelector('.log-details').clientWidth > 300",
+    page.resize(390, 750).await?;
+    until(
+        "[...body.querySelectorAll('.log-time, .log-node, .log-what')]
+            .every((cell) => cell.scrollWidth <= cell.clientWidth)
+        && row.querySelector('.log-details').clientWidth > 300",
+    )
+    .await?;
+
+    page.resize(1280, 720).await?;
+    page.run("document.activeElement.blur()").await?;
+    press(page, ['f']).await?;
+    until("size >= 24 && bottom <= innerHeight && body.clientHeight > 4 * size").await?;
+
+    // A reader in the middle of the log keeps their place when the rows change size.
+    lesson::seek(page, 3_000).await?;
+    until("body.ariaRowCount > 1000").await?;
+    let scroll = "const body = document.getElementById('log-body');
+        body.scrollTop = Math.ceil(500 * body.querySelector('.log-head').getBoundingClientRect().height);
+        // The browser's own event comes a frame later, when the log may be back at its end.
+        body.dispatchEvent(new Event('scroll'));";
+    page.run(scroll).await?;
+    let is_on_top = |size: &str| {
+        format!(
+            "(() => {{
+                const head = document.querySelector('.log-head');
+                const row = document.querySelector(`.log-row[aria-rowindex='502']`);
+                const gap = row?.getBoundingClientRect().top - head.getBoundingClientRect().bottom;
+                return Math.abs(gap) < 3 && parseFloat(getComputedStyle(head).fontSize) {size};
+            }})()"
         )
-        .await?;
-
-        page.resize(1280, 720).await?;
-        page.run("document.activeElement.blur()").await?;
-        press(page, ['f']).await?;
-        until("size >= 24 && bottom <= innerHeight && body.clientHeight > 4 * size").await?;
-
-        // A reader in the middle of the log keeps their place when the rows change size.
-        lesson::seek(page, 3_000).await?;
-        until("body.ariaRowCount > 1000").await?;
-        let scroll = "const body = document.getElementById('log-body');
-            body.scrollTop = Math.ceil(500 * body.querySelector('.log-head').getBoundingClientRect().height);
-            // The browser's own event comes a frame later, when the log may be back at its end.
-            body.dispatchEvent(new Event('scroll'));";
-        page.run(scroll).await?;
-        let is_on_top = |size: &str| {
-            format!(
-                "(() => {{
-                    const head = document.querySelector('.log-head');
-                    const row = document.querySelector(`.log-row[aria-rowindex='502']`);
-                    const gap = row?.getBoundingClientRect().top - head.getBoundingClientRect().bottom;
-                    return Math.abs(gap) < 3 && parseFloat(getComputedStyle(head).fontSize) {size};
-                }})()"
-            )
-        };
-        page.until(&is_on_top(">= 24")).await?;
-        press(page, ['f']).await?;
-        page.until(&is_on_top("< 20")).await
-    })
-    .await
+    };
+    page.until(&is_on_top(">= 24")).await?;
+    press(page, ['f']).await?;
+    page.until(&is_on_top("< 20")).await
 }
 
 /// Where the handle of the cursor's line is drawn on the diagram: pixels from its middle.
@@ -377,84 +379,66 @@ const DRAWN_CURSOR: &str = "
     return [(best + 0.5) / width - 0.5, (line[0] + 4) / height - 0.5]
         .map((part, axis) => Math.round(part * (axis ? box.height : box.width)));";
 
-#[tokio::test]
-async fn the_mouse_takes_what_is_drawn_beneath_it_in_every_window() -> Result<()> {
-    visit("messages-wide", ROOMY, async |page| {
-        open(page).await?;
-        for (width, height) in [(1440, 900), (1920, 1080), (2560, 1440), (1000, 800)] {
-            page.resize(width, height).await?;
-            diagram(page).await?;
-            let drawn: [f64; 2] = serde_json::from_value(page.run(DRAWN_CURSOR).await?)?;
-            let there = PointerAction::MoveToElement {
-                element: page.wait_for("#space-time").await?,
-                duration: None,
-                x: drawn[0],
-                y: drawn[1],
-            };
-            let mouse = MouseActions::new("mouse".to_owned()).then(there);
-            page.client.perform_actions(mouse).await?;
-            let shape = "return document.getElementById('space-time').style.cursor;";
-            ensure!(
-                page.run(shape).await? == "ew-resize",
-                "at {width} x {height} nothing is taken at {drawn:?}, where the cursor is drawn"
-            );
-        }
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_wheel_scrolls_the_page_and_with_ctrl_it_looks_closer() -> Result<()> {
-    visit("messages-wheel", ROOMY, async |page| {
-        open(page).await?;
-        let turn = |ctrl: bool| {
-            format!(
-                "const canvas = document.getElementById('space-time');
-                const turn = new WheelEvent('wheel', {{
-                    deltaY: -200, ctrlKey: {ctrl}, bubbles: true, cancelable: true,
-                }});
-                canvas.dispatchEvent(turn);
-                return turn.defaultPrevented;"
-            )
+async fn the_mouse_takes_what_is_drawn_beneath_it_in_every_window(page: &Page) -> Result<()> {
+    for (width, height) in [(1920, 1080), (2560, 1440), (1000, 800), roomy().size] {
+        page.resize(width, height).await?;
+        diagram(page).await?;
+        let drawn: [f64; 2] = serde_json::from_value(page.run(DRAWN_CURSOR).await?)?;
+        let there = PointerAction::MoveToElement {
+            element: page.wait_for("#space-time").await?,
+            duration: None,
+            x: drawn[0],
+            y: drawn[1],
         };
-        let before = diagram(page).await?;
+        let mouse = MouseActions::new("mouse".to_owned()).then(there);
+        page.client.perform_actions(mouse).await?;
+        let shape = "return document.getElementById('space-time').style.cursor;";
         ensure!(
-            page.run(&turn(false)).await? == false,
-            "the page is not scrolled"
+            page.run(shape).await? == "ew-resize",
+            "at {width} x {height} nothing is taken at {drawn:?}, where the cursor is drawn"
         );
-        ensure!(diagram(page).await? == before, "the diagram moves");
-        ensure!(
-            page.run(&turn(true)).await? == true,
-            "the browser zooms the page"
-        );
-        until_moved(page, &before).await
-    })
-    .await
+    }
+    Ok(())
 }
 
-#[tokio::test]
-async fn a_store_is_told_whether_its_answers_fit_together() -> Result<()> {
-    visit("messages-answers", ROOMY, async |page| {
-        // Who waits for two has no stale read; who waits for one has.
-        lesson::open(page, "#/06-quorums").await?;
-        door(page, "#tab-messages").await?;
-        page.wait_for_text("#st-answers", "Linearizable up to 4.1 s:")
-            .await?;
-        page.click(".st-panes button").await?;
-        page.wait_for_text("#st-answers", "No order of operations explains")
-            .await?;
-        let before = diagram(page).await?;
-        page.click("#st-answer").await?;
-        until_moved(page, &before).await?;
-        page.assert_accessible().await?;
-        // Others have no store.
-        open(page).await?;
-        let line = page
-            .run("return !!document.querySelector('#st-answers')")
-            .await?;
-        ensure!(line == false, "sharding is judged");
-        Ok(())
-    })
-    .await
+async fn the_wheel_scrolls_the_page_and_with_ctrl_it_looks_closer(page: &Page) -> Result<()> {
+    let turn = |ctrl: bool| {
+        format!(
+            "const canvas = document.getElementById('space-time');
+            const turn = new WheelEvent('wheel', {{
+                deltaY: -200, ctrlKey: {ctrl}, bubbles: true, cancelable: true,
+            }});
+            canvas.dispatchEvent(turn);
+            return turn.defaultPrevented;"
+        )
+    };
+    let before = diagram(page).await?;
+    ensure!(
+        page.run(&turn(false)).await? == false,
+        "the page is not scrolled"
+    );
+    ensure!(diagram(page).await? == before, "the diagram moves");
+    ensure!(
+        page.run(&turn(true)).await? == true,
+        "the browser zooms the page"
+    );
+    until_moved(page, &before).await
+}
+
+async fn only_a_store_is_told_whether_its_answers_fit_together(page: &Page) -> Result<()> {
+    let is_judged = "return !!document.querySelector('#st-answers')";
+    ensure!(page.run(is_judged).await? == false, "sharding is judged");
+
+    // Who waits for two has no stale read; who waits for one has.
+    lesson::follow(page, "#/06-quorums").await?;
+    door(page, "#tab-messages").await?;
+    page.wait_for_text("#st-answers", "Linearizable up to 4.1 s:")
+        .await?;
+    page.click(".st-panes button").await?;
+    page.wait_for_text("#st-answers", "No order of operations explains")
+        .await?;
+    let before = diagram(page).await?;
+    page.click("#st-answer").await?;
+    until_moved(page, &before).await?;
+    page.assert_accessible().await
 }

@@ -1,13 +1,41 @@
 //! Presenting to a room: the layout, the speaker view, votes and drawing.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::fantoccini::actions::{InputSource as _, MouseActions, PointerAction};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::course;
 use super::support::keyboard::{Key, press, press_deliberately};
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING, step};
+use super::support::{clock, course};
+
+/// The second step of its lesson, with three options.
+const QUESTION: &str = "#/17-agreement?step=written";
+/// For a test that presents more than once: a late end of full screen would end the next time too.
+const NO_FULL_SCREEN: &str = "Element.prototype.requestFullscreen = async () => {};";
+
+/// Playback takes the longest strides for a visitor who prefers reduced motion.
+fn still(size: (u32, u32)) -> Visit {
+    Visit {
+        size,
+        still: true,
+        ..Visit::default()
+    }
+}
+
+#[tokio::test]
+async fn a_lesson_is_presented_from_one_window_or_two() -> Result<()> {
+    visit("present", still((1280, 720)), async |page| {
+        clock::hurry_frames(page).await?;
+        lesson::open(page, SHARDING).await?;
+        (a_room_sees_the_stage_in_large_letters_and_its_own_colours(page).await)
+            .context("presenter mode")?;
+        lesson::follow(page, QUESTION).await?;
+        (either_window_drives_and_only_the_speaker_sees_the_answer(page).await)
+            .context("the speaker view")
+    })
+    .await
+}
 
 async fn theme(page: &Page) -> Result<String> {
     let found = page
@@ -29,34 +57,53 @@ const SMALLEST: &str = "
     }
     return least;";
 
-#[tokio::test]
-async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours() -> Result<()> {
-    visit("present", Visit::default(), async |page| {
-        page.resize(1280, 720).await?;
-        lesson::open(page, SHARDING).await?;
-        let before = theme(page).await?;
-        press(page, ['f']).await?;
-        page.wait_for("#main.room").await?;
-        ensure!(theme(page).await? == "projector");
-        assert_sound(page, "#main", false, "for a room").await?;
-        page.assert_accessible().await?;
-        let smallest = page.run(SMALLEST).await?;
-        ensure!(smallest.as_f64() >= Some(24.0), "letters of {smallest} px");
+async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours(page: &Page) -> Result<()> {
+    let before = theme(page).await?;
+    press(page, ['f']).await?;
+    page.wait_for("#main.room").await?;
+    ensure!(theme(page).await? == "projector");
+    assert_sound(page, "#main", false, "for a room").await?;
+    page.assert_accessible().await?;
+    let smallest = page.run(SMALLEST).await?;
+    ensure!(smallest.as_f64() >= Some(24.0), "letters of {smallest} px");
 
-        press(page, ['1']).await?;
-        page.wait_for("#drawer:not(:has([aria-busy]))").await?;
-        assert_sound(page, "#main", false, "with a door open").await?;
-        press(page, ['1']).await?;
+    press(page, ['1']).await?;
+    page.wait_for("#drawer:not(:has([aria-busy]))").await?;
+    assert_sound(page, "#main", false, "with a door open").await?;
+    press(page, ['1']).await?;
 
-        // Full screen is left by Escape too, but by the browser itself.
-        page.run("return document.exitFullscreen().catch(() => {});")
-            .await?;
-        press(page, [Key::Escape.into()]).await?;
-        page.wait_for("#main:not(.room)").await?;
-        ensure!(theme(page).await? == before, "the colours stay");
-        Ok(())
-    })
-    .await
+    // Full screen is left by Escape too, but by the browser itself.
+    page.run("return document.exitFullscreen().catch(() => {});")
+        .await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.wait_for("#main:not(.room)").await?;
+    ensure!(theme(page).await? == before, "the colours stay");
+    Ok(())
+}
+
+async fn either_window_drives_and_only_the_speaker_sees_the_answer(page: &Page) -> Result<()> {
+    let (projected, before) = (page.client.window().await?, page.client.windows().await?);
+    press(page, ['r']).await?;
+    page.wait_for(".room:not(:has(.verdict, .prose))").await?;
+    let mut windows = page.client.windows().await?;
+    windows.retain(|one| !before.contains(one));
+    ensure!(windows.len() == 1, "new windows: {windows:?}");
+    page.client.switch_to_window(windows[0].clone()).await?;
+    page.resize(1180, 760).await?;
+    page.wait_for_text("#answer h3", "Three").await?;
+    page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
+        .await?;
+    page.assert_accessible().await?;
+    press_deliberately(page, Key::PageDown).await?;
+
+    page.client.switch_to_window(projected.clone()).await?;
+    page.wait_for_text(".verdict", "Three").await?;
+    press_deliberately(page, Key::PageDown).await?;
+
+    page.client.switch_to_window(windows[0].clone()).await?;
+    page.wait_for_text("#place", "Step 4").await?;
+    page.client.close_window().await?;
+    Ok(page.client.switch_to_window(projected).await?)
 }
 
 /// How many pixels of the narration and its buttons are below the window.
@@ -67,18 +114,12 @@ const OVERFLOW: &str = "
 
 #[tokio::test]
 async fn every_step_fits_a_low_screen() -> Result<()> {
-    let laptop = Visit {
-        size: (1366, 680),
-        still: true,
-        ..Visit::default()
-    };
-    visit("present-low", laptop, async |page| {
-        page.before_load("Element.prototype.requestFullscreen = async () => {};")
-            .await?;
+    visit("present-low", still((1366, 680)), async |page| {
+        page.before_load(NO_FULL_SCREEN).await?;
         let mut faults = Vec::new();
         // These have the widest switches and the longest text.
         for address in course::changed_and(&["02-scaling", "10-breaker", "47-paxos"]) {
-            lesson::open(page, &address).await?;
+            lesson::follow(page, &address).await?;
             press(page, ['f']).await?;
             page.wait_for("#main.room").await?;
             loop {
@@ -99,119 +140,90 @@ async fn every_step_fits_a_low_screen() -> Result<()> {
     .await
 }
 
-/// Opens a lesson at a question, which is its second step.
-async fn open_question(page: &Page) -> Result<()> {
-    lesson::open(page, "#/17-agreement").await?;
-    lesson::go_on(page).await
-}
-
 #[tokio::test]
-async fn either_window_drives_and_only_the_speaker_sees_the_answer() -> Result<()> {
-    visit("speaker", Visit::default(), async |page| {
-        open_question(page).await?;
-        let (projected, before) = (page.client.window().await?, page.client.windows().await?);
-        press(page, ['r']).await?;
-        page.wait_for(".room:not(:has(.verdict, .prose))").await?;
-        let mut windows = page.client.windows().await?;
-        windows.retain(|one| !before.contains(one));
-        ensure!(windows.len() == 1, "new windows: {windows:?}");
-        page.client.switch_to_window(windows[0].clone()).await?;
-        page.resize(1180, 760).await?;
-        page.wait_for_text("#answer h3", "Three").await?;
-        page.wait_for(".speaker:has(#notes p):has(#next p):has(#clock)")
-            .await?;
-        page.assert_accessible().await?;
-        press_deliberately(page, Key::PageDown).await?;
-
-        page.client.switch_to_window(projected.clone()).await?;
-        page.wait_for_text(".verdict", "Three").await?;
-        press_deliberately(page, Key::PageDown).await?;
-
-        page.client.switch_to_window(windows[0].clone()).await?;
-        page.wait_for_text("#place", "Step 4").await?;
-        page.client.close_window().await?;
-        Ok(page.client.switch_to_window(projected).await?)
+async fn a_room_votes() -> Result<()> {
+    visit("vote", still((1280, 800)), async |page| {
+        page.before_load(NO_FULL_SCREEN).await?;
+        clock::hurry_frames(page).await?;
+        lesson::open(page, QUESTION).await?;
+        (totals_are_typed_and_survive_a_reload(page).await).context("typing totals")?;
+        (hands_are_counted_and_what_was_drawn_goes_with_the_step(page).await)
+            .context("counting hands")?;
+        lesson::follow(page, "#/09-bully?step=patience").await?;
+        (a_closing_question_is_voted_on_and_the_screen_blanked(page).await)
+            .context("a closing question")
     })
     .await
 }
 
-#[tokio::test]
-async fn a_room_votes_and_what_was_drawn_goes_with_the_step() -> Result<()> {
+async fn until_counted(page: &Page, totals: &str) -> Result<()> {
+    let counts = "[...document.querySelectorAll('.ballot input')].map((one) => one.value)";
+    page.until(&format!("{counts}.join() === {totals:?}")).await
+}
+
+async fn totals_are_typed_and_survive_a_reload(page: &Page) -> Result<()> {
+    press(page, ['a']).await?;
+    page.click(".ballot:nth-child(2) input").await?;
+    press(page, ['1', '2', 'x', '0', Key::Tab.into(), '1', '5']).await?;
+    press(page, [Key::Enter.into(), '1']).await?;
+    until_counted(page, "1,120,15").await?;
+    page.client.refresh().await?;
+    lesson::shown(page).await?;
+    until_counted(page, "1,120,15").await
+}
+
+/// They are added to the totals that were typed.
+async fn hands_are_counted_and_what_was_drawn_goes_with_the_step(page: &Page) -> Result<()> {
     const HEIGHT: &str = "return document.getElementById('stage').clientHeight;";
-    visit("vote", Visit::default(), async |page| {
-        open_question(page).await?;
-        press(page, "fm".chars()).await?;
-        page.wait_for_text("#drawer .panels", "Who leads").await?;
-        press(page, "ma".chars()).await?;
-        page.wait_for(".ballot").await?;
-        press(page, "122234".chars()).await?;
-        page.until("document.querySelector('.ballot:nth-child(2) input').value === '3'")
-            .await?;
-        page.wait_for(".room:not(:has(.right, .verdict, #drawer))")
-            .await?;
-        let height = page.run(HEIGHT).await?;
+    press(page, "fm".chars()).await?;
+    page.wait_for_text("#drawer .panels", "Who leads").await?;
+    press(page, "ma".chars()).await?;
+    page.wait_for(".ballot").await?;
+    press(page, "122234".chars()).await?;
+    until_counted(page, "2,123,16").await?;
+    page.wait_for(".room:not(:has(.right, .verdict, #drawer))")
+        .await?;
+    let height = page.run(HEIGHT).await?;
 
-        let to = |x, y| PointerAction::MoveTo {
-            duration: None,
-            x,
-            y,
-        };
-        let stroke = MouseActions::new("mouse".to_owned())
-            .then(to(300.0, 250.0))
-            .then(PointerAction::Down { button: 0 })
-            .then(to(400.0, 300.0))
-            .then(PointerAction::Up { button: 0 });
-        page.client.perform_actions(stroke).await?;
-        page.wait_for(".ink path[d^=M]").await?;
+    let to = |x, y| PointerAction::MoveTo {
+        duration: None,
+        x,
+        y,
+    };
+    let stroke = MouseActions::new("mouse".to_owned())
+        .then(to(300.0, 250.0))
+        .then(PointerAction::Down { button: 0 })
+        .then(to(400.0, 300.0))
+        .then(PointerAction::Up { button: 0 });
+    page.client.perform_actions(stroke).await?;
+    page.wait_for(".ink path[d^=M]").await?;
 
-        press_deliberately(page, Key::Enter).await?;
-        page.wait_for_text(".ballot.right", "3 votes, 60%").await?;
-        page.wait_for(".ink path[d='']").await?;
-        let now = page.run(HEIGHT).await?;
-        ensure!(
-            now.as_u64() >= height.as_u64(),
-            "the stage had {height} px, and has {now}"
-        );
-        assert_sound(page, "#main", false, "with the bars").await?;
-        page.assert_accessible().await?;
-        press(page, ['f']).await
-    })
-    .await
+    press(page, [Key::Enter.into()]).await?;
+    page.wait_for_text(".ballot.right", "123 votes, 87%")
+        .await?;
+    page.wait_for(".ink path[d='']").await?;
+    let now = page.run(HEIGHT).await?;
+    ensure!(
+        now.as_u64() >= height.as_u64(),
+        "the stage had {height} px, and has {now}"
+    );
+    assert_sound(page, "#main", false, "with the bars").await?;
+    page.assert_accessible().await?;
+    press(page, ['f']).await?;
+    page.until("!document.querySelector('.room')").await
 }
 
-#[tokio::test]
-async fn a_vote_is_typed_and_survives_a_reload() -> Result<()> {
-    visit("vote-typed", Visit::default(), async |page| {
-        open_question(page).await?;
-        press(page, ['a']).await?;
-        page.click(".ballot:nth-child(2) input").await?;
-        press(page, ['1', '2', 'x', '0', Key::Tab.into(), '1', '5']).await?;
-        press(page, [Key::Enter.into(), '1']).await?;
-        lesson::address(page).await?;
-        page.client.refresh().await?;
-        lesson::shown(page).await?;
-        let counts = "[...document.querySelectorAll('.ballot input')].map((one) => one.value)";
-        page.until(&format!("{counts}.join() === '1,120,15'")).await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_closing_question_is_voted_on_and_the_screen_blanked() -> Result<()> {
-    visit("vote-closing", Visit::default(), async |page| {
-        lesson::open(page, "#/09-bully?step=patience").await?;
-        press(page, ['f', Key::PageDown.into()]).await?;
-        page.wait_for(".closing").await?;
-        press(page, "a22.".chars()).await?;
-        page.until("!!document.elementFromPoint(300, 300).closest('#blank')")
-            .await?;
-        press_deliberately(page, Key::PageDown).await?;
-        page.wait_for("#app:not(:has(#blank)) #ending #vote:not(:has(.right))")
-            .await?;
-        press_deliberately(page, Key::PageDown).await?;
-        page.wait_for_text("#vote", "2 votes, 100%").await?;
-        page.assert_accessible().await?;
-        press(page, ['f']).await
-    })
-    .await
+async fn a_closing_question_is_voted_on_and_the_screen_blanked(page: &Page) -> Result<()> {
+    press(page, ['f', Key::PageDown.into()]).await?;
+    page.wait_for(".closing").await?;
+    press(page, "a22.".chars()).await?;
+    page.until("!!document.elementFromPoint(300, 300).closest('#blank')")
+        .await?;
+    press(page, [Key::PageDown.into()]).await?;
+    page.wait_for("#app:not(:has(#blank)) #ending #vote:not(:has(.right))")
+        .await?;
+    press_deliberately(page, Key::PageDown).await?;
+    page.wait_for_text("#vote", "2 votes, 100%").await?;
+    page.assert_accessible().await?;
+    press(page, ['f']).await
 }

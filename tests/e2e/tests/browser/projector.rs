@@ -2,8 +2,10 @@
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
+use serde_json::json;
 
 use super::code::until_written;
+use super::support::clock;
 use super::support::keyboard::{Key, press};
 use super::support::lesson;
 
@@ -19,55 +21,114 @@ const PANELS: [(char, &str, u32); 6] = [
     ('/', ".console", 340),
 ];
 
-/// Presents a lesson from one of its steps, counted from 1.
-async fn present(page: &Page, address: &str, step: usize) -> Result<()> {
+const QUESTION: &str = "#/17-agreement?step=written";
+
+/// Playback takes the longest strides for a visitor who prefers reduced motion.
+fn still() -> Visit {
+    Visit {
+        still: true,
+        ..Visit::default()
+    }
+}
+
+/// Presents a lesson, and those that follow it.
+async fn present(page: &Page, address: &str) -> Result<()> {
     page.before_load("Element.prototype.requestFullscreen = async () => {};")
         .await?;
+    clock::hurry_frames(page).await?;
     lesson::open(page, address).await?;
-    for _ in 1..step {
-        lesson::go_on(page).await?;
-    }
     press(page, ['f']).await?;
     page.until("!!document.getElementById('room/panels.css')")
         .await
 }
 
-/// The page does not scroll, and a part of it is high enough and visible from top to bottom.
-async fn assert_in_view(page: &Page, part: &str, height: u32) -> Result<()> {
-    page.until(&format!(
-        "(() => {{
-            const part = document.querySelector({part:?}), box = part?.getBoundingClientRect();
-            const shows = (y) => part.contains(document.elementFromPoint(box.left + 20, y));
-            return box?.height >= {height} && shows(box.top + 4) && shows(box.bottom - 4)
-                && document.documentElement.scrollHeight <= innerHeight;
-        }})()"
-    ))
+/// A driver's Escape never leaves full screen, so the keyboard lock is watched instead.
+const WATCH_KEYBOARD_LOCK: &str = "
+    Object.defineProperty(navigator, 'keyboard', { configurable: true, value: {
+        async lock(keys) { window.lockedKeys = keys.join(); },
+        unlock() { window.lockedKeys = ''; },
+    } });";
+
+#[tokio::test]
+async fn panels_leave_the_question_the_vote_and_the_remote_alone() -> Result<()> {
+    visit("projector", still(), async |page| {
+        page.before_load(WATCH_KEYBOARD_LOCK).await?;
+        present(page, QUESTION).await?;
+        (escape_belongs_to_the_page_only_while_presenting(page).await).context("Escape")?;
+        (panels_fit(page, "#answers").await).context("beside a question")?;
+        press(page, ['a']).await?;
+        (panels_fit(page, "#vote").await).context("beside a vote")?;
+        page.resize(1280, 800).await?;
+        (a_panel_opens_while_a_total_is_being_typed(page).await).context("typing a total")?;
+        (the_terminal_traps_no_remote(page).await).context("the terminal")?;
+        (a_room_votes_on_a_goals_decision(page).await).context("a decision")
+    })
     .await
 }
 
-async fn assert_panels_fit(page: &Page, choices: &str) -> Result<()> {
+async fn escape_belongs_to_the_page_only_while_presenting(page: &Page) -> Result<()> {
+    page.until("document.querySelector('.reminder')?.textContent.includes('Exit (F)')")
+        .await?;
+    page.until("window.lockedKeys === 'Escape'").await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.until("window.lockedKeys === '' && !document.querySelector('.room')")
+        .await?;
+    press(page, ['f']).await?;
+    page.until("window.lockedKeys === 'Escape'").await
+}
+
+/// The page does not scroll, and each part has its height and is visible from top to bottom.
+async fn assert_in_view(page: &Page, parts: &[(&str, u32)]) -> Result<()> {
+    let script = format!(
+        "const isInView = ([selector, height]) => {{
+            const part = document.querySelector(selector), box = part?.getBoundingClientRect();
+            const shows = (y) => part.contains(document.elementFromPoint(box.left + 20, y));
+            return box?.height >= height && shows(box.top + 4) && shows(box.bottom - 4);
+        }};
+        const faults = {}.filter((part) => !isInView(part)).map(([selector]) => selector);
+        if (document.documentElement.scrollHeight > innerHeight) faults.push('the whole page');
+        return faults.join(', ');",
+        json!(parts)
+    );
+    eventually(async || {
+        let faults = page.run(&script).await?;
+        ensure!(faults == "", "not in view: {faults}");
+        Ok(())
+    })
+    .await
+}
+
+async fn panels_fit(page: &Page, choices: &str) -> Result<()> {
+    let mut screens = SCREENS;
     for (key, part, least) in PANELS {
         press(page, [key]).await?;
-        for (width, height) in SCREENS {
+        for (width, height) in screens {
             page.resize(width, height).await?;
-            for (part, least) in [(part, least), (".told", 24), (choices, 40)] {
-                (assert_in_view(page, part, least).await)
-                    .with_context(|| format!("{part} after {key} at {width}x{height}"))?;
-            }
+            (assert_in_view(page, &[(part, least), (".told", 24), (choices, 40)]).await)
+                .with_context(|| format!("after {key} at {width}x{height}"))?;
         }
+        // The next panel begins on the screen on which this one ended, which saves a repaint.
+        screens.reverse();
     }
     page.click("#close-door").await
 }
 
-#[tokio::test]
-async fn panels_leave_the_question_and_the_vote_in_view() -> Result<()> {
-    visit("projector-panels", Visit::default(), async |page| {
-        present(page, "#/17-agreement", 2).await?;
-        assert_panels_fit(page, "#answers").await?;
-        press(page, ['a']).await?;
-        assert_panels_fit(page, "#vote").await
-    })
-    .await
+async fn a_panel_opens_while_a_total_is_being_typed(page: &Page) -> Result<()> {
+    page.click("#vote input").await?;
+    press(page, ['3', '0', 'g']).await?;
+    page.wait_for("#space-time").await?;
+    page.until("document.querySelector('#vote input').value === '30'")
+        .await
+}
+
+async fn the_terminal_traps_no_remote(page: &Page) -> Result<()> {
+    press(page, ['/']).await?;
+    page.wait_for("#console-line:focus").await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.wait_for(".room:has(#vote):not(:has(#drawer))").await?;
+    press(page, ['/']).await?;
+    page.wait_for("#console-line:focus").await?;
+    click_through(page).await
 }
 
 /// Presses Page Down until the lesson has left its step.
@@ -81,134 +142,72 @@ async fn click_through(page: &Page) -> Result<()> {
     .await
 }
 
+async fn a_room_votes_on_a_goals_decision(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/03-balancing?step=overloaded").await?;
+    page.wait_for("#first-offer").await?;
+    press(page, ['a']).await?;
+    page.until("document.querySelector('.reminder')?.textContent.includes('number to add a vote')")
+        .await?;
+    assert_in_view(page, &[("#vote", 40)]).await?;
+    press(page, ['1', '2', '2', Key::PageDown.into()]).await?;
+    page.wait_for(".turn:not(:has(#vote)) #verdict.won").await?;
+    Ok(())
+}
+
+/// It fails the echo lesson's tests.
+const PREPARED: &str = "def on_message(node, message): node.reply(message, {'prepared': 1})";
+
 #[tokio::test]
-async fn a_presenter_can_bring_back_a_prepared_program() -> Result<()> {
-    visit("projector-restore", Visit::default(), async |page| {
-        page.before_load("localStorage['faultline.code.31-echo'] = 'prepared = 1';")
-            .await?;
-        present(page, "#/31-echo?step=empty", 1).await?;
+async fn a_presenter_shows_a_program_failing_its_tests() -> Result<()> {
+    visit("projector-tests", still(), async |page| {
+        let keep = format!("localStorage['faultline.code.31-echo'] = {PREPARED:?};");
+        page.before_load(&keep).await?;
+        present(page, "#/31-echo?step=empty").await?;
         page.click("#code-own").await?;
-        until_written(page, "prepared = 1").await
+        (until_written(page, PREPARED).await).context("bringing back a prepared program")?;
+        (the_narration_describes_the_failed_test_on_the_stage(page).await)
+            .context("staging a failure")?;
+        (a_failed_tests_button_is_in_view(page).await).context("a long list of results")
     })
     .await
 }
 
-#[tokio::test]
-async fn a_failed_tests_button_is_in_view() -> Result<()> {
-    visit("projector-failure", Visit::default(), async |page| {
-        present(page, "#/34-cut-cable?step=joined", 1).await?;
-        until_written(page, "").await?;
-        page.click("#go").await?;
-        page.wait_for_text("#goal", "runs passed").await?;
-        for (width, height) in SCREENS {
-            page.resize(width, height).await?;
-            page.until(
-                "(() => {
-                    const results = document.querySelector('test-results');
-                    const box = results.shadowRoot.querySelector('.show')?.getBoundingClientRect();
-                    const panel = results.closest('.code-panel').getBoundingClientRect();
-                    return box?.top >= panel.top && box.bottom <= panel.bottom;
-                })()",
-            )
-            .await
-            .with_context(|| format!("at {width}x{height}"))?;
-        }
-        Ok(())
-    })
-    .await
+async fn the_narration_describes_the_failed_test_on_the_stage(page: &Page) -> Result<()> {
+    page.click("#go").await?;
+    page.wait_for_text("#goal", "One client:").await?;
+    page.run(
+        "const results = document.querySelector('test-results').shadowRoot;
+         const names = [...results.querySelectorAll('.name')];
+         names.find((name) => name.textContent === 'Three servers').click();
+         queueMicrotask(() => {
+             results.querySelector('.show').focus();
+             results.querySelector('.show').click();
+         });",
+    )
+    .await?;
+    page.wait_for_text("#event", "Three servers").await?;
+    page.wait_for_text("#goal", "Three servers:").await?;
+    page.wait_for("#main:focus").await?;
+    Ok(())
 }
 
-#[tokio::test]
-async fn the_narration_describes_the_failed_test_on_the_stage() -> Result<()> {
-    visit("projector-staged", Visit::default(), async |page| {
-        present(page, "#/31-echo?step=empty", 1).await?;
-        until_written(page, "").await?;
-        page.click("#go").await?;
-        page.wait_for_text("#goal", "One client:").await?;
-        page.run(
-            "const results = document.querySelector('test-results').shadowRoot;
-             const names = [...results.querySelectorAll('.name')];
-             names.find((name) => name.textContent === 'Three servers').click();
-             queueMicrotask(() => {
-                 results.querySelector('.show').focus();
-                 results.querySelector('.show').click();
-             });",
-        )
-        .await?;
-        page.wait_for_text("#event", "Three servers").await?;
-        page.wait_for_text("#goal", "Three servers:").await?;
-        page.wait_for("#main:focus").await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_terminal_traps_no_remote() -> Result<()> {
-    visit("projector-terminal", Visit::default(), async |page| {
-        present(page, "#/17-agreement", 2).await?;
-        page.until("document.querySelector('.reminder')?.textContent.includes('Exit (F)')")
-            .await?;
-        press(page, ['a', '/']).await?;
-        page.wait_for("#console-line:focus").await?;
-        press(page, [Key::Escape.into()]).await?;
-        page.wait_for(".room:has(#vote):not(:has(#drawer))").await?;
-        press(page, ['/']).await?;
-        page.wait_for("#console-line:focus").await?;
-        click_through(page).await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_room_votes_on_a_goals_decision() -> Result<()> {
-    visit("projector-decision", Visit::default(), async |page| {
-        present(page, "#/03-balancing?step=overloaded", 1).await?;
-        page.wait_for("#first-offer").await?;
-        press(page, ['a']).await?;
+async fn a_failed_tests_button_is_in_view(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/34-cut-cable?step=joined").await?;
+    until_written(page, "").await?;
+    page.click("#go").await?;
+    page.wait_for_text("#goal", "runs passed").await?;
+    for (width, height) in SCREENS {
+        page.resize(width, height).await?;
         page.until(
-            "document.querySelector('.reminder')?.textContent.includes('number to add a vote')",
+            "(() => {
+                const results = document.querySelector('test-results');
+                const box = results.shadowRoot.querySelector('.show')?.getBoundingClientRect();
+                const panel = results.closest('.code-panel').getBoundingClientRect();
+                return box?.top >= panel.top && box.bottom <= panel.bottom;
+            })()",
         )
-        .await?;
-        assert_in_view(page, "#vote", 40).await?;
-        press(page, ['1', '2', '2', Key::PageDown.into()]).await?;
-        page.wait_for(".turn:not(:has(#vote)) #verdict.won").await?;
-        Ok(())
-    })
-    .await
-}
-
-/// A driver's Escape never leaves full screen, so this watches the keyboard lock instead.
-#[tokio::test]
-async fn escape_belongs_to_the_page_only_while_presenting() -> Result<()> {
-    visit("projector-escape", Visit::default(), async |page| {
-        page.before_load(
-            "Object.defineProperty(navigator, 'keyboard', { configurable: true, value: {
-                async lock(keys) { window.lockedKeys = keys.join(); },
-                unlock() { window.lockedKeys = ''; },
-            } });",
-        )
-        .await?;
-        present(page, "#/17-agreement", 2).await?;
-        page.until("window.lockedKeys === 'Escape'").await?;
-        press(page, [Key::Escape.into()]).await?;
-        page.until("window.lockedKeys === '' && !document.querySelector('.room')")
-            .await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_panel_opens_while_a_total_is_being_typed() -> Result<()> {
-    visit("projector-total", Visit::default(), async |page| {
-        present(page, "#/17-agreement", 2).await?;
-        press(page, ['a']).await?;
-        page.click("#vote input").await?;
-        press(page, ['3', '0', 'g']).await?;
-        page.wait_for("#space-time").await?;
-        page.until("document.querySelector('#vote input').value === '30'")
-            .await
-    })
-    .await
+        .await
+        .with_context(|| format!("at {width}x{height}"))?;
+    }
+    Ok(())
 }

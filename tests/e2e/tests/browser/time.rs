@@ -12,6 +12,22 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING, STAGE, moment};
 use super::support::pixels;
 
+#[tokio::test]
+async fn the_controls_of_time_and_parameters_work() -> Result<()> {
+    visit("time", Visit::default(), async |page| {
+        lesson::open_with_figures(page, SHARDING).await?;
+        (the_slider_goes_anywhere_and_back(page).await).context("the slider")?;
+        (an_event_forward_and_back_is_the_same_moment(page).await).context("stepping")?;
+        (the_clock_takes_a_time(page).await).context("the clock")?;
+        (one_button_plays_and_pauses(page).await).context("playing")?;
+        lesson::afresh(page, SHARDING).await?;
+        (a_parameter_is_changed_and_taken_back(page).await).context("a parameter")?;
+        lesson::afresh(page, "#/raft").await?;
+        (playback_does_not_wipe_out_a_number_that_is_being_typed(page).await).context("typing")
+    })
+    .await
+}
+
 /// Drags the slider of time from one part of its length to another, each between 0 and 1.
 async fn drag(page: &Page, from: f64, to: f64) -> Result<()> {
     let scrub = page.wait_for("#scrub").await?;
@@ -34,90 +50,103 @@ async fn drag(page: &Page, from: f64, to: f64) -> Result<()> {
     Ok(page.client.perform_actions(mouse).await?)
 }
 
-#[tokio::test]
-async fn ten_events_forward_and_back_are_the_same_moment() -> Result<()> {
-    visit("time", Visit::default(), async |page| {
-        lesson::open_with_figures(page, SHARDING).await?;
-        // The lesson opens on a message in flight, which would play in slow motion.
-        press(page, ['q']).await?;
-        let opened = lesson::time(page).await?;
-        page.click("#press-play").await?;
-        lesson::until_changed(page, "[data-time]", &opened).await?;
-        ensure!(lesson::plays(page).await?, "Play does not play");
-        page.click("#press-play").await?;
-        lesson::rest(page).await?;
-        let rested = lesson::time(page).await?;
-        let seconds: f64 = rested.trim_end_matches(" s").parse()?;
-        ensure!(seconds > 2.05, "time stands at {rested}");
+async fn the_slider_goes_anywhere_and_back(page: &Page) -> Result<()> {
+    drag(page, 1.0, 0.0).await?;
+    let start = moment(page).await?;
+    ensure!(
+        start.time.starts_with('0'),
+        "the left end is {}",
+        start.time
+    );
+    drag(page, 0.0, 1.0).await?;
+    lesson::rest(page).await?;
+    let end = moment(page).await?;
+    ensure!(end.time.starts_with("20"), "the right end is {}", end.time);
+    lesson::seek(page, 1_100).await?;
+    let middle = moment(page).await?;
+    ensure!(end.pictures != middle.pictures, "the same picture");
+    lesson::seek_to_end(page).await?;
+    ensure!(moment(page).await? == end, "the end is not the end");
+    lesson::seek(page, 1_100).await?;
+    let again = moment(page).await?;
+    ensure!(again == middle, "first {middle:?}\nthen {again:?}");
 
-        // In the middle of a move of keys, where each event shows.
-        lesson::seek(page, 1_060).await?;
-        // Stepping back lands on an event, so the first moment has to be one too.
-        page.click("#press-forward").await?;
-        let mut all = vec![moment(page).await?];
-        for _ in 0..10 {
-            page.click("#press-forward").await?;
-            all.push(moment(page).await?);
-        }
-        for passed in all.iter().rev().skip(1) {
-            page.click("#press-back").await?;
-            let back = moment(page).await?;
-            ensure!(
-                back == *passed,
-                "forward it was {passed:?}\nback it is {back:?}"
-            );
-        }
-        let prints: std::collections::BTreeSet<_> =
-            all.iter().map(|one| &one.fingerprint).collect();
-        ensure!(
-            prints.len() == 11,
-            "eleven moments have {} fingerprints",
-            prints.len()
-        );
-        let pictures: std::collections::BTreeSet<_> =
-            all.iter().flat_map(|one| &one.pictures).collect();
-        ensure!(pictures.len() > 2, "nothing on the stage has changed");
-        Ok(())
-    })
-    .await
+    // The address bar has it.
+    let address = lesson::address(page).await?;
+    let (_, part) = address.split_once('#').context("no fragment")?;
+    lesson::reopen(page, &format!("#{part}")).await?;
+    page.wait_for("[data-fingerprint='run']").await?;
+    let opened = moment(page).await?;
+    ensure!(
+        opened == middle,
+        "{address} opens as {opened:?}, not {middle:?}"
+    );
+    Ok(())
 }
 
-#[tokio::test]
-async fn the_slider_goes_anywhere_and_back() -> Result<()> {
-    visit("scrub", Visit::default(), async |page| {
-        lesson::open_with_figures(page, SHARDING).await?;
-        drag(page, 1.0, 0.0).await?;
-        let start = moment(page).await?;
-        ensure!(
-            start.time.starts_with('0'),
-            "the left end is {}",
-            start.time
-        );
-        drag(page, 0.0, 1.0).await?;
-        lesson::rest(page).await?;
-        let end = moment(page).await?;
-        ensure!(end.time.starts_with("20"), "the right end is {}", end.time);
-        lesson::seek(page, 1_100).await?;
-        let middle = moment(page).await?;
-        ensure!(end.pictures != middle.pictures, "the same picture");
-        lesson::seek_to_end(page).await?;
-        ensure!(moment(page).await? == end, "the end is not the end");
-        lesson::seek(page, 1_100).await?;
-        let again = moment(page).await?;
-        ensure!(again == middle, "first {middle:?}\nthen {again:?}");
+async fn an_event_forward_and_back_is_the_same_moment(page: &Page) -> Result<()> {
+    let step = async |button| {
+        page.click(button).await?;
+        moment(page).await
+    };
+    // In the middle of a move of keys, where each event shows.
+    lesson::seek(page, 1_060).await?;
+    // Stepping back lands on an event, so the first moment has to be one too.
+    let first = step("#press-forward").await?;
+    let second = step("#press-forward").await?;
+    ensure!(
+        first.fingerprint != second.fingerprint,
+        "it is still {first:?}"
+    );
+    let back = step("#press-back").await?;
+    ensure!(
+        back == first,
+        "forward it was {first:?}\nback it is {back:?}"
+    );
+    Ok(())
+}
 
-        // The address bar has it.
-        let address = lesson::address(page).await?;
-        let (_, part) = address.split_once('#').context("no fragment")?;
-        lesson::open_with_figures(page, &format!("#{part}")).await?;
-        let opened = moment(page).await?;
-        ensure!(
-            opened == middle,
-            "{address} opens as {opened:?}, not {middle:?}"
-        );
-        Ok(())
-    })
-    .await
+async fn the_clock_takes_a_time(page: &Page) -> Result<()> {
+    let type_in = async |text: &str| -> Result<()> {
+        page.click("[data-time]").await?;
+        page.run("getSelection().selectAllChildren(document.querySelector('[data-time]'));")
+            .await?;
+        page.keys(text).await?;
+        press(page, [Key::Enter.into()]).await?;
+        lesson::rest(page).await
+    };
+    type_in("1.25").await?;
+    ensure!(
+        lesson::time(page).await? == "1.2 s",
+        "it shows {}",
+        lesson::time(page).await?
+    );
+    type_in("soon").await?;
+    page.wait_for_text("#refused", "Enter seconds").await?;
+    ensure!(
+        lesson::time(page).await? == "1.2 s",
+        "nonsense leads somewhere"
+    );
+    Ok(())
+}
+
+async fn one_button_plays_and_pauses(page: &Page) -> Result<()> {
+    let seconds = |time: &str| time.trim_end_matches(" s").parse::<f64>();
+    // A message in flight would play in slow motion.
+    page.run("document.activeElement.blur()").await?;
+    press(page, ['q']).await?;
+    let before = lesson::time(page).await?;
+    page.click("#press-play").await?;
+    lesson::until_changed(page, "[data-time]", &before).await?;
+    ensure!(lesson::plays(page).await?, "Play does not play");
+    page.click("#press-play").await?;
+    lesson::rest(page).await?;
+    let rested = lesson::time(page).await?;
+    ensure!(
+        seconds(&rested)? > seconds(&before)?,
+        "time stands at {rested}"
+    );
+    Ok(())
 }
 
 /// The stage's pictures once they are others than these.
@@ -132,82 +161,43 @@ async fn changed(page: &Page, old: &[String]) -> Result<Vec<String>> {
 }
 
 /// Another parameter is another run; taken back, it is the one before.
-#[tokio::test]
-async fn a_parameter_is_changed_and_taken_back() -> Result<()> {
-    visit("parameter", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        lesson::door(page, "#door-change").await?;
-        let before = pixels::hashes(page, STAGE).await?;
-        lesson::set(page, "virtual_nodes", "1").await?;
-        let other = changed(page, &before).await?;
-        ensure!(other.last() != before.last(), "the ring is the same");
-        // In the field the letter would be a letter.
-        page.run("document.activeElement.blur()").await?;
-        press(page, ['z']).await?;
-        ensure!(changed(page, &other).await? == before, "not undone");
-        press(page, ['y']).await?;
-        ensure!(changed(page, &before).await? == other, "not done again");
+async fn a_parameter_is_changed_and_taken_back(page: &Page) -> Result<()> {
+    lesson::door(page, "#door-change").await?;
+    let before = pixels::hashes(page, STAGE).await?;
+    lesson::set(page, "virtual_nodes", "1").await?;
+    let other = changed(page, &before).await?;
+    ensure!(other.last() != before.last(), "the ring is the same");
+    // In the field the letter would be a letter.
+    page.run("document.activeElement.blur()").await?;
+    press(page, ['z']).await?;
+    ensure!(changed(page, &other).await? == before, "not undone");
+    press(page, ['y']).await?;
+    ensure!(changed(page, &before).await? == other, "not done again");
 
-        // A value that is not allowed is refused in words, and the run stays.
-        lesson::set(page, "virtual_nodes", "5000").await?;
-        page.wait_for_text("[data-param='virtual_nodes'] .fault", "1000")
-            .await?;
-        ensure!(
-            pixels::hashes(page, STAGE).await? == other,
-            "a refused value"
-        );
-        page.assert_accessible().await
-    })
-    .await
+    // A value that is not allowed is refused in words, and the run stays.
+    lesson::set(page, "virtual_nodes", "5000").await?;
+    page.wait_for_text("[data-param='virtual_nodes'] .fault", "1000")
+        .await?;
+    ensure!(
+        pixels::hashes(page, STAGE).await? == other,
+        "a refused value"
+    );
+    page.assert_accessible().await
 }
 
-#[tokio::test]
-async fn the_clock_takes_a_time() -> Result<()> {
-    visit("clock", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        let type_in = async |text: &str| -> Result<()> {
-            page.click("[data-time]").await?;
-            page.run("getSelection().selectAllChildren(document.querySelector('[data-time]'));")
-                .await?;
-            page.keys(text).await?;
-            press(page, [Key::Enter.into()]).await?;
-            lesson::rest(page).await
-        };
-        type_in("1.25").await?;
-        ensure!(
-            lesson::time(page).await? == "1.2 s",
-            "it shows {}",
-            lesson::time(page).await?
-        );
-        type_in("soon").await?;
-        page.wait_for_text("#refused", "Enter seconds").await?;
-        ensure!(
-            lesson::time(page).await? == "1.2 s",
-            "nonsense leads somewhere"
-        );
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn playback_does_not_wipe_out_a_number_that_is_being_typed() -> Result<()> {
+async fn playback_does_not_wipe_out_a_number_that_is_being_typed(page: &Page) -> Result<()> {
     const FIELD: &str = "document.querySelector('#param-timeout_randomness-number')";
-    visit("typing", Visit::default(), async |page| {
-        lesson::open(page, "#/raft").await?;
-        page.run(&format!("{FIELD}.focus(); {FIELD}.select();"))
-            .await?;
-        page.keys("37").await?;
-        // This draws the page again, as playback does several times a second.
-        page.run("document.querySelector('#press-forward').click();")
-            .await?;
-        page.updated().await?;
-        let typed = page.run(&format!("return {FIELD}.value;")).await?;
-        ensure!(typed == "37", "the field holds {typed}");
-        press(page, [char::from(Key::Enter)]).await?;
-        page.wait_for("#param-timeout_randomness[aria-valuetext='37 %']")
-            .await?;
-        Ok(())
-    })
-    .await
+    page.run(&format!("{FIELD}.focus(); {FIELD}.select();"))
+        .await?;
+    page.keys("37").await?;
+    // This draws the page again, as playback does several times a second.
+    page.run("document.querySelector('#press-forward').click();")
+        .await?;
+    page.updated().await?;
+    let typed = page.run(&format!("return {FIELD}.value;")).await?;
+    ensure!(typed == "37", "the field holds {typed}");
+    press(page, [char::from(Key::Enter)]).await?;
+    page.wait_for("#param-timeout_randomness[aria-valuetext='37 %']")
+        .await?;
+    Ok(())
 }

@@ -20,6 +20,13 @@ pub async fn stop_frames(page: &Page) -> Result<()> {
     page.before_load(STEADY_FRAMES).await
 }
 
+/// From the next load on, each frame takes playback as far as a frame may: 600 ms for a visitor who
+/// prefers reduced motion, and 100 ms for any other.
+pub async fn hurry_frames(page: &Page) -> Result<()> {
+    page.before_load(&format!("{STEADY_FRAMES} window.frameMs = 600;"))
+        .await
+}
+
 /// From the next load on, the page's timers of at least `ms` wait for [`release_timers`].
 pub async fn hold_timers(page: &Page, ms: u32) -> Result<()> {
     page.before_load(&format!("timers.holdFromMs = {ms};"))

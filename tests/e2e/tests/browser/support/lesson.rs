@@ -42,6 +42,27 @@ pub async fn follow(page: &Page, part: &str) -> Result<()> {
     leave(page, page.run(&format!("location.hash = {part:?};"))).await
 }
 
+/// Like [`follow`], but the address may be the one that is open, to which a link would do nothing.
+pub async fn reopen(page: &Page, part: &str) -> Result<()> {
+    leave(page, page.run(&reopening(part))).await
+}
+
+/// [Reopens](reopen) an address for a reader of whom the device knows nothing.
+pub async fn afresh(page: &Page, part: &str) -> Result<()> {
+    // In the same task, or the old lesson might save something more.
+    let forget = "localStorage.clear(); sessionStorage.clear();
+        dispatchEvent(new StorageEvent('storage'));";
+    leave(page, page.run(&format!("{forget} {}", reopening(part)))).await
+}
+
+fn reopening(part: &str) -> String {
+    format!(
+        "const before = location.href;
+        location.hash = {part:?};
+        if (location.href === before) dispatchEvent(new HashChangeEvent('hashchange'));"
+    )
+}
+
 /// Does something that replaces the open lesson, and waits until the new one is there.
 pub async fn leave<T>(page: &Page, action: impl Future<Output = Result<T>>) -> Result<()> {
     page.run("window.oldStage = document.getElementById('stage');")

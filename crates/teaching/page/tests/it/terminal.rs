@@ -1,0 +1,48 @@
+//! The terminal: a hand-out is typed line by line, and does what it says.
+
+use faultline_page::Message;
+use faultline_page::playback::HasPlayback as _;
+use faultline_reader::console::Console;
+
+use crate::support::{COURSE, Tab, assert_says};
+
+/// Types a line, lets time run until it is answered, and returns the answer.
+fn answer(tab: &mut Tab, console: &mut Console, line: &str) -> String {
+    console.enter(line);
+    loop {
+        let playback = tab.state.playback_mut();
+        playback.change(|session| console.turn(session, &COURSE));
+        if !console.is_busy() {
+            return console.entries().last().unwrap().text.clone();
+        }
+        playback.play_to_end();
+        assert!(playback.is_playing(), "{line} is never answered");
+        tab.send(Message::Changed).wait(200);
+    }
+}
+
+#[test]
+fn the_chat_works_for_as_long_as_a_majority_is_up() {
+    let (mut tab, mut console) = (Tab::present("#/18-chat"), Console::default());
+    for (line, expected) in [
+        ("status", "Node 3  ● Online"),
+        ("test", "Test passed."),
+        ("fail 3", "Done."),
+        ("status", "Node 3  ○ Offline"),
+        ("test", "Test passed."),
+        ("start 3", "Done."),
+        ("fail 1", "Done."),
+        ("fail 4", "Done."),
+        ("test", "Test passed."),
+        ("fail 5", "Done."),
+        ("test", "Test failed."),
+        ("start 1", "Done."),
+        ("start 4", "Done."),
+        ("start 5", "Done."),
+        ("test", "Test passed."),
+        ("fail 2", "Done."),
+        ("test", "Test passed."),
+    ] {
+        assert_says(answer(&mut tab, &mut console, line), expected);
+    }
+}

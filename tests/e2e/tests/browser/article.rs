@@ -1,6 +1,6 @@
 //! Articles: reading them, and their figures coming alive.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::{Value, json};
 
@@ -12,6 +12,12 @@ const BALANCING: &str = "read/03-balancing/";
 const FIGURE: &str = "#figure-slow";
 const HAS_PROGRAM: &str =
     "return performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/app.js'));";
+/// Figures play by themselves only for a reader who does not save data. Without service workers,
+/// the site cannot then keep itself, so the browser can still serve another visit.
+const SPENDS_DATA: &str = "delete Navigator.prototype.serviceWorker;
+    Object.defineProperty(NetworkInformation.prototype, 'saveData', {
+        get: () => !location.pathname.includes('/read/'),
+    });";
 
 async fn read(page: &Page, selector: &str, property: &str) -> Result<Value> {
     page.run(&format!(
@@ -56,65 +62,74 @@ async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
     .await
 }
 
-#[tokio::test]
-async fn sliders_run_the_simulation_and_a_run_opens_in_the_playground() -> Result<()> {
-    visit("article-sliders", Visit::default(), async |page| {
-        page.open(BALANCING).await?;
-        let picture = format!("{FIGURE} .picture");
-        let still = read(page, &picture, "ariaLabel").await?;
-        let height = read(page, "main", "offsetHeight").await?;
-        slide(page, &format!("{FIGURE} .setting input"), Key::Home).await?;
-        page.wait_for(&format!("{FIGURE}.live")).await?;
-        ensure!(read(page, &picture, "ariaLabel").await? != still);
-        ensure!(read(page, "main", "offsetHeight").await? == height);
-        page.click(&format!("{FIGURE} .reset")).await?;
+/// The reader prefers reduced motion, before and afterwards.
+async fn a_figure_runs_only_on_the_screen_and_not_with_reduced_motion(page: &Page) -> Result<()> {
+    read(page, FIGURE, "scrollIntoView()").await?;
+    lesson::frames(page).await?;
+    lesson::frames(page).await?;
+    ensure!(read(page, FIGURE, "className").await? == "");
+    read(page, "#quiz", "scrollIntoView()").await?;
+    lesson::frames(page).await?;
+    page.prefer(&[("prefers-reduced-motion", "no-preference")])
+        .await?;
+    read(page, FIGURE, "scrollIntoView()").await?;
+    page.wait_for(&format!("{FIGURE}.live.playing")).await?;
+    read(page, "#quiz", "scrollIntoView()").await?;
+    page.wait_for("main:not(:has(.playing, .live))").await?;
+    page.prefer(&[("prefers-reduced-motion", "reduce")]).await
+}
 
-        // The browser's run arrives at the very moment that the build drew.
-        for (key, time) in [(Key::Home, "0.0 s"), (Key::End, "10.0 s")] {
-            slide(page, &format!("{FIGURE} .time"), key).await?;
-            page.until(&format!(
-                "document.querySelector('{FIGURE} .clock').textContent === '{time}'"
-            ))
-            .await?;
-        }
-        ensure!(read(page, &picture, "ariaLabel").await? == still);
+async fn sliders_run_the_simulation(page: &Page) -> Result<()> {
+    let picture = format!("{FIGURE} .picture");
+    let still = read(page, &picture, "ariaLabel").await?;
+    let height = read(page, "main", "offsetHeight").await?;
+    slide(page, &format!("{FIGURE} .setting input"), Key::Home).await?;
+    page.wait_for(&format!("{FIGURE}.live")).await?;
+    ensure!(read(page, &picture, "ariaLabel").await? != still);
+    ensure!(read(page, "main", "offsetHeight").await? == height);
+    page.click(&format!("{FIGURE} .reset")).await?;
 
-        let chart = read(page, ".chart .wide", "textContent").await?;
-        slide(page, ".chart input", Key::Left).await?;
-        ensure!(read(page, ".chart .wide", "textContent").await? != chart);
-        page.assert_accessible().await?;
+    // The browser's run arrives at the very moment that the build drew.
+    for (key, time) in [(Key::Home, "0.0 s"), (Key::End, "10.0 s")] {
+        slide(page, &format!("{FIGURE} .time"), key).await?;
+        page.until(&format!(
+            "document.querySelector('{FIGURE} .clock').textContent === '{time}'"
+        ))
+        .await?;
+    }
+    ensure!(read(page, &picture, "ariaLabel").await? == still);
 
-        page.click(&format!("{FIGURE} .open")).await?;
-        page.wait_for("#share-run").await?;
-        ensure!(lesson::time(page).await? == "10.0 s");
-        page.wait_for(".top:not(:has(#article))").await.map(drop)
-    })
-    .await
+    let chart = read(page, ".chart .wide", "textContent").await?;
+    slide(page, ".chart input", Key::Left).await?;
+    ensure!(read(page, ".chart .wide", "textContent").await? != chart);
+    page.assert_accessible().await
+}
+
+async fn a_run_opens_in_the_playground(page: &Page) -> Result<()> {
+    page.click(&format!("{FIGURE} .open")).await?;
+    page.wait_for("#share-run").await?;
+    ensure!(lesson::time(page).await? == "10.0 s");
+    page.wait_for(".top:not(:has(#article))").await.map(drop)
 }
 
 #[tokio::test]
-async fn a_figure_runs_only_on_the_screen_and_not_with_reduced_motion() -> Result<()> {
+async fn figures_come_alive_and_a_run_opens_in_the_playground() -> Result<()> {
     let reader = Visit {
         still: true,
-        keeps: true,
         ..Visit::default()
     };
-    visit("article-motion", reader, async |page| {
+    visit("article-figures", reader, async |page| {
+        page.before_load(SPENDS_DATA).await?;
         page.open(BALANCING).await?;
-        read(page, FIGURE, "scrollIntoView()").await?;
-        lesson::frames(page).await?;
-        lesson::frames(page).await?;
-        ensure!(read(page, FIGURE, "className").await? == "");
-        read(page, "#quiz", "scrollIntoView()").await?;
-        lesson::frames(page).await?;
-        page.prefer(&[("prefers-reduced-motion", "no-preference")])
-            .await?;
-        read(page, FIGURE, "scrollIntoView()").await?;
-        page.wait_for(&format!("{FIGURE}.live.playing")).await?;
-        read(page, "#quiz", "scrollIntoView()").await?;
-        page.wait_for("main:not(:has(.playing, .live))")
+        a_figure_runs_only_on_the_screen_and_not_with_reduced_motion(page)
             .await
-            .map(drop)
+            .context("scrolling")?;
+        sliders_run_the_simulation(page)
+            .await
+            .context("the sliders")?;
+        a_run_opens_in_the_playground(page)
+            .await
+            .context("the playground")
     })
     .await
 }

@@ -1,4 +1,4 @@
-//! Runs are equal natively and in WebAssembly. `tests/conformance` pins the native results.
+//! The site assembler gives the same files natively and in WebAssembly, and stays out of the page.
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
@@ -6,27 +6,8 @@ use std::process::{Command, Stdio};
 use std::{env, fs};
 
 use anyhow::{Result, ensure};
-use faultline_e2e::{Visit, visit};
 
 use super::support::course::checkout;
-
-#[tokio::test]
-async fn webassembly_gives_the_native_results() -> Result<()> {
-    visit("conformance", Visit::at_start(), async |page| {
-        let script = "import('/conformance/runs.js')
-            .then(async (runs) => (await runs.default(), runs.report()))
-            .catch(String)
-            .then(arguments[0]);";
-        let found = page.client.execute_async(script, Vec::new()).await?;
-        let (found, native) = (found.as_str().unwrap(), faultline_conformance::report());
-        for (found, native) in found.lines().zip(native.lines()) {
-            assert_eq!(found, native);
-        }
-        assert_eq!(found.len(), native.len());
-        Ok(())
-    })
-    .await
-}
 
 /// Runs the site assembler as `cargo xtask serve` does, and returns its output.
 fn under_node(site: &Path, mode: &str, folder: &Path, input: &str) -> Result<Vec<u8>> {

@@ -4,8 +4,12 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
+use faultline_course::author::{Files, goals_of, questions_of};
+use faultline_course::handout::{closing_questions, worksheet_with_goals};
+use faultline_course::{Lesson, Session};
 use faultline_e2e::fantoccini::wd::{PrintConfiguration, PrintSize};
 use faultline_e2e::{Page, Visit, visit};
+use faultline_lessons::read_folder;
 
 use super::support::cli::faultline;
 use super::support::course;
@@ -42,23 +46,39 @@ pub async fn printed(page: &Page, size: PrintSize) -> Result<Vec<String>> {
         .collect())
 }
 
-/// Of a hand-out of the command line: the words in its picture, and its steps' sentences.
+/// Of a worksheet: the words in its picture, and its steps' sentences.
 const TEXTS: &str = r"
     const sheet = new DOMParser().parseFromString(arguments[0], 'text/html');
     const texts = (selector) => [...sheet.querySelectorAll(selector)]
         .map((one) => one.textContent.replace(/\s/g, ''));
     return [texts('svg text'), texts('h2 + p')];";
 
+/// A lesson's worksheet as it is made outside a browser. The command line compiles the whole course
+/// each time, so it is started only for a program, which needs its engine, and for a design brief,
+/// whose closing questions it withholds.
+fn native_worksheet(files: &Files, lesson: &Lesson) -> Result<String> {
+    let mut session = Session::open(&course::COURSE, lesson.opening.clone())?;
+    if session.needs_recording() || session.system().takes_design() {
+        let html = faultline(&["handout", &lesson.slug, "--format", "html"])?;
+        let (_, body) = html.split_once("</style>").context("no style")?;
+        return Ok(body.to_owned());
+    }
+    while !session.settle(u64::MAX).reached {}
+    let goals = goals_of(files, lesson).into_iter().map(|goal| goal.id);
+    let sheet = worksheet_with_goals(lesson, &session, "", &goals.collect::<Vec<_>>());
+    Ok(sheet + &closing_questions(&questions_of(files, lesson), false))
+}
+
 #[tokio::test]
 async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> Result<()> {
+    let files = read_folder(&course::checkout().join("lessons")).map_err(anyhow::Error::msg)?;
     visit("handouts", Visit::default(), async |page| {
         for address in course::sample() {
             lesson::follow(page, &address).await?;
-            let html = faultline(&["handout", &address[2..], "--format", "html"])?;
-            let (_, body) = html.split_once("</style>").context("no style")?;
+            let lesson = course::COURSE.lesson(&address[2..]).context("a lesson")?;
+            let body = native_worksheet(&files, lesson)?;
             let texts = page.client.execute(TEXTS, vec![body.into()]).await?;
             let [picture, steps]: [Vec<String>; 2] = serde_json::from_value(texts)?;
-            let lesson = course::COURSE.lesson(&address[2..]).context("a lesson")?;
             let asked = lesson
                 .steps
                 .iter()
@@ -96,34 +116,39 @@ async fn every_lesson_prints_with_all_its_questions_and_its_whole_picture() -> R
     .await
 }
 
-#[tokio::test]
-async fn the_key_is_printed_apart_and_on_request() -> Result<()> {
-    visit("key", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        page.run("window.print = () => document.body.classList.add('asked');")
-            .await?;
-        page.click("#more summary").await?;
-        page.click("#print-key").await?;
-        page.wait_for(".asked").await?;
-        for has_answer in [true, false] {
-            let text = printed(page, PrintSize::A4).await?.concat();
-            ensure!(text.contains("Answer:80%") == has_answer, "{text}");
-        }
-        Ok(())
-    })
-    .await
+async fn the_worksheet_does_not_wait_for_the_page_to_be_drawn(page: &Page) -> Result<()> {
+    let script = "return ['beforeprint', 'afterprint'].map((name) => {
+        dispatchEvent(new Event(name));
+        return document.querySelectorAll('#app > .paper').length;
+    }).join();";
+    let papers = page.run(script).await?;
+    ensure!(papers == "1,0", "before and after printing: {papers}");
+    Ok(())
+}
+
+async fn the_key_is_printed_apart_and_on_request(page: &Page) -> Result<()> {
+    page.run("window.print = () => document.body.classList.add('asked');")
+        .await?;
+    page.click("#more summary").await?;
+    page.click("#print-key").await?;
+    page.wait_for(".asked").await?;
+    for has_answer in [true, false] {
+        let text = printed(page, PrintSize::A4).await?.concat();
+        ensure!(text.contains("Answer:80%") == has_answer, "{text}");
+    }
+    Ok(())
 }
 
 #[tokio::test]
-async fn the_worksheet_does_not_wait_for_the_page_to_be_drawn() -> Result<()> {
-    visit("print-at-once", Visit::default(), async |page| {
+async fn the_worksheet_is_printed_at_once_and_the_key_on_request() -> Result<()> {
+    visit("key", Visit::default(), async |page| {
         lesson::open(page, SHARDING).await?;
-        let script = "return ['beforeprint', 'afterprint'].map((name) => {
-            dispatchEvent(new Event(name));
-            return document.querySelectorAll('#app > .paper').length;
-        }).join();";
-        assert_eq!(page.run(script).await?, "1,0");
-        Ok(())
+        the_worksheet_does_not_wait_for_the_page_to_be_drawn(page)
+            .await
+            .context("the worksheet")?;
+        the_key_is_printed_apart_and_on_request(page)
+            .await
+            .context("the key")
     })
     .await
 }

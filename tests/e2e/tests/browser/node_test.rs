@@ -1,19 +1,22 @@
 //! The page that tests a WASI module, and steps through its run or a recording.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
+use serde_json::Value;
 
 use super::support::cli::faultline_output;
 use super::support::course::checkout;
 use super::support::keyboard::press;
-use super::support::{lesson, saved};
+use super::support::{lesson, route, saved};
 
 const VERDICT: &str = "#test-verdict";
 const MESSAGE: &str = "#test-message";
 const REPORT: &str = "document.querySelector('#test-report')?.contentDocument";
+const REPORTED_FINGERPRINT: &str =
+    "return document.querySelector('#test-report').dataset.fingerprint;";
 
 /// It passes without faults, and loses values in a partition.
 fn module() -> Result<Vec<u8>> {
@@ -36,11 +39,8 @@ async fn drop_on(page: &Page, document: &str, name: &str, bytes: &[u8]) -> Resul
     page.run(&script).await.map(drop)
 }
 
-/// Drops the module on the home page, and starts a test with these fields of the form.
+/// Starts a test with these fields of the form.
 async fn start(page: &Page, fields: &[(&str, &str)]) -> Result<()> {
-    page.open("#/").await?;
-    page.wait_for("#test-node").await?;
-    drop_bytes(page, "node.wasm", &module()?).await?;
     page.wait_for("#test-form:not([hidden])").await?;
     for (name, value) in fields {
         let script = format!(
@@ -68,9 +68,9 @@ async fn step_through(page: &Page) -> Result<()> {
     page.wait_for(VERDICT).await.map(drop)
 }
 
-/// Runs three seeds of challenge 3c on the command line, and returns the folder of results.
-fn test_natively(name: &str) -> Result<PathBuf> {
-    let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+/// Runs three seeds of challenge 3c on the command line, and returns the recording of the failure.
+fn test_natively() -> Result<Vec<u8>> {
+    let store = Path::new(env!("CARGO_TARGET_TMPDIR")).join("node-module");
     let _ = fs::remove_dir_all(&store);
     fs::create_dir_all(&store)?;
     fs::write(store.join("node.wasm"), module()?)?;
@@ -82,7 +82,7 @@ fn test_natively(name: &str) -> Result<PathBuf> {
         .chain(["--bin", &bin, "--store", &folder]);
     let output = faultline_output(&arguments.collect::<Vec<_>>())?;
     ensure!(output.status.code() == Some(1), "{output:?}");
-    Ok(store.join("latest"))
+    Ok(fs::read(store.join("latest/run.faultline"))?)
 }
 
 async fn last_fingerprint(page: &Page) -> Result<String> {
@@ -91,146 +91,170 @@ async fn last_fingerprint(page: &Page) -> Result<String> {
     lesson::fingerprint(page).await
 }
 
+/// Returns the fingerprint of the run that the report is about.
+async fn a_module_dropped_on_the_home_page_is_tested(page: &Page) -> Result<Value> {
+    page.open("#/").await?;
+    page.wait_for("#test-node").await?;
+    drop_bytes(page, "node.wasm", &module()?).await?;
+    let fields = [("preset", "3c: Broadcast with partitions"), ("seeds", "3")];
+    start(page, &fields).await?;
+    until_reported(page, "of 3 runs").await?;
+    let (name, html) = saved::by(page, "#test-save-report").await?;
+    ensure!(name == "report.html" && html.contains("<style>"), "{name}");
+    page.run(REPORTED_FINGERPRINT).await
+}
+
+/// The page of the history checker takes most dropped files for itself, but not this one.
+async fn a_recording_opens_and_cannot_be_changed(page: &Page, recording: &[u8]) -> Result<()> {
+    route::go(page, "#/history").await?;
+    page.wait_for("#history-example").await?;
+    drop_bytes(page, "run.faultline", recording).await?;
+    let verdict = page.wait_for_text(VERDICT, "A recording of").await?;
+    ensure!(verdict.contains("Failed"), "{verdict}");
+    press(page, ['j']).await?;
+    page.wait_for_text("#refused", ".wasm module")
+        .await
+        .map(drop)
+}
+
+async fn a_recording_is_shared_as_a_file(page: &Page) -> Result<()> {
+    page.click("#share-run").await?;
+    let (name, text) = saved::by(page, "#test-save-run").await?;
+    ensure!(
+        name == "run.faultline" && text.starts_with("faultline-recording"),
+        "{name}"
+    );
+    page.click("#close").await
+}
+
+/// The page plays its own opener.
+async fn the_opener_can_hand_over_a_recording_but_not_a_module(
+    page: &Page,
+    recording: &[u8],
+) -> Result<()> {
+    let opener = "window.opener = window;
+        addEventListener('message', ({ data }) => window.heard = data.type);";
+    page.before_load(opener).await?;
+    page.open("#/test").await?;
+    page.until("window.heard === 'faultline-ready'").await?;
+    let send = |bytes: &[u8]| {
+        format!(
+            "const bytes = new Uint8Array({bytes:?});
+            postMessage({{ type: 'faultline-recording', bytes, moment: 1.5e9 }});"
+        )
+    };
+    page.run(&send(&module()?)).await?;
+    page.wait_for_text(MESSAGE, "not a recording").await?;
+    page.run(&send(recording)).await?;
+    page.wait_for_text("[data-time]", "1.5").await.map(drop)
+}
+
 #[tokio::test]
-async fn a_module_fails_and_shrinks_exactly_as_on_the_command_line() -> Result<()> {
-    let recording = fs::read(test_natively("node-module")?.join("run.faultline"))?;
+async fn a_module_fails_and_shrinks_exactly_as_in_the_command_lines_recording() -> Result<()> {
+    let recording = test_natively()?;
     visit("node-module", Visit::default(), async |page| {
         saved::catch(page).await?;
-        start(
-            page,
-            &[("preset", "3c: Broadcast with partitions"), ("seeds", "3")],
-        )
-        .await?;
-        until_reported(page, "of 3 runs").await?;
-        let (name, html) = saved::by(page, "#test-save-report").await?;
-        ensure!(name == "report.html" && html.contains("<style>"), "{name}");
-
-        drop_on(page, REPORT, "rebuilt.wasm", &module()?).await?;
-        page.wait_for_text("#test-name", "rebuilt.wasm").await?;
-        until_reported(page, "of 3 runs").await?;
-        let reported = page
-            .run("return document.querySelector('#test-report').dataset.fingerprint;")
-            .await?;
-
-        drop_bytes(page, "run.faultline", &recording).await?;
-        page.wait_for_text(VERDICT, "A recording of").await?;
-        assert_eq!(reported, last_fingerprint(page).await?);
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_fault_by_hand_runs_the_module_again_and_can_be_undone() -> Result<()> {
-    visit("node-fault", Visit::default(), async |page| {
-        start(
-            page,
-            &[("preset", "3b: Broadcast on five nodes"), ("time", "5")],
-        )
-        .await?;
-        until_reported(page, "no anomaly").await?;
-        step_through(page).await?;
-        lesson::seek(page, 2_000).await?;
-        page.wait_for_text("#test-log", "stored").await?;
-        page.assert_accessible().await?;
-
-        lesson::door(page, "#door-break").await?;
-        page.click("#more-faults summary").await?;
-        page.click("[data-command^='isolate'] button").await?;
-        page.wait_for_text(VERDICT, "Never repaired: n0").await?;
-        lesson::seek(page, 4_000).await?;
-        press(page, ['j']).await?;
-        page.wait_for_text(VERDICT, "Failed").await?;
-        page.click("#undo").await?;
-        page.click("#undo").await?;
-        page.wait_for_text(VERDICT, "Passed").await?;
-        lesson::seek(page, 0).await?;
-        page.wait_for_text("#test-log", "Nothing has been logged yet")
-            .await?;
-        page.click("#test-back").await?;
-        until_reported(page, "no anomaly").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_recording_is_shared_as_a_file_and_is_fixed_until_its_module_comes() -> Result<()> {
-    let recording = fs::read(test_natively("node-recording")?.join("run.faultline"))?;
-    visit("node-recording", Visit::default(), async |page| {
-        saved::catch(page).await?;
-        page.open("#/history").await?;
-        page.wait_for("#history-example").await?;
-        drop_bytes(page, "run.faultline", &recording).await?;
-        page.wait_for_text(VERDICT, "Failed").await?;
-        press(page, ['j']).await?;
-        page.wait_for_text("#refused", ".wasm module").await?;
-        let recorded = last_fingerprint(page).await?;
-
-        page.click("#share-run").await?;
-        let (name, text) = saved::by(page, "#test-save-run").await?;
-        ensure!(
-            name == "run.faultline" && text.starts_with("faultline-recording"),
-            "{name}"
-        );
-        page.click("#close").await?;
+        let reported = a_module_dropped_on_the_home_page_is_tested(page)
+            .await
+            .context("testing the module")?;
+        a_recording_opens_and_cannot_be_changed(page, &recording)
+            .await
+            .context("opening the recording")?;
+        assert_eq!(reported, last_fingerprint(page).await?, "the recording");
+        a_recording_is_shared_as_a_file(page)
+            .await
+            .context("sharing")?;
 
         drop_bytes(page, "node.wasm", &module()?).await?;
         page.wait_for_text(VERDICT, "it runs again").await?;
-        assert_eq!(last_fingerprint(page).await?, recorded);
-        Ok(())
+        assert_eq!(reported, last_fingerprint(page).await?, "its module");
+        the_opener_can_hand_over_a_recording_but_not_a_module(page, &recording)
+            .await
+            .context("opened by a report")
     })
     .await
 }
 
-#[tokio::test]
-async fn the_opener_can_hand_over_a_recording_but_not_a_module() -> Result<()> {
-    let recording = fs::read(test_natively("node-opener")?.join("run.faultline"))?;
-    visit("node-opener", Visit::default(), async |page| {
-        // The page plays its own opener.
-        let opener = "window.opener = window;
-            addEventListener('message', ({ data }) => window.heard = data.type);";
-        page.before_load(opener).await?;
-        page.open("#/test").await?;
-        page.until("window.heard === 'faultline-ready'").await?;
-        let send = |bytes: &[u8]| {
-            format!(
-                "const bytes = new Uint8Array({bytes:?});
-                postMessage({{ type: 'faultline-recording', bytes, moment: 1.5e9 }});"
-            )
-        };
-        page.run(&send(&module()?)).await?;
-        page.wait_for_text(MESSAGE, "not a recording").await?;
-        page.run(&send(&recording)).await?;
-        page.wait_for_text("[data-time]", "1.5").await.map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-async fn bad_files_are_explained_and_a_long_test_can_be_stopped() -> Result<()> {
-    visit("node-refusals", Visit::default(), async |page| {
-        page.open("#/test?step=run").await?;
-        page.wait_for_text(MESSAGE, "not kept in its address")
-            .await?;
-        page.wait_for("#test-choose").await?;
-        page.assert_accessible().await?;
-        for (name, text, why) in [
-            ("empty.wasm", "", "is empty"),
-            ("node", "\x7fELF", "Compile your program for WASI"),
-            ("cut.wasm", "\0asm\x01\0\0\0\x01", "Could not open cut.wasm"),
-            ("run.faultline", "faultline-recording 4\nx", "cut short"),
-        ] {
-            drop_bytes(page, name, text.as_bytes()).await?;
-            page.wait_for_text(MESSAGE, why).await?;
-        }
-        start(
-            page,
-            &[("preset", "3d, 3e: Efficient broadcast"), ("seeds", "1000")],
-        )
+async fn a_lost_run_and_bad_files_are_explained(page: &Page) -> Result<()> {
+    page.open("#/test?step=run").await?;
+    page.wait_for_text(MESSAGE, "not kept in its address")
         .await?;
-        page.click("#test-stop").await?;
-        page.wait_for_text(MESSAGE, "Stopped").await?;
-        page.assert_accessible().await
+    page.wait_for("#test-choose").await?;
+    page.assert_accessible().await?;
+    for (name, text, why) in [
+        ("empty.wasm", "", "is empty"),
+        ("node", "\x7fELF", "Compile your program for WASI"),
+        ("cut.wasm", "\0asm\x01\0\0\0\x01", "Could not open cut.wasm"),
+        ("run.faultline", "faultline-recording 4\nx", "cut short"),
+    ] {
+        drop_bytes(page, name, text.as_bytes()).await?;
+        page.wait_for_text(MESSAGE, why).await?;
+    }
+    Ok(())
+}
+
+async fn a_long_test_can_be_stopped(page: &Page) -> Result<()> {
+    drop_bytes(page, "node.wasm", &module()?).await?;
+    let fields = [("preset", "3d, 3e: Efficient broadcast"), ("seeds", "1000")];
+    start(page, &fields).await?;
+    page.click("#test-stop").await?;
+    page.wait_for_text(MESSAGE, "Stopped").await?;
+    page.assert_accessible().await
+}
+
+async fn a_module_dropped_on_its_report_is_tested_with_the_same_settings(
+    page: &Page,
+) -> Result<()> {
+    let preset = ("preset", "3b: Broadcast on five nodes");
+    start(page, &[preset, ("time", "5"), ("seeds", "1")]).await?;
+    until_reported(page, "no anomaly").await?;
+    let first = page.run(REPORTED_FINGERPRINT).await?;
+    drop_on(page, REPORT, "rebuilt.wasm", &module()?).await?;
+    page.wait_for_text("#test-name", "rebuilt.wasm").await?;
+    until_reported(page, "no anomaly").await?;
+    ensure!(
+        page.run(REPORTED_FINGERPRINT).await? == first,
+        "it is another run"
+    );
+    Ok(())
+}
+
+async fn a_fault_by_hand_runs_the_module_again_and_can_be_undone(page: &Page) -> Result<()> {
+    step_through(page).await?;
+    lesson::seek(page, 2_000).await?;
+    page.wait_for_text("#test-log", "stored").await?;
+    page.assert_accessible().await?;
+
+    lesson::door(page, "#door-break").await?;
+    page.click("#more-faults summary").await?;
+    page.click("[data-command^='isolate'] button").await?;
+    page.wait_for_text(VERDICT, "Never repaired: n0").await?;
+    lesson::seek(page, 4_000).await?;
+    press(page, ['j']).await?;
+    page.wait_for_text(VERDICT, "Failed").await?;
+    page.click("#undo").await?;
+    page.click("#undo").await?;
+    page.wait_for_text(VERDICT, "Passed").await?;
+    lesson::seek(page, 0).await?;
+    page.wait_for_text("#test-log", "Nothing has been logged yet")
+        .await?;
+    page.click("#test-back").await?;
+    until_reported(page, "no anomaly").await
+}
+
+#[tokio::test]
+async fn after_bad_files_and_a_stopped_test_a_module_is_broken_by_hand() -> Result<()> {
+    visit("node-fault", Visit::default(), async |page| {
+        a_lost_run_and_bad_files_are_explained(page)
+            .await
+            .context("refusals")?;
+        a_long_test_can_be_stopped(page).await.context("stopping")?;
+        a_module_dropped_on_its_report_is_tested_with_the_same_settings(page)
+            .await
+            .context("a rebuilt module")?;
+        a_fault_by_hand_runs_the_module_again_and_can_be_undone(page)
+            .await
+            .context("a fault by hand")
     })
     .await
 }

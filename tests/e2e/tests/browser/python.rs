@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context as _, Result};
+use faultline_course::Address;
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
@@ -17,13 +18,15 @@ fn engine_tests() -> PathBuf {
     course::checkout().join("crates/python/script/tests")
 }
 
-/// Opens the link of a `faultline run`, and waits for the fingerprint that the command gave.
+/// Opens the link of a `faultline run`, and waits for the fingerprint that the command put in it.
 async fn runs_the_same(page: &Page, args: &[&str]) -> Result<()> {
-    let native: Value = serde_json::from_str(&faultline(&[args, &["--format", "json"]].concat())?)?;
     let link = faultline(&[args, &["--link"]].concat())?;
+    let saved = Address::parse(link.trim())?.saved(&|_| None)?;
+    let native = saved.and_then(|saved| saved.fingerprint);
+    let native = native.context("the link has no fingerprint")?;
     lesson::follow(page, link.trim()).await?;
     let shown = "document.querySelector(\"[data-fingerprint='run']\")?.textContent";
-    let same = format!("{shown} === {}", native["fingerprint"]);
+    let same = format!("{shown} === '{native:016x}'");
     page.until(&same).await.with_context(|| args.join(" "))
 }
 

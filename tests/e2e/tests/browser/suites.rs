@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
+use faultline_course::{Lesson, Step};
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
@@ -13,6 +14,7 @@ use super::support::course::COURSE;
 use super::support::keyboard::{Key, press};
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, content, step};
+use super::support::route;
 
 const ECHO: &str = "31-echo";
 const RESULTS: &str = "document.querySelector('test-results')?.shadowRoot";
@@ -33,12 +35,16 @@ fn laptop() -> Visit {
     }
 }
 
-async fn open_exercise(page: &Page, slug: &str) -> Result<()> {
-    lesson::open(page, &format!("#/{slug}")).await?;
-    while !lesson::is_exercise(page).await? {
-        lesson::go_on(page).await?;
-    }
-    until_written(page, "").await
+/// The exercise of the lesson on the echo server.
+fn exercise() -> Result<(&'static Lesson, &'static Step)> {
+    let lesson = COURSE.lesson(ECHO).context("the lesson")?;
+    let step = lesson.steps.iter().find(|step| step.by_code);
+    Ok((lesson, step.context("its exercise")?))
+}
+
+/// [`WRONG`] after an edit that changes nothing about it.
+fn edited() -> String {
+    format!("{WRONG}\n# an idea")
 }
 
 /// Waits for a part of the tab, and returns its text.
@@ -66,179 +72,213 @@ async fn fail(page: &Page, program: &str) -> Result<()> {
     Ok(())
 }
 
-async fn tile(page: &Page) -> Result<String> {
-    page.open("").await?;
-    page.text(&format!("[data-lesson='{ECHO}']")).await
+/// Waits until the lesson's tile on the home page says something.
+async fn until_tile_says(page: &Page, words: &str) -> Result<()> {
+    let tile = format!("[data-lesson='{ECHO}']");
+    page.wait_for_text(&tile, words).await.map(drop)
 }
 
-/// What `faultline grade` makes of a program.
+/// What `faultline grade` makes of a program as a hand-in.
 fn graded(name: &str, program: &str) -> Result<Value> {
     let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     fs::write(&file, program)?;
     let output = faultline_output(&["grade", ECHO, &file.to_string_lossy(), "--format", "json"])?;
-    Ok(serde_json::from_slice(&output.stdout)?)
+    Ok(serde_json::from_slice::<Value>(&output.stdout)?["hand_ins"][0].take())
+}
+
+async fn the_specification_is_there_before_any_run(page: &Page) -> Result<()> {
+    let (lesson, exercise) = exercise()?;
+    let suite = lesson.suite(&exercise.id).context("its suite")?;
+    until_written(page, "").await?;
+    page.click("#tab-tests").await?;
+    let specification = part(page, RESULTS, "section").await?;
+    ensure!(specification.contains(&suite.requirements[0].text));
+    Ok(())
+}
+
+async fn a_failure_is_that_of_the_command_line(page: &Page) -> Result<()> {
+    fail(page, WRONG).await?;
+    let shown = content(page, "#goal").await?;
+    let grade = graded("wrong-echo.py", WRONG)?;
+    let count = format!("{} of {} run", grade["runs_passed"], grade["runs"]);
+    let found = grade["scenarios"][0]["failure"]["found"].as_str();
+    ensure!(
+        shown.starts_with(&count) && shown.ends_with(found.context("a failure")?),
+        "the page says {shown:?}, and the command line {grade}"
+    );
+    page.assert_accessible().await?;
+    assert_sound(page, "body", false, "a failed test").await
+}
+
+async fn a_reload_keeps_edits_and_results(page: &Page) -> Result<()> {
+    let failure = part(page, RESULTS, ".found").await?;
+    paste(page, &edited()).await?;
+    let banner = part(page, RESULTS, ".banner").await?;
+    ensure!(banner.contains("out of date"), "{banner}");
+    lesson::address(page).await?;
+
+    page.client.refresh().await?;
+    lesson::shown(page).await?;
+    until_written(page, &edited()).await?;
+    page.click("#tab-tests").await?;
+    let kept = part(page, RESULTS, ".stale .found").await?;
+    ensure!(kept == failure, "{failure:?} has become {kept:?}");
+    page.click("#code-staged").await?;
+    part(page, COUNT, ".failed").await?;
+    ensure!(written(page).await? == WRONG, "another program is shown");
+    page.click("#code-own").await?;
+    until_written(page, &edited()).await
+}
+
+/// The failed run is of the program as it was tested, and the edited one stays.
+async fn a_failure_is_shown_on_the_stage(page: &Page) -> Result<()> {
+    let at = step(page).await?;
+    act(page, RESULTS, "show").await?;
+    page.wait_for_text("#event", ", seed ").await?;
+    page.wait_for("#code-said:not(:has(progress))").await?;
+    ensure!(written(page).await? == edited() && step(page).await? == at);
+    part(page, RESULTS, ".open").await.map(drop)
+}
+
+async fn a_link_brings_its_program_without_results(
+    page: &Page,
+    link: &str,
+    program: &str,
+) -> Result<()> {
+    lesson::follow(page, &link[link.find('#').context("a fragment")?..]).await?;
+    until_written(page, program).await?;
+    page.click("#tab-tests").await?;
+    part(page, RESULTS, ".rows:not(:has(.failed))").await?;
+    page.click("#code-own").await?;
+    until_written(page, &edited()).await
+}
+
+async fn a_pass_solves_the_exercise_and_the_learner_goes_on(page: &Page) -> Result<()> {
+    let ((lesson, exercise), at) = (exercise()?, step(page).await?);
+    paste(page, &format!("{}# mine", lesson.solution(Some(exercise)))).await?;
+    run_by_keys(page).await?;
+    part(page, RESULTS, ".banner.passed").await?;
+    page.wait_for(".workspace:has(#standing.solved)").await?;
+    ensure!(step(page).await? == at, "passing has left the exercise");
+    page.assert_accessible().await?;
+    act(page, RESULTS, "continue").await?;
+    page.until("!document.getElementById('tab-tests')").await?;
+    ensure!(step(page).await?.0 == at.0 + 1);
+    ensure!(written(page).await?.ends_with("# mine"));
+    page.open("").await?;
+    until_tile_says(page, ", solved").await
 }
 
 #[tokio::test]
-async fn a_failure_is_shown_and_only_a_pass_solves_the_exercise() -> Result<()> {
-    let lesson = COURSE.lesson(ECHO).context("the lesson")?;
-    let exercise = lesson.steps.iter().find(|step| step.by_code);
-    let suite = exercise.and_then(|step| lesson.suite(&step.id));
-    let suite = suite.context("its suite")?;
+async fn a_failure_is_shown_and_kept_and_only_a_pass_solves_the_exercise() -> Result<()> {
+    let address = format!("#/{ECHO}?step={}", exercise()?.1.id);
     visit("suite-solved", laptop(), async |page| {
-        open_exercise(page, ECHO).await?;
-        let at = step(page).await?;
-        page.click("#tab-tests").await?;
-        let specification = part(page, RESULTS, "section").await?;
-        ensure!(specification.contains(&suite.requirements[0].text));
-
-        paste(page, WRONG).await?;
-        run_by_keys(page).await?;
-        part(page, COUNT, ".failed").await?;
-        let (shown, native) = (
-            content(page, "#goal").await?,
-            graded("wrong-echo.py", WRONG)?,
-        );
-        let grade = &native["hand_ins"][0];
-        let count = format!("{} of {} run", grade["runs_passed"], grade["runs"]);
-        let found = grade["scenarios"][0]["failure"]["found"].as_str();
-        let found = found.context("a failure")?;
-        ensure!(
-            shown.starts_with(&count) && shown.ends_with(found),
-            "the page says {shown:?}, and the command line {grade}"
-        );
-        page.assert_accessible().await?;
-        assert_sound(page, "body", false, "a failed test").await?;
-
-        // The failed run is of the program as it was tested, and the edited one stays.
-        let edited = format!("{WRONG}\n# an idea");
-        paste(page, &edited).await?;
-        ensure!(
-            part(page, RESULTS, ".banner")
-                .await?
-                .contains("out of date")
-        );
-        act(page, RESULTS, "show").await?;
-        page.wait_for_text("#event", ", seed ").await?;
-        page.wait_for("#code-said:not(:has(progress))").await?;
-        ensure!(written(page).await? == edited && step(page).await? == at);
-        part(page, RESULTS, ".open").await?;
-
-        paste(page, &format!("{}# mine", lesson.solution(exercise))).await?;
-        run_by_keys(page).await?;
-        part(page, RESULTS, ".banner.passed").await?;
-        page.wait_for(".workspace:has(#standing.solved)").await?;
-        ensure!(step(page).await? == at, "passing has left the exercise");
-        page.assert_accessible().await?;
-        act(page, RESULTS, "continue").await?;
-        page.until("!document.getElementById('tab-tests')").await?;
-        ensure!(step(page).await?.0 == at.0 + 1);
-        ensure!(written(page).await?.ends_with("# mine"));
-        ensure!(tile(page).await?.contains(", solved"));
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_graders_link_explains_its_failure_until_the_program_changes() -> Result<()> {
-    let grades = graded("linked-echo.py", WRONG)?;
-    let scenario = &grades["hand_ins"][0]["scenarios"][0];
-    let name = scenario["name"].as_str().context("a scenario")?;
-    let failure = |field| scenario["failure"][field].as_str().context(field);
-    visit("suite-feedback", laptop(), async |page| {
-        page.open(failure("link")?).await?;
-        page.wait_for_text("#event", name).await?;
-        for field in ["expected", "found"] {
-            page.wait_for_text("#test-feedback", failure(field)?)
-                .await?;
-        }
-        page.wait_for("#code-said:not(:has(progress))").await?;
-        page.assert_accessible().await?;
-
-        paste(page, &WRONG.replace("'wrong'", "message.echo")).await?;
-        run_by_keys(page).await?;
-        page.until("!document.getElementById('test-feedback') && !location.hash.includes('&test=')")
+        lesson::open(page, &address).await?;
+        the_specification_is_there_before_any_run(page)
             .await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_graders_link_keeps_its_programs_error_in_view() -> Result<()> {
-    let grades = graded(
-        "broken-echo.py",
-        "def on_message(node, message):\n    1 / 0",
-    )?;
-    let link = grades["hand_ins"][0]["scenarios"][0]["failure"]["link"].as_str();
-    let link = link.context("a link")?;
-    visit("suite-feedback-error", laptop(), async |page| {
-        page.open(link).await?;
-        page.wait_for_text("#event", "the program has an error")
-            .await?;
-        page.wait_for("#code-said:not(:has(progress))").await?;
-        page.wait_for_text(".code-error", "ZeroDivisionError")
-            .await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn stopped_tests_are_undecided_and_a_viewed_solution_is_not_solving() -> Result<()> {
-    visit("suite-viewed", laptop(), async |page| {
-        open_exercise(page, ECHO).await?;
-        paste(page, STUCK).await?;
-        run_by_keys(page).await?;
-        page.until(&format!("{COUNT}.textContent.startsWith('0 of')"))
-            .await?;
-        act(page, COUNT, "stop").await?;
-        part(page, RESULTS, ".banner.undecided").await?;
-        page.click("#code-stop").await?;
-        page.wait_for("#task:not(:has(#standing))").await?;
-
-        page.click("#code-solution").await?;
-        run_by_keys(page).await?;
-        part(page, RESULTS, ".banner.passed").await?;
-        ensure!(content(page, "#standing").await? == "Solution viewed");
-        ensure!(tile(page).await?.contains(", solution viewed"));
-        page.click("#your-progress").await?;
-        page.wait_for_text("#exercises", "1 with the solution viewed")
-            .await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_reload_keeps_edits_and_results_but_a_link_brings_its_program() -> Result<()> {
-    visit("suite-reloaded", laptop(), async |page| {
-        let (theirs, edited) = (format!("{WRONG}\n# theirs"), format!("{WRONG}\n# an idea"));
-        open_exercise(page, ECHO).await?;
+            .context("before any run")?;
+        let theirs = format!("{WRONG}\n# theirs");
         fail(page, &theirs).await?;
         let link = lesson::address(page).await?;
-        fail(page, WRONG).await?;
-        let failure = part(page, RESULTS, ".found").await?;
-        paste(page, &edited).await?;
-        lesson::address(page).await?;
+        a_failure_is_that_of_the_command_line(page)
+            .await
+            .context("failing")?;
+        a_reload_keeps_edits_and_results(page)
+            .await
+            .context("reloading")?;
+        a_failure_is_shown_on_the_stage(page)
+            .await
+            .context("showing the failure")?;
+        a_link_brings_its_program_without_results(page, &link, &theirs)
+            .await
+            .context("following a link")?;
+        a_pass_solves_the_exercise_and_the_learner_goes_on(page)
+            .await
+            .context("passing")
+    })
+    .await
+}
 
-        page.client.refresh().await?;
-        lesson::shown(page).await?;
-        until_written(page, &edited).await?;
-        page.click("#tab-tests").await?;
-        assert_eq!(part(page, RESULTS, ".stale .found").await?, failure);
-        page.click("#code-staged").await?;
-        part(page, COUNT, ".failed").await?;
-        assert_eq!(written(page).await?, WRONG);
-        page.click("#code-own").await?;
-        until_written(page, &edited).await?;
+async fn a_graders_link_explains_its_failure_until_the_program_changes(page: &Page) -> Result<()> {
+    let grade = graded("linked-echo.py", WRONG)?;
+    let scenario = &grade["scenarios"][0];
+    let failure = |field| scenario["failure"][field].as_str().context(field);
+    page.open(failure("link")?).await?;
+    let name = scenario["name"].as_str().context("a scenario")?;
+    page.wait_for_text("#event", name).await?;
+    for field in ["expected", "found"] {
+        page.wait_for_text("#test-feedback", failure(field)?)
+            .await?;
+    }
+    page.wait_for("#code-said:not(:has(progress))").await?;
+    page.assert_accessible().await?;
 
-        lesson::follow(page, &link[link.find('#').context("a fragment")?..]).await?;
-        until_written(page, &theirs).await?;
-        page.click("#tab-tests").await?;
-        part(page, RESULTS, ".rows:not(:has(.failed))").await?;
-        page.click("#code-own").await?;
-        until_written(page, &edited).await
+    fail(page, &edited()).await?;
+    page.until("!document.getElementById('test-feedback') && !location.hash.includes('&test=')")
+        .await
+}
+
+async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
+    paste(page, STUCK).await?;
+    run_by_keys(page).await?;
+    page.until(&format!("/^0 of \\d+ runs made/.test({COUNT}.textContent)"))
+        .await?;
+    act(page, COUNT, "stop").await?;
+    part(page, RESULTS, ".banner.undecided").await?;
+    page.click("#code-stop").await?;
+    page.wait_for("#task:not(:has(#standing))").await.map(drop)
+}
+
+async fn a_viewed_solution_is_not_solving(page: &Page) -> Result<()> {
+    page.click("#code-solution").await?;
+    run_by_keys(page).await?;
+    part(page, RESULTS, ".banner.passed").await?;
+    let standing = content(page, "#standing").await?;
+    ensure!(standing == "Solution viewed", "{standing}");
+    Ok(())
+}
+
+async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<()> {
+    let program = "def on_message(node, message):\n    1 / 0";
+    let grade = graded("broken-echo.py", program)?;
+    let link = grade["scenarios"][0]["failure"]["link"].as_str();
+    page.open(link.context("a link")?).await?;
+    page.wait_for_text("#event", "the program has an error")
+        .await?;
+    page.wait_for("#code-said:not(:has(progress))").await?;
+    page.wait_for_text(".code-error", "ZeroDivisionError")
+        .await
+        .map(drop)
+}
+
+/// The page has been loaded again since, so this comes from the device's storage.
+async fn the_home_page_knows_that_the_solution_was_viewed(page: &Page) -> Result<()> {
+    route::go(page, "#/").await?;
+    until_tile_says(page, ", solution viewed").await?;
+    page.click("#your-progress").await?;
+    page.wait_for_text("#exercises", "1 with the solution viewed")
+        .await
+        .map(drop)
+}
+
+#[tokio::test]
+async fn a_graders_link_is_explained_and_neither_stopping_nor_viewing_solves_it() -> Result<()> {
+    visit("suite-viewed", laptop(), async |page| {
+        a_graders_link_explains_its_failure_until_the_program_changes(page)
+            .await
+            .context("a grader's link")?;
+        stopped_tests_are_undecided(page)
+            .await
+            .context("stopping the tests")?;
+        a_viewed_solution_is_not_solving(page)
+            .await
+            .context("viewing the solution")?;
+        a_graders_link_keeps_its_programs_error_in_view(page)
+            .await
+            .context("a grader's link to an error")?;
+        the_home_page_knows_that_the_solution_was_viewed(page)
+            .await
+            .context("the home page")
     })
     .await
 }
@@ -246,7 +286,7 @@ async fn a_reload_keeps_edits_and_results_but_a_link_brings_its_program() -> Res
 #[tokio::test]
 async fn failures_come_first_can_all_be_seen_and_leave_the_task_readable() -> Result<()> {
     visit("suite-room", laptop(), async |page| {
-        open_exercise(page, "13-hash").await?;
+        lesson::open(page, "#/13-hash?step=ring").await?;
         fail(page, UNBOUNDED_HASH).await?;
         part(page, RESULTS, ".open:first-child + li .failed").await?;
         let key = part(page, RESULTS, ".key").await?;
@@ -270,7 +310,12 @@ async fn failures_come_first_can_all_be_seen_and_leave_the_task_readable() -> Re
         let hidden = "const words = document.querySelector('.sentence > .words');
             return words.scrollHeight - words.clientHeight;";
         assert_eq!(page.run(hidden).await?, 0);
-        Ok(())
+
+        // A step after an exercise that was skipped explains why its stage differs.
+        lesson::follow(page, &format!("#/{ECHO}?step=back")).await?;
+        page.wait_for_text("#elsewhere", "follows an exercise")
+            .await
+            .map(drop)
     })
     .await
 }

@@ -58,3 +58,7 @@ mod release_d0ac6bed {
         article course declarations history input lessons load nodes programmable release report
         run runtime script sim site storage systems view wasi);
 }
+
+mod release_01aeb788 {
+    pinned!("01aeb788/api": course isolation linearizability run runtime sim systems);
+}

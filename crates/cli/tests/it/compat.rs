@@ -188,6 +188,7 @@ fn commands_flags_exit_codes_and_json_fields_remain() {
     check_file("1386b63/cli.jsonl", 64, json_case);
     check_file("84052046/cli.jsonl", 67, json_case);
     check_file("d0ac6bed/cli.jsonl", 65, json_case);
+    check_file("01aeb788/cli.jsonl", 31, json_case);
 }
 
 #[test]
@@ -195,6 +196,7 @@ fn pinned_programs_give_the_same_results() {
     check_file("1386b63/results.jsonl", 27, json_case);
     check_file("84052046/results.jsonl", 26, json_case);
     check_file("d0ac6bed/results.jsonl", 28, json_case);
+    check_file("01aeb788/results.jsonl", 15, json_case);
 }
 
 /// Checks every eighth line by default, and all in a full sweep.
@@ -213,6 +215,7 @@ fn links_with_each_starlark_lesson_program_give_the_same_results() {
 fn links_with_each_python_lesson_program_give_the_same_results() {
     check_sample("84052046/programs.jsonl", 126);
     check_sample("d0ac6bed/programs.jsonl", 23);
+    check_sample("01aeb788/programs.jsonl", 18);
 }
 
 #[test]
@@ -247,16 +250,29 @@ fn links_replay_with_their_fingerprints() {
     check_file("1386b63/links.tsv", 20, case);
     check_file("84052046/links.tsv", 30, case);
     check_file("d0ac6bed/links.tsv", 12, case);
+    check_file("01aeb788/links.tsv", 4, case);
 }
 
-/// Checks every third goal by default, and all in a full sweep.
 #[test]
-fn solved_goals_are_still_accepted() {
-    let here = Scratch::new("released-goals");
-    let goals = read("d0ac6bed/goals.tsv");
-    assert_eq!(goals.lines().count(), 22);
-    let sample = |first: u64| goals.lines().skip(first as usize % 3).step_by(3);
-    for line in faultline_testing::seeds(1, 3).flat_map(sample) {
+fn designs_keep_their_fingerprints() {
+    check_file("01aeb788/designs.tsv", 8, |line| {
+        let (file, fingerprint) = line.split_once('\t').expect(line);
+        let run = format!("run studio --design 01aeb788/designs/{file} --until 15s --format json");
+        Case {
+            args: run.split(' ').map(str::to_owned).collect(),
+            results: [("/fingerprint".to_owned(), fingerprint.into())].into(),
+            ..Case::default()
+        }
+    });
+}
+
+/// Grades one goal in `every` of a release by default, and all in a full sweep.
+fn check_goals(release: &str, count: usize, every: usize) {
+    let here = Scratch::new(&format!("goals-{release}"));
+    let goals = read(&format!("{release}/goals.tsv"));
+    assert_eq!(goals.lines().count(), count);
+    let sample = |first: u64| goals.lines().skip(first as usize % every).step_by(every);
+    for line in faultline_testing::seeds(1, every as u64).flat_map(sample) {
         let [lesson, goal, link] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line}");
         };
@@ -264,6 +280,16 @@ fn solved_goals_are_still_accepted() {
         let reply = here.call(&format!("grade {lesson} hand-in.txt --goal {goal}"));
         assert_eq!(reply.code, 0, "{lesson} {goal}: {reply:?}");
     }
+}
+
+#[test]
+fn solved_goals_are_still_accepted() {
+    check_goals("d0ac6bed", 22, 3);
+}
+
+#[test]
+fn winning_designs_are_still_accepted() {
+    check_goals("01aeb788", 10, 5);
 }
 
 #[test]
@@ -308,8 +334,8 @@ fn names_remain() {
             .expect(name)
     }
     let all = call(&pinned(""), &["list", "--format", "json"], b"").json();
-    let released =
-        ["1386b63", "84052046", "d0ac6bed"].map(|folder| read(&format!("{folder}/names.txt")));
+    let released = ["1386b63", "84052046", "d0ac6bed", "01aeb788"]
+        .map(|folder| read(&format!("{folder}/names.txt")));
     for line in released.iter().flat_map(|names| names.lines()) {
         let (place, names) = line.split_once(": ").expect(line);
         let system = |name| named(&all["systems"], name);

@@ -162,6 +162,18 @@ fn a_course_written_for_release_0_3_0_is_published() {
 }
 
 #[test]
+fn a_brief_written_for_release_0_4_0_is_published() {
+    let here = course("released-brief");
+    fs::remove_dir_all(here.0.join("lessons")).unwrap();
+    for (name, text) in faultline_lessons::read_folder(&pinned("01aeb788/lessons")).unwrap() {
+        here.write(&format!("lessons/{name}"), text);
+    }
+    assert_eq!(succeeds(here.call(SITE)).err, "");
+    let article = here.read("public/read/60-tickets/index.html");
+    assert!(article.contains("<svg class=narrow"));
+}
+
+#[test]
 fn a_site_carries_the_source_but_visitors_do_not_download_it() {
     let here = course("site-source");
     here.write("page/notices.txt", "See source.zip.");

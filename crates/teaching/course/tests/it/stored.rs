@@ -7,6 +7,7 @@ use faultline_course::story::Story;
 use faultline_course::suite::Feedback;
 use faultline_course::sweep::{Curves, Plan};
 use faultline_course::{Address, Run, SavedRun, link};
+use faultline_design::Design;
 use serde_json::{Value, json};
 
 use crate::lessons::course;
@@ -169,6 +170,31 @@ fn a_graders_link_keeps_its_feedback() {
     assert_eq!(feedback.scenario, "One client");
     assert!(feedback.expected.ends_with("a field called echo."));
     assert!(feedback.found.contains("it has no field echo"));
+}
+
+/// The studio knows a saved design by a hash of the text that it writes.
+#[test]
+fn designs_of_format_6_are_written_as_pinned() {
+    let released: Value = pinned("01aeb788/storage.json").parse().unwrap();
+    let saved = (released.as_object().unwrap().iter())
+        .filter(|(key, _)| key.starts_with("faultline.studio.v1."))
+        .map(|(_, value)| value.as_str().unwrap().split_once('\n').unwrap().1);
+    let texts: Vec<_> = saved.collect();
+    assert_eq!(texts.len(), 2);
+    for text in texts {
+        assert_eq!(Design::parse(text).unwrap().to_toml(), text);
+    }
+}
+
+#[test]
+fn a_studio_link_keeps_its_design_with_its_comments() {
+    let links = pinned("01aeb788/links.tsv");
+    let (link, _) = links.split_once('\t').unwrap();
+    let run = Address::parse(link).unwrap().run().unwrap().unwrap();
+    assert_eq!(run.commands[0].text, "crash A1");
+    let (_, text) = (run.params.iter().find(|(name, _)| name == "design")).unwrap();
+    assert_eq!(Design::parse(text).unwrap().title, "Zoë’s shop");
+    assert!(text.contains("instances = 4 # One is a spare."), "{text}");
 }
 
 /// Stored designs hold their figures by position.

@@ -1,50 +1,74 @@
-//! What the page of release 0.3.0 stored. See `tests/compat/d0ac6bed/README.md`.
+//! What the pages of earlier releases stored. See the READMEs in `tests/compat`.
 
 use faultline_course::SavedRun;
 use faultline_course::incident::EntryKind;
 use faultline_storage::backup::Backup;
+use faultline_storage::briefs::BriefWork;
 use faultline_storage::progress::{KEY, Progress, Standing};
 use faultline_storage::recovery::recover;
 use faultline_storage::results::{self, GoalResult, Results};
-use faultline_storage::{Store, incidents};
+use faultline_storage::{Store, incidents, studio};
 
 use crate::{COURSE, Memory, pinned};
 
-fn held() -> Memory {
+/// The folder of release 0.3.0, the first with goals and incidents.
+const GOALS: &str = "d0ac6bed";
+/// The folder of release 0.4.0, the first with the studio and briefs.
+const DESIGNS: &str = "01aeb788";
+
+fn held(release: &str) -> Memory {
     Memory {
-        values: serde_json::from_str(&pinned("d0ac6bed/storage.json")).unwrap(),
+        values: serde_json::from_str(&pinned(&format!("{release}/storage.json"))).unwrap(),
         quota: None,
     }
 }
 
-fn backup() -> Backup {
-    Backup::from_text(&pinned("d0ac6bed/backup.json")).unwrap()
+fn backup(release: &str) -> Backup {
+    Backup::from_text(&pinned(&format!("{release}/backup.json"))).unwrap()
 }
 
-fn results_in(slug: &str) -> Results {
-    Results::parse(&held().get(&results::key(slug)).unwrap()).unwrap()
+fn results_in(release: &str, slug: &str) -> Results {
+    Results::parse(&held(release).get(&results::key(slug)).unwrap()).unwrap()
+}
+
+fn steps_in(progress: &Progress) -> usize {
+    progress.lessons().map(|(_, one)| one.done.len()).sum()
 }
 
 #[test]
 fn the_backup_brings_back_what_the_browser_held() {
+    for (release, steps) in [(GOALS, 4), (DESIGNS, 1)] {
+        let (backup, restored) = (backup(release), Memory::default());
+        backup.restore(&restored, &COURSE).unwrap();
+        assert_eq!(restored, held(release));
+        recover(&restored, &COURSE, |_, _| true).unwrap();
+        assert_eq!(restored, held(release));
+        assert_eq!(steps_in(&backup.progress.migrated(&COURSE)), steps);
+    }
+}
+
+#[test]
+fn work_from_before_there_were_backups_travels_through_one() {
+    let stored = held("1386b63");
+    let progress = Progress::parse(&stored.get(KEY).unwrap()).unwrap();
+    let backup = Backup::from_text(&Backup::of(&stored, &progress).to_text()).unwrap();
     let restored = Memory::default();
-    backup().restore(&restored, &COURSE).unwrap();
-    assert_eq!(restored, held());
-    recover(&restored, &COURSE, |_, _| true).unwrap();
-    assert_eq!(restored, held());
+    backup.restore(&restored, &COURSE).unwrap();
+    assert_eq!(restored, stored);
+    assert_eq!(steps_in(&backup.progress.migrated(&COURSE)), 15);
 }
 
 #[test]
 fn progress_and_the_program_are_unchanged() {
-    let stored = Progress::parse(&held().get(KEY).unwrap()).unwrap();
-    for progress in [stored, backup().progress] {
+    let stored = Progress::parse(&held(GOALS).get(KEY).unwrap()).unwrap();
+    for progress in [stored, backup(GOALS).progress] {
         assert_eq!(progress.clone().migrated(&COURSE), progress);
         let echo = progress.of("31-echo");
         assert_eq!(echo.steps_done(COURSE.lesson("31-echo").unwrap()), 3);
         assert_eq!(echo.standing("empty"), Standing::Solved);
         assert_eq!(echo.guess("written"), Some(2));
     }
-    let programs = held().programs("31-echo");
+    let programs = held(GOALS).programs("31-echo");
     assert_eq!(programs.len(), 1);
     assert!(programs[0].starts_with("# Homework 2: écho ✓\n"));
 }
@@ -60,9 +84,9 @@ fn solved_goals_keep_their_moves_and_links() {
     ] {
         let solved = GoalResult::Solved {
             moves: count,
-            link: backup().goal_link(slug, id).unwrap(),
+            link: backup(GOALS).goal_link(slug, id).unwrap(),
         };
-        assert_eq!(results_in(slug).goal(id), Some(&solved));
+        assert_eq!(results_in(GOALS, slug).goal(id), Some(&solved));
         let saved = SavedRun::from_link(solved.link().unwrap(), &|_| None).unwrap();
         assert_eq!(saved.run.step, id);
     }
@@ -70,7 +94,7 @@ fn solved_goals_keep_their_moves_and_links() {
 
 #[test]
 fn unsolved_goals_and_answers_are_unchanged() {
-    let bully = results_in("09-bully");
+    let bully = results_in(GOALS, "09-bully");
     assert_eq!(bully.goal("two-leaders"), Some(&GoalResult::Shown));
     assert_eq!(bully.goal("pings"), Some(&GoalResult::Skipped));
     assert_eq!(
@@ -81,8 +105,8 @@ fn unsolved_goals_and_answers_are_unchanged() {
 
 #[test]
 fn incidents_keep_their_scores_and_timelines() {
-    let [won, lost] =
-        ["91-table-errors", "93-slow-site"].map(|slug| incidents::best(&held(), slug).unwrap());
+    let [won, lost] = ["91-table-errors", "93-slow-site"]
+        .map(|slug| incidents::best(&held(GOALS), slug).unwrap());
     assert!(won.is_won && !lost.is_won);
     assert_eq!(
         [&won.score, &lost.score].map(|score| (score.failed, score.lost, score.recovery)),
@@ -101,4 +125,51 @@ fn incidents_keep_their_scores_and_timelines() {
             (65_000_000_000, "Switch checks on"),
         ]
     );
+    assert_eq!(lost.timeline[6].says, "Make E1 the primary");
+}
+
+#[test]
+fn saved_designs_keep_their_order_their_keys_and_the_draft() {
+    let store = held(DESIGNS);
+    let designs = studio::list(&store);
+    assert_eq!(designs.len(), 2);
+    assert!(designs[0].text.starts_with("# Homework 4: café ✓\n"));
+    assert!(designs[0].saved_ms > designs[1].saved_ms && designs[1].saved_ms > 0);
+    for design in designs {
+        // The studio finds the version that an edit replaces by this hash.
+        assert_eq!(studio::key(&design.text), design.key);
+    }
+    let draft = store.get(studio::DRAFT).unwrap();
+    assert!(draft.starts_with("# Not finished\n"));
+}
+
+#[test]
+fn briefs_keep_their_designs_in_progress_and_their_wins() {
+    let store = held(DESIGNS);
+    for (slug, setting, scores) in [
+        (
+            "81-launch-day",
+            "instances = 5",
+            &[(305, 219.0, 100.0), (265, 226.0, 100.0)][..],
+        ),
+        (
+            "86-missing-orders",
+            "replication = \"sync\"",
+            &[(465, 270.0, 94.04)],
+        ),
+    ] {
+        let work = BriefWork::of(&store, slug, "design");
+        assert!(work.draft().unwrap().contains(setting), "{slug}");
+        let wins = work.wins().into_iter();
+        let found = wins.map(|win| (win.cost_usd, win.latency_ms, win.availability_percent));
+        assert_eq!(found.collect::<Vec<_>>(), scores, "{slug}");
+
+        let link = backup(DESIGNS).goal_link(slug, "design").unwrap();
+        let solved = GoalResult::Solved { moves: 0, link };
+        assert_eq!(results_in(DESIGNS, slug).goal("design"), Some(&solved));
+        let saved = SavedRun::from_link(solved.link().unwrap(), &|_| None).unwrap();
+        assert_eq!((&*saved.run.lesson, &*saved.run.step), (slug, "design"));
+    }
+    let shown = results_in(DESIGNS, "82-front-page");
+    assert_eq!(shown.goal("design"), Some(&GoalResult::Shown));
 }

@@ -1,0 +1,262 @@
+//! The links and the saved work of earlier releases open in the page. See `tests/compat/README.md`.
+
+use std::rc::Rc;
+
+use faultline_course::author::{Files, Selection};
+use faultline_course::{Address, Session};
+use faultline_design::Design;
+use faultline_page::Notice;
+use faultline_page::brief::BriefMessage;
+use faultline_page::goal::Author;
+use faultline_page::incident::Responder;
+use faultline_page::journey::Journey;
+use faultline_page::studio::{Studio, StudioDialog, StudioMessage};
+use faultline_storage::backup::Backup;
+use faultline_storage::results::{self, Results};
+use faultline_storage::review::Review;
+use faultline_storage::{Store as _, bookmarks};
+
+use crate::support::{COURSE, Device, FILES, ROADMAP, Tab, assert_says, opening, pinned};
+
+/// A device that holds what a release's page stored. Release 0.1.0 could save only its progress.
+fn device_of(release: &str) -> Rc<Device> {
+    let file = match release {
+        "1386b63" => "progress.json",
+        _ => "backup.json",
+    };
+    let backup = Backup::from_text(&pinned(&format!("{release}/{file}"))).unwrap();
+    let device = Device::default();
+    backup.restore(&device, &COURSE).unwrap();
+    device.progress.replace(backup.progress.migrated(&COURSE));
+    Rc::new(device)
+}
+
+/// With less motion, nothing plays by itself.
+fn open_on(device: &Rc<Device>, address: &str) -> Tab {
+    let mut tab = Tab::start(opening(address, device), device.clone(), true);
+    tab.rest();
+    tab
+}
+
+fn open(address: &str) -> Tab {
+    open_on(&Rc::default(), address)
+}
+
+/// Opens the first so many links of a release, each of which must give these notices.
+fn check_links(release: &str, count: usize, notices: &[Notice]) {
+    let file = format!("{release}/links.tsv");
+    let (links, corrections) = (pinned(&file), pinned("corrections.tsv"));
+    let links: Vec<_> = links.lines().collect();
+    for (number, line) in (1..).zip(&links[..count]) {
+        let (link, saved) = line.split_once('\t').unwrap();
+        let row = format!("{file}:{number}\t/fingerprint\t\"");
+        let corrected = corrections
+            .lines()
+            .find_map(|line| line.strip_prefix(&row)?.split('"').next());
+        let tab = open(link);
+        let found = format!("{:016x}", tab.session().fingerprint());
+        assert_eq!(found, corrected.unwrap_or(saved), "{file}:{number}");
+        assert_eq!(tab.notices(), notices, "{file}:{number}");
+    }
+}
+
+#[test]
+fn links_of_release_0_0_1_open_their_runs_with_a_warning() {
+    let links = pinned("4f50318/links.txt");
+    let lines: Vec<_> = links.lines().collect();
+    // The other two never opened.
+    for index in [1, 2, 5, 6, 7] {
+        let (code, rest) = lines[index].split_once(r#" {"of":""#).unwrap();
+        let (name, _) = rest.split_once('"').unwrap();
+        let link = format!("#/{name}?run={code}");
+        let run = Address::parse(&link).unwrap().run().unwrap().unwrap();
+        let mut replayed = Session::open(&COURSE, run).unwrap();
+        while !replayed.settle(u64::MAX).reached {}
+
+        let tab = open(&link);
+        assert_eq!(tab.session().fingerprint(), replayed.fingerprint());
+        assert_eq!(tab.notices(), [Notice::SavedByOlderVersion], "{link}");
+
+        // The page's own link to the same run has a fingerprint, which matches.
+        let shared = faultline_page::address_of(tab.session()).unwrap();
+        assert_eq!(open(&shared).notices(), [], "{link}");
+    }
+}
+
+#[test]
+fn links_of_release_0_1_0_open_with_their_fingerprints_and_a_warning() {
+    check_links("1386b63", 20, &[Notice::SavedByOlderVersion]);
+}
+
+#[test]
+fn links_of_release_0_2_0_open_with_their_fingerprints() {
+    check_links("84052046", 30, &[]);
+}
+
+#[test]
+fn links_of_release_0_3_0_open_with_their_fingerprints() {
+    // The last two are incidents, whose pages show no fingerprint.
+    check_links("d0ac6bed", 10, &[]);
+}
+
+#[test]
+fn links_of_release_0_4_0_open_with_their_fingerprints() {
+    check_links("01aeb788", 4, &[]);
+}
+
+#[test]
+fn stories_open_at_their_questions() {
+    let tab = open(pinned("1386b63/story-link.txt").trim());
+    assert_says(tab.text(), "Who leads if 2 dies too?");
+    assert_eq!(tab.notices(), [Notice::SavedByOlderVersion]);
+
+    let tab = open(pinned("84052046/story-link.txt").trim());
+    assert_says(tab.text(), "What happens if it crashes?");
+    assert_eq!(tab.notices(), []);
+}
+
+#[test]
+fn a_link_that_was_handed_in_still_wins() {
+    let open_first = |file| open(pinned(file).split(['\t', '\n']).nth(2).unwrap());
+    let tab = open_first("d0ac6bed/goals.tsv");
+    assert!(tab.goal().board().is_won());
+    assert_says(tab.verdict(), "5 of 5");
+
+    let tab = open_first("01aeb788/goals.tsv");
+    assert!(tab.active_brief().unwrap().is_won());
+}
+
+#[test]
+fn lessons_are_as_far_along_as_they_were() {
+    // A lesson without a number of steps is finished.
+    for (release, slug, done) in [
+        ("1386b63", "34-cut-cable", None),
+        ("84052046", "31-echo", None),
+        ("84052046", "32-unique-ids", None),
+        ("84052046", "05-sharding", Some(3)),
+        ("84052046", "27-your-design", Some(1)),
+        ("d0ac6bed", "31-echo", Some(3)),
+    ] {
+        let progress = device_of(release).progress.take();
+        let journey = Journey {
+            course: &COURSE,
+            roadmap: &ROADMAP,
+            progress: &progress,
+            bookmarks: String::new(),
+            choice: String::new(),
+        };
+        let (found, all) = journey.steps_done(COURSE.lesson(slug).unwrap());
+        assert_eq!((found < all).then_some(found), done, "{release} {slug}");
+    }
+}
+
+#[test]
+fn the_home_page_counts_solved_goals_and_offers_the_rest_again() {
+    let outline = Selection::new(FILES.clone(), Files::new()).outline(&COURSE);
+    for (release, solved, missed, unsolved) in [
+        ("d0ac6bed", ("06-quorums", 2, 5), 2, "two-leaders"),
+        ("01aeb788", ("81-launch-day", 1, 2), 0, "design"),
+    ] {
+        let device = device_of(release);
+        let review = Review::new(&outline, &|lesson| {
+            let stored = device.get(&results::key(&lesson.slug));
+            Results::parse(&stored.unwrap_or_default()).unwrap()
+        });
+        let (slug, in_lesson, in_all) = solved;
+        assert_eq!(review.solved_in(slug), in_lesson, "{release}");
+        assert_eq!(review.solved(), in_all, "{release}");
+        assert_eq!(review.missed.len(), missed, "{release}");
+        let mut offered = review.unsolved.iter();
+        assert!(offered.any(|(_, goal, _)| goal.id == unsolved), "{release}");
+    }
+}
+
+#[test]
+fn a_solved_goal_offers_its_solution() {
+    let device = device_of("d0ac6bed");
+    let tab = open_on(&device, "#/06-quorums?step=in-both");
+    let solution = open_on(&device, tab.goal().saved_solution(&tab.state).unwrap());
+    assert!(solution.goal().board().is_won());
+    assert_says(solution.verdict(), "Solved in 1 move.");
+}
+
+#[test]
+fn a_post_mortem_looks_back_on_the_saved_response() {
+    let tab = open_on(&device_of("d0ac6bed"), "#/91-table-errors?step=post-mortem");
+    let (responder, report) = tab.console().reviewed(&tab.state).unwrap();
+    assert_eq!(responder, Responder::Learner);
+    assert_eq!(report.score.failed.round() as u64, 160_115);
+    let mut timeline = report.timeline.iter();
+    assert!(timeline.any(|entry| entry.says == "Add metadata servers"));
+}
+
+fn instances(design: &Design) -> i64 {
+    let shop = &design.parts[design.find("Shop").unwrap()];
+    shop.settings.int("instances")
+}
+
+#[test]
+fn the_studio_has_the_saved_designs_and_the_unapplied_text() {
+    fn studio(tab: &Tab) -> &Studio {
+        tab.state.activity().get().unwrap()
+    }
+    let device = device_of("01aeb788");
+    let mut opening = opening("#/studio", &device);
+    opening.guest = Some(Box::new(Studio::new(&opening.session, device.clone())));
+    let mut tab = Tab::start(opening, device, true);
+
+    let (latest, file) = studio(&tab).library().to_continue().unwrap();
+    assert_eq!(latest.title, "Zoë’s shop");
+    tab.send(StudioMessage::Open(file.into()))
+        .send(StudioMessage::ShowDialog(Some(StudioDialog::Designs)));
+    let library = studio(&tab).library();
+    let listed: Vec<_> = (library.entries().iter())
+        .map(|entry| instances(entry.design.as_ref().unwrap()))
+        .collect();
+    assert_eq!(listed, [4, 5]);
+    // Otherwise the next edit would leave the design in the list twice.
+    assert!(library.is_open(&library.entries()[0]));
+    let download = studio(&tab).design().to_toml();
+    assert_says(&download, "# Homework 4: café ✓");
+    assert_says(&download, "instances = 4 # One is a spare.");
+
+    tab.send(StudioMessage::ShowDialog(Some(StudioDialog::Text)));
+    let editor = studio(&tab).editor();
+    assert!(editor.is_edited() && editor.text().starts_with("# Not finished\n"));
+}
+
+#[test]
+fn a_brief_has_its_design_in_progress_and_its_wins() {
+    let mut tab = open_on(&device_of("01aeb788"), "#/81-launch-day?step=design");
+    let brief = tab.active_brief().unwrap();
+    assert!(brief.is_solved() && brief.author() == Author::Learner);
+    assert_eq!(instances(brief.studio().design()), 5);
+    let rows = brief.scores();
+    let wins: Vec<_> = (rows.iter())
+        .filter_map(|row| Some((row.index?, row.figures[0].as_str())))
+        .collect();
+    assert_eq!(wins, [(1, "$265"), (0, "$305")]);
+
+    tab.send(BriefMessage::Restore(0)).rest();
+    let brief = tab.active_brief().unwrap();
+    assert_eq!(instances(brief.studio().design()), 4);
+    assert_eq!(brief.scores()[0].figures, rows[2].figures);
+}
+
+#[test]
+fn continue_returns_to_the_bookmark_on_the_chosen_path() {
+    let device = device_of("01aeb788");
+    let journey = Journey {
+        course: &COURSE,
+        roadmap: &ROADMAP,
+        progress: &device.progress.borrow(),
+        bookmarks: device.get(bookmarks::KEY).unwrap(),
+        choice: device.get("faultline.path").unwrap(),
+    };
+    let path = journey.path().unwrap();
+    assert_eq!(path.id, "architect");
+    assert_eq!(
+        journey.resume(journey.next_on(path).unwrap()),
+        "#/86-missing-orders?step=design"
+    );
+}

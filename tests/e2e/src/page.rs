@@ -15,7 +15,8 @@ use crate::{driver, setting};
 
 /// Scrolls to an element, and gives its middle if a click there would reach it.
 const CLICK_POINT: &str = "
-    const [element] = arguments;
+    const element = document.querySelector(arguments[0]);
+    if (!element) throw new Error(`no element ${arguments[0]}`);
     const middle = () => {
         const box = element.getClientRects()[0];
         const point = box && [Math.floor(box.x + box.width / 2), Math.floor(box.y + box.height / 2)];
@@ -148,12 +149,8 @@ impl Page {
     /// Clicks an element.
     pub async fn click(&self, selector: &str) -> Result<()> {
         let is_there = format!("document.querySelector({})", json!(selector));
-        let aim = async || {
-            let element = self.find(selector).await?;
-            let point = self.run_with(CLICK_POINT, vec![json!(element)]).await?;
-            Ok((element, point))
-        };
-        let (element, point) = self.wait(&is_there, aim).await?;
+        let aim = async || self.run_with(CLICK_POINT, vec![json!(selector)]).await;
+        let point = self.wait(&is_there, aim).await?;
         let clicked = match serde_json::from_value(point)? {
             // The driver's own click takes five times as long to find the same point.
             Some((x, y)) => {
@@ -165,7 +162,7 @@ impl Page {
                 self.client.perform_actions(mouse).await
             }
             // It waits for a moment, and then says what is in the way.
-            None => element.click().await,
+            None => self.find(selector).await?.click().await,
         };
         clicked.with_context(|| format!("clicking {selector}"))
     }
@@ -223,11 +220,9 @@ impl Page {
 
     /// Fails on any violation that axe finds in the page as it is now.
     pub async fn assert_accessible(&self) -> Result<()> {
-        let path = setting("FAULTLINE_AXE_JS")?;
         // Once for each document: it is half a megabyte to read.
         if self.run("return typeof axe === 'undefined';").await? == true {
-            let axe = fs::read_to_string(&path).with_context(|| format!("reading {path}"))?;
-            self.client.execute(&axe, Vec::new()).await?;
+            self.load_axe().await?;
         }
         let script = "const done = arguments[0];
             // What it would preload are style sheets, as inline ones that the page's policy forbids.
@@ -245,6 +240,20 @@ impl Page {
             list.len(),
             list.join("\n")
         );
+        Ok(())
+    }
+
+    /// Loads axe through DevTools, which takes half as long as the driver's own way with scripts.
+    async fn load_axe(&self) -> Result<()> {
+        let path = setting("FAULTLINE_AXE_JS")?;
+        let axe = fs::read_to_string(&path).with_context(|| format!("reading {path}"))?;
+        // It would otherwise copy the markup of every element that it checks into its report.
+        let expression = format!("{axe}\n;void axe.configure({{ noHtml: true }});");
+        let outcome = self
+            .devtools("Runtime.evaluate", json!({ "expression": expression }))
+            .await?;
+        let failure = &outcome["exceptionDetails"];
+        ensure!(failure.is_null(), "axe did not load: {failure}");
         Ok(())
     }
 

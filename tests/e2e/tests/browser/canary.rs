@@ -3,14 +3,14 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::visit;
 
-use super::support::{self, keyboard, layout, pixels};
+use super::support::{self, keyboard, layout, lesson, pixels};
 
 /// Visits a page of this content, which must fail with `complaint`.
 async fn must_fail(name: &str, body: &str, complaint: &str) -> Result<()> {
     let canary = support::canary::page(name, body)?;
     let result = visit(name, canary, async |page| {
         page.wait_for("h1").await?;
-        page.assert_accessible().await
+        lesson::frames(page).await
     })
     .await;
     let error = result.err().context("a broken page passed")?;
@@ -106,7 +106,41 @@ async fn an_inaccessible_element_is_seen() -> Result<()> {
     if std::env::var_os("FAULTLINE_AXE_JS").is_none() {
         return Ok(());
     }
-    must_fail("canary-axe", "<button></button>", "button-name").await
+    let canary = support::canary::page("canary-axe", "<button></button>")?;
+    visit("canary-axe", canary, async |page| {
+        let error = page.assert_accessible().await.err();
+        let said = error.context("a broken page passed")?.to_string();
+        ensure!(said.contains("button-name"), "{said}");
+        Ok(())
+    })
+    .await
+}
+
+/// `first_sight` runs axe at another size only if it finds a new look.
+#[tokio::test]
+async fn a_new_look_is_seen() -> Result<()> {
+    const LOOKS: &str = include_str!("support/looks.js");
+    let body = "<p>Words<br>on two lines</p>";
+    let canary = support::canary::page("canary-looks", body)?;
+    visit("canary-looks", canary, async |page| {
+        for (style, is_new) in [
+            ("", true),
+            ("width: 50%", false),
+            ("display: none", true),
+            ("color: silver", true),
+            ("background: navy", true),
+            ("font-size: 24px", true),
+            ("height: 1em; overflow: auto", true),
+        ] {
+            let script = format!(
+                "{LOOKS} document.querySelector('p').style.cssText = {style:?};
+                return noteLooks() > 0;"
+            );
+            ensure!(page.run(&script).await? == is_new, "{style}");
+        }
+        Ok(())
+    })
+    .await
 }
 
 /// Pieces of a page with one fault each, and what must be said of it.

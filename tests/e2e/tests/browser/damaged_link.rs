@@ -3,49 +3,12 @@
 use anyhow::{Context as _, Result, ensure};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use faultline_e2e::{Visit, visit};
+use faultline_course::{Address, Session};
+use faultline_e2e::{Page, Visit, visit};
 use miniz_oxide::inflate::decompress_to_vec_zlib;
-use serde_json::json;
 
-use super::support::layout;
-use super::support::lesson;
-use super::support::run::{make_a_run, shared};
-
-/// Opens addresses one after the other and gives those that show no message.
-const OPEN_ALL: &str = "
-    const [addresses, done] = arguments;
-    const site = location.href.split('#')[0];
-    const load = async (address) => {
-        const frame = document.createElement('iframe');
-        frame.src = site + '#' + address;
-        document.body.append(frame);
-        while (!frame.contentDocument?.querySelector('#main')) {
-            await new Promise((resolve) => setTimeout(resolve, 10));
-        }
-        return frame;
-    };
-    const open = async (frame, address) => {
-        const window = frame.contentWindow;
-        const went = new Promise((resolve) =>
-            window.addEventListener('hashchange', resolve, { once: true }));
-        window.location.hash = address;
-        await went;
-        do {
-            // What says so loads the first time, and the page before is gone by then.
-            await new Promise((resolve) => setTimeout(resolve));
-        } while (!frame.contentDocument.querySelector('#why, #stage'));
-        const why = frame.contentDocument.getElementById('why');
-        return why?.textContent.trim().length > 20 && frame.contentDocument.getElementById('afresh');
-    };
-    (async () => {
-        const silent = [];
-        const frame = await load('/');
-        for (const address of addresses) {
-            if (!await open(frame, address)) silent.push(address);
-        }
-        frame.remove();
-        return silent;
-    })().then(done, (error) => done([String(error)]));";
+use super::support::course::COURSE;
+use super::support::{layout, lesson, route};
 
 /// Copies of an address that differ in one character each: changed to another that it may
 /// have, changed to one that it may not, and missing.
@@ -71,51 +34,72 @@ fn contents(address: &str) -> Option<(&str, Vec<u8>)> {
     Some((start, decompress_to_vec_zlib(&packed).ok()?))
 }
 
+/// A link as *Share* makes it, from after its `#`.
+fn intact_link() -> Result<String> {
+    let lesson = COURSE.lesson("05-sharding").context("no lesson")?;
+    let session = Session::open(&COURSE, lesson.opening.clone())?;
+    let address = Address::of_saved(&session.saved(), false)?.to_string();
+    Ok(address.trim_start_matches('#').to_owned())
+}
+
+/// Follows a link, and says whether the page explains why it does not open, and offers a way on.
+async fn is_explained(page: &Page, address: &str) -> Result<bool> {
+    route::go(page, address).await?;
+    page.until("document.querySelector('#why, #stage')").await?;
+    let script = "return document.getElementById('afresh') !== null
+        && document.getElementById('why').textContent.trim().length > 20;";
+    Ok(page.run(script).await? == true)
+}
+
 #[tokio::test]
 async fn a_damaged_link_says_so() -> Result<()> {
+    let link = intact_link()?;
     visit("link-damaged", Visit::default(), async |page| {
-        make_a_run(page).await?;
-        let link = shared(page).await?;
-        let part = link.split_once('#').context("no fragment")?.1;
-
-        let mut all = mangled(part);
-        // Deflate pads its last byte with bits that carry nothing, so a change there is no damage.
-        let intact = contents(part).context("the link has no run")?;
-        all.retain(|address| contents(address).as_ref() != Some(&intact));
-        // `faultline-page` reads them all natively. These reach every part of the address.
-        let all: Vec<_> = all.into_iter().step_by(17).collect();
-        ensure!(all.len() > 17, "only {} addresses", all.len());
-        let found = page.client.execute_async(OPEN_ALL, vec![json!(all)]);
-        let silent: Vec<String> = serde_json::from_value(found.await?)?;
-        ensure!(
-            silent.is_empty(),
-            "{} of {} say nothing: {silent:#?}",
-            silent.len(),
-            all.len()
-        );
-        // The whole link has no message: it is not that every address gets one.
-        let silent = page
-            .client
-            .execute_async(OPEN_ALL, vec![json!([part])])
-            .await?;
-        ensure!(silent == json!([part]), "the link itself is refused");
-
-        // From nothing, as whoever gets such a link meets it.
-        let (cut, _) = part.split_at(part.len() - 9);
-        for bad in [cut, "/05-sharding?run=1.!", "/05-sharding?run=9.abc"] {
-            page.open(&format!("#{bad}")).await?;
-            page.wait_for("#why").await?;
-            page.assert_accessible().await?;
-            layout::assert_sound(page, "body", false, bad).await?;
-        }
-        // And on from there.
-        page.click("#afresh").await?;
-        lesson::shown(page).await?;
-
+        open_a_broken_run(page, &link)
+            .await
+            .context("a broken run")?;
         page.open("#/99-none").await?;
         page.wait_for_text("#why", "99-none").await?;
         layout::assert_sound(page, "body", false, "an unknown lesson").await?;
-        page.assert_accessible().await
+        page.assert_accessible().await?;
+        damage_every_part(page, &link).await
     })
     .await
+}
+
+async fn open_a_broken_run(page: &Page, link: &str) -> Result<()> {
+    // From nothing, as whoever gets such a link meets it.
+    page.open(&format!("#{}", &link[..link.len() - 9])).await?;
+    page.wait_for("#why").await?;
+    page.assert_accessible().await?;
+    layout::assert_sound(page, "body", false, "a link cut short").await?;
+    // The same page, with other reasons.
+    for bad in ["/05-sharding?run=1.!", "/05-sharding?run=9.abc"] {
+        ensure!(is_explained(page, bad).await?, "{bad} says nothing");
+        layout::assert_sound(page, "body", false, bad).await?;
+    }
+    page.click("#afresh").await?;
+    lesson::shown(page).await
+}
+
+async fn damage_every_part(page: &Page, link: &str) -> Result<()> {
+    let mut all = mangled(link);
+    // Deflate pads its last byte with bits that carry nothing, so a change there is no damage.
+    let intact = contents(link).context("the link has no run")?;
+    all.retain(|address| contents(address).as_ref() != Some(&intact));
+    // `faultline-page` reads them all natively. These reach every part of the address.
+    let all: Vec<_> = all.into_iter().step_by(17).collect();
+    ensure!(all.len() > 17, "only {} addresses", all.len());
+    for address in all {
+        ensure!(
+            is_explained(page, &address).await?,
+            "{address} says nothing"
+        );
+    }
+    // The whole link has no message: it is not that every address gets one.
+    ensure!(
+        !is_explained(page, link).await?,
+        "the link itself is refused"
+    );
+    Ok(())
 }

@@ -3,10 +3,9 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
 
-use super::support::clock;
-use super::support::course;
 use super::support::keyboard::{Key, press, tab_to};
-use super::support::lesson::{self, SHARDING, content, expect, go_on, step};
+use super::support::lesson::{self, content, go_on, step};
+use super::support::{clock, course, route};
 
 /// Goes through an open lesson from its first step to its last.
 async fn walk(page: &Page, address: &str) -> Result<()> {
@@ -67,42 +66,6 @@ async fn every_other_lesson_leads_to_its_end() -> Result<()> {
 }
 
 #[tokio::test]
-async fn the_figures_are_those_that_the_sentences_name() -> Result<()> {
-    visit("sharding", Visit::default(), async |page| {
-        lesson::open_with_figures(page, SHARDING).await?;
-        let of_modulo = [("keys_moved", "746"), ("node.A.keys", "230")];
-        expect(page, "modulo", &of_modulo).await?;
-        expect(page, "ring", &[("keys_moved", "246")]).await?;
-        // Back before D came, and on again.
-        lesson::follow(page, "#/05-sharding?step=modulo-cost").await?;
-        expect(page, "modulo", &[("keys_moved", "0")]).await?;
-        go_on(page).await?;
-        expect(page, "modulo", &of_modulo).await?;
-
-        // A wrong answer goes on as well, and is told.
-        page.click(".answer:first-child").await?;
-        page.run(
-            "const go = document.getElementById('go');
-            if (go?.textContent === 'Skip ahead') go.click();",
-        )
-        .await?;
-        let said = page
-            .wait_for_text("#feedback", "Not quite: the answer was “80%”.")
-            .await?;
-        ensure!(said.contains("one key in five"), "{said}");
-        let moved = lesson::metric(page, "modulo", "moved_percent").await?;
-        ensure!(moved.starts_with("8"), "{moved} % have moved");
-
-        // The course page knows how far one has come, also after the page was closed.
-        page.open("").await?;
-        page.wait_for_text("[data-lesson='05-sharding']", ", done")
-            .await?;
-        page.assert_accessible().await
-    })
-    .await
-}
-
-#[tokio::test]
 async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
     visit("by-keyboard", Visit::default(), async |page| {
         // Otherwise a step could play out just before it is skipped, and the key would take the next.
@@ -112,39 +75,58 @@ async fn a_lesson_is_worked_by_keyboard_alone() -> Result<()> {
         tab_to(page, "[data-lesson='05-sharding'] h3 a").await?;
         press(page, [Key::Enter.into()]).await?;
         lesson::shown(page).await?;
+        let lesson = course::COURSE.lesson("05-sharding").context("a lesson")?;
         let (_, last) = step(page).await?;
         for at in 1..last {
-            ensure!(step(page).await?.0 == at, "not at step {at}");
-            page.until("!document.querySelector('#go[aria-busy]')")
-                .await?;
-            let asks = "return document.getElementById('answers') !== null;";
-            if page.run(asks).await? == true {
-                tab_to(page, ".answer").await?;
-                press(page, [' ']).await?;
-            } else {
-                tab_to(page, "#goal-skip, #main:not(.turn) #go").await?;
-                press(page, [Key::Enter.into()]).await?;
+            let id = &lesson.steps[at - 1].id;
+            take_step_by_keys(page, at)
+                .await
+                .with_context(|| format!("at {id}"))?;
+            if id == "four" {
+                // Its first answer is wrong.
+                let verdict = "Not quite: the answer was “80%”.";
+                let said = page.wait_for_text("#feedback", verdict).await?;
+                ensure!(said.contains("one key in five"), "{said}");
             }
-            if lesson::label(page, ".dots").await? == format!("Step {at} of {at}") {
-                for button in ["#quiz-skip", "#go-deeper"] {
-                    page.wait_for(button).await?;
-                    tab_to(page, button).await?;
-                    press(page, [Key::Enter.into()]).await?;
-                }
-            }
-            eventually(async || {
-                // What plays is skipped by the same key, wherever the focus is.
-                if content(page, "#go").await.unwrap_or_default() == "Skip ahead" {
-                    press(page, [Key::PageDown.into()]).await?;
-                }
-                ensure!(step(page).await?.0 != at, "stuck at {at}");
-                Ok(())
-            })
-            .await?;
         }
         // And back by one key.
         press(page, [Key::PageUp.into()]).await?;
         ensure!(step(page).await?.0 == last - 1, "Page Up leads nowhere");
+
+        route::home(page).await?;
+        page.wait_for_text("[data-lesson='05-sharding']", ", done")
+            .await?;
+        page.assert_accessible().await
+    })
+    .await
+}
+
+/// Gives the first answer or presses the black button, and at the end of the main part goes deeper.
+async fn take_step_by_keys(page: &Page, at: usize) -> Result<()> {
+    ensure!(step(page).await?.0 == at, "not at step {at}");
+    page.until("!document.querySelector('#go[aria-busy]')")
+        .await?;
+    let asks = "return document.getElementById('answers') !== null;";
+    if page.run(asks).await? == true {
+        tab_to(page, ".answer").await?;
+        press(page, [' ']).await?;
+    } else {
+        tab_to(page, "#goal-skip, #main:not(.turn) #go").await?;
+        press(page, [Key::Enter.into()]).await?;
+    }
+    if lesson::label(page, ".dots").await? == format!("Step {at} of {at}") {
+        for button in ["#quiz-skip", "#go-deeper"] {
+            page.wait_for(button).await?;
+            tab_to(page, button).await?;
+            press(page, [Key::Enter.into()]).await?;
+        }
+    }
+    eventually(async || {
+        // What plays is skipped by the same key, wherever the focus is.
+        if content(page, "#go").await.unwrap_or_default() == "Skip ahead" {
+            press(page, [Key::PageDown.into()]).await?;
+        }
+        ensure!(step(page).await?.0 != at, "stuck at {at}");
         Ok(())
     })
     .await

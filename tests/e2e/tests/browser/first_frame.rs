@@ -8,6 +8,7 @@ use super::support::keyboard::{Key, press};
 use super::support::lesson::{self, SHARDING};
 use super::support::site::Copy;
 
+const WITH_PROGRAM: &str = "#/31-echo";
 /// The program begins with the course's index, and a worker fetches the tapes. Only a published
 /// site has a file for the editor's part.
 const HOLD: &str = "{
@@ -49,7 +50,7 @@ async fn the_live_page_takes_the_stills_place_exactly() -> Result<()> {
         (SHARDING, (1366, 680), false),
         (SHARDING, (390, 750), true),
         ("#/09-bully", (390, 750), false),
-        ("#/31-echo", (1366, 680), true),
+        (WITH_PROGRAM, (1366, 680), true),
         ("#/91-table-errors", (1366, 680), false),
     ] {
         let visitor = Visit {
@@ -64,6 +65,9 @@ async fn the_live_page_takes_the_stills_place_exactly() -> Result<()> {
             open_still(page, address).await?;
             page.assert_accessible().await?;
             let before = page.run(&format!("return {LAYOUT}({STILL});")).await?;
+            if address == WITH_PROGRAM {
+                stays_until_the_run_is_drawn(page).await?;
+            }
             go_live(page).await?;
             eventually(async || {
                 let after = page.run(&format!("return {LAYOUT}(document);")).await?;
@@ -75,6 +79,23 @@ async fn the_live_page_takes_the_stills_place_exactly() -> Result<()> {
         .await?;
     }
     Ok(())
+}
+
+/// The still's text stays until the editor is there, and its picture until the program's run is.
+async fn stays_until_the_run_is_drawn(page: &Page) -> Result<()> {
+    page.run("releaseProgram();").await?;
+    page.wait_for("#program").await?;
+    let has_text = "return Boolean(document.querySelector('.covering, .code-editor'));";
+    assert_eq!(page.run(has_text).await?, true);
+    page.run("releaseEditor();").await?;
+    page.wait_for("#code-run").await?;
+    let fills_stage = format!(
+        "Math.abs({STILL}.querySelector('#app > svg').getBoundingClientRect().width
+            - document.getElementById('stages').clientWidth) < 1"
+    );
+    page.until(&fills_stage).await?;
+    go_live(page).await?;
+    lesson::shown(page).await
 }
 
 #[tokio::test]
@@ -98,28 +119,6 @@ async fn early_presses_take_one_step() -> Result<()> {
             assert_eq!(lesson::step(page).await?.0, 2);
         }
         Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_picture_stays_until_a_programs_run_is_drawn() -> Result<()> {
-    visit("first-frame-python", Visit::default(), async |page| {
-        page.before_load(HOLD).await?;
-        open_still(page, "#/31-echo").await?;
-        page.run("releaseProgram();").await?;
-        page.wait_for("#program").await?;
-        let has_text = "return Boolean(document.querySelector('.covering, .code-editor'));";
-        assert_eq!(page.run(has_text).await?, true);
-        page.run("releaseEditor();").await?;
-        page.wait_for("#code-run").await?;
-        let fills_stage = format!(
-            "Math.abs({STILL}.querySelector('#app > svg').getBoundingClientRect().width
-                - document.getElementById('stages').clientWidth) < 1"
-        );
-        page.until(&fills_stage).await?;
-        go_live(page).await?;
-        lesson::shown(page).await
     })
     .await
 }

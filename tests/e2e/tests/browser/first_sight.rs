@@ -6,15 +6,17 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, eventually, visit};
 use serde_json::json;
 
-use super::support::course;
 use super::support::keyboard::press;
 use super::support::layout::assert_sound;
 use super::support::lesson::{self, SHARDING};
+use super::support::{course, route};
 
 /// The least share of the screen that pictures take, percent.
 const PICTURE_MIN: u64 = 33;
 /// The log has thousands of rows, and draws those in sight.
 const LOG_ROWS: Range<u64> = 5..100;
+
+const LOOKS: &str = include_str!("support/looks.js");
 
 /// The pictures' share of the screen in percent.
 const SHARE: &str = "
@@ -24,21 +26,6 @@ const SHARE: &str = "
     const stage = pictures.reduce((sum, one) => sum + one, program ? area(program) : 0);
     return Math.round(100 * stage / innerWidth / innerHeight);";
 
-#[tokio::test]
-async fn the_course_page_lists_every_lesson() -> Result<()> {
-    visit("all-lessons", Visit::at_start(), async |page| {
-        page.click("#path-all").await?;
-        page.wait_for(".tracks").await?;
-        let script = "return [...document.querySelectorAll('[data-lesson]')]
-            .map((one) => `#/${one.dataset.lesson}`).sort();";
-        let mut all = course::all();
-        all.sort();
-        assert_eq!(page.run(script).await?, json!(all));
-        Ok(())
-    })
-    .await
-}
-
 /// Makes the screen this large, with fingers or a mouse.
 async fn screen(page: &Page, width: u32, height: u32, touch: bool) -> Result<()> {
     let touch = json!({ "enabled": touch });
@@ -47,20 +34,32 @@ async fn screen(page: &Page, width: u32, height: u32, touch: bool) -> Result<()>
     page.resize(width, height).await
 }
 
+/// What axe, which is slow, has seen of the page's markup.
+#[derive(Clone, Copy, PartialEq)]
+enum Markup {
+    /// It has not been checked at any size.
+    Unchecked,
+    /// It has been checked at another size, so axe runs only if this one shows it in a new way.
+    Resized,
+}
+
 /// Looks at a part of the page, and keeps a picture of what is wrong.
-async fn look(page: &Page, part: &str, touch: bool, name: &str, faults: &mut Vec<String>) {
+async fn look(page: &Page, part: &str, touch: bool, markup: Markup, name: &str) -> Vec<String> {
     // It may take a moment to come to rest at another size.
-    let found = eventually(async || assert_sound(page, part, touch, name).await).await;
-    let accessible = page.assert_accessible().await;
-    let found = [
-        found,
-        accessible.map_err(|error| error.context(name.to_owned())),
-    ];
+    let sound = eventually(async || assert_sound(page, part, touch, name).await).await;
+    let accessible = async {
+        let script = format!("{LOOKS} return noteLooks();");
+        if page.run(&script).await? != 0 || markup == Markup::Unchecked {
+            page.assert_accessible().await?;
+        }
+        anyhow::Ok(())
+    };
+    let found = [sound, accessible.await.with_context(|| name.to_owned())];
     let found: Vec<_> = found.into_iter().filter_map(Result::err).collect();
     if !found.is_empty() {
         let _ = page.picture(&format!("e2e-{name}")).await;
     }
-    faults.extend(found.iter().map(|one| format!("{one:#}")));
+    found.iter().map(|one| format!("{one:#}")).collect()
 }
 
 #[tokio::test]
@@ -80,9 +79,10 @@ async fn every_lesson_begins_with_a_large_picture() -> Result<()> {
             if share < PICTURE_MIN {
                 faults.push(format!("{name}: pictures on {share} %"));
             }
-            look(page, "body", false, &format!("{name}-wide"), &mut faults).await;
+            let (wide, phone) = (format!("{name}-wide"), format!("{name}-phone"));
+            faults.extend(look(page, "body", false, Markup::Unchecked, &wide).await);
             screen(page, 390, 844, true).await?;
-            look(page, "body", true, &format!("{name}-phone"), &mut faults).await;
+            faults.extend(look(page, "body", true, Markup::Resized, &phone).await);
         }
         ensure!(faults.is_empty(), "{}", faults.join("\n"));
         Ok(())
@@ -103,18 +103,18 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
         page.open("").await?;
         page.wait_for("#begin").await?;
         let sizes = [
-            (360, 740, true),
-            (768, 1024, true),
-            (720, 450, false),
-            (1440, 900, false),
-            (2560, 1440, false),
+            (360, 740, true, Markup::Unchecked),
+            (768, 1024, true, Markup::Resized),
+            (720, 450, false, Markup::Resized),
+            (1440, 900, false, Markup::Resized),
+            (2560, 1440, false, Markup::Resized),
         ];
-        for (width, height, touch) in sizes {
+        for (width, height, touch, markup) in sizes {
             screen(page, width, height, touch).await?;
-            look(page, "body", touch, &format!("course-{width}"), &mut faults).await;
+            faults.extend(look(page, "body", touch, markup, &format!("course-{width}")).await);
         }
-        lesson::open(page, SHARDING).await?;
-        for (width, height, touch) in sizes {
+        route::to_lesson(page, SHARDING).await?;
+        for (width, height, touch, markup) in sizes {
             screen(page, width, height, touch).await?;
             for (key, door) in [
                 ('1', "break"),
@@ -129,7 +129,7 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 press(page, [key]).await?;
                 page.wait_for("#drawer:not(:has([aria-busy]))").await?;
                 let name = format!("{door}-{width}");
-                look(page, "#main", touch, &name, &mut faults).await;
+                faults.extend(look(page, "#main", touch, markup, &name).await);
                 let height = page
                     .run("return document.querySelector('#stages').clientHeight;")
                     .await?;

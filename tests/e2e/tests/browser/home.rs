@@ -2,229 +2,240 @@
 
 use std::fs;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Error, Result, ensure};
+use faultline_course::author::questions_of;
 use faultline_e2e::{Page, Visit, visit};
+use faultline_lessons::read_folder;
 use serde_json::json;
 
-use super::support::course::checkout;
+use super::support::course::{self, COURSE, checkout};
 use super::support::keyboard::{Key, press, press_deliberately};
 use super::support::lesson::{self, content};
 use super::support::stage::{drag, middle};
+use super::support::{clock, route};
 
+const LAST_STEP_OF_BULLY: &str = "#/09-bully?step=patience";
 const RESULTS: &str = "localStorage['faultline.results.v1.09-bully']";
 
 #[tokio::test]
-async fn a_click_crashes_the_live_clusters_leader_and_another_takes_over() -> Result<()> {
-    visit("home-cluster", Visit::at_start(), async |page| {
-        let before = page
-            .wait_for_text("#live-status", "5 of 5 nodes up, node")
-            .await?;
-        let leader = middle(page, "#live .target[aria-label*=', Leader']").await?;
-        drag(page, &[leader]).await?;
-        let after = page
-            .wait_for_text("#live-status", "4 of 5 nodes up, node")
-            .await?;
-        ensure!(before[1..] != after[1..], "{after}");
-        drag(page, &[leader]).await?;
-        page.wait_for_text("#live-status", "5 of 5").await?;
-        page.click("#live-play").await?;
-        page.wait_for_text("#live-play", "Play").await?;
-        page.assert_accessible().await
+async fn a_newcomer_looks_around_and_then_follows_a_path() -> Result<()> {
+    visit("home", Visit::default(), async |page| {
+        clock::stop_frames(page).await?;
+        page.open("").await?;
+        crash_the_leader(page).await.context("the live cluster")?;
+        look_at_the_paths(page).await.context("the paths")?;
+        look_at_the_course(page).await.context("the whole course")?;
+        search(page).await.context("the search")?;
+        follow_a_path(page).await.context("the chosen path")?;
+        continue_a_lesson(page).await.context("Continue")
     })
     .await
 }
 
-#[tokio::test]
-async fn the_search_ranks_lessons_and_says_why_they_match() -> Result<()> {
-    visit("home-search", Visit::at_start(), async |page| {
-        let field = page.wait_for("#find").await?;
-        field.send_keys("half-open").await?;
-        page.wait_for(".results li:first-child[data-lesson='10-breaker']")
-            .await?;
-        page.wait_for_text(".results dt", "Half-open").await?;
-        assert_eq!(content(page, ".reason").await?, "Teaches: half-open");
-        page.assert_accessible().await?;
-        field.send_keys(" <img src=x>").await?;
-        page.wait_for_text("#found", "No lessons").await?;
-        field.send_keys(" Jepsen").await?;
-        page.wait_for(".results #check-history").await?;
-        Ok(())
-    })
-    .await
+/// It leaves the cluster paused.
+async fn crash_the_leader(page: &Page) -> Result<()> {
+    let before = page
+        .wait_for_text("#live-status", "5 of 5 nodes up, node")
+        .await?;
+    let leader = middle(page, "#live .target[aria-label*=', Leader']").await?;
+    drag(page, &[leader]).await?;
+    // The longest frame that counts in full, so that the election is soon over.
+    page.run("window.frameMs = 100;").await?;
+    let after = page
+        .wait_for_text("#live-status", "4 of 5 nodes up, node")
+        .await?;
+    ensure!(before[1..] != after[1..], "{after}");
+    drag(page, &[leader]).await?;
+    page.wait_for_text("#live-status", "5 of 5").await?;
+    page.click("#live-play").await?;
+    page.wait_for_text("#live-play", "Play").await?;
+    page.run("window.frameMs = 0;").await.map(drop)
 }
 
-#[tokio::test]
-async fn no_track_leaves_one_tile_on_its_last_row() -> Result<()> {
+async fn look_at_the_paths(page: &Page) -> Result<()> {
+    page.wait_for("#path-key-ideas[aria-pressed=true]").await?;
+    page.until("document.querySelectorAll('.tile').length <= 10")
+        .await?;
+    page.assert_accessible().await?;
+    page.click("#path-architect").await?;
+    page.wait_for("#follow-path[href='#/81-launch-day']")
+        .await?;
+    page.wait_for("#free-design a[href='#/studio']").await?;
+    page.assert_accessible().await
+}
+
+/// It lists every lesson, and no track leaves one tile on its last row.
+async fn look_at_the_course(page: &Page) -> Result<()> {
+    const LISTED: &str = "return [...document.querySelectorAll('[data-lesson]')]
+        .map((one) => `#/${one.dataset.lesson}`).sort();";
     const LONELY: &str = "return [...document.querySelectorAll('.track ul > :last-child')]
         .filter((tile) => tile.offsetTop !== tile.previousElementSibling.offsetTop)
         .filter((tile) => tile.offsetWidth < tile.parentElement.offsetWidth - 1)
         .map((tile) => tile.dataset.lesson);";
-    visit("home-grid", Visit::at_start(), async |page| {
-        page.click("#path-all").await?;
-        page.wait_for_text("[data-lesson='13-hash']", "Optional")
-            .await?;
-        for width in [390, 768, 1024, 1366, 1920] {
-            page.resize(width, 800).await?;
-            assert_eq!(page.run(LONELY).await?, json!([]), "at {width}");
-        }
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_chosen_path_is_remembered_and_leads_on_from_the_recap() -> Result<()> {
-    visit("home-paths", Visit::at_start(), async |page| {
-        page.wait_for("#path-key-ideas[aria-pressed=true]").await?;
-        page.until("document.querySelectorAll('.tile').length <= 10")
-            .await?;
-        page.click("#path-write-the-code").await?;
-        page.wait_for(".path [data-lesson='31-echo']").await?;
-
-        lesson::open(page, "#/01-nodes?step=bob").await?;
-        page.click("#go").await?;
-        page.click("#quiz-skip").await?;
-        page.wait_for("#next-lesson[href='#/28-ball'] + #go-deeper")
-            .await?;
-        page.assert_accessible().await?;
-        page.open("").await?;
-        page.wait_for("#begin[href='#/01-nodes?step=bob']")
-            .await
-            .map(drop)
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_architects_path_leads_to_the_briefs_and_the_studio() -> Result<()> {
-    visit("home-architect", Visit::at_start(), async |page| {
-        page.click("#path-architect").await?;
-        page.wait_for("#follow-path[href='#/81-launch-day']")
-            .await?;
-        page.wait_for("#free-design a[href='#/studio']").await?;
-        page.assert_accessible().await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_debrief_leads_to_the_closing_questions() -> Result<()> {
-    visit("home-debrief", Visit::at_start(), async |page| {
-        lesson::open(page, "#/81-launch-day?step=debrief").await?;
-        page.wait_for_text("#go", "Check yourself").await.map(drop)
-    })
-    .await
-}
-
-/// Opens "Check yourself" from the last step of the lesson on the bully algorithm.
-async fn check_yourself(page: &Page, presents: bool) -> Result<()> {
-    lesson::open(page, "#/09-bully?step=patience").await?;
-    if presents {
-        press(page, ['f']).await?;
-        page.wait_for(".room").await?;
+    page.click("#path-all").await?;
+    page.wait_for(".tracks").await?;
+    page.wait_for_text("[data-lesson='13-hash']", "Optional")
+        .await?;
+    let mut all = course::all();
+    all.sort();
+    assert_eq!(page.run(LISTED).await?, json!(all));
+    for width in [390, 768, 1024, 1366, 1920] {
+        page.resize(width, 800).await?;
+        assert_eq!(page.run(LONELY).await?, json!([]), "at {width}");
     }
+    page.click("#path-write-the-code").await?;
+    page.wait_for(".path [data-lesson='31-echo']").await?;
+    page.resize(1280, 800).await
+}
+
+async fn search(page: &Page) -> Result<()> {
+    let field = page.wait_for("#find").await?;
+    field.send_keys("half-open").await?;
+    page.wait_for(".results li:first-child[data-lesson='10-breaker']")
+        .await?;
+    page.wait_for_text(".results dt", "Half-open").await?;
+    assert_eq!(content(page, ".reason").await?, "Teaches: half-open");
+    page.assert_accessible().await?;
+    field.send_keys(" <img src=x>").await?;
+    page.wait_for_text("#found", "No lessons").await?;
+    field.send_keys(" Jepsen").await?;
+    page.wait_for(".results #check-history").await.map(drop)
+}
+
+/// The path that was chosen last outlasts the page, and leads on from the recap.
+async fn follow_a_path(page: &Page) -> Result<()> {
+    lesson::open(page, "#/01-nodes?step=bob").await?;
+    page.click("#go").await?;
+    page.click("#quiz-skip").await?;
+    page.wait_for("#next-lesson[href='#/28-ball'] + #go-deeper")
+        .await?;
+    page.assert_accessible().await?;
+    route::home(page).await?;
+    page.wait_for("#begin[href='#/01-nodes?step=bob']")
+        .await
+        .map(drop)
+}
+
+async fn continue_a_lesson(page: &Page) -> Result<()> {
+    route::to_lesson(page, "#/17-agreement").await?;
+    lesson::go_on(page).await?;
+    page.open("").await?;
+    page.wait_for_text("#begin[href^='#/17-agreement']", "Continue: ")
+        .await?;
+    page.click("#begin").await?;
+    page.wait_for(".dots[aria-label^='Step 2 ']").await?;
+    Ok(())
+}
+
+#[tokio::test]
+async fn the_home_page_reviews_missed_questions_and_counts_goals() -> Result<()> {
+    let right = right_answers()?;
+    visit("home-review", Visit::default(), async |page| {
+        ask_a_room(page, right[0]).await.context("presenting")?;
+        miss_the_second(page, right).await.context("the quiz")?;
+        review(page, right[1]).await.context("the review")?;
+        count_goals(page).await.context("the goals")
+    })
+    .await
+}
+
+/// The keys that answer the closing questions on the bully algorithm.
+fn right_answers() -> Result<[char; 3]> {
+    let files = read_folder(&checkout().join("lessons")).map_err(Error::msg)?;
+    let questions = questions_of(&files, COURSE.lesson("09-bully").context("no lesson")?);
+    Ok([0, 1, 2].map(|index| ['a', 'b', 'c', 'd'][questions[index].answer]))
+}
+
+async fn check_yourself(page: &Page) -> Result<()> {
     page.wait_for_text("#go", "Check yourself").await?;
     page.click("#go").await?;
     page.wait_for("#quiz-ask:focus, .closing").await.map(drop)
 }
 
-/// Answers by key, moves on, and returns the key of the right answer.
-async fn answer(page: &Page, key: char) -> Result<char> {
+/// A room is shown the right answer, and nothing is saved.
+async fn ask_a_room(page: &Page, right: char) -> Result<()> {
+    const MARKED: &str = "const options = [...document.querySelectorAll('.ballot')];
+        return 'abcd'[options.findIndex((one) => one.matches('.right'))];";
+    lesson::open(page, LAST_STEP_OF_BULLY).await?;
+    press(page, ['f']).await?;
+    page.wait_for(".room").await?;
+    check_yourself(page).await?;
+    press_deliberately(page, Key::PageDown).await?;
+    page.wait_for(".ballot.right").await?;
+    assert_eq!(page.run(MARKED).await?, json!(right));
+    let stored = page.run(&format!("return {RESULTS} ?? null;")).await?;
+    ensure!(stored.is_null(), "{stored} was saved");
+    // Leaving the lesson ends presenter mode.
+    route::home(page).await
+}
+
+/// Answers by key, and waits for the verdict.
+async fn answer(page: &Page, key: char, right: char) -> Result<()> {
     page.wait_for("#quiz-ask:focus").await?;
     press(page, [key]).await?;
     page.wait_for("#quiz-next:focus").await?;
-    let right: char = content(page, ".quiz .btn.right b")
-        .await?
-        .to_lowercase()
-        .parse()?;
+    let marked = content(page, ".quiz .btn.right b").await?.to_lowercase();
+    ensure!(marked == right.to_string(), "{marked} is marked as right");
     let verdict = if key == right {
         "Correct."
     } else {
         "Not quite"
     };
     page.wait_for_text("#quiz-feedback", verdict).await?;
+    Ok(())
+}
+
+async fn miss_the_second(page: &Page, right: [char; 3]) -> Result<()> {
+    route::to_lesson(page, LAST_STEP_OF_BULLY).await?;
+    check_yourself(page).await?;
+    page.until("!document.querySelector('.recap')").await?;
+    answer(page, right[0], right[0]).await?;
+    press(page, [Key::Enter.into()]).await?;
+    let wrong = if right[1] == 'a' { 'b' } else { 'a' };
+    for (key, right) in [(wrong, right[1]), (right[2], right[2])] {
+        answer(page, key, right).await?;
+        page.assert_accessible().await?;
+        press(page, [Key::Enter.into()]).await?;
+    }
+    page.wait_for_text("#standing", "2 of 3 answered correctly")
+        .await?;
+    page.wait_for("#standing a[href='#/09-bully?step=two-leaders']")
+        .await
+        .map(drop)
+}
+
+async fn review(page: &Page, right: char) -> Result<()> {
+    // The live cluster has no part in this.
+    clock::stop_frames(page).await?;
+    page.open("").await?;
+    page.wait_for_text("#review-begin", "Review 1 missed question")
+        .await?;
+    page.click("#review-begin").await?;
+    answer(page, right, right).await?;
     page.assert_accessible().await?;
     press(page, [Key::Enter.into()]).await?;
-    Ok(right)
+    page.wait_for_text("#review", "Nothing to review").await?;
+    Ok(())
 }
 
-#[tokio::test]
-async fn a_missed_question_is_asked_again_on_the_home_page() -> Result<()> {
-    visit("home-questions", Visit::default(), async |page| {
-        // Nothing is saved while presenting, so this is a way to learn the answers.
-        check_yourself(page, true).await?;
-        let mut right = Vec::new();
-        for _ in 0..3 {
-            press_deliberately(page, Key::PageDown).await?;
-            page.wait_for(".ballot.right").await?;
-            let letter = "const options = [...document.querySelectorAll('.ballot')];
-                return 'abcd'[options.findIndex((one) => one.matches('.right'))];";
-            right.push(serde_json::from_value::<char>(page.run(letter).await?)?);
-            press_deliberately(page, Key::PageDown).await?;
-        }
-        assert_eq!(
-            page.run(&format!("return {RESULTS} ?? null;")).await?,
-            json!(null)
-        );
-
-        page.open("").await?;
-        check_yourself(page, false).await?;
-        page.until("!document.querySelector('.recap')").await?;
-        let wrong = if right[1] == 'a' { 'b' } else { 'a' };
-        for key in [right[0], wrong, right[2]] {
-            answer(page, key).await?;
-        }
-        page.wait_for_text("#standing", "2 of 3 answered correctly")
-            .await?;
-        page.wait_for("#standing a[href='#/09-bully?step=two-leaders']")
-            .await?;
-
-        page.open("").await?;
-        page.wait_for_text("#review-begin", "Review 1 missed question")
-            .await?;
-        page.click("#review-begin").await?;
-        answer(page, right[1]).await?;
-        page.wait_for_text("#review", "Nothing to review").await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn continue_leads_to_the_step_that_the_learner_has_reached() -> Result<()> {
-    visit("home-continue", Visit::default(), async |page| {
-        lesson::open(page, "#/17-agreement").await?;
-        lesson::go_on(page).await?;
-        page.open("").await?;
-        page.wait_for_text("#begin", "Continue: ").await?;
-        page.click("#begin").await?;
-        page.wait_for(".dots[aria-label^='Step 2 ']").await?;
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn goals_and_old_puzzle_scores_are_counted_until_progress_is_reset() -> Result<()> {
-    visit("home-goals", Visit::at_start(), async |page| {
-        let stored = fs::read_to_string(checkout().join("tests/compat/1386b63/storage.json"))?;
-        page.wait_for("#begin").await?;
-        page.run(&format!(
-            "Object.assign(localStorage, {stored});
-             {RESULTS} = 'goal pings solved 1 -\\ngoal two-leaders shown';"
-        ))
+/// Goals and an earlier release's puzzle scores count, until progress is reset.
+async fn count_goals(page: &Page) -> Result<()> {
+    let stored = fs::read_to_string(checkout().join("tests/compat/1386b63/storage.json"))?;
+    page.run(&format!(
+        "localStorage.clear();
+        Object.assign(localStorage, {stored});
+        {RESULTS} = 'goal pings solved 1 -\\ngoal two-leaders shown';"
+    ))
+    .await?;
+    page.open("").await?;
+    page.wait_for_text("#goals-solved", "2 of").await?;
+    page.wait_for_text("[data-lesson='09-bully']", "2 of 4 goals solved")
         .await?;
-        page.open("").await?;
-        page.wait_for_text("#goals-solved", "2 of").await?;
-        page.wait_for_text("[data-lesson='09-bully']", "2 of 4 goals solved")
-            .await?;
-        page.wait_for("#review a[href='#/09-bully?step=two-leaders']")
-            .await?;
-        page.assert_accessible().await?;
-        for button in ["#your-progress", "#forget", "#forget-yes"] {
-            page.click(button).await?;
-        }
-        page.until("!document.getElementById('review')").await
-    })
-    .await
+    page.wait_for("#review a[href='#/09-bully?step=two-leaders']")
+        .await?;
+    page.assert_accessible().await?;
+    for button in ["#your-progress", "#forget", "#forget-yes"] {
+        page.click(button).await?;
+    }
+    page.until("!document.getElementById('review')").await
 }

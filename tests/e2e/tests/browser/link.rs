@@ -5,7 +5,7 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::Value;
 
 use super::support::cli::faultline;
-use super::support::lesson::{self, Moment, SHARDING};
+use super::support::lesson::{self, Moment};
 use super::support::run::{make_a_run, shared};
 
 /// Runs a link again by the command line.
@@ -22,41 +22,73 @@ async fn figures(page: &Page) -> Result<Value> {
     .await
 }
 
+/// A run as the page showed it when its link was made.
+struct Made {
+    link: String,
+    moment: Moment,
+    figures: Value,
+}
+
 #[tokio::test]
 async fn a_link_is_the_run_everywhere() -> Result<()> {
-    let mut there: Option<(String, Moment, Value)> = None;
+    let mut made = None;
     visit("link-made", Visit::default(), async |page| {
-        make_a_run(page).await?;
-        let moment = lesson::moment(page).await?;
-        let link = shared(page).await?;
-        let fingerprint = lesson::content(page, "[data-fingerprint='shared']").await?;
-        ensure!(
-            fingerprint == moment.fingerprint,
-            "the dialog has {fingerprint}"
-        );
-        let address = lesson::address(page).await?;
-        ensure!(
-            address == link,
-            "the address bar has {address}, the link is {link}"
-        );
-        there = Some((link, moment, figures(page).await?));
+        made = Some(make_a_link(page).await?);
         Ok(())
     })
     .await?;
-    let (link, moment, figures_there) = there.context("no link")?;
+    let made = made.context("no link")?;
+    replays_natively(&made).context("the command line")?;
 
-    // The command line: natively, the same fingerprint and figures.
-    let native = replay(&link)?;
+    // A browser that has never seen the page, on another host, where the site has a folder.
+    let in_a_folder = Visit {
+        base: "/faultline/",
+        ..Visit::default()
+    };
+    visit("link-opened", in_a_folder, async |page| {
+        opens_the_same(page, &made).await?;
+        keeps_a_followed_link(page)
+            .await
+            .context("following a link")
+    })
+    .await
+}
+
+async fn make_a_link(page: &Page) -> Result<Made> {
+    make_a_run(page).await?;
+    let moment = lesson::moment(page).await?;
+    let link = shared(page).await?;
+    let fingerprint = lesson::content(page, "[data-fingerprint='shared']").await?;
     ensure!(
-        native["fingerprint"] == moment.fingerprint.as_str(),
-        "the page has {}, faultline replay {link} has {}",
-        moment.fingerprint,
+        fingerprint == moment.fingerprint,
+        "the dialog has {fingerprint}"
+    );
+    let address = lesson::address(page).await?;
+    ensure!(
+        address == link,
+        "the address bar has {address}, the link is {link}"
+    );
+    Ok(Made {
+        link,
+        moment,
+        figures: figures(page).await?,
+    })
+}
+
+/// The command line has the same fingerprint and figures.
+fn replays_natively(made: &Made) -> Result<()> {
+    let native = replay(&made.link)?;
+    ensure!(
+        native["fingerprint"] == made.moment.fingerprint.as_str(),
+        "the page has {}, faultline replay {} has {}",
+        made.moment.fingerprint,
+        made.link,
         native["fingerprint"]
     );
     let panes = native["panes"].as_array().context("no panes")?;
     for pane in panes {
         let metrics = &pane["metrics"];
-        for row in figures_there.as_array().context("no figures")? {
+        for row in made.figures.as_array().context("no figures")? {
             if row[0] != pane["pane"] {
                 continue;
             }
@@ -77,64 +109,35 @@ async fn a_link_is_the_run_everywhere() -> Result<()> {
             );
         }
     }
-
-    // A browser that has never seen the page, on another host.
-    let part = link.split_once('#').context("no fragment")?.1.to_owned();
-    visit("link-opened", Visit::default(), async |page| {
-        lesson::open_with_figures(page, &format!("#{part}")).await?;
-        let here = lesson::moment(page).await?;
-        ensure!(here == moment, "made as {moment:?}\nopened as {here:?}");
-        let figures_here = figures(page).await?;
-        ensure!(
-            figures_here == figures_there,
-            "made with {figures_there}\nopened with {figures_here}"
-        );
-        Ok(())
-    })
-    .await
+    Ok(())
 }
 
-#[tokio::test]
-async fn a_link_works_where_the_site_has_a_folder_of_its_own() -> Result<()> {
-    let mut made = String::new();
-    visit("link-made-at-root", Visit::default(), async |page| {
-        lesson::open(page, SHARDING).await?;
-        page.click("#press-forward").await?;
-        made = shared(page).await?;
-        Ok(())
-    })
+async fn opens_the_same(page: &Page, made: &Made) -> Result<()> {
+    let (_, part) = made.link.split_once('#').context("no fragment")?;
+    lesson::open_with_figures(page, &format!("#{part}")).await?;
+    let (here, there) = (lesson::moment(page).await?, &made.moment);
+    ensure!(here == *there, "made as {there:?}\nopened as {here:?}");
+    let (here, there) = (figures(page).await?, &made.figures);
+    ensure!(here == *there, "made with {there}\nopened with {here}");
+    let again = shared(page).await?;
+    ensure!(
+        // Only a published site has a page for each lesson.
+        again.replace("/05-sharding.html#", "/#") == format!("{}#{part}", page.site()),
+        "shared again it is {again}"
+    );
+    page.click("#close").await?;
+    page.until("!document.querySelector('dialog')").await
+}
+
+/// The page does not write its run over a link that has just been followed.
+async fn keeps_a_followed_link(page: &Page) -> Result<()> {
+    // `pushState` holds the page in the moment between a navigation and its `hashchange`.
+    page.run(
+        "document.getElementById('press-back').click();
+        history.pushState(null, '', '#/09-bully');",
+    )
     .await?;
-    let (_, part) = made.split_once('#').context("no fragment")?;
-    let in_a_folder = Visit {
-        base: "/faultline/",
-        ..Visit::default()
-    };
-    visit("link-in-a-folder", in_a_folder, async |page| {
-        lesson::open(page, &format!("#{part}")).await?;
-        let again = shared(page).await?;
-        ensure!(
-            // Only a published site has a page for each lesson.
-            again.replace("/05-sharding.html#", "/#") == format!("{}#{part}", page.site()),
-            "shared again it is {again}"
-        );
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn a_link_that_was_just_followed_is_not_overwritten() -> Result<()> {
-    visit("link-followed", Visit::default(), async |page| {
-        lesson::open(page, lesson::SHARDING).await?;
-        // `pushState` holds the page in the moment between a navigation and its `hashchange`.
-        page.run(
-            "document.getElementById('press-back').click();
-            history.pushState(null, '', '#/09-bully');",
-        )
-        .await?;
-        let address = lesson::address(page).await?;
-        ensure!(address.ends_with("#/09-bully"), "{address}");
-        Ok(())
-    })
-    .await
+    let address = lesson::address(page).await?;
+    ensure!(address.ends_with("#/09-bully"), "{address}");
+    Ok(())
 }

@@ -44,12 +44,8 @@ async fn the_browser_draws_frames() -> Result<()> {
 
 #[tokio::test]
 async fn a_browser_that_draws_no_frames_is_caught() -> Result<()> {
-    // With this, the browser and its minimised window do not pass to another test.
-    let alone = Visit {
-        keeps: true,
-        ..Visit::default()
-    };
-    visit("preflight-hidden", alone, async |page| {
+    // In a browser of its own, so that the minimised window does not pass to another test.
+    visit_in_any_browser("preflight-hidden", async |page| {
         page.client.minimize_window().await?;
         page.until("document.hidden").await?;
         let found = draws_frames(page, Duration::from_secs(1)).await;

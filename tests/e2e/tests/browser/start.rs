@@ -11,37 +11,21 @@ addEventListener('DOMContentLoaded', () => new MutationObserver(() => {
     if (document.querySelectorAll('#app main:not(:has(> #loading))').length !== 1) window.gaps++;
 }).observe(document.body, { subtree: true, childList: true }));";
 
+/// Nearly every other test has the site at the root of its host.
 #[tokio::test]
-async fn the_first_page_replaces_the_first_words_at_once() -> Result<()> {
-    visit("no-gap", Visit::default(), async |page| {
+async fn in_a_folder_of_its_host_the_first_page_replaces_the_first_words_at_once() -> Result<()> {
+    let in_a_folder = Visit {
+        base: "/faultline/",
+        ..Visit::default()
+    };
+    visit("no-gap", in_a_folder, async |page| {
         page.before_load(WATCH_GAPS).await?;
         for address in ["", SHARDING] {
             page.open(address).await?;
             page.wait_for(".stage canvas[width]").await?;
+            page.wait_for("#app:not(:has(#starting)) h1").await?;
             assert_eq!(page.run("return window.gaps;").await?, 0, "{address:?}");
         }
-        Ok(())
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_page_comes_up() -> Result<()> {
-    visit("comes-up", Visit::at_start(), async |page| {
-        page.wait_for("#app:not(:has(#starting)) h1").await?;
-        page.assert_accessible().await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_page_comes_up_in_a_folder_of_its_host() -> Result<()> {
-    let in_a_folder = Visit {
-        base: "/faultline/",
-        ..Visit::at_start()
-    };
-    visit("comes-up-in-a-folder", in_a_folder, async |page| {
-        page.wait_for("#app:not(:has(#starting)) h1").await?;
         Ok(())
     })
     .await

@@ -37,9 +37,14 @@ async fn a_story_is_written_shared_and_presented_by_keyboard() -> Result<()> {
     let zip = Path::new(env!("CARGO_TARGET_TMPDIR")).join("story.zip");
     visit("story-written", Visit::default(), async |page| {
         saved::catch(page).await?;
-        for (at_ms, say) in STEPS {
-            // Loaded afresh: the device keeps what is half written.
-            lesson::open(page, BULLY).await?;
+        for (index, (at_ms, say)) in STEPS.into_iter().enumerate() {
+            if index == 1 {
+                page.click("#close").await?;
+                page.until("!document.querySelector('dialog')").await?;
+            } else {
+                // Loaded afresh for the last step: the device keeps what is half written.
+                lesson::open(page, BULLY).await?;
+            }
             lesson::seek(page, at_ms).await?;
             press(page, ['s']).await?;
             page.click("#story-add").await?;
@@ -66,8 +71,6 @@ async fn a_story_is_written_shared_and_presented_by_keyboard() -> Result<()> {
     })
     .await?;
     visit("story-presented", Visit::default(), async |page| {
-        lesson::open(page, &format!("{shared}&embed")).await?;
-        page.wait_for_text("#say", STEPS[0].1).await?;
         lesson::open(page, &shared).await?;
         page.wait_for(".top:not(:has([href^=read]))").await?;
         let paper = printed(page, PrintSize::A4).await?.concat();
@@ -85,10 +88,13 @@ async fn a_story_is_written_shared_and_presented_by_keyboard() -> Result<()> {
         ensure!(lesson::address(page).await?.contains("&story="));
         press(page, ['f']).await?;
 
-        lesson::open(page, BULLY).await?;
+        lesson::follow(page, &format!("{shared}&embed")).await?;
+        page.wait_for_text("#say", STEPS[0].1).await?;
+
+        lesson::follow(page, BULLY).await?;
         press(page, ['s']).await?;
         write(page, "#story-import", &zip.to_string_lossy()).await?;
-        lesson::open(page, &link(page).await?).await?;
+        lesson::follow(page, &link(page).await?).await?;
         page.wait_for_text("#say", STEPS[0].1).await?;
         Ok(())
     })

@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::lesson::{self, SHARDING, content, door, go_on, metric, step};
+use super::support::lesson::{self, SHARDING, content, door, expect, go_on, metric, step};
 
 /// As Chrome does it, with the words left as they are.
 const TRANSLATE: &str = "
@@ -27,6 +27,13 @@ async fn translate(page: &Page) -> Result<()> {
 async fn a_translated_lesson_goes_on() -> Result<()> {
     visit("translated", Visit::default(), async |page| {
         lesson::open_with_figures(page, SHARDING).await?;
+        expect(
+            page,
+            "modulo",
+            &[("keys_moved", "746"), ("node.A.keys", "230")],
+        )
+        .await?;
+        expect(page, "ring", &[("keys_moved", "246")]).await?;
         let (_, last) = step(page).await?;
         let mut events = Vec::new();
         while step(page).await?.0 < last {

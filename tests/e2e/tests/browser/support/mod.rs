@@ -9,6 +9,7 @@ pub mod keyboard;
 pub mod layout;
 pub mod lesson;
 pub mod pixels;
+pub mod route;
 pub mod run;
 pub mod saved;
 pub mod site;

@@ -12,6 +12,10 @@ mod lesson_page;
 mod sweep;
 mod workspace;
 
+// For the component tests.
+pub use content::load_course;
+pub use workspace::canvas::Canvas;
+
 /// Starts the page in the element of the id `app`, or in the body where there is none, as soon as
 /// there is something to show: until then the words stay that stand there.
 pub fn start() {

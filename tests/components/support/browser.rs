@@ -1,0 +1,148 @@
+//! Mounting a component, finding its elements and waiting for it.
+
+use std::cell::{Cell, RefCell};
+use std::sync::Once;
+
+use faultline::app::dom;
+use js_sys::Promise;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{HtmlCanvasElement, HtmlElement};
+use yew::{BaseComponent, Renderer};
+
+/// How long the first wait to fail lasts, and how long later ones do, so that a broken page is
+/// reported before the runner gives up on the whole program.
+const PATIENCE_MS: f64 = 60_000.0;
+const LATER_PATIENCE_MS: f64 = 5_000.0;
+
+/// A change of size takes a frame to be observed, and another to be painted.
+const QUIET_FRAMES: u32 = 2;
+
+#[wasm_bindgen(module = "/tests/components/support/browser.js")]
+extern "C" {
+    #[wasm_bindgen(js_name = changeCount)]
+    fn change_count() -> f64;
+
+    #[wasm_bindgen(js_name = nextFrame)]
+    fn next_frame() -> Promise;
+
+    /// The calls on a canvas's context since it was last cleared, as JSON.
+    #[wasm_bindgen(js_name = callsOn)]
+    pub(super) fn calls_on(canvas: &HtmlCanvasElement) -> String;
+
+    #[wasm_bindgen(js_name = pixelsOf)]
+    pub(super) fn pixels_of(canvas: &HtmlCanvasElement) -> Vec<u8>;
+
+    /// Answers every later fetch of a path.
+    pub(super) fn serve(path: &str, bytes: &[u8]);
+
+    #[wasm_bindgen(js_name = linkStyle)]
+    pub(super) fn link_style(id: &str, href: &str) -> Promise;
+
+    /// Types over an editable element, and presses Enter.
+    #[wasm_bindgen(js_name = enterText)]
+    pub(super) fn enter_text(element: &HtmlElement, text: &str);
+
+    #[wasm_bindgen(js_name = changeValue)]
+    pub(super) fn change_value(field: &HtmlElement, value: &str);
+}
+
+thread_local! {
+    static UNMOUNT: RefCell<Option<Box<dyn FnOnce()>>> = const { RefCell::new(None) };
+    static PATIENCE: Cell<f64> = const { Cell::new(PATIENCE_MS) };
+}
+
+/// Removes what was mounted last. A test cannot be left to do so, because a panic drops nothing.
+pub(super) fn unmount() {
+    if let Some(unmount) = UNMOUNT.take() {
+        unmount();
+    }
+}
+
+/// Mounts a component in the place of the one before.
+pub fn mount<C: BaseComponent>(props: C::Properties) {
+    // Yew would replace the hook through which the runner reports a failure.
+    static KEEP_HOOK: Once = Once::new();
+    KEEP_HOOK.call_once(|| yew::set_custom_panic_hook(std::panic::take_hook()));
+
+    unmount();
+    let root = dom::document().create_element("div").unwrap();
+    root.set_id("app");
+    // Above the runner's growing log, since a stage that is off screen is not painted.
+    let body = dom::document().body().unwrap();
+    body.prepend_with_node_1(&root).unwrap();
+    dom::window().scroll_to_with_x_and_y(0.0, 0.0);
+    let app = Renderer::<C>::with_root_and_props(root.clone(), props).render();
+    UNMOUNT.set(Some(Box::new(move || {
+        app.destroy();
+        root.remove();
+    })));
+}
+
+pub(super) fn find(selector: &str) -> Option<HtmlElement> {
+    let found = dom::document().query_selector(selector).unwrap();
+    found.map(JsCast::unchecked_into)
+}
+
+pub(super) fn find_all(selector: &str) -> Vec<HtmlElement> {
+    let found = dom::document().query_selector_all(selector).unwrap();
+    (0..found.length())
+        .filter_map(|index| found.item(index))
+        .map(JsCast::unchecked_into)
+        .collect()
+}
+
+/// The text of an element; empty if it is not there.
+pub fn text(selector: &str) -> String {
+    let text = find(selector).and_then(|element| element.text_content());
+    plain(&text.unwrap_or_default())
+}
+
+/// The page keeps numbers and their units together with non-breaking spaces.
+pub(super) fn plain(text: &str) -> String {
+    text.replace('\u{a0}', " ")
+}
+
+/// Looks after every frame until something holds. `what` completes "waiting for".
+pub async fn until(what: &str, mut holds: impl FnMut() -> bool) {
+    let deadline = dom::clock_ms() + PATIENCE.get();
+    while !holds() {
+        if dom::clock_ms() > deadline {
+            PATIENCE.set(LATER_PATIENCE_MS);
+            panic!(
+                "gave up waiting for {what}; the page says: {}",
+                text("#app")
+            );
+        }
+        JsFuture::from(next_frame()).await.unwrap();
+    }
+}
+
+pub async fn wait_for(selector: &str) -> HtmlElement {
+    until(selector, || find(selector).is_some()).await;
+    find(selector).unwrap()
+}
+
+pub async fn click(selector: &str) {
+    wait_for(selector).await.click();
+}
+
+/// Clicks the element that has exactly these words, of those that a selector finds.
+pub(super) async fn click_on(selector: &str, words: &str) {
+    let says = |element: &HtmlElement| plain(&element.text_content().unwrap()) == words;
+    let found = || find_all(selector).into_iter().find(says);
+    until(&format!("the button {words:?}"), || found().is_some()).await;
+    found().unwrap().click();
+}
+
+/// Waits until nothing is loading, and neither the document nor any canvas changes any more.
+pub(super) async fn rest() {
+    let (mut last, mut quiet) = (None, 0);
+    until("the page to come to rest", || {
+        let now = Some(change_count());
+        let is_quiet = std::mem::replace(&mut last, now) == now && find("[aria-busy]").is_none();
+        quiet = if is_quiet { quiet + 1 } else { 0 };
+        quiet >= QUIET_FRAMES
+    })
+    .await;
+}

@@ -84,7 +84,8 @@ export function serve(path, bytes) {
 export function linkStyle(id, href) {
   return new Promise((onload, reject) => {
     const onerror = () => reject(new Error(`${href} did not load`));
-    document.head.append(Object.assign(document.createElement("link"), { id, rel: "stylesheet", href, onload, onerror }));
+    const link = document.createElement("link");
+    document.head.append(Object.assign(link, { id, rel: "stylesheet", href, onload, onerror }));
   });
 }
 

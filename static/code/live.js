@@ -1,5 +1,5 @@
-// Records a protocol from the last checkpoint before whatever has changed, rather than from the
-// start. crates/python/worker/src/live.rs is the other side.
+// Records a protocol from the last checkpoint before whatever has changed, which gives the same
+// tape as recording from the start. crates/python/worker/src/live.rs is the other side.
 
 import { bytesOf, restore, take } from "./snapshots.js";
 

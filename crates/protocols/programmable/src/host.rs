@@ -1,7 +1,9 @@
 //! The node host: servers, services and clients that exchange the messages of
 //! [Maelstrom](https://github.com/jepsen-io/maelstrom), and a judge of what the clients see.
 //!
-//! The systems `lab`, `maelstrom` and `stdio` are [profiles](Profile) of it.
+//! It has one client, one server and one judge, and a module for each workload. The systems `lab`,
+//! `maelstrom` and `stdio` are [profiles](Profile) of it. Each keeps what its fingerprints and
+//! verdicts depend on, such as the order of random draws and what counts as a pass.
 
 pub mod client;
 pub mod faults;

@@ -1,4 +1,7 @@
 //! Finds text in a painted picture that a reader could not read.
+//!
+//! Layout follows the size of the canvas, so a picture may run out of room. The blocks of a result
+//! and the pen of a mechanism both record what does not fit, and a native test fails on it.
 
 use crate::display::{DisplayList, Geometry, Paint, Point, Rect, Shape, Size, Text};
 

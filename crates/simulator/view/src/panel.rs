@@ -1,4 +1,6 @@
 //! Panels: plain data that says what there is to see, not where on the screen it goes.
+//!
+//! A system limits the rows of its tables, so that a frame stays cheap in a large cluster.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;

@@ -2,6 +2,7 @@
 //!
 //! A design's runs are too long to search at random, and more machines would only dilute such a
 //! search. So every part is struck in each of its roles, and machines that are alike count as one.
+//! Where it can, a fault waits until its machine is in the middle of a write.
 
 use faultline_design::{Design, Kind};
 use faultline_runtime::Lab;

@@ -2,9 +2,11 @@
 //! This crate is internal, and may change in any release; see `docs/briefs.md`.
 //!
 //! A [`Brief`] has [`Rules`], which say what a design may be, and starts a [`Test`], which attacks
-//! one and ends in a [`Report`]. Only the design is ever taken from the learner.
+//! one and ends in a [`Report`]. Only the design is ever taken from the learner: the seeds, the
+//! traffic and the faults come from the brief.
 //!
-//! A goal carries its [`terms`] encoded, so that other goals' code never reaches the studio.
+//! A goal carries its [`terms`] encoded, and the page starts other goals with `Play::with_game`.
+//! Their code therefore never reaches the studio, and their lessons do not download it.
 
 mod announcement;
 mod attack;

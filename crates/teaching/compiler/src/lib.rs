@@ -6,6 +6,10 @@
 //! The caller reads the files and hands them over as a map from path to text, so that this crate
 //! needs no file system.
 //!
+//! Because lint plays every lesson, a change to a system cannot silently falsify the numbers in its
+//! prose. From format 5, lint also paints each step, and checks that the picture shows what the
+//! text names.
+//!
 //! Goals, incidents and protocols need the feature `python`, and are left out without it.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.

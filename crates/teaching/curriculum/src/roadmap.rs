@@ -1,4 +1,6 @@
 //! The short ways through a course: its paths, and where a lesson can be left early.
+//!
+//! These are kept beside the course, because the released `Course` and `Step` cannot gain fields.
 
 use serde::{Deserialize, Serialize};
 

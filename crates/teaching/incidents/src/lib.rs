@@ -2,7 +2,8 @@
 //!
 //! The three acts are ordinary [goals](faultline_goals). An [`Incident`] adds the monitoring: it
 //! [observes](Incident::observe) a run, and the resulting [`Shift`] has the charts, the timeline,
-//! the logs and the score for any moment.
+//! the logs and the score for any moment. Since it only observes, nothing in `incident.toml` can
+//! script an outcome.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 

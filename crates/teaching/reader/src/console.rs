@@ -3,6 +3,9 @@
 //!
 //! What is typed becomes commands on the timeline, as a click does, so it can be moved, undone and
 //! shared. The console reads the answers off the run while time goes on.
+//!
+//! It knows no protocol: a system's `SystemInfo::guide` maps a command line to those commands and
+//! to a reading of the run.
 
 mod network;
 mod outcomes;

@@ -1,7 +1,8 @@
 //! Slows playback down while a message is in flight that would be too quick to see.
 //!
-//! Only the cursor's speed changes, never the run. Slow motion is paid for with credit that
-//! playing at full speed earns, so steady traffic makes playback at most half as long again.
+//! Only the cursor's speed changes, never the run: stretching a message's flight instead would show
+//! a reply before its request had arrived. Slow motion is paid for with credit that playing at full
+//! speed earns, so steady traffic makes playback at most half as long again.
 
 use faultline_session::Session;
 use faultline_sim::{Span, Time};

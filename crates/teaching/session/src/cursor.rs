@@ -2,6 +2,9 @@
 //!
 //! Events have one order over all panes: by time, then by pane, then as the pane has them. A
 //! session has always processed a beginning of that order; a step takes one more or one less.
+//!
+//! Seeking can be deferred. After an edit, a heavy run such as a design's then catches up with the
+//! cursor over several frames, so that input never waits for it.
 
 use faultline_run::{MAX_STEPS, SETTLE_EVENTS};
 use faultline_sim::Time;

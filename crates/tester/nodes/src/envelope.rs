@@ -110,8 +110,9 @@ fn advice_on_syntax(line: &str, error: &serde_json::Error) -> &'static str {
     }
 }
 
-/// A body with its long fields cut short. The simulator only shows what nodes send each other,
-/// and a node that gossips its whole state would otherwise fill the memory.
+/// A body with its long fields cut short. The simulator only shows what nodes send each other, and
+/// a node that gossips its whole state would otherwise fill the memory. The receiver still gets the
+/// whole body.
 pub fn abridged(body: &Arc<str>) -> Arc<str> {
     const WHOLE_MAX: usize = 300;
     const FIELDS_MAX: usize = 10;

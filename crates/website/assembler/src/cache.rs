@@ -1,4 +1,7 @@
 //! Tapes and articles that have been made before, each under a hash of all that went into it.
+//!
+//! A finished site lists these keys, which is how the release archive's own tapes and articles are
+//! reused.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;

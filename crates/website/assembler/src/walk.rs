@@ -1,6 +1,7 @@
 //! Takes a lesson's steps as the page does, so that it makes the same requests.
 //!
-//! No request depends on the answer to an earlier one, so they are all known without the engine.
+//! No request depends on the answer to an earlier one, so they are all known without the engine. A
+//! server can therefore list every tape at once, and record each on demand.
 
 use faultline_curriculum::{Course, Lesson, Step};
 use faultline_run::{RecordingRequest, RunError};

@@ -1,7 +1,8 @@
 //! A lesson's own page. A chat sees no fragment, so `#/SLUG` alone would get the home page's preview.
 //!
-//! It is the home page under another title. It lies beside that, so every relative address holds for
-//! both, and `static/page/address.js` can change from one to the other without loading anything.
+//! It is the home page under another title, and the fragment still decides what opens. It lies
+//! beside the home page, so every relative address holds for both, and `static/page/address.js` can
+//! change from one to the other without loading anything.
 
 use crate::title::{self, escaped};
 use crate::{Files, SiteAddress, between};

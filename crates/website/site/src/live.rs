@@ -1,5 +1,8 @@
 //! A site that is served while it is built: a script in each open page waits for news, shows the
 //! build's progress, and reloads the page when there is a new version.
+//!
+//! The server starts before the build does. Workers wait for the Python engine in
+//! `static/code/build.js`, so its arrival reloads nothing.
 
 mod cargo;
 mod step;

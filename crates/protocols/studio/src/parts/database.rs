@@ -1,7 +1,7 @@
 //! A machine of a database: a primary or a replica.
 //!
-//! Everything that it stores is an entry of one log, so an idempotency key is written, replicated
-//! and lost together with its write.
+//! Everything that it stores is an entry of one log, so writes, their idempotency keys and the
+//! handovers of keys between shards are replicated, or lost, together.
 
 mod election;
 mod migration;

@@ -2,7 +2,8 @@
 //!
 //! This is a layered drawing after Sugiyama. Parts stand in tiers, a connection that skips a tier
 //! has a lane of its own there, and connections bend only where there is no part. It depends on
-//! nothing but the design and the canvas, so nothing moves during a run.
+//! nothing but the design and the canvas, so nothing moves during a run, and the page can lay real
+//! buttons over it.
 //!
 //! "Along" is the direction in which requests flow, and "across" the one within a tier.
 

@@ -1,4 +1,7 @@
 //! A window of a run's history as a diagram, thinned where there is too much.
+//!
+//! The work stays bounded in a large cluster: the number of lanes is limited, and heavy traffic is
+//! drawn from a sample of about one message in 16, 64 or 256.
 
 use faultline_sim::{MessageId, Time};
 use faultline_view::{

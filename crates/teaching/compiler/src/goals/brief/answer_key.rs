@@ -1,4 +1,7 @@
 //! The part of a brief that only its author sees: its idea, and the designs that put it to the test.
+//!
+//! Lint uses them to check that the brief needs the idea that it teaches. The idea and the losing
+//! designs stay in the compiler, and never judge a learner.
 
 use std::ops::Range;
 

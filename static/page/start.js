@@ -168,7 +168,7 @@ try {
 // Other people's pages that show a lesson, and readers who pay for every byte, get what they
 // asked for and no more. Nor does a site keep itself while one works on it.
 const wanted = window.top === window && !navigator.connection?.saveData;
-if (published && navigator.serviceWorker && wanted) {
+if (published && wanted && navigator.serviceWorker) {
   // Where it is refused, the page works all the same, with a network.
   const start = () => keep().catch((error) => console.info("Not kept:", error));
   // To keep a whole site is work, and the page comes up first.

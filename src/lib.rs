@@ -3,6 +3,8 @@
 //! Nothing here knows a protocol or a lesson. A lesson is data that the page fetches; a run is a
 //! `Session`, which is moved in time, sent commands and asked for its view.
 
+#![cfg(target_arch = "wasm32")]
+
 pub mod app;
 mod content;
 mod course_page;

@@ -28,8 +28,6 @@ fn main() -> io::Result<()> {
     add(Path::new("../../../Cargo.lock"), &mut hash)?;
     // These are compiled into `faultline-design`.
     add(Path::new("../../../examples/studio"), &mut hash)?;
-    // The studio has these compiled in.
-    add(Path::new("../../../examples/studio"), &mut hash)?;
     for layer in LAYERS.map(|layer| Path::new("../..").join(layer)) {
         for name in names_in(&layer)? {
             if UNRELATED.lines().any(|unrelated| unrelated == name) {

@@ -1,9 +1,7 @@
 //! Runs whose results are committed, so that every platform can be compared with them.
 //!
 //! The same tests run natively (`cargo test -p faultline-conformance`) and in a headless
-//! browser (`cargo xtask test wasm`).
-
-mod numbers;
+//! browser (`cargo test --target wasm32-unknown-unknown`).
 
 use std::fmt::Write as _;
 
@@ -73,24 +71,4 @@ fn run(info: &'static SystemInfo, change: Option<(&str, &str)>) -> Option<Lab> {
     let progress = lab.seek(end, EVENTS_MAX);
     assert!(progress.reached, "{} takes too many events", info.name);
     Some(lab)
-}
-
-/// The results of the kernel's programs and workloads, of all systems and of reading numbers, a
-/// line each.
-#[wasm_bindgen::prelude::wasm_bindgen]
-pub fn report() -> String {
-    use faultline_sim::{conformance, workloads};
-
-    let programs = conformance::PROGRAMS.iter();
-    let programs = programs.map(|program| format!("{} {:016x}\n", program.name, program.run()));
-    let workloads = workloads::NAMES.iter().map(|name| {
-        let options = workloads::Options::default();
-        let report = workloads::run(name, workloads::SEED, &options, &mut || 0.0);
-        let report = report.expect("a workload's name");
-        format!("{name} {} {:?}\n", report.events, report.check)
-    });
-    programs
-        .chain(workloads)
-        .chain([systems(), numbers::report()])
-        .collect()
 }

@@ -19,6 +19,9 @@
 //!
 //! [`Incremental`] gives the verdict after every answer of a history that is still growing.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 mod incremental;
 mod key;
 mod search;

@@ -26,10 +26,8 @@ impl Page {
     /// The page in this folder, or else the one that belongs to the executable. Builds nothing.
     pub fn find(given: Option<&Path>, purpose: Purpose) -> Result<Self, Failure> {
         if let Some(folder) = given {
-            let mut page =
+            let page =
                 Site::read(folder).map_err(|why| Failure::Refused(format!("--page: {why}")))?;
-            // A development build has these for its tests.
-            page.replace_folder("conformance", Default::default());
             return Ok(Self::Built(page));
         }
         // The executable may have been started through a link.

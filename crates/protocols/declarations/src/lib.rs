@@ -5,6 +5,9 @@
 //! this crate finds in the syntax tree. `crates/python/script/python/library/_protocol.py` implements the
 //! same names for the running program.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 mod call;
 mod classes;
 mod nesting;

@@ -1,5 +1,8 @@
 //! Protocols for serving requests under load and failure.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 // The derives emit paths that start with `faultline_systems`.
 extern crate faultline_runtime as faultline_systems;
 

@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The catalogue of the systems that Faultline teaches.
 //!
 //! ```

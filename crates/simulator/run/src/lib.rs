@@ -6,6 +6,9 @@
 //! - [`outcome`] and [`designs`] hold its results.
 //! - [`explore`] searches for a fault schedule that violates an invariant, then shrinks it.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 pub mod designs;
 pub mod error;
 pub mod explore;

@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The framework that every protocol builds on.
 //!
 //! A protocol implements [`System`] and describes itself in a [`SystemInfo`]. The page, the tests

@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The deterministic simulation kernel of Faultline.
 //!
 //! A [`World`] runs nodes (each a [`Process`]) that send messages over a [`Network`] in virtual

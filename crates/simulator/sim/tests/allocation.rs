@@ -1,5 +1,6 @@
 //! In steady state, an event allocates nothing.
 
+#![cfg(not(target_arch = "wasm32"))]
 // Counting allocations takes an allocator, and an allocator is unsafe to write.
 #![allow(unsafe_code)]
 

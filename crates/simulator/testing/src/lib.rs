@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! How many cases a test tries, where it could try any number.
 //!
 //! By default a few, so that tests of a change are quick. Two environment variables say otherwise:

@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! What a moment of a run looks like.
 //!
 //! A system describes its moment as a [`View`]: figures and panels of plain data, with no

@@ -1,3 +1,5 @@
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The course: lesson folders, their checks, and the run with its link.
 //!
 //! This crate only re-exports. The code is in the crates beside it, which are internal: their paths

@@ -7,6 +7,9 @@
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 mod clock;
 #[doc(hidden)]
 pub mod dashboard;

@@ -28,6 +28,9 @@
 //! | what the editor says about a program | [`program`] |
 //! | the theme, or when a backup is offered | [`site`] |
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 pub mod activity;
 pub mod brief;
 pub mod clock;

@@ -11,6 +11,9 @@
 //!
 //! `docs/formats.md` describes the keys and their formats.
 
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 pub mod backup;
 #[doc(hidden)]
 pub mod bookmarks;

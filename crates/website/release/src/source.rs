@@ -25,10 +25,9 @@ const FOR_PAGE: [&str; 10] = [
 ];
 
 /// Files that the page does without, but that Cargo must find to accept the workspace.
-const PLACEHOLDERS: [&str; 8] = [
+const PLACEHOLDERS: [&str; 7] = [
     "crates/cli/src/main.rs",
     "tests/api/api.rs",
-    "tests/component.rs",
     "tests/conformance/src/lib.rs",
     "tests/conformance/tests/speed.rs",
     "tests/e2e/src/lib.rs",

@@ -1,5 +1,7 @@
 //! Histories in every format, through the crate's public interface.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod damaged;
 mod jepsen;
 mod stats;

@@ -1,5 +1,7 @@
 //! Designs as their authors meet them: as files, edits and parameters.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 use faultline_design::{Design, Item};
 
 mod edits;

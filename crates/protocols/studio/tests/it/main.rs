@@ -1,5 +1,7 @@
 //! The studio, tested through its public interface.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod audit;
 mod choices;
 mod examples;

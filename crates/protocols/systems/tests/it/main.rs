@@ -1,5 +1,7 @@
 //! Tests of the runtime that need real systems, and tests that walk the whole catalogue.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod answer;
 mod catalogue;
 mod code;

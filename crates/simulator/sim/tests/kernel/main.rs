@@ -2,6 +2,8 @@
 //!
 //! Every checker has a canary: a broken run that it must catch.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod checks;
 mod faults;
 mod invariants;

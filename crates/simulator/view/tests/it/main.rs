@@ -1,5 +1,7 @@
 //! Pictures, their layout and their text alternatives.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod chart;
 mod common;
 mod contrast;

@@ -68,7 +68,7 @@ fn assert_says(text: &str, expected: &str) {
 
 #[test]
 fn each_design_gets_its_verdict() {
-    for [goal, name, settings, expected] in crate::goals::rows(include_str!("judge/verdicts.txt")) {
+    for [goal, name, settings, expected] in crate::table::rows(include_str!("judge/verdicts.txt")) {
         let report = brief(goal).judge(&design(name, settings));
         assert_eq!(report.flaw, None);
         assert_eq!(

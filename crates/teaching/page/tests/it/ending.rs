@@ -5,19 +5,11 @@ use faultline_page::keys::Press;
 use faultline_page::speaker::Stopwatch;
 use faultline_page::state::{ClosingQuestion, Slide};
 
-use crate::support::{BULLY, SHARDING, Tab};
+use crate::support::{BULLY, LAST_STEP, SHARDING, Tab, at_closing_question};
 
-const LAST_STEP: &str = "#/09-bully?step=patience";
 const RECAP: Option<Slide> = Some(Slide::Recap {
     lacks_questions: false,
 });
-
-/// Presses keys at the first one.
-pub fn at_closing_question(keys: &str) -> Tab {
-    let mut tab = Tab::present(LAST_STEP);
-    tab.press("PageDown").rest().press(keys).rest();
-    tab
-}
 
 fn question(tab: &Tab) -> ClosingQuestion {
     match tab.state.slide() {

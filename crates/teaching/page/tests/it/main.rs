@@ -1,23 +1,22 @@
 //! The lesson page's logic, on the real lessons. [`support::Tab`] stands in for the browser.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod address;
 mod briefs;
 mod deeper;
 mod ending;
-mod exercises;
+mod engine;
 mod faults;
 mod goals;
-mod incidents;
 mod journey;
 mod lesson_ends;
 mod panels;
-mod pictures;
 mod presenting;
-mod program_links;
-mod released;
-mod safeguards;
 mod steps;
 mod studio;
+// Parts of it are only for the tests that need the Python engine.
+#[allow(dead_code)]
 mod support;
 mod terminal;
 mod time;

@@ -3,7 +3,7 @@
 use faultline_page::keys::Press;
 use faultline_page::{Effect, Message};
 
-use crate::support::{DIALS, EXERCISE, QUESTION, ROUTING, SHARDING, STALE_READ, Tab, assert_says};
+use crate::support::{QUESTION, ROUTING, SHARDING, STALE_READ, Tab, assert_says};
 
 fn hands(tab: &Tab) -> Vec<u32> {
     let (vote, _) = tab.state.walkthrough().shown_vote(tab.session()).unwrap();
@@ -28,21 +28,6 @@ fn leaving_full_screen_ends_it_unless_there_is_a_speaker_view() {
         tab.environment.screens.has_speaker = has_speaker;
         tab.send(Message::FullScreenChanged);
         assert_eq!(tab.state.is_presenting(), has_speaker);
-    }
-}
-
-#[test]
-fn a_remote_gets_past_goals_and_exercises_and_earns_nothing() {
-    for address in [STALE_READ, DIALS, ROUTING, EXERCISE] {
-        let mut tab = Tab::present(address);
-        let (step, id) = (tab.step(), tab.session().step_id().to_owned());
-        for _ in 0..200 {
-            if tab.step() == step {
-                tab.press("PageDown").wait(300);
-            }
-        }
-        assert_eq!(tab.step(), step + 1, "{address}");
-        assert_eq!(tab.device.result(&tab.state.lesson().slug, &id), None);
     }
 }
 

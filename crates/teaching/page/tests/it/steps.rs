@@ -1,7 +1,5 @@
 //! Going through a lesson's steps.
 
-use std::collections::BTreeSet;
-use std::env;
 use std::rc::Rc;
 
 use faultline_course::story::{Story, StoryStep};
@@ -13,52 +11,6 @@ use faultline_page::state::Modal;
 use faultline_page::{Control, Effect, Message, Notice};
 
 use crate::support::{BULLY, COURSE, QUESTION, SHARDING, Tab, assert_says, opening};
-
-/// The first lesson of each system, with the protocols in Python as one; all in a full sweep.
-fn sample() -> Vec<&'static str> {
-    let (mut systems, is_full) = (BTreeSet::new(), env::var_os("FAULTLINE_SWEEP").is_some());
-    let lessons = COURSE.lessons.iter().filter(|lesson| {
-        systems.insert((!lesson.has_protocol).then_some(&lesson.opening.system)) || is_full
-    });
-    lessons.map(|lesson| lesson.slug.as_str()).collect()
-}
-
-#[test]
-fn every_lesson_leads_to_its_end_under_a_new_heading_at_each_step() {
-    for slug in sample() {
-        let mut tab = Tab::open(&format!("#/{slug}"));
-        let last = tab.state.lesson().steps.len();
-        let mut headings = Vec::new();
-        while tab.step() < last {
-            headings.push(match tab.active_brief() {
-                Some(brief) => brief.goal().title.clone(),
-                None if tab.state.activity().has_stage() => tab.goal().goal().title.clone(),
-                None => tab.heading(),
-            });
-            tab.go_on();
-        }
-        let repeats = headings.windows(2).any(|pair| pair[0] == pair[1]);
-        let disowns = |heading: &String| heading.starts_with("Your program in the lesson");
-        assert!(
-            !repeats && !headings.iter().any(disowns),
-            "{slug}: {headings:?}"
-        );
-        assert_eq!(headings.len() + 1, last, "{slug}: {headings:?}");
-        tab.press("Enter");
-        assert_eq!(tab.state.panels().modal(), Some(Modal::Recap), "{slug}");
-    }
-}
-
-#[test]
-fn a_lesson_that_opens_at_its_last_step_offers_its_ending() {
-    for slug in sample() {
-        let last = COURSE.lesson(slug).unwrap().steps.last().unwrap();
-        let mut tab = Tab::open(&Address::of_step(slug, &last.id));
-        assert_eq!(tab.button(), tab.state.content().ending(), "{slug}");
-        tab.press("Enter");
-        assert_eq!(tab.state.panels().modal(), Some(Modal::Recap), "{slug}");
-    }
-}
 
 #[test]
 fn a_wrong_answer_goes_on_as_well_and_is_corrected() {

@@ -9,19 +9,8 @@ use faultline_design::{Item, example};
 use faultline_page::studio::library::Storage;
 use faultline_page::studio::results::Row;
 use faultline_page::studio::{Edit, Studio, StudioMessage};
-use faultline_storage::Store;
 
 use crate::support::{Device, Tab, opening};
-
-impl Storage for Device {
-    fn store(&self) -> &dyn Store {
-        self
-    }
-
-    fn now_ms(&self) -> u64 {
-        0
-    }
-}
 
 /// Opens the studio for a reader who wants less motion, so that time stands still.
 fn open_with(address: &str, device: Rc<Device>, storage: Rc<dyn Storage>) -> Tab {

@@ -1,5 +1,7 @@
 //! No work is lost: not to an edit, a second tab, a full store or an upgrade.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod backup;
 mod briefs;
 mod history;

@@ -2,6 +2,7 @@
 
 use faultline_runtime::number;
 use faultline_sim::Fingerprint;
+use wasm_bindgen_test::wasm_bindgen_test;
 
 /// Where the two grammars differ, and where rounding is hardest.
 const EDGES: &str = "| |1 | 1|0x10|0b1|1_0|1n|inf|Infinity|-Infinity|NaN|\u{661}|-0|1e309|1e-400|\
@@ -12,8 +13,8 @@ const EDGES: &str = "| |1 | 1|0x10|0b1|1_0|1n|inf|Infinity|-Infinity|NaN|\u{661}
 /// Every text of up to four of these characters is read.
 const ALPHABET: [char; 7] = ['0', '7', '+', '-', '.', 'e', 'E'];
 
-/// Each text with the bits of its number, a line each.
-pub fn report() -> String {
+#[wasm_bindgen_test]
+fn the_browser_reads_numbers_as_rust_does() {
     let mut short = vec![String::new()];
     for index in 0.. {
         let start = short[index].clone();
@@ -28,6 +29,13 @@ pub fn report() -> String {
         format!("{}e{exponent}", digits.value())
     });
     let texts = EDGES.split('|').map(str::to_owned).chain(short).chain(long);
-    let line = |text: String| format!("{text:?} {:?}\n", number::read(&text).map(f64::to_bits));
-    texts.map(line).collect()
+    for text in texts {
+        let by_rust = text.parse::<f64>().ok().filter(|number| number.is_finite());
+        let by_browser = number::read(&text);
+        assert_eq!(
+            by_browser.map(f64::to_bits),
+            by_rust.map(f64::to_bits),
+            "{text:?}"
+        );
+    }
 }

@@ -1,6 +1,6 @@
 //! Writes contact sheets of a lesson's stages, and prints the text on them that is illegible.
 //!
-//! `cargo run -p faultline-course --example stages -- target/stages 09-bully [dark]` writes, for
+//! `cargo run -p faultline-integration --example stages -- target/stages 09-bully [dark]` writes, for
 //! each step, `09-bully-<step>.svg` with the stage on a laptop, a phone and a projector, and
 //! `09-bully-<step>-motion.svg` with the mechanism at earlier moments.
 //! `09-bully-sheet-<n>.svg` has four steps, each with its text and the picture that it shows.

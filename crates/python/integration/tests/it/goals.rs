@@ -11,6 +11,8 @@ use faultline_course::goal::{Board, Goal, Headless, PlayError};
 use faultline_course::{Course, Run};
 use faultline_script::Python;
 
+use crate::table::rows;
+
 macro_rules! fixtures {
     ($($path:literal,)*) => {
         [$(($path, include_str!(concat!("goals/lessons/", $path)))),*]
@@ -45,14 +47,6 @@ fn edited(slug: &str, old: &str, new: &str) -> Files {
     assert!(text.contains(old), "{slug} has no {old:?}");
     *text = text.replacen(old, new, 1);
     files
-}
-
-/// The rows of a table whose cells are separated by semicolons.
-pub(crate) fn rows<const N: usize>(table: &str) -> impl Iterator<Item = [&str; N]> {
-    table
-        .lines()
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
-        .map(|line| line.split(" ; ").collect::<Vec<_>>().try_into().unwrap())
 }
 
 /// Follows a script whose lines are separated by slashes.

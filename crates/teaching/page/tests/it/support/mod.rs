@@ -1,4 +1,6 @@
-//! The course, the Python engine, and a device's storage in memory.
+//! The course, and a device's storage in memory.
+//!
+//! The tests of `faultline-integration` include this too, with a real `crate::engine`.
 
 mod tab;
 
@@ -6,23 +8,26 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::{LazyLock, Mutex, PoisonError};
+use std::sync::LazyLock;
 use std::task::Poll;
 
 use faultline_course::author::{Files, Selection};
-use faultline_course::{Course, Engine as _, Recorded, RecordingRequest, Session, compile};
+use faultline_course::{Course, Recorded, RecordingRequest, Session, compile};
 use faultline_curriculum::roadmap::Roadmap;
 use faultline_page::door::Door;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
+use faultline_page::studio::library::Storage;
 use faultline_storage::progress::{LessonProgress, Progress};
 use faultline_storage::results::{self, GoalResult, Results};
 use faultline_storage::{Full, Store};
 
+use crate::engine::record;
 pub use tab::{Tab, assert_says, opening};
 
 pub const SHARDING: &str = "#/05-sharding";
 pub const BULLY: &str = "#/09-bully";
+pub const LAST_STEP: &str = "#/09-bully?step=patience";
 /// A question with three options, of which the second is right.
 pub const QUESTION: &str = "#/17-agreement?step=written";
 /// A goal of each kind that the lessons have: breaking, tuning and deciding.
@@ -46,16 +51,11 @@ pub fn pinned(file: &str) -> String {
     fs::read_to_string(checkout().join("tests/compat").join(file)).unwrap()
 }
 
-/// Each request is recorded once for all tests, because an incident's takes seconds.
-pub fn record(request: &RecordingRequest) -> Recorded {
-    static TAPES: Mutex<BTreeMap<Vec<u8>, Vec<u8>>> = Mutex::new(BTreeMap::new());
-    let mut tapes = TAPES.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = postcard::to_allocvec(request).unwrap();
-    let tape = tapes.entry(key).or_insert_with(|| {
-        let recorded = faultline_tapes::engine().record(request).unwrap();
-        postcard::to_allocvec(&recorded).unwrap()
-    });
-    postcard::from_bytes(tape).unwrap()
+/// Presses keys at the first closing question, in presenter mode.
+pub fn at_closing_question(keys: &str) -> Tab {
+    let mut tab = Tab::present(LAST_STEP);
+    tab.press("PageDown").rest().press(keys).rest();
+    tab
 }
 
 /// What outlasts a page.
@@ -101,6 +101,16 @@ impl Store for Device {
 
     fn remove(&self, key: &str) {
         self.storage.borrow_mut().remove(key);
+    }
+}
+
+impl Storage for Device {
+    fn store(&self) -> &dyn Store {
+        self
+    }
+
+    fn now_ms(&self) -> u64 {
+        0
     }
 }
 

@@ -4,8 +4,9 @@ use faultline_page::keys::{HOT_KEYS, Press, REMOTE_KEYS};
 use faultline_page::state::Slide;
 use faultline_page::{Effect, Message};
 
-use crate::ending::at_closing_question;
-use crate::support::{BULLY, DIALS, EXERCISE, QUESTION, ROUTING, STALE_READ, Tab, assert_says};
+use crate::support::{
+    BULLY, DIALS, EXERCISE, QUESTION, ROUTING, STALE_READ, Tab, assert_says, at_closing_question,
+};
 
 const ONWARD: [&str; 4] = ["PageDown", "ArrowRight", "ArrowDown", "Enter"];
 const BACKWARD: [&str; 4] = ["PageUp", "ArrowLeft", "ArrowUp", "Backspace"];

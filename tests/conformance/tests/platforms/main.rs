@@ -1,9 +1,13 @@
 //! What runs here gives the committed results: on this machine as in a browser.
 
+#[cfg(target_arch = "wasm32")]
+mod numbers;
+
 use faultline_conformance::{SYSTEMS, systems};
 use faultline_sim::conformance::PROGRAMS;
 use faultline_sim::workloads::{Check, Options, SEED, run};
-use wasm_bindgen_test::wasm_bindgen_test;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
@@ -11,7 +15,7 @@ wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 /// How to accept other fingerprints.
 const UPDATE: &str = "UPDATE_FINGERPRINTS";
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn the_kernel_has_its_fingerprints() {
     let wrong: Vec<_> = PROGRAMS
         .iter()
@@ -21,7 +25,7 @@ fn the_kernel_has_its_fingerprints() {
     assert!(wrong.is_empty(), "(name, found, expected): {wrong:x?}");
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn every_system_has_its_fingerprints() {
     let found = systems();
     #[cfg(not(target_arch = "wasm32"))]
@@ -37,7 +41,7 @@ fn every_system_has_its_fingerprints() {
         "runs that are not as in tests/conformance/systems.txt:\n{}\n\
          A change to an existing system alters shared links, so it belongs in the changelog.\n\
          To accept these runs:\n\
-         {UPDATE}=1 cargo xtask test native --only faultline-conformance",
+         {UPDATE}=1 cargo test -p faultline-conformance",
         new.join("\n")
     );
 }
@@ -49,7 +53,7 @@ fn full_size(name: &str) -> (u64, Check) {
     (report.events, report.check)
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn mm1_gives_its_reference_values() {
     let check = Check::Mm1 {
         // To the last bit, because the logarithm is our own on every platform.
@@ -59,7 +63,7 @@ fn mm1_gives_its_reference_values() {
     assert_eq!(full_size("mm1"), (2_000_000, check));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn pingring_gives_its_reference_values() {
     let check = Check::Pingring {
         end_ns: 11_005_757_529,
@@ -68,7 +72,7 @@ fn pingring_gives_its_reference_values() {
     assert_eq!(full_size("pingring"), (2_000_000, check));
 }
 
-#[wasm_bindgen_test(unsupported = test)]
+#[test]
 fn timers_gives_its_reference_values() {
     let check = Check::Timers {
         heartbeats: 1_000_002,

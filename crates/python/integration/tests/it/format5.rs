@@ -15,7 +15,10 @@ type Edit<'a> = (&'a str, &'a str, &'a str);
 
 fn files(edits: &[Edit]) -> Files {
     let files = [
-        ("course.toml", include_str!("tiny/course.toml")),
+        (
+            "course.toml",
+            include_str!("../../../../teaching/course/tests/it/tiny/course.toml"),
+        ),
         (
             "glossary.toml",
             "[[terms]]\nname = \"node\"\ndefinition = \"A computer.\"",

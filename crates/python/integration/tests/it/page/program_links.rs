@@ -1,4 +1,4 @@
-//! Links to runs of a learner's program. These tests need the Python engine.
+//! Links to runs of a learner's program.
 
 use faultline_page::intent::Intent;
 

@@ -1,0 +1,44 @@
+//! The course and the page's logic, where a run has a program or its protocol is in Python.
+
+mod algorithms;
+mod driving;
+mod engine;
+mod failover_incidents;
+mod format5;
+mod goals;
+mod incident;
+mod incident_console;
+mod lab;
+mod lessons;
+mod link_fuzz;
+mod node_class;
+mod overload_incidents;
+mod page;
+mod playground;
+mod program_results;
+mod protocol_long_runs;
+mod protocol_pictures;
+mod protocol_queries;
+mod response;
+mod saved;
+mod seeds;
+
+// Shared with the tests that do without the engine, which use other parts of them.
+#[allow(dead_code)]
+#[path = "../../../../teaching/course/tests/it/fuzz/mod.rs"]
+mod fuzz;
+#[path = "../../../../teaching/course/tests/it/lessons/shipped.rs"]
+mod shipped;
+#[allow(dead_code, unused_imports)]
+#[path = "../../../../teaching/page/tests/it/support/mod.rs"]
+mod support;
+#[path = "../../../../teaching/course/tests/it/table.rs"]
+mod table;
+#[path = "../../../../teaching/course/tests/it/tiny/mod.rs"]
+mod tiny;
+
+use faultline_script::memory::Counting;
+
+// It counts per thread, so tests that measure memory can run beside the others.
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;

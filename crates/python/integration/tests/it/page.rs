@@ -1,0 +1,9 @@
+//! The lesson page's logic. `Tab` stands in for the browser.
+
+mod exercises;
+mod incidents;
+mod pictures;
+mod program_links;
+mod released;
+mod safeguards;
+mod steps;

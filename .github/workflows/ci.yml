@@ -1,4 +1,4 @@
-# The README's test command. The longer tests are in nightly.yml.
+# What `.ci/run` checks, as three jobs side by side. The longer tests are in nightly.yml.
 name: CI
 
 on:
@@ -15,39 +15,60 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: true
 
+env:
+  # Nothing is built twice here, and the caches stay small.
+  CARGO_INCREMENTAL: 0
+
 jobs:
-  test:
+  lints:
+    if: vars.OWN_COURSE != 'true'
     # GitHub retires numbered images, which would stop an unattended fork from publishing.
     runs-on: ubuntu-latest
-    # Without a cache, two cores need well over an hour.
-    timeout-minutes: 180
-    env:
-      # Nothing is built twice here, and the cache stays small.
-      CARGO_INCREMENTAL: 0
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # The browser tests ask git which lessons have changed.
+      - uses: ./.github/actions/rust
+        with:
+          cache: lints
+      - run: cargo xtask test fmt scripts clippy --keep-going
+
+  native:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          # The tests ask git which lessons have changed.
           fetch-depth: 0
       - uses: ./.github/actions/rust
-        id: rust
-      - uses: actions/cache@v5
         with:
-          # The tools and the downloaded crates, then what was built from them.
-          path: |
-            ~/.cache/faultline
-            ~/.cargo/registry
-            target
-          key: ci-${{ steps.rust.outputs.build }}-${{ hashFiles('Cargo.lock') }}
-          restore-keys: |
-            ci-${{ steps.rust.outputs.build }}-
-      - run: sudo apt-get update && sudo apt-get install --yes poppler-utils
-      - run: .ci/run
+          cache: native
+      - run: cargo test
+        if: vars.OWN_COURSE != 'true'
+      - run: cargo xtask test native --skip-core
         if: vars.OWN_COURSE != 'true'
       # Many tests name our lessons. A fork with other lessons checks those instead.
       - run: cargo xtask test lint
         if: vars.OWN_COURSE == 'true'
+
+  browser:
+    if: vars.OWN_COURSE != 'true'
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      # The nightly tests and the publication start from this cache.
+      - uses: ./.github/actions/rust
+        with:
+          cache: ci
+      - run: sudo apt-get update && sudo apt-get install --yes poppler-utils
+      - run: cargo xtask test site wasm e2e --keep-going
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -31,6 +31,9 @@ jobs:
             ci-${{ steps.rust.outputs.build }}-
       - run: sudo apt-get update && sudo apt-get install --yes poppler-utils webkit2gtk-driver xvfb
       - run: cargo xtask test --full --keep-going
+      # xtask selects the same tests with arguments of its own.
+      - run: cargo test --target wasm32-unknown-unknown
+        if: success() || failure()
       - run: cargo xtask test --browser firefox
         if: success() || failure()
       - run: cargo xtask test --browser webkit

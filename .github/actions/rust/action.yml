@@ -7,6 +7,9 @@ inputs:
   version:
     description: A toolchain, as rustup names it.
     default: "1.95.0"
+  cache:
+    description: The name of a cache of compiled files to restore and save, if any.
+    default: ""
 
 outputs:
   build:
@@ -25,3 +28,14 @@ runs:
           --component clippy,rustfmt --target wasm32-unknown-unknown
         echo "RUSTUP_TOOLCHAIN=$VERSION" >> "$GITHUB_ENV"
         echo "build=${ImageOS:-$RUNNER_OS}-$VERSION" >> "$GITHUB_OUTPUT"
+    - if: inputs.cache != ''
+      uses: actions/cache@v5
+      with:
+        # The tools and the downloaded crates, then what was built from them.
+        path: |
+          ~/.cache/faultline
+          ~/.cargo/registry
+          target
+        key: ${{ inputs.cache }}-${{ steps.select.outputs.build }}-${{ hashFiles('Cargo.lock') }}
+        restore-keys: |
+          ${{ inputs.cache }}-${{ steps.select.outputs.build }}-

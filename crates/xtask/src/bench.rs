@@ -276,7 +276,7 @@ fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
     browser::wasm_tests(context, &mut test)?;
     // As the page is built: small first, the kernel as well.
     test.args(["--profile", "page"])
-        .args(["-p", "faultline-conformance", "--features", "speed"])
+        .args(["-p", "faultline-conformance"])
         .args(["--test", "speed", "--", "--nocapture"]);
     let output = process::captured(&mut test)?;
     let measurements = medians(&json_lines(&output))?;

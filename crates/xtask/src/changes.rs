@@ -1,21 +1,21 @@
 //! `cargo xtask test --changed`: which tests a change can affect.
 //!
 //! A package is affected by its own files and by those of its dependencies. Tests also read
-//! lessons and start the command line, which no manifest shows, so those are found by searching the
-//! tests' source. A file about which nothing is known affects everything.
+//! lessons, the manual and other files, and start the command line, which no manifest shows, so
+//! those are found by searching the source. A file about which nothing is known affects everything.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use anyhow::{Context as _, Result};
-use serde_json::Value;
 
 use crate::context::Context;
+use crate::packages::{self, Package};
 use crate::process;
 
 const PAGE: &str = "faultline";
 const CLI: &str = "faultline-cli";
 const COURSE: &str = "faultline-course";
+const INTEGRATION: &str = "faultline-integration";
 const BROWSER: &str = "faultline-e2e";
 /// What the site that the browser tests visit is built from.
 const IN_SITE: [&str; 8] = [
@@ -34,6 +34,14 @@ const RUN_APART: [&str; 3] = [
     "tests/browser/published/",
     "tests/figures",
 ];
+/// What the tests of [`INTEGRATION`] include from other packages' tests.
+const SHARED_HELPERS: [&str; 5] = [
+    "crates/teaching/course/tests/it/fuzz",
+    "crates/teaching/course/tests/it/lessons/",
+    "crates/teaching/course/tests/it/table",
+    "crates/teaching/course/tests/it/tiny",
+    "crates/teaching/page/tests/it/support",
+];
 /// A filter that every test's name passes.
 const ALL: &str = "";
 
@@ -48,15 +56,6 @@ pub struct Scope {
     pub has_scripts: bool,
     /// Whether any Rust has.
     pub has_rust: bool,
-}
-
-/// A package of the workspace.
-struct Package {
-    name: String,
-    /// With a slash at its end.
-    folder: String,
-    dependencies: Vec<String>,
-    test_dependencies: Vec<String>,
 }
 
 impl Scope {
@@ -82,25 +81,25 @@ impl Scope {
     }
 
     fn of(context: &Context, files: &[&str]) -> Result<Option<Self>> {
-        let packages = packages(context)?;
+        let packages = packages::all(context)?;
         let (mut scope, mut edited) = (Self::default(), BTreeSet::new());
         for file in files {
             let extension = file.rsplit('.').next().unwrap_or_default();
             scope.has_scripts |= ["js", "mjs", "ts", "json", "py", "pyi"].contains(&extension);
-            // The examples in that page are compiled as documentation tests.
-            scope.has_rust |=
-                extension == "rs" || file.ends_with("Cargo.toml") || *file == "docs/systems.md";
+            scope.has_rust |= extension == "rs" || file.ends_with("Cargo.toml");
             // Its tests check the documents and the layout of the whole repository, in seconds.
             scope.add("xtask", ALL);
             match file.split('/').collect::<Vec<_>>()[..] {
                 ["lessons", slug, _, ..] => scope.add_lesson(context, &packages, slug),
                 ["docs", ..] | [_] if extension == "md" => {
+                    // These read every page.
                     scope.add(CLI, "manual::");
-                    scope.add("faultline-script", "reference");
+                    scope.add_readers(context, &packages, file);
                 }
                 ["static", ..] | ["index.html"] => {
                     scope.add(CLI, "site::");
                     scope.add(BROWSER, ALL);
+                    scope.add_readers(context, &packages, file);
                 }
                 _ => match owner(&packages, file) {
                     Some((package, path)) if path.starts_with("tests/") => {
@@ -122,6 +121,12 @@ impl Scope {
                 scope.add(&package.name, ALL);
             }
         }
+        if files
+            .iter()
+            .any(|file| SHARED_HELPERS.iter().any(|start| file.starts_with(start)))
+        {
+            scope.add(INTEGRATION, ALL);
+        }
         if IN_SITE.iter().any(|name| rebuilt.contains(name)) {
             scope.add(BROWSER, ALL);
         } else if rebuilt.contains(CLI) {
@@ -142,6 +147,13 @@ impl Scope {
         self.filters(BROWSER)
     }
 
+    /// Whether any of the wasm-bindgen tests can be affected.
+    pub fn has_wasm_tests(&self) -> bool {
+        let is_affected = |package| self.tests.contains_key(package);
+        self.browser_filters().is_some()
+            || [PAGE, "faultline-conformance"].into_iter().any(is_affected)
+    }
+
     fn add(&mut self, package: &str, filter: &str) {
         let filters = self.tests.entry(package.to_owned()).or_default();
         filters.insert(filter.to_owned());
@@ -157,26 +169,52 @@ impl Scope {
     fn add_lesson(&mut self, context: &Context, packages: &[Package], slug: &str) {
         if self.lessons.insert(slug.to_owned()) {
             self.add(COURSE, "lessons::");
+            self.add(INTEGRATION, "lessons::");
             self.add(CLI, "manual::");
             self.add(BROWSER, "every_lesson::");
             self.add_tests_naming(context, packages, slug);
         }
     }
 
+    /// Adds the tests that have a file's path as a string. Where a crate's own source does, the reader may
+    /// be any of its unit tests, or an example in its documentation.
+    fn add_readers(&mut self, context: &Context, packages: &[Package], file: &str) {
+        let naming = |before| files_with(context, &format!("{before}{file}\""), "*.rs");
+        for reader in ['"', '/'].into_iter().flat_map(naming) {
+            match owner(packages, &reader) {
+                Some((package, path)) if path.starts_with("tests/") => {
+                    self.add_tests_in(package, path);
+                }
+                Some(("xtask", _)) | None => {}
+                Some((package, _)) => {
+                    self.add(package, ALL);
+                    self.has_rust = true;
+                }
+            }
+        }
+    }
+
     fn add_tests_naming(&mut self, context: &Context, packages: &[Package], text: &str) {
-        let mut grep = process::parsed("git grep --files-with-matches -F -e", &context.root);
-        let found = process::output(grep.args([text, "--", "*/tests/*.rs"]));
-        for file in found.unwrap_or_default().lines() {
-            if let Some((package, path)) = owner(packages, file) {
+        for file in files_with(context, text, "*/tests/*.rs") {
+            if let Some((package, path)) = owner(packages, &file) {
                 self.add_tests_in(package, path);
             }
         }
     }
 }
 
+fn files_with(context: &Context, text: &str, pattern: &str) -> Vec<String> {
+    let mut grep = process::parsed("git grep --files-with-matches -F -e", &context.root);
+    let found = process::output(grep.args([text, "--", pattern])).unwrap_or_default();
+    found.lines().map(str::to_owned).collect()
+}
+
 /// The package that a file belongs to, and its path from there.
 fn owner<'a>(packages: &'a [Package], file: &'a str) -> Option<(&'a str, &'a str)> {
-    if file.starts_with("src/") {
+    if ["src/", "tests/card.rs", "tests/components/"]
+        .iter()
+        .any(|start| file.starts_with(start))
+    {
         return Some((PAGE, file));
     }
     let mut others = packages.iter().filter(|package| package.name != PAGE);
@@ -210,38 +248,6 @@ fn with_dependants<'a>(packages: &'a [Package], mut names: BTreeSet<&'a str>) ->
         names.insert(&next.name);
     }
     names
-}
-
-fn packages(context: &Context) -> Result<Vec<Package>> {
-    let line = "cargo metadata --format-version 1 --no-deps";
-    let metadata = process::captured(&mut process::parsed(line, &context.root))?;
-    let metadata: Value = serde_json::from_str(&metadata)?;
-    let describe = |package: &Value| {
-        let folder = Path::new(package["manifest_path"].as_str()?).parent()?;
-        let folder = folder
-            .strip_prefix(metadata["workspace_root"].as_str()?)
-            .ok()?;
-        let named = |is_for_tests: bool| {
-            let all = package["dependencies"].as_array().into_iter().flatten();
-            let some = all.filter(|one| (one["kind"] == "dev") == is_for_tests);
-            some.filter_map(|one| Some(one["name"].as_str()?.to_owned()))
-                .collect()
-        };
-        Some(Package {
-            name: package["name"].as_str()?.to_owned(),
-            folder: format!("{}/", folder.to_str()?.replace('\\', "/")),
-            dependencies: named(false),
-            test_dependencies: named(true),
-        })
-    };
-    let all = metadata["packages"].as_array().into_iter().flatten();
-    let mut packages: Vec<_> = all
-        .map(describe)
-        .collect::<Option<_>>()
-        .context("reading cargo's metadata")?;
-    // Only RustPython depends on our patch of its macros, so a change to that is not traced.
-    packages.retain(|package| package.name != "rustpython-derive");
-    Ok(packages)
 }
 
 #[cfg(test)]
@@ -304,6 +310,33 @@ mod tests {
             [test.browser_filters(), document.browser_filters()],
             [None, None]
         );
+    }
+
+    #[test]
+    fn a_page_of_the_manual_affects_the_tests_that_read_it() {
+        for (page, package, module) in [
+            ("docs/api.md", "faultline-script", "reference::"),
+            ("docs/briefs.md", COURSE, "brief_lint::"),
+            ("docs/lessons.md", COURSE, "lint::"),
+            ("docs/maelstrom.md", CLI, "glomers::"),
+            ("docs/protocol-reference.md", CLI, "load::"),
+            (
+                "docs/protocol-reference.md",
+                INTEGRATION,
+                "protocol_pictures::",
+            ),
+            ("docs/protocols.md", CLI, "protocol::"),
+            ("docs/studio.md", "faultline-design", "manual::"),
+            ("docs/teaching.md", COURSE, "teaching_plans::"),
+            ("CHANGELOG.md", CLI, "compat::"),
+        ] {
+            let scope = scope(page).unwrap();
+            assert!(runs_only_some(&scope, package, module), "{page}");
+        }
+        // Its examples are documentation tests.
+        assert!(scope("docs/systems.md").unwrap().has_rust);
+        let style = scope("static/page/base.css").unwrap();
+        assert!(runs_all(&style, "faultline-page"));
     }
 
     #[test]

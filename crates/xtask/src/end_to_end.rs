@@ -102,6 +102,12 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
     filters.split(' ').collect()
 }
 
+/// Fails unless each of these names selects a test.
+pub fn ensure_exist(context: &Context, names: &[String]) -> Result<()> {
+    let listing = process::captured(cargo(context, "browser").args(["--", "--list"]))?;
+    crate::filters::ensure_all_match(names, &listing, "browser")
+}
+
 /// Runs the tests that `filters` selects, unless the browser is unfit for them.
 fn after_preflight(filters: &[&str], mut run: impl FnMut(&[&str]) -> Result<()>) -> Result<()> {
     run(&[PREFLIGHT]).context("the check of the browser did not pass, so no other test was run")?;
@@ -122,11 +128,8 @@ pub fn tests(
         );
     }
     let driver = Driver::start(context, browser, scheduling)?;
-    let mut tests = process::command("cargo", &context.root);
+    let mut tests = cargo(context, name);
     tests
-        .args(["test", "--test", name])
-        .args(test::WORKSPACE.split(' '))
-        .args(["--features", "faultline-e2e/browser"])
         .env("FAULTLINE_DIST", site)
         .env("FAULTLINE_AXE_JS", npm::Packages::required(context)?.axe())
         .env("FAULTLINE_CLI", test::command_line(context)?)
@@ -138,6 +141,12 @@ pub fn tests(
             format!("http://127.0.0.1:{}", driver.port),
         );
     Ok((driver, tests))
+}
+
+fn cargo(context: &Context, name: &str) -> Command {
+    let packages = test::WORKSPACE;
+    let line = format!("cargo test --test {name} {packages} --features faultline-e2e/browser");
+    process::parsed(&line, &context.root)
 }
 
 /// A browser's driver, stopped when dropped, with the screen that it needs.

@@ -1,10 +1,11 @@
 //! Checks that our commands ask for the same features of a crate, and so share one build of it.
 
 use std::collections::BTreeSet;
+use std::env;
 
 use crate::context::Context;
-use crate::process;
-use crate::test::WORKSPACE;
+use crate::test::{SWEEP, WORKSPACE};
+use crate::{packages, process};
 
 /// A crate's name and version, and its features.
 type Build = (String, String);
@@ -15,7 +16,12 @@ fn builds(packages: &str, is_tested: bool) -> [BTreeSet<Build>; 2] {
     let root = Context::new().unwrap().root;
     let tests = if is_tested { ",dev" } else { "" };
     ["normal,build", "normal,no-proc-macro"].map(|edges| {
-        let line = format!("cargo tree {packages} --edges {edges}{tests} --prefix none");
+        // Cargo lists the dependencies of a macro if it is selected itself.
+        let macros = match packages == WORKSPACE && edges.ends_with("no-proc-macro") {
+            true => "--exclude faultline-derive --exclude rustpython-derive",
+            false => "",
+        };
+        let line = format!("cargo tree {packages} {macros} --edges {edges}{tests} --prefix none");
         let mut tree = process::parsed(&line, &root);
         let tree = process::captured(tree.args(["--color", "never", "--format", "{p}|{f}|"]));
         let build = |line: &str| {
@@ -41,6 +47,15 @@ fn differences(
             );
         }
     }
+    // Its settings for link-time optimisation depend on what it is linked into.
+    let is_linked = |builds: &[BTreeSet<Build>; 2], name: &str| {
+        builds[1].iter().any(|(known, _)| known == name)
+    };
+    for (name, _) in own[0].iter().filter(|(name, _)| matters(name)) {
+        if is_linked(other, name) && !is_linked(own, name) {
+            found.push(format!("{name} is only in macros or build scripts"));
+        }
+    }
     found
 }
 
@@ -62,8 +77,47 @@ fn the_command_line_and_xtask_share_their_crates_with_the_tests() {
     ];
     assert!(
         found.iter().all(Vec::is_empty),
-        "ask for the missing features in the manifests of cli, xtask and bind: {found:#?}"
+        "ask for the missing features in the manifests of workspace-hack, xtask and bind: {found:#?}"
     );
+}
+
+#[test]
+fn cargo_test_shares_its_crates_with_the_other_tests_with_or_without_a_package() {
+    const SAMPLE: [&str; 3] = ["faultline-sim", "faultline-session", "faultline-script"];
+    let mut tested = packages::all(&Context::new().unwrap()).unwrap();
+    tested.retain(|one| one.test_dependencies.contains(&"workspace-hack".to_owned()));
+    if env::var_os(SWEEP.0).is_none() {
+        tested.retain(|one| SAMPLE.contains(&&*one.name));
+        assert_eq!(tested.len(), SAMPLE.len());
+    }
+    let tests = builds(WORKSPACE, true);
+    let selections = tested.iter().map(|one| format!("-p {}", one.name));
+    for selection in selections.chain([String::new()]) {
+        // That small crate's own tests do without zip.
+        let matters = |name: &str| !name.starts_with("faultline-release ");
+        let found = differences(&builds(&selection, true), &tests, matters);
+        assert!(
+            found.is_empty(),
+            "for `cargo test {selection}`, ask for ours among the package's dev-dependencies, and \
+             for the others in crates/workspace-hack: {found:#?}"
+        );
+    }
+}
+
+#[test]
+fn plain_cargo_test_has_the_core_and_neither_python_nor_yew() {
+    let core = builds("", true);
+    let has = |name| core[0].iter().any(|(known, _)| known.starts_with(name));
+    for name in [
+        "faultline-sim ",
+        "faultline-conformance ",
+        "faultline-page ",
+    ] {
+        assert!(has(name), "{name}");
+    }
+    for name in ["rustpython-vm ", "yew ", "wasm-bindgen "] {
+        assert!(!has(name), "{name}");
+    }
 }
 
 #[test]

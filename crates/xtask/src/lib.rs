@@ -16,14 +16,17 @@ mod cores;
 mod end_to_end;
 #[cfg(test)]
 mod features;
+mod filters;
 #[cfg(feature = "publish")]
 mod imports;
 mod jobs;
+mod lints;
 mod manual;
 mod native;
 mod notices;
 #[cfg(feature = "publish")]
 mod package;
+mod packages;
 #[cfg(any(feature = "publish", test))]
 mod packs;
 mod process;
@@ -36,7 +39,9 @@ mod site;
 mod split;
 mod steps;
 mod test;
+mod wasm_tests;
 
+use std::ffi::OsString;
 use std::path::{self, Path, PathBuf};
 use std::process::ExitCode;
 
@@ -83,7 +88,7 @@ enum Task {
     },
     /// Run the checks and tests, in a real browser too; --full adds the slow ones.
     Test(test::Options),
-    /// Run the quick part of the tests: format, clippy and tests, natively.
+    /// Run the quick part of the tests: format, clippy and the native tests.
     Check,
     /// Measure the kernel beside a bare event loop.
     Bench(bench::Options),
@@ -93,6 +98,13 @@ enum Task {
         /// The cargo subcommand and its arguments; `--target` is added.
         #[arg(trailing_var_arg = true, allow_hyphen_values = true, required = true)]
         arguments: Vec<String>,
+    },
+    /// What `cargo test --target wasm32-unknown-unknown` runs each test program with.
+    #[command(hide = true, disable_help_flag = true)]
+    WasmRunner {
+        module: PathBuf,
+        #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
+        arguments: Vec<OsString>,
     },
 }
 
@@ -168,5 +180,8 @@ fn perform(task: &Task) -> Result<()> {
         Task::Check => test::check(&context),
         Task::Bench(options) => bench::run(&context, options),
         Task::Wasm { arguments } => setup::wasm::run_cargo(&context, arguments),
+        Task::WasmRunner { module, arguments } => {
+            wasm_tests::run_module(&context, module, arguments)
+        }
     }
 }

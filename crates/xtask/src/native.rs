@@ -17,11 +17,11 @@ use crate::changes::Scope;
 use crate::context::Context;
 use crate::jobs::{Job, run_all};
 use crate::test::{SWEEP, WORKSPACE};
-use crate::{cores, process};
+use crate::{cores, packages, process};
 
 /// The test that plays the lessons. It is the longest by far, so every core gets a share of it.
 const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
-const LINT_PACKAGE: &str = "faultline-course";
+const LINT_PACKAGE: &str = "faultline-integration";
 /// Names the lessons that it plays, separated by commas.
 const LINTED: &str = "FAULTLINE_LESSONS";
 
@@ -41,9 +41,18 @@ pub struct Tests {
 }
 
 impl Tests {
-    /// Compiles them. Without a scope, all of them will run.
-    pub fn build(context: &Context, is_full: bool, scope: Option<&Scope>) -> Result<Self> {
-        let programs = compile(context)?;
+    /// Compiles them. Without a scope, all of them will run, unless those of plain `cargo test` are
+    /// skipped.
+    pub fn build(
+        context: &Context,
+        is_full: bool,
+        skips_core: bool,
+        scope: Option<&Scope>,
+    ) -> Result<Self> {
+        let mut skipped = packages::all(context)?;
+        skipped.retain(|package| skips_core && package.is_core);
+        let mut programs = compile(context)?;
+        programs.retain(|one| skipped.iter().all(|package| package.name != one.package));
         let filters =
             |package: &str| scope.map_or(Some(Vec::new()), |scope| scope.filters(package));
 
@@ -69,7 +78,8 @@ impl Tests {
             Some(job)
         };
         let mut others: Vec<Job> = programs.iter().filter_map(job).collect();
-        let docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+        let mut docs = format!("cargo test {WORKSPACE} --no-fail-fast --doc");
+        docs.extend(skipped.iter().map(|one| format!(" --exclude {}", one.name)));
         for (name, line, is_wanted) in [
             (
                 "documentation",
@@ -192,13 +202,13 @@ mod tests {
         };
         let messages = format!(
             "{}\n{}\n{}\n{{\"reason\":\"build-finished\"}}",
-            message("path+file:///a#faultline-course@0.1.0", true),
+            message("path+file:///a#faultline-integration@0.1.0", true),
             message("path+file:///a#faultline-cli@0.1.0", false),
             message("path+file:///faultline#0.1.0", true),
         );
         let found = programs(&messages);
         let packages: Vec<_> = found.iter().map(|one| &*one.package).collect();
-        assert_eq!(packages, ["faultline-course", "faultline"]);
+        assert_eq!(packages, ["faultline-integration", "faultline"]);
         assert!(found[0].has_lint() && !found[1].has_lint());
     }
 

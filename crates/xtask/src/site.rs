@@ -10,7 +10,6 @@
 //! | `history/checker*` | the history checker |
 //! | `test/` | the node tester, the report's script and style sheet, and the manual |
 //! | `notices.txt` | the licences of third-party software |
-//! | `conformance/` | for the tests: runs that must be equal natively and in a browser |
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -39,7 +38,7 @@ pub const WORKERS: &str =
     "-p faultline-worker -p faultline-history-worker -p faultline-nodes-worker";
 /// With the workers, every development build names these, so that cargo resolves the same features
 /// each time and compiles shared crates once.
-const OTHERS: &str = "-p faultline -p faultline-assembler-wasm -p faultline-conformance";
+pub const OTHERS: &str = "-p faultline -p faultline-assembler-wasm -p faultline-conformance";
 
 /// The page's program and the site assembler.
 const PROGRAMS: &str = "--bin app --bin assembler";
@@ -154,15 +153,11 @@ impl<'a> Site<'a> {
         self.bind_programs()
     }
 
-    /// Builds those, the workers and the conformance runs in one go, which keeps all cores busy.
+    /// Builds those and the workers in one go, which keeps all cores busy.
     pub fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
         self.compile(self.cargo_for_all(toolchain)?)?;
         self.bind_programs()?;
-        self.bind_workers()?;
-        self.bind(
-            "faultline_conformance",
-            &self.folder.join("conformance/runs.js"),
-        )
+        self.bind_workers()
     }
 
     /// The command that compiles everything for [`Self::build_all`].
@@ -260,6 +255,19 @@ impl<'a> Site<'a> {
         let folder = self.context.wasm_target().join(TARGET).join(self.profile);
         folder.join(name).with_extension("wasm")
     }
+}
+
+/// A cargo command on the development site's packages, with its profile, so that their tests use
+/// what the site has compiled. The caller names the targets.
+pub fn cargo_with_tests(
+    context: &Context,
+    toolchain: &Toolchain,
+    subcommand: &str,
+) -> Result<Command> {
+    let mut cargo = toolchain.cargo(context, subcommand)?;
+    cargo.args(["--profile", DEVELOPMENT]);
+    cargo.args(WORKERS.split(' ')).args(OTHERS.split(' '));
+    Ok(cargo)
 }
 
 /// `cargo xtask page --local`: the page without a course, compiled as for development.

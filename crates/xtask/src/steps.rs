@@ -26,16 +26,15 @@ impl Steps {
         }
     }
 
-    /// Runs one step; `expectation` says what it does and how long it takes,
-    /// `again` is the command that repeats it alone.
+    /// Runs one step; `description` says what it does, and `again` is the command that repeats it alone.
     pub fn run(
         &mut self,
         name: &'static str,
-        expectation: &str,
+        description: &str,
         again: &str,
         step: impl FnOnce() -> Result<()>,
     ) -> Result<()> {
-        println!("\n== {name}: {expectation}");
+        println!("\n== {name}: {description}");
         let start = Instant::now();
         let result = step();
         let time = start.elapsed();

@@ -3,7 +3,7 @@
 use std::panic::resume_unwind;
 use std::path::{Path, PathBuf};
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 
 use crate::binder;
@@ -13,10 +13,11 @@ use crate::cores::Cores;
 use crate::end_to_end::{self, Suite};
 use crate::native;
 use crate::process;
-use crate::setup::browser::{self, Browser};
+use crate::setup::browser::Browser;
 use crate::setup::{go, npm, python, tools, wasm};
 use crate::site::{self, Site};
 use crate::steps::Steps;
+use crate::{lints, wasm_tests};
 
 /// Options of `cargo xtask test`.
 #[derive(Args)]
@@ -31,6 +32,9 @@ pub struct Options {
     /// not pushed.
     #[arg(long, value_name = "COMMIT", require_equals = true, conflicts_with_all = ["full", "only"])]
     changed: Option<Option<String>>,
+    /// Leave out the native tests that plain `cargo test` runs.
+    #[arg(long, conflicts_with = "only")]
+    skip_core: bool,
     /// Run the remaining steps after one has failed.
     #[arg(long)]
     keep_going: bool,
@@ -38,8 +42,9 @@ pub struct Options {
     /// browser must do, and no other step.
     #[arg(long, value_enum, default_value = "chromium")]
     browser: Browser,
-    /// Only the browser tests whose names contain this; may be repeated. If no step tests the page,
-    /// it selects native tests instead, and may also be PACKAGE or PACKAGE::NAME.
+    /// Only the browser tests whose names contain this; may be repeated. Without such a step, it
+    /// selects among the wasm or else the native tests, for which it may also be PACKAGE or
+    /// PACKAGE::NAME. A name that matches no test is an error.
     #[arg(long, value_name = "NAME")]
     only: Vec<String>,
 }
@@ -51,7 +56,7 @@ enum Step {
     Fmt,
     /// ESLint and tsc for JavaScript; ruff and mypy for Python.
     Scripts,
-    /// Lints.
+    /// Lints, natively and for wasm32.
     Clippy,
     /// Compiles the native tests and the site at the same time, which keeps all cores busy.
     Compile,
@@ -63,7 +68,7 @@ enum Step {
     Lint,
     /// The page and the engine for learner code, as `cargo xtask serve` builds them.
     Site,
-    /// Tests under wasm-bindgen-test in a headless browser; only with --full.
+    /// The page's components and the fingerprints, under wasm-bindgen-test in a headless browser.
     Wasm,
     /// Tests of the page in a headless browser.
     E2e,
@@ -80,8 +85,10 @@ pub const SWEEP: (&str, &str) = ("FAULTLINE_SWEEP", "full");
 
 /// The packages of every native build, so that cargo resolves the same features for all of them.
 /// xtask is tested apart, with the features that it runs with: Windows could not relink it now.
-/// Its binder has no tests, and would add features.
-pub const WORKSPACE: &str = "--workspace --exclude xtask --exclude faultline-bind";
+/// Its binder has no tests, and would add features. The others are only for wasm32.
+pub const WORKSPACE: &str = "--workspace --exclude xtask --exclude faultline-bind \
+    --exclude faultline-assembler-wasm --exclude faultline-history-worker \
+    --exclude faultline-nodes-worker --exclude faultline-worker";
 
 /// Every check and test.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
@@ -98,12 +105,16 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     if options.changed.is_some() && scope.is_none() {
         println!("One of the changed files can affect any test, so they all run.");
     }
-    let steps: Vec<Step> = Step::value_variants()
+    let mut steps: Vec<Step> = Step::value_variants()
         .iter()
         .copied()
         .filter(wanted)
         .filter(|step| scope.as_ref().is_none_or(|scope| step.is_in(scope)))
         .collect();
+    if lints::are_part_of_compiling() {
+        // What is left to lint builds on everything else.
+        steps.sort_by_key(|step| *step == Step::Clippy);
+    }
     run_steps(context, &steps, options, scope.as_ref())
 }
 
@@ -113,6 +124,7 @@ pub fn check(context: &Context) -> Result<()> {
         steps: Vec::new(),
         full: false,
         changed: None,
+        skip_core: false,
         keep_going: false,
         browser: Browser::Chromium,
         only: Vec::new(),
@@ -131,60 +143,79 @@ fn run_steps(
     options: &Options,
     scope: Option<&Scope>,
 ) -> Result<()> {
+    let selected = selected_step(wanted).filter(|_| !options.only.is_empty());
+    ensure!(
+        options.only.is_empty() || selected.is_some(),
+        "--only needs a step that runs tests: native, wasm, e2e, published or smoke"
+    );
     let mut steps = Steps::new(options.keep_going);
     // What is missing should be said now rather than after minutes of other steps.
     if wanted.iter().any(|step| step.needs_tools()) {
-        let expectation = "tools (four minutes the first time, then a second)";
-        steps.run("setup", expectation, "cargo xtask test", || {
-            wanted
-                .iter()
-                .try_for_each(|step| step.prepare(context, options.browser))
-        })?;
+        steps.run(
+            "setup",
+            "the tools that are missing",
+            "cargo xtask test",
+            || {
+                // The browser first, because it is the likeliest to need the user's help.
+                let mut wanted = wanted.to_vec();
+                wanted.sort_by_key(|step| !step.tests_page());
+                wanted
+                    .iter()
+                    .try_for_each(|step| step.prepare(context, options.browser))
+            },
+        )?;
     }
-    let tests_page = |step: &Step| matches!(step, Step::E2e | Step::Published | Step::Smoke);
-    let selects_native = !options.only.is_empty() && !wanted.iter().any(tests_page);
     let mut lint = None;
     for step in wanted {
         let name = step.name();
-        let is_selection = selects_native && *step == Step::Native;
-        let again = match step.native() {
-            Some(native) => native.to_owned(),
-            None if is_selection => {
-                format!(
-                    "cargo xtask test {name} --only {}",
-                    options.only.join(" --only ")
-                )
-            }
-            None => format!("cargo xtask test {name}"),
-        };
-        let expectation = match is_selection {
-            true => "the selected tests, once every test program is up to date",
-            false => step.expectation(),
+        let is_selection = selected == Some(*step) || selected.is_some() && step.tests_page();
+        let mut again = format!("cargo xtask test {name}");
+        if is_selection {
+            again.extend(options.only.iter().map(|name| format!(" --only {name}")));
+        }
+        let description = match is_selection {
+            true => "the selected tests",
+            false => step.description(),
         };
         let perform = || match step {
             Step::Native if is_selection => {
                 native::named::run(context, &options.only, options.full)
             }
+            Step::Wasm if is_selection => wasm_tests::run(context, &options.only),
+            _ if is_selection => end_to_end::ensure_exist(context, &options.only)
+                .and_then(|()| step.perform(context, options, scope)),
             // The browser tests wait often enough for the lint to run in their pauses.
             Step::Native if wanted.contains(&Step::E2e) => {
-                let mut tests = native::Tests::build(context, options.full, scope)?;
+                let mut tests = options.native_tests(context, scope)?;
                 lint = tests.start_lint();
                 tests.run()
             }
             _ => step.perform(context, options, scope),
         };
-        let result = steps.run(name, expectation, &again, perform);
+        let result = steps.run(name, description, &again, perform);
         // After a failure too, because the lint may name its cause.
         if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
-            let expectation = "the lessons' lint, which has run in the background at low priority";
+            let description = "the lessons' lint, which has run in the background at low priority";
             let again = "cargo xtask test native";
-            steps.run("native lint", expectation, again, || {
+            steps.run("native lint", description, again, || {
                 lint.join().unwrap_or_else(|panic| resume_unwind(panic))
             })?;
         }
         result?;
     }
     steps.finish()
+}
+
+/// The step whose tests `--only` chooses among: the last one that runs any.
+fn selected_step(wanted: &[Step]) -> Option<Step> {
+    let runs_tests = |step: &Step| matches!(step, Step::Native | Step::Wasm) || step.tests_page();
+    wanted.iter().copied().rfind(runs_tests)
+}
+
+impl Options {
+    fn native_tests(&self, context: &Context, scope: Option<&Scope>) -> Result<native::Tests> {
+        native::Tests::build(context, self.full, self.skip_core, scope)
+    }
 }
 
 impl Step {
@@ -206,21 +237,21 @@ impl Step {
         }
     }
 
-    fn expectation(self) -> &'static str {
+    fn description(self) -> &'static str {
         match self {
-            Self::Fmt => "the format of every file (a second)",
-            Self::Scripts => "lints and types of JavaScript and Python (seconds)",
-            Self::Clippy => "lints (6 minutes the first time, then seconds)",
-            Self::Compile => "the native tests and the site (20 minutes the first time)",
-            Self::Native => "native tests (10 minutes, once compiled)",
-            Self::Go => "Go programs as nodes (2 minutes)",
-            Self::Lint => "lesson folders (seconds)",
-            Self::Site => "the site with its tapes and articles (3 minutes, then seconds)",
-            Self::Wasm => "wasm32 tests in a browser (a minute the first time, then seconds)",
-            Self::E2e => "the page in a browser (10 minutes)",
-            Self::Doc => "documentation (a minute the first time, then seconds)",
-            Self::Published => "the site as it is published (30 minutes the first time)",
-            Self::Smoke => "every lesson of the site in dist/ (3 minutes)",
+            Self::Fmt => "the format of every file",
+            Self::Scripts => "lints and types of JavaScript and Python",
+            Self::Clippy => "lints, natively and for wasm32",
+            Self::Compile => "the native tests and the site",
+            Self::Native => "native tests",
+            Self::Go => "Go programs as nodes",
+            Self::Lint => "lesson folders",
+            Self::Site => "the site with its tapes and articles",
+            Self::Wasm => "the components and the fingerprints in a browser",
+            Self::E2e => "the page in a browser",
+            Self::Doc => "documentation",
+            Self::Published => "the site as it is published",
+            Self::Smoke => "every lesson of the site in dist/",
         }
     }
 
@@ -229,28 +260,18 @@ impl Step {
             Self::Fmt | Self::Clippy => scope.has_rust,
             Self::Scripts => scope.has_scripts,
             Self::Compile | Self::Site | Self::E2e => scope.browser_filters().is_some(),
+            Self::Wasm => scope.has_wasm_tests(),
             _ => true,
         }
     }
 
-    /// Whether the step is left to the night.
-    fn only_full(self) -> bool {
-        matches!(self, Self::Go | Self::Wasm | Self::Doc | Self::Published)
+    fn tests_page(self) -> bool {
+        matches!(self, Self::E2e | Self::Published | Self::Smoke)
     }
 
-    /// The plain command of a step that is nothing else.
-    fn native(self) -> Option<&'static str> {
-        // The same features and packages in all of them, so that one step uses what another
-        // has built.
-        match self {
-            Self::Fmt => Some("cargo fmt --all --check"),
-            Self::Clippy => Some(
-                "cargo clippy --workspace --all-targets \
-                 --features faultline-e2e/browser,faultline-conformance/speed,xtask/publish -- -D warnings",
-            ),
-            Self::Doc => Some("RUSTDOCFLAGS=-Dwarnings cargo doc --workspace --no-deps"),
-            _ => None,
-        }
+    /// Whether the step is left to the night.
+    fn only_full(self) -> bool {
+        matches!(self, Self::Go | Self::Doc | Self::Published)
     }
 
     /// Whether the step needs more than a Rust toolchain.
@@ -258,6 +279,7 @@ impl Step {
         matches!(
             self,
             Self::Scripts
+                | Self::Clippy
                 | Self::Compile
                 | Self::Go
                 | Self::Site
@@ -275,6 +297,9 @@ impl Step {
                 npm::Packages::required(context)?;
                 python::Linters::provide(context)?;
             }
+            Self::Clippy => {
+                wasm::Toolchain::new(context)?;
+            }
             Self::Compile | Self::Site => {
                 wasm::Toolchain::new(context)?;
                 npm::Packages::new(context)?;
@@ -283,8 +308,9 @@ impl Step {
                 go::provide(context)?;
             }
             Self::Wasm => {
-                tools::TEST_RUNNER.provide(context)?;
                 Browser::Chromium.driver(context)?;
+                wasm::Toolchain::new(context)?;
+                tools::TEST_RUNNER.provide(context)?;
             }
             Self::E2e | Self::Published | Self::Smoke => end_to_end::prepare(context, browser)?,
             _ => {}
@@ -293,9 +319,6 @@ impl Step {
     }
 
     fn perform(self, context: &Context, options: &Options, scope: Option<&Scope>) -> Result<()> {
-        if let Some(line) = self.native() {
-            return process::run(&mut process::parsed(line, &context.root));
-        }
         let only = scope.and_then(Scope::browser_filters);
         let in_browser = |site: &Path, suite| {
             let only = only.as_ref().unwrap_or(&options.only);
@@ -306,8 +329,9 @@ impl Step {
                 npm::Packages::required(context)?.check_scripts(context)?;
                 python::Linters::provide(context)?.check(context)
             }
+            Self::Clippy => lints::run(context),
             Self::Compile => compile(context),
-            Self::Native => native::Tests::build(context, options.full, scope)?.run(),
+            Self::Native => options.native_tests(context, scope)?.run(),
             Self::Go => {
                 let line = format!("cargo test {WORKSPACE} --test it -- --ignored external::go::");
                 let path = process::path_with(&[go::provide(context)?])?;
@@ -327,37 +351,39 @@ impl Step {
                 };
                 process::both(page, || site.assemble_course())
             }
-            Self::Wasm => {
-                let toolchain = wasm::Toolchain::new(context)?;
-                let mut test = toolchain.cargo(context, "test")?;
-                browser::wasm_tests(context, &mut test)?;
-                test.args([
-                    "-p",
-                    "faultline",
-                    "-p",
-                    "faultline-conformance",
-                    "-p",
-                    "faultline-worker",
-                ]);
-                test.args(["--test", "component", "--test", "platforms"]);
-                test.args(["--features", "faultline/browser"]);
-                process::run(test.args(["--profile", site::DEVELOPMENT]))
-            }
+            Self::Wasm => wasm_tests::run(context, &[]),
             Self::E2e => in_browser(&Site::new(context).folder, Suite::Development),
             Self::Smoke => in_browser(&context.dist(), Suite::Smoke),
             Self::Published => {
                 crate::build(context, None)?;
                 in_browser(&context.dist(), Suite::Published)
             }
-            Self::Fmt | Self::Clippy | Self::Doc => Ok(()),
+            Self::Doc => {
+                let native = format!("cargo doc {WORKSPACE} --no-deps");
+                let tools = "cargo doc -p xtask -p faultline-bind --no-deps";
+                let mut page =
+                    site::cargo_with_tests(context, &wasm::Toolchain::new(context)?, "doc")?;
+                page.arg("--no-deps");
+                let [native, tools] =
+                    [&*native, tools].map(|line| process::parsed(line, &context.root));
+                [native, tools, page]
+                    .iter_mut()
+                    .try_for_each(|doc| process::run(doc.env("RUSTDOCFLAGS", "-Dwarnings")))
+            }
+            Self::Fmt => process::run(&mut process::parsed(
+                "cargo fmt --all --check",
+                &context.root,
+            )),
         }
     }
 }
 
 fn compile(context: &Context) -> Result<()> {
     let cores = Cores::new()?;
-    let site =
-        || cores.run(&mut Site::new(context).cargo_for_all(&wasm::Toolchain::new(context)?)?);
+    let site = || {
+        cores.run(&mut Site::new(context).cargo_for_all(&wasm::Toolchain::new(context)?)?)?;
+        cores.run(wasm_tests::cargo(context)?.arg("--no-run"))
+    };
     process::both(site, || {
         let tests =
             format!("cargo test {WORKSPACE} --tests --no-run --features faultline-e2e/browser");

@@ -1,14 +1,14 @@
 //! `cargo xtask test native --only NAME`: a few native tests, from the build that all of them share.
 //!
-//! `cargo test -p` resolves features for one package, and so compiles its dependencies again.
+//! Unlike `cargo test`, it finds them in any package, and fails if there is none.
 
 use anyhow::{Result, ensure};
 
 use super::Program;
 use crate::context::Context;
 use crate::jobs::run_all;
-use crate::process;
 use crate::test::SWEEP;
+use crate::{filters, process};
 
 /// Runs the tests that the names select. A name that selects none is an error, so that a typo
 /// cannot pass.
@@ -47,11 +47,7 @@ fn list(program: &Program) -> Result<String> {
 fn filter<'a>(name: &'a str, package: &str, listing: &str) -> Option<&'a str> {
     let (first, rest) = name.split_once("::").unwrap_or((name, ""));
     let filter = if first == package { rest } else { name };
-    listing
-        .lines()
-        .filter_map(|line| line.strip_suffix(": test"))
-        .any(|test| test.contains(filter))
-        .then_some(filter)
+    filters::matches(filter, listing).then_some(filter)
 }
 
 #[cfg(test)]

@@ -120,19 +120,19 @@ fn find() -> Option<PathBuf> {
     browser.then_some(driver)
 }
 
-/// Makes `cargo test` for wasm32 run its tests in a headless browser.
+/// Makes `cargo test` for wasm32 run its tests in a headless browser. It bypasses the runner in
+/// `.cargo/config.toml`, for which a second compiler would have to build xtask again.
 pub fn wasm_tests(context: &Context, command: &mut Command) -> Result<()> {
-    command
-        .env(
-            "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
-            tools::TEST_RUNNER.provide(context)?,
-        )
-        .env("CHROMEDRIVER", chromedriver()?)
-        .env(
-            "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
-            context.root.join("webdriver.json"),
-        )
-        // The driver's first start on a cold machine takes longer than the default.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
+    let runner = tools::TEST_RUNNER.provide(context)?;
+    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner);
+    for_wasm_tests(context, command)
+}
+
+/// Tells wasm-bindgen's runner which browser to start, and how.
+pub fn for_wasm_tests(context: &Context, command: &mut Command) -> Result<()> {
+    command.env("CHROMEDRIVER", chromedriver()?).env(
+        "WASM_BINDGEN_TEST_WEBDRIVER_JSON",
+        context.root.join("webdriver.json"),
+    );
     Ok(())
 }

@@ -14,6 +14,8 @@ pub struct Tool {
     program: &'static str,
     /// None: that of the package `wasm-bindgen` in Cargo.lock.
     version: Option<&'static str>,
+    /// Further options for `cargo install`.
+    options: &'static [&'static str],
     minutes: u32,
 }
 
@@ -22,7 +24,17 @@ pub const TEST_RUNNER: Tool = Tool {
     package: "wasm-bindgen-cli",
     program: "wasm-bindgen-test-runner",
     version: None,
-    minutes: 5,
+    // It needs no TLS on this machine, but it reads and rewrites a module of tens of megabytes.
+    options: &[
+        "--no-default-features",
+        "--bin=wasm-bindgen-test-runner",
+        "--config=profile.dev.debug-assertions=false",
+        "--config=profile.dev.package.walrus.opt-level=1",
+        "--config=profile.dev.package.wasm-bindgen-cli-support.opt-level=1",
+        "--config=profile.dev.package.wasm-encoder.opt-level=1",
+        "--config=profile.dev.package.wasmparser.opt-level=1",
+    ],
+    minutes: 3,
 };
 
 /// Lets tests drive a Firefox.
@@ -30,6 +42,7 @@ pub const GECKODRIVER: Tool = Tool {
     package: "geckodriver",
     program: "geckodriver",
     version: Some("0.37.1"),
+    options: &[],
     minutes: 2,
 };
 
@@ -59,6 +72,8 @@ impl Tool {
                 .arg(&folder)
                 // What runs for a second need not be optimised for minutes.
                 .args(["--profile", "dev"])
+                .args(self.options)
+                .env_remove("RUSTC_WORKSPACE_WRAPPER")
                 .env("CARGO_PROFILE_DEV_DEBUG", "0")
                 .env("CARGO_TARGET_DIR", context.target().join("tools"));
             process::run(&mut install).with_context(|| format!("installing {package}"))?;

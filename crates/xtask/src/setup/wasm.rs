@@ -139,7 +139,13 @@ fn distribution(context: &Context) -> Result<PathBuf> {
     let rustc = Path::new(DISTRIBUTION_BIN).join("rustc");
     let source = Path::new("/usr/lib/rustlib/src/rust/library/std");
     if !rustc.is_file() || !source.is_dir() {
-        let packages = ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm"];
+        let packages = [
+            "rustc-web",
+            "cargo-web",
+            "rust-web-clippy",
+            "rust-web-src",
+            "rust-web-llvm",
+        ];
         apt::install("a compiler for wasm32", &packages)?;
     }
     let version = process::output(process::command(&rustc, Path::new("/")).arg("-vV"));

@@ -1,0 +1,92 @@
+//! The packages of the workspace.
+
+use std::path::Path;
+
+use anyhow::{Context as _, Result};
+use serde_json::Value;
+
+use crate::context::Context;
+use crate::process;
+
+/// A package of the workspace.
+pub struct Package {
+    pub name: String,
+    /// With a slash at its end.
+    pub folder: String,
+    pub dependencies: Vec<String>,
+    pub test_dependencies: Vec<String>,
+    /// Whether plain `cargo test` runs its tests.
+    pub is_core: bool,
+}
+
+/// Reads them from the manifests.
+pub fn all(context: &Context) -> Result<Vec<Package>> {
+    let line = "cargo metadata --format-version 1 --no-deps";
+    let metadata = process::captured(&mut process::parsed(line, &context.root))?;
+    let metadata: Value = serde_json::from_str(&metadata)?;
+    let core = metadata["workspace_default_members"].as_array();
+    let core = core.context("cargo names no default members")?;
+    let describe = |package: &Value| {
+        let folder = Path::new(package["manifest_path"].as_str()?).parent()?;
+        let folder = folder
+            .strip_prefix(metadata["workspace_root"].as_str()?)
+            .ok()?;
+        let named = |is_for_tests: bool| {
+            let all = package["dependencies"].as_array().into_iter().flatten();
+            let some = all.filter(|one| (one["kind"] == "dev") == is_for_tests);
+            some.filter_map(|one| Some(one["name"].as_str()?.to_owned()))
+                .collect()
+        };
+        Some(Package {
+            name: package["name"].as_str()?.to_owned(),
+            folder: format!("{}/", folder.to_str()?.replace('\\', "/")),
+            dependencies: named(false),
+            test_dependencies: named(true),
+            is_core: core.contains(&package["id"]),
+        })
+    };
+    let all = metadata["packages"].as_array().into_iter().flatten();
+    let mut packages: Vec<_> = all
+        .map(describe)
+        .collect::<Option<_>>()
+        .context("reading cargo's metadata")?;
+    // Only RustPython depends on our patch of its macros, so a change to that is not traced.
+    packages.retain(|package| package.name != "rustpython-derive");
+    Ok(packages)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+
+    /// That command selects the same packages as plain `cargo test`. Their native tests would take
+    /// minutes to compile for it, if they compiled at all, and its runner would ignore them.
+    #[test]
+    fn cargo_test_for_wasm32_compiles_no_native_tests() {
+        let context = Context::new().unwrap();
+        let core = all(&context).unwrap().into_iter().filter(|one| one.is_core);
+        let mut checked = 0;
+        for package in core {
+            let folder = context.root.join(package.folder.trim_start_matches('/'));
+            let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap();
+            assert!(!manifest.contains("[dev-dependencies]"), "{}", package.name);
+            let has_unit_tests = !manifest.contains("\ntest = false");
+            let programs = fs::read_dir(folder.join("tests")).into_iter().flatten();
+            let roots = programs.flatten().map(|entry| match entry.path() {
+                path if path.is_dir() => path.join("main.rs"),
+                path => path,
+            });
+            for root in roots.chain(has_unit_tests.then(|| folder.join("src/lib.rs"))) {
+                if root.extension() == Some("rs".as_ref()) && root.is_file() {
+                    let source = fs::read_to_string(&root).unwrap();
+                    let is_for = source.contains(r#"target_arch = "wasm32""#);
+                    assert!(is_for, "{} must say which target it is for", root.display());
+                    checked += 1;
+                }
+            }
+        }
+        assert!(checked > 30, "{checked}");
+    }
+}

@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::code::until_written;
 use super::support::keyboard::press;
 use super::support::layout::assert_sound;
-use super::support::{lesson, route, saved};
+use super::support::{lesson, saved};
 
 const CODE: &str = "faultline.code.31-echo";
 const EXERCISE: &str = "#/31-echo?step=empty";
@@ -94,7 +94,7 @@ async fn decline_in_a_lesson(page: &Page) -> Result<()> {
     press(page, ['f']).await?;
     page.click("#backup-later").await?;
     store(page, "x = 3").await?;
-    route::home(page).await?;
+    page.open("").await?;
     ensure!(!is_offered(page).await?, "it was declined for today");
     Ok(())
 }
@@ -165,7 +165,7 @@ async fn restore(page: &Page, backup: &Path) -> Result<()> {
     page.wait_for_text("#code-said", "not on the stage yet")
         .await?;
     page.wait_for("#more:not([open])").await?;
-    route::home(page).await?;
+    page.open("").await?;
     ensure!(!is_offered(page).await?, "the backup has all the work");
     Ok(())
 }

@@ -116,33 +116,6 @@ async fn an_inaccessible_element_is_seen() -> Result<()> {
     .await
 }
 
-/// `first_sight` runs axe at another size only if it finds a new look.
-#[tokio::test]
-async fn a_new_look_is_seen() -> Result<()> {
-    const LOOKS: &str = include_str!("support/looks.js");
-    let body = "<p>Words<br>on two lines</p>";
-    let canary = support::canary::page("canary-looks", body)?;
-    visit("canary-looks", canary, async |page| {
-        for (style, is_new) in [
-            ("", true),
-            ("width: 50%", false),
-            ("display: none", true),
-            ("color: silver", true),
-            ("background: navy", true),
-            ("font-size: 24px", true),
-            ("height: 1em; overflow: auto", true),
-        ] {
-            let script = format!(
-                "{LOOKS} document.querySelector('p').style.cssText = {style:?};
-                return noteLooks() > 0;"
-            );
-            ensure!(page.run(&script).await? == is_new, "{style}");
-        }
-        Ok(())
-    })
-    .await
-}
-
 /// Pieces of a page with one fault each, and what must be said of it.
 const BAD_LAYOUT: [(&str, &str); 8] = [
     ("<div style='width:3000px'>wide</div>", "of which 1280 fit"),

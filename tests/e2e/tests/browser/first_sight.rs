@@ -16,8 +16,6 @@ const PICTURE_MIN: u64 = 33;
 /// The log has thousands of rows, and draws those in sight.
 const LOG_ROWS: Range<u64> = 5..100;
 
-const LOOKS: &str = include_str!("support/looks.js");
-
 /// The pictures' share of the screen in percent.
 const SHARE: &str = "
     const area = (one) => one.clientWidth * one.clientHeight;
@@ -34,27 +32,12 @@ async fn screen(page: &Page, width: u32, height: u32, touch: bool) -> Result<()>
     page.resize(width, height).await
 }
 
-/// What axe, which is slow, has seen of the page's markup.
-#[derive(Clone, Copy, PartialEq)]
-enum Markup {
-    /// It has not been checked at any size.
-    Unchecked,
-    /// It has been checked at another size, so axe runs only if this one shows it in a new way.
-    Resized,
-}
-
 /// Looks at a part of the page, and keeps a picture of what is wrong.
-async fn look(page: &Page, part: &str, touch: bool, markup: Markup, name: &str) -> Vec<String> {
+async fn look(page: &Page, part: &str, touch: bool, name: &str) -> Vec<String> {
     // It may take a moment to come to rest at another size.
     let sound = eventually(async || assert_sound(page, part, touch, name).await).await;
-    let accessible = async {
-        let script = format!("{LOOKS} return noteLooks();");
-        if page.run(&script).await? != 0 || markup == Markup::Unchecked {
-            page.assert_accessible().await?;
-        }
-        anyhow::Ok(())
-    };
-    let found = [sound, accessible.await.with_context(|| name.to_owned())];
+    let accessible = page.assert_accessible().await;
+    let found = [sound, accessible.with_context(|| name.to_owned())];
     let found: Vec<_> = found.into_iter().filter_map(Result::err).collect();
     if !found.is_empty() {
         let _ = page.picture(&format!("e2e-{name}")).await;
@@ -80,9 +63,9 @@ async fn every_lesson_begins_with_a_large_picture() -> Result<()> {
                 faults.push(format!("{name}: pictures on {share} %"));
             }
             let (wide, phone) = (format!("{name}-wide"), format!("{name}-phone"));
-            faults.extend(look(page, "body", false, Markup::Unchecked, &wide).await);
+            faults.extend(look(page, "body", false, &wide).await);
             screen(page, 390, 844, true).await?;
-            faults.extend(look(page, "body", true, Markup::Resized, &phone).await);
+            faults.extend(look(page, "body", true, &phone).await);
         }
         ensure!(faults.is_empty(), "{}", faults.join("\n"));
         Ok(())
@@ -103,18 +86,18 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
         page.open("").await?;
         page.wait_for("#begin").await?;
         let sizes = [
-            (360, 740, true, Markup::Unchecked),
-            (768, 1024, true, Markup::Resized),
-            (720, 450, false, Markup::Resized),
-            (1440, 900, false, Markup::Resized),
-            (2560, 1440, false, Markup::Resized),
+            (360, 740, true),
+            (768, 1024, true),
+            (720, 450, false),
+            (1440, 900, false),
+            (2560, 1440, false),
         ];
-        for (width, height, touch, markup) in sizes {
+        for (width, height, touch) in sizes {
             screen(page, width, height, touch).await?;
-            faults.extend(look(page, "body", touch, markup, &format!("course-{width}")).await);
+            faults.extend(look(page, "body", touch, &format!("course-{width}")).await);
         }
         route::to_lesson(page, SHARDING).await?;
-        for (width, height, touch, markup) in sizes {
+        for (width, height, touch) in sizes {
             screen(page, width, height, touch).await?;
             for (key, door) in [
                 ('1', "break"),
@@ -129,7 +112,7 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 press(page, [key]).await?;
                 page.wait_for("#drawer:not(:has([aria-busy]))").await?;
                 let name = format!("{door}-{width}");
-                faults.extend(look(page, "#main", touch, markup, &name).await);
+                faults.extend(look(page, "#main", touch, &name).await);
                 let height = page
                     .run("return document.querySelector('#stages').clientHeight;")
                     .await?;

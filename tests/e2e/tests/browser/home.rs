@@ -163,6 +163,10 @@ async fn ask_a_room(page: &Page, right: char) -> Result<()> {
     press_deliberately(page, Key::PageDown).await?;
     page.wait_for(".ballot.right").await?;
     assert_eq!(page.run(MARKED).await?, json!(right));
+    press_deliberately(page, Key::PageDown).await?;
+    page.wait_for(".closing:not(:has(.ballot.right))").await?;
+    page.click(".closing .row > .quiet").await?;
+    page.wait_for("#slide:not(:has(.closing))").await?;
     let stored = page.run(&format!("return {RESULTS} ?? null;")).await?;
     ensure!(stored.is_null(), "{stored} was saved");
     // Leaving the lesson ends presenter mode.

@@ -5,10 +5,10 @@ use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
 use super::support::cli::faultline_output;
+use super::support::clock;
 use super::support::goal::{open, ready};
 use super::support::keyboard::{Key, press, tab_to};
 use super::support::lesson::{self, content};
-use super::support::{clock, route};
 
 const INCIDENT: &str = "91-table-errors";
 
@@ -94,7 +94,7 @@ async fn the_first_step_needs_no_console_and_hides_the_trigger(page: &Page) -> R
 async fn a_console_that_does_not_load_gives_nothing_away(page: &Page) -> Result<()> {
     let block = |urls: &[&str]| page.devtools("Network.setBlockedURLs", json!({ "urls": urls }));
     block(&["*.incident.bin"]).await?;
-    route::go(page, &format!("#/{INCIDENT}?step=respond")).await?;
+    page.open(&format!("#/{INCIDENT}?step=respond")).await?;
     page.wait_for_text("#main.sorry #why", "did not load")
         .await?;
     page.console().await?;

@@ -132,7 +132,10 @@ async fn every_step_fits_a_low_screen() -> Result<()> {
                 }
                 lesson::go_on(page).await?;
             }
+            // The next lesson opens in the same document, where presenting would carry over.
+            page.run("document.activeElement.blur()").await?;
             press(page, ['f']).await?;
+            page.until("!document.querySelector('.room')").await?;
         }
         ensure!(faults.is_empty(), "{}", faults.join("\n"));
         Ok(())

@@ -17,13 +17,6 @@ const PROMISE_CHECK: &str = r#"
             return"#;
 /// The page ends a search after a minute on this clock, which a slow machine may need.
 const STOP_CLOCK: &str = "const now = performance.now(); performance.now = () => now;";
-/// Stops the search once it has found a counterexample, because shrinking that takes hundreds of
-/// runs. It is true when the search has ended with one.
-const STOP_WHEN_FOUND: &str = "(() => {
-    const said = document.getElementById('explored').textContent;
-    if (said.includes('Shrinking')) document.getElementById('explore').click();
-    return said.includes('see the timeline');
-})()";
 
 #[tokio::test]
 async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
@@ -47,7 +40,7 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         door(page, "#door-break").await?;
         page.run(STOP_CLOCK).await?;
         page.click("#explore").await?;
-        page.until(STOP_WHEN_FOUND).await?;
+        page.wait_for_text("#explored", "see the timeline").await?;
         page.run("delete performance.now;").await?;
         page.wait_for(".holds .violated").await?;
         door(page, "#tab-figures").await?;

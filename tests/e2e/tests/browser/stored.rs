@@ -1,10 +1,10 @@
 //! What earlier releases stored reaches the page through `localStorage`, files and addresses.
 //!
-//! The data is in `tests/compat`. The modules called `released` in the tests of `faultline-page` and
-//! `faultline-storage` check what becomes of it, so each journey here loads the page only once.
+//! The data is in `tests/compat`. The modules called `released` in the tests of `faultline-integration`
+//! and `faultline-storage` check what becomes of it, so each journey here loads the page only once.
 
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
@@ -95,6 +95,11 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
             let is_kept = key == "faultline.progress" || backup["storage"][&key] == text;
             ensure!(is_kept, "the backup has lost {key}");
         }
+        let progress = backup["storage"]["faultline.progress"].to_string();
+        ensure!(
+            progress.contains("14-policy") && progress.contains("05-sharding"),
+            "the backup's progress is {progress}"
+        );
 
         leave_home_for(page, "#/34-cut-cable").await?;
         assert_eq!(designs(page).await?, ["1* best 5.5 0 Load"]);
@@ -208,16 +213,12 @@ async fn agrees_with_replay(page: &Page, source: &str) -> Result<()> {
         .await
 }
 
-/// Every fifteenth link of each release, which includes a program in Starlark, one in Python and a
-/// protocol; all of them in a full sweep.
 fn links(release: &str) -> Result<Vec<String>> {
-    let is_full = env::var_os("FAULTLINE_SWEEP").is_some();
     let table = read(&format!("{release}/links.tsv"))?;
     let links = table.lines().filter_map(|line| line.split('\t').next());
     // The pages of incidents show no fingerprint.
     let links = links.filter(|link| !link.starts_with("#/9"));
-    let sample = links.step_by(if is_full { 1 } else { 15 });
-    Ok(sample.map(str::to_owned).collect())
+    Ok(links.map(str::to_owned).collect())
 }
 
 async fn open_links(page: &Page) -> Result<()> {
@@ -232,12 +233,17 @@ async fn open_links(page: &Page) -> Result<()> {
     }
 
     let links = read("4f50318/links.txt")?;
-    let line = links.lines().last().context("no link")?;
-    let (code, _) = line.split_once(' ').context("no code")?;
-    let link = format!("#/bully?run={code}");
-    lesson::follow(page, &link).await?;
-    agrees_with_replay(page, &link).await?;
-    page.wait_for_text(".notice", OLDER).await.map(drop)
+    let lines: Vec<_> = links.lines().collect();
+    // The other two never opened; see `tests/compat/README.md`.
+    for index in [1, 2, 5, 6, 7] {
+        let (code, run) = lines[index].split_once(' ').context("no code")?;
+        let run: Value = run.parse()?;
+        let link = format!("#/{}?run={code}", run["of"].as_str().context("no name")?);
+        lesson::follow(page, &link).await?;
+        agrees_with_replay(page, &link).await?;
+        page.wait_for_text(".notice", OLDER).await?;
+    }
+    Ok(())
 }
 
 /// The studio opens without the figures, so the fingerprint comes from *Share*.

@@ -103,7 +103,12 @@ async fn an_event_forward_and_back_is_the_same_moment(page: &Page) -> Result<()>
         back == first,
         "forward it was {first:?}\nback it is {back:?}"
     );
-    Ok(())
+    for _ in 0..10 {
+        if step("#press-forward").await?.pictures != first.pictures {
+            return Ok(());
+        }
+    }
+    anyhow::bail!("stepping changes nothing on the stage")
 }
 
 async fn the_clock_takes_a_time(page: &Page) -> Result<()> {

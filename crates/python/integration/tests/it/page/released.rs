@@ -182,12 +182,17 @@ fn a_solved_goal_offers_its_solution() {
 
 #[test]
 fn a_post_mortem_looks_back_on_the_saved_response() {
-    let tab = open_on(&device_of("d0ac6bed"), "#/91-table-errors?step=post-mortem");
-    let (responder, report) = tab.console().reviewed(&tab.state).unwrap();
-    assert_eq!(responder, Responder::Learner);
-    assert_eq!(report.score.failed.round() as u64, 160_115);
-    let mut timeline = report.timeline.iter();
-    assert!(timeline.any(|entry| entry.says == "Add metadata servers"));
+    for (slug, failed, action) in [
+        ("91-table-errors", 160_115, "Add metadata servers"),
+        ("93-slow-site", 3_942, "Make E1 the primary"),
+    ] {
+        let address = format!("#/{slug}?step=post-mortem");
+        let tab = open_on(&device_of("d0ac6bed"), &address);
+        let (responder, report) = tab.console().reviewed(&tab.state).unwrap();
+        assert_eq!(responder, Responder::Learner);
+        assert_eq!(report.score.failed.round() as u64, failed);
+        assert!(report.timeline.iter().any(|entry| entry.says == action));
+    }
 }
 
 fn instances(design: &Design) -> i64 {

@@ -45,7 +45,8 @@ jobs:
           fetch-depth: 0
       - uses: ./.github/actions/rust
         with:
-          cache: native
+          # A fork with its own course has no browser job, whose cache the publication starts from.
+          cache: ${{ vars.OWN_COURSE == 'true' && 'ci' || 'native' }}
       - run: cargo test
         if: vars.OWN_COURSE != 'true'
       - run: cargo xtask test native --skip-core

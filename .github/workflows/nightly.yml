@@ -62,6 +62,10 @@ jobs:
         with:
           version: ${{ matrix.version }}
       - run: cargo xtask test native
+      # An installed `faultline` builds its page with the user's compiler.
+      - run: >-
+          cargo xtask wasm check -p faultline -p faultline-assembler-wasm
+          -p faultline-worker -p faultline-history-worker -p faultline-nodes-worker
       - run: cargo xtask test clippy
         if: matrix.version == 'stable'
 

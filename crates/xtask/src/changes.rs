@@ -223,7 +223,7 @@ fn owner<'a>(packages: &'a [Package], file: &'a str) -> Option<(&'a str, &'a str
 
 /// The filter for the tests that a file in a package's `tests` folder can affect.
 fn filter_of(path: &str) -> String {
-    let shared = ["main", "common", "scratch", "support"];
+    let shared = ["main", "common", "engine", "scratch", "support", "table"];
     match path
         .strip_suffix(".rs")
         .unwrap_or_default()

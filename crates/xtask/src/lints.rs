@@ -29,7 +29,7 @@ pub fn run(context: &Context) -> Result<()> {
     let cargo = |line: &str| process::parsed(&format!("cargo {line}"), &context.root);
     let toolchain = Toolchain::new(context)?;
     if are_part_of_compiling() {
-        let rest = format!("build {WORKSPACE} --examples --bench kernel");
+        let rest = format!("build {WORKSPACE} --bins --examples --bench kernel");
         process::run(&mut cargo(&rest))?;
         let mut wasm = site::cargo_with_tests(context, &toolchain, "build")?;
         process::run(wasm.args(WASM_BENCHMARK))?;

@@ -118,7 +118,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     run_steps(context, &steps, options, scope.as_ref())
 }
 
-/// The quick part, natively.
+/// The quick part: format, lints and the native tests.
 pub fn check(context: &Context) -> Result<()> {
     let options = Options {
         steps: Vec::new(),

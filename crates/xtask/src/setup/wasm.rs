@@ -138,7 +138,8 @@ fn distribution(context: &Context) -> Result<PathBuf> {
     }
     let rustc = Path::new(DISTRIBUTION_BIN).join("rustc");
     let source = Path::new("/usr/lib/rustlib/src/rust/library/std");
-    if !rustc.is_file() || !source.is_dir() {
+    let clippy = Path::new(DISTRIBUTION_BIN).join("clippy-driver");
+    if !rustc.is_file() || !clippy.is_file() || !source.is_dir() {
         let packages = [
             "rustc-web",
             "cargo-web",

@@ -2,6 +2,7 @@
 
 mod exercises;
 mod incidents;
+mod panels;
 mod pictures;
 mod program_links;
 mod released;

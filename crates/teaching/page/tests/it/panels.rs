@@ -3,7 +3,7 @@
 use faultline_page::door::{Door, Tab as Inside};
 use faultline_page::intent::Intent;
 use faultline_page::state::Modal;
-use faultline_page::{Control, Effect, Message};
+use faultline_page::{Effect, Message};
 
 use crate::support::{BULLY, QUESTION, SHARDING, Tab};
 
@@ -88,17 +88,4 @@ fn a_steps_chart_gives_way_to_the_run() {
     assert!(!tab.press("2").state.shows_sweep());
     assert!(tab.press("2").state.shows_sweep());
     assert!(!tab.go_on().state.shows_sweep());
-}
-
-#[test]
-fn a_protocols_editor_makes_way_for_a_panel_and_outlasts_being_closed() {
-    let mut tab = Tab::open("#/47-paxos");
-    assert!(!tab.state.has_editor());
-    assert_eq!(tab.state.code_door_caption(), Some("protocol.py"));
-    assert!(tab.press("e").state.shows_workspace());
-    assert!(!tab.press("1").state.shows_protocol());
-    assert!(tab.press("1").state.shows_protocol());
-    tab.send(Intent::CloseCode);
-    assert!(tab.state.has_editor() && !tab.state.is_coding());
-    assert_eq!(tab.focus(), Some(Control::CodeDoor));
 }

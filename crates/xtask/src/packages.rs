@@ -89,4 +89,23 @@ mod tests {
         }
         assert!(checked > 30, "{checked}");
     }
+
+    /// `doctest = false` saves starting rustdoc, but plain `cargo test` would skip a new example.
+    #[test]
+    fn a_crate_with_an_example_has_its_documentation_tested() {
+        let context = Context::new().unwrap();
+        let mut with_examples = 0;
+        for package in all(&context).unwrap().iter().filter(|one| one.is_core) {
+            let folder = context.root.join(package.folder.trim_start_matches('/'));
+            let mut grep = process::parsed("git grep -h -E", &folder);
+            let fences = process::output(grep.args(["^ *//[/!] ```", "src"])).unwrap_or_default();
+            let is_rust = |fence: &str| ["```", "```rust"].iter().any(|end| fence.ends_with(end));
+            if fences.lines().step_by(2).any(is_rust) {
+                let manifest = fs::read_to_string(folder.join("Cargo.toml")).unwrap();
+                assert!(!manifest.contains("doctest = false"), "{}", package.name);
+                with_examples += 1;
+            }
+        }
+        assert!(with_examples > 0);
+    }
 }

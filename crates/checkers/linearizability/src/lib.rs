@@ -1,5 +1,3 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! Decides whether a recorded history of clients' operations is linearizable.
 //!
 //! A history is linearizable if each operation can be given one moment between its start and its
@@ -20,6 +18,9 @@
 //! that no order explains, and needs memory for the operations that are open at one time only.
 //!
 //! [`Incremental`] gives the verdict after every answer of a history that is still growing.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod incremental;
 mod key;

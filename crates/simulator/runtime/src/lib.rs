@@ -1,10 +1,11 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The framework that every protocol builds on.
 //!
 //! A protocol implements [`System`] and describes itself in a [`SystemInfo`]. The page, the tests
 //! and the command line hold a [`Lab`], which runs any system without knowing which one it is.
 //! This crate knows no protocol: they live in `crates/protocols`, and `faultline-systems` lists them.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 // The derives emit paths that start with `faultline_systems`.
 extern crate self as faultline_systems;

@@ -1,5 +1,3 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The deterministic simulation kernel of Faultline.
 //!
 //! A [`World`] runs nodes (each a [`Process`]) that send messages over a [`Network`] in virtual
@@ -10,6 +8,9 @@
 //!
 //! Rules of this crate, checked by a test: no `HashMap`, no clock, no entropy, no `f64` function
 //! whose last digit depends on the platform.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod clock;
 pub mod conformance;

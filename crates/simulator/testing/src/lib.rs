@@ -1,10 +1,11 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! How many cases a test tries, where it could try any number.
 //!
 //! By default a few, so that tests of a change are quick. Two environment variables say otherwise:
 //! - `FAULTLINE_SWEEP=full` tries all of them, as nightly runs do.
 //! - `FAULTLINE_SEED=17` tries that one alone. A test that fails prints this command.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 use std::env;
 use std::ops::RangeInclusive;

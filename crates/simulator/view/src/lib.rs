@@ -1,5 +1,3 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! What a moment of a run looks like.
 //!
 //! A system describes its moment as a [`View`]: figures and panels of plain data, with no
@@ -9,6 +7,9 @@
 //! given size; one adapter paints that list on a canvas, [`svg`] writes it as SVG, and
 //! [`sentences`] says the same view in words for a screen reader.
 //! Colours stay roles ([`Tone`]) until a [`theme::Theme`] resolves them.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 pub mod arrangement;
 pub mod chart;

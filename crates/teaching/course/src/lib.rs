@@ -1,5 +1,3 @@
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 //! The course: lesson folders, their checks, and the run with its link.
 //!
 //! This crate only re-exports. The code is in the crates beside it, which are internal: their paths
@@ -32,6 +30,9 @@
 //! - [`walkthrough`] is a reader's way through the steps, with votes and presenting.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 /// The page's addresses.
 pub mod address {

@@ -1,5 +1,6 @@
 //! The stage: a design as cards and connections, with what the run measures on each.
 
+mod badges;
 mod cards;
 mod connections;
 mod database;

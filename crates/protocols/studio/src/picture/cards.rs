@@ -241,26 +241,6 @@ impl Painter<'_, '_> {
         self.pen.list.rect(segment, radius, fill, Some(edge));
     }
 
-    /// Marks the bars of faulty instances, and returns the room that the badges take.
-    fn bar_badges(&mut self, part: usize, card: &Card) -> Vec<Rect> {
-        let (moment, mut taken) = (self.moment, Vec::new());
-        for (index, machine) in moment.machines(part).iter().enumerate() {
-            let is_cut_off = moment
-                .is_cut_off(machine.node)
-                .then_some((Badge::Minus, Tone::Bad));
-            if let Some(badge) = fault_badge(machine)
-                .or(is_cut_off)
-                .filter(|_| card.stack().0 > 0 && machine.role != Role::Spare)
-            {
-                let segment = card.segment(index);
-                let (at, radius) = (segment.at(0.5, 0.7), segment.height * 0.95);
-                self.badge(at, radius, badge);
-                taken.push(Rect::around(at, radius, radius));
-            }
-        }
-        taken
-    }
-
     /// A balancer or a router has no limit, so its bar shows how it divides the traffic.
     fn split(&mut self, part: usize, mut bar: Rect) {
         let (moment, design) = (self.moment, &self.moment.design);

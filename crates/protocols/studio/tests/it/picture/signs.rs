@@ -2,12 +2,12 @@
 
 use faultline_runtime::Lab;
 use faultline_studio::Studio;
-use faultline_studio::picture::{charts, needed};
+use faultline_studio::picture::{Layout, charts, needed};
 use faultline_studio::status::Status;
 use faultline_view::Tone;
-use faultline_view::display::{Geometry, Size};
+use faultline_view::display::{Geometry, Rect, Size};
 
-use super::{LAPTOP, PHONE, check, paint, play, variant};
+use super::{LAPTOP, PHONE, ROOMS, check, paint, play, variant};
 
 const SLOW: &str = "1s slow-part Recommendations 40";
 
@@ -167,6 +167,49 @@ fn each_sign_appears_only_with_its_cause() {
         assert!(!words(&plain).concat().contains(sign), "{sign}");
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+}
+
+/// The room that each badge on Shop's bars takes.
+fn badges_on_bars(lab: &Lab, room: Size) -> Vec<Rect> {
+    let design = lab.scene::<Studio>().system.design();
+    let size = needed(design, room);
+    let bars = Layout::new(design, size).machines(design.find("Shop").unwrap());
+    let list = paint(lab, size, &[]);
+    // A badge is a disc on a larger one in the colour of the paper.
+    let discs = list
+        .shapes()
+        .windows(2)
+        .filter(|pair| pair[0].fill == Some(Tone::Paper.into()))
+        .filter_map(|pair| match (&pair[0].geometry, &pair[1].geometry) {
+            (Geometry::Circles { .. }, Geometry::Circles { centers, radius }) => {
+                Some(Rect::around(list.points(*centers)[0], *radius, *radius))
+            }
+            _ => None,
+        });
+    discs
+        .filter(|disc| bars.iter().any(|bar| bar.overlaps(disc)))
+        .collect()
+}
+
+#[test]
+fn the_badges_of_crashed_instances_never_cover_each_other() {
+    for (zones, fault) in [(1, "1s power-cut all"), (3, "1s lose-zone a")] {
+        for instances in [3, 6, 10, 20] {
+            let settings = format!("Site.zones={zones} Shop.instances={instances}");
+            let lab = play(&variant("starter", &settings), fault, "1100ms");
+            for room in ROOMS {
+                let (badges, case) = (badges_on_bars(&lab, room), (&settings, room));
+                if instances == 3 {
+                    assert_eq!(badges.len(), 3 / zones, "{case:?}");
+                }
+                assert!(!badges.is_empty(), "{case:?}");
+                for (index, badge) in badges.iter().enumerate() {
+                    let is_clear = !badges[..index].iter().any(|other| other.overlaps(badge));
+                    assert!(is_clear, "{case:?}");
+                }
+            }
+        }
+    }
 }
 
 #[test]

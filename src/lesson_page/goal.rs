@@ -17,6 +17,7 @@ use crate::content::Unloaded;
 use crate::lazy::lazy;
 
 pub(super) type Loading = Pin<Box<dyn Future<Output = Result<LoadedActivity, Unloaded>>>>;
+type IncidentLoader = fn(&'static str, Callback<()>) -> Loading;
 
 lazy! { goals:
     fn loader() -> Result<fn(Option<&'static str>) -> Loading, Unloaded> {
@@ -25,7 +26,7 @@ lazy! { goals:
 }
 
 lazy! { incident:
-    fn incident_loader() -> Result<fn(&'static str, Callback<()>) -> Loading, Unloaded> {
+    fn incident_loader() -> Result<IncidentLoader, Unloaded> {
         Ok(|slug, wake| Box::pin(incident::load(slug, wake)))
     }
 }

@@ -39,6 +39,10 @@ pub fn run(context: &Context) -> Result<()> {
         let mut wasm = site::cargo_with_tests(context, &toolchain, "clippy")?;
         wasm.args(["--lib", "--bins"]).args(wasm_tests::PROGRAMS);
         process::run(wasm.args(WASM_BENCHMARK).args(DENY))?;
+        // The published page declares its lazy functions differently.
+        let mut split = site::cargo_with_tests(context, &toolchain, "clippy")?;
+        split.args(["--bin", "app", "--features", "faultline/split"]);
+        process::run(split.args(DENY))?;
     }
     let tools = "clippy -p xtask -p faultline-bind --all-targets --features xtask/publish";
     process::run(cargo(tools).args(DENY))

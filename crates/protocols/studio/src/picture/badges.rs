@@ -19,7 +19,7 @@ struct Mark {
 impl Painter<'_, '_> {
     /// Marks the bars of faulty instances, and returns the room that the badges take.
     ///
-    /// Bars that are too close for a badge each share one, and are filled with its colour.
+    /// Where badges would overlap, their bars share one and are filled in to show which they are.
     pub(super) fn bar_badges(&mut self, part: usize, card: &Card) -> Vec<Rect> {
         let radius = card.segment(0).height * 0.95;
         let room = |at: Point| Rect::around(at, radius, radius);
@@ -39,7 +39,7 @@ impl Painter<'_, '_> {
         taken
     }
 
-    /// They are in order from left to right.
+    /// The marks of a part's faulty instances, from left to right.
     fn marks(&self, part: usize, card: &Card, radius: f32) -> Vec<Mark> {
         let mut marks = Vec::new();
         for (index, machine) in self.moment.machines(part).iter().enumerate() {

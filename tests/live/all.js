@@ -3,5 +3,7 @@
 import "./invitation.js";
 import "./lab.js";
 import "./member-state.js";
+import "./released-messages.js";
+import "./released-storage.js";
 import "./transport.js";
 import "./trust.js";

@@ -189,6 +189,7 @@ fn commands_flags_exit_codes_and_json_fields_remain() {
     check_file("84052046/cli.jsonl", 67, json_case);
     check_file("d0ac6bed/cli.jsonl", 65, json_case);
     check_file("01aeb788/cli.jsonl", 31, json_case);
+    check_file("cc79062b/cli.jsonl", 21, json_case);
 }
 
 #[test]
@@ -197,6 +198,7 @@ fn pinned_programs_give_the_same_results() {
     check_file("84052046/results.jsonl", 26, json_case);
     check_file("d0ac6bed/results.jsonl", 28, json_case);
     check_file("01aeb788/results.jsonl", 15, json_case);
+    check_file("cc79062b/results.jsonl", 15, json_case);
 }
 
 /// Checks every eighth line by default, and all in a full sweep.
@@ -216,6 +218,7 @@ fn links_with_each_python_lesson_program_give_the_same_results() {
     check_sample("84052046/programs.jsonl", 126);
     check_sample("d0ac6bed/programs.jsonl", 23);
     check_sample("01aeb788/programs.jsonl", 18);
+    check_file("cc79062b/programs.jsonl", 1, json_case);
 }
 
 #[test]
@@ -251,6 +254,7 @@ fn links_replay_with_their_fingerprints() {
     check_file("84052046/links.tsv", 30, case);
     check_file("d0ac6bed/links.tsv", 12, case);
     check_file("01aeb788/links.tsv", 4, case);
+    check_file("cc79062b/links.tsv", 4, case);
 }
 
 /// A line has a design's file, its fingerprint, and perhaps a fault.
@@ -274,6 +278,9 @@ fn designs_keep_their_fingerprints() {
         design_case("01aeb788", line)
     });
     check_file("v7/designs.tsv", 6, |line| design_case("v7", line));
+    check_file("cc79062b/designs.tsv", 7, |line| {
+        design_case("cc79062b", line)
+    });
 }
 
 /// Grades one goal in `every` of a release by default, and all in a full sweep.
@@ -300,6 +307,7 @@ fn solved_goals_are_still_accepted() {
 #[test]
 fn winning_designs_are_still_accepted() {
     check_goals("01aeb788", 10, 5);
+    check_goals("cc79062b", 5, 5);
 }
 
 #[test]
@@ -344,7 +352,7 @@ fn names_remain() {
             .expect(name)
     }
     let all = call(&pinned(""), &["list", "--format", "json"], b"").json();
-    let released = ["1386b63", "84052046", "d0ac6bed", "01aeb788"]
+    let released = ["1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b"]
         .map(|folder| read(&format!("{folder}/names.txt")));
     for line in released.iter().flat_map(|names| names.lines()) {
         let (place, names) = line.split_once(": ").expect(line);

@@ -255,15 +255,19 @@ fn a_course_written_for_release_0_3_0_is_published() {
 }
 
 #[test]
-fn a_brief_written_for_release_0_4_0_is_published() {
-    let here = course("released-brief");
-    fs::remove_dir_all(here.0.join("lessons")).unwrap();
-    for (name, text) in faultline_lessons::read_folder(&pinned("01aeb788/lessons")).unwrap() {
-        here.write(&format!("lessons/{name}"), text);
+fn lessons_written_for_releases_0_4_0_and_0_5_0_are_published() {
+    for (release, slug) in [("01aeb788", "60-tickets"), ("cc79062b", "60-payments")] {
+        let here = course(&format!("released-{slug}"));
+        fs::remove_dir_all(here.0.join("lessons")).unwrap();
+        for (name, text) in
+            faultline_lessons::read_folder(&pinned(release).join("lessons")).unwrap()
+        {
+            here.write(&format!("lessons/{name}"), text);
+        }
+        assert_eq!(succeeds(here.call(SITE)).err, "");
+        let article = here.read(&format!("public/read/{slug}/index.html"));
+        assert!(article.contains("<svg class=narrow"), "{slug}");
     }
-    assert_eq!(succeeds(here.call(SITE)).err, "");
-    let article = here.read("public/read/60-tickets/index.html");
-    assert!(article.contains("<svg class=narrow"));
 }
 
 #[test]

@@ -176,6 +176,9 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         restore(page, "01aeb788/backup.json", 30).await?;
         page.wait_for_text("#goals-solved", "7 goals").await?;
 
+        restore(page, "cc79062b/backup.json", 32).await?;
+        page.wait_for_text("#goals-solved", "8 goals").await?;
+
         leave_home_for(page, "#/27-your-design").await?;
         page.wait_for_text("#code-designs .best", "112").await?;
         history_has(page, "# second design").await?;
@@ -192,6 +195,8 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         lesson::follow(page, "#/studio").await?;
         page.click("#designs").await?;
         page.wait_for_text("#saved-designs", "Zoë’s shop").await?;
+        page.wait_for_text("#saved-designs", "Zoë’s three zones")
+            .await?;
         Ok(())
     })
     .await
@@ -248,7 +253,8 @@ async fn open_links(page: &Page) -> Result<()> {
 
 /// The studio opens without the figures, so the fingerprint comes from *Share*.
 async fn open_designs(page: &Page) -> Result<()> {
-    for line in read("01aeb788/links.tsv")?.lines() {
+    let links = read("01aeb788/links.tsv")? + &read("cc79062b/links.tsv")?;
+    for line in links.lines() {
         let (link, fingerprint) = line.split_once('\t').context("no fingerprint")?;
         lesson::follow(page, link).await?;
         press(page, ['s']).await?;

@@ -184,7 +184,7 @@ fn a_design_is_written_in_the_oldest_format_that_holds_it() {
 
 #[test]
 fn stored_designs_are_written_back_as_they_were() {
-    for folder in ["01aeb788", "v7"] {
+    for folder in ["01aeb788", "cc79062b", "v7"] {
         let path = format!(
             "{}/../../../tests/compat/{folder}/designs",
             env!("CARGO_MANIFEST_DIR")

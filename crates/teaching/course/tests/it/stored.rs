@@ -174,15 +174,17 @@ fn a_graders_link_keeps_its_feedback() {
 
 /// The studio knows a saved design by a hash of the text that it writes.
 #[test]
-fn designs_of_format_6_are_written_as_pinned() {
-    let released: Value = pinned("01aeb788/storage.json").parse().unwrap();
-    let saved = (released.as_object().unwrap().iter())
-        .filter(|(key, _)| key.starts_with("faultline.studio.v1."))
-        .map(|(_, value)| value.as_str().unwrap().split_once('\n').unwrap().1);
-    let texts: Vec<_> = saved.collect();
-    assert_eq!(texts.len(), 2);
-    for text in texts {
-        assert_eq!(Design::parse(text).unwrap().to_toml(), text);
+fn saved_designs_are_written_as_pinned() {
+    for (release, count) in [("01aeb788", 2), ("cc79062b", 1)] {
+        let released: Value = pinned(&format!("{release}/storage.json")).parse().unwrap();
+        let saved = (released.as_object().unwrap().iter())
+            .filter(|(key, _)| key.starts_with("faultline.studio.v1."))
+            .map(|(_, value)| value.as_str().unwrap().split_once('\n').unwrap().1);
+        let texts: Vec<_> = saved.collect();
+        assert_eq!(texts.len(), count);
+        for text in texts {
+            assert_eq!(Design::parse(text).unwrap().to_toml(), text);
+        }
     }
 }
 

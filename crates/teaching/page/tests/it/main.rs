@@ -17,6 +17,7 @@ mod panels;
 mod presenting;
 mod quiz;
 mod recap;
+mod released;
 mod share;
 mod steps;
 mod studio;

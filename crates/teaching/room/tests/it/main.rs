@@ -4,6 +4,7 @@
 
 mod lecture;
 mod nodes;
+mod released;
 mod rules;
 
 use faultline_room::{Command, Phase, Question};

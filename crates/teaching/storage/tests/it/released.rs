@@ -15,6 +15,8 @@ use crate::{COURSE, Memory, pinned};
 const GOALS: &str = "d0ac6bed";
 /// The folder of release 0.4.0, the first with the studio and briefs.
 const DESIGNS: &str = "01aeb788";
+/// The folder of release 0.5.0, the first with zones and with several drafts.
+const ZONES: &str = "cc79062b";
 
 fn held(release: &str) -> Memory {
     Memory {
@@ -37,7 +39,7 @@ fn steps_in(progress: &Progress) -> usize {
 
 #[test]
 fn the_backup_brings_back_what_the_browser_held() {
-    for (release, steps) in [(GOALS, 4), (DESIGNS, 1)] {
+    for (release, steps) in [(GOALS, 4), (DESIGNS, 1), (ZONES, 2)] {
         let (backup, restored) = (backup(release), Memory::default());
         backup.restore(&restored, &COURSE).unwrap();
         assert_eq!(restored, held(release));
@@ -172,4 +174,17 @@ fn briefs_keep_their_designs_in_progress_and_their_wins() {
     }
     let shown = results_in(DESIGNS, "82-front-page");
     assert_eq!(shown.goal("design"), Some(&GoalResult::Shown));
+}
+
+#[test]
+fn a_second_draft_stays_apart_from_the_first_and_from_the_designs() {
+    let store = held(ZONES);
+    let (designs, drafts) = (studio::list(&store), studio::drafts(&store));
+    assert_eq!((designs.len(), drafts.len()), (1, 1));
+    assert_eq!(studio::key(&designs[0].text), designs[0].key);
+    assert_eq!(studio::draft_key(&drafts[0].text), drafts[0].key);
+    assert!(drafts[0].text.starts_with("# From a file\n"));
+    assert!(drafts[0].saved_ms > designs[0].saved_ms);
+    let first = store.get(studio::DRAFT).unwrap();
+    assert!(first.starts_with("# Not finished\n"));
 }

@@ -105,6 +105,11 @@ fn links_of_release_0_4_0_open_with_their_fingerprints() {
 }
 
 #[test]
+fn links_of_release_0_5_0_open_with_their_fingerprints() {
+    check_links("cc79062b", 4, &[]);
+}
+
+#[test]
 fn stories_open_at_their_questions() {
     let tab = open(pinned("1386b63/story-link.txt").trim());
     assert_says(tab.text(), "Who leads if 2 dies too?");
@@ -136,6 +141,7 @@ fn lessons_are_as_far_along_as_they_were() {
         ("84052046", "05-sharding", Some(3)),
         ("84052046", "27-your-design", Some(1)),
         ("d0ac6bed", "31-echo", Some(3)),
+        ("cc79062b", "60-fsync", Some(2)),
     ] {
         let progress = device_of(release).progress.take();
         let journey = Journey {
@@ -249,19 +255,33 @@ fn a_brief_has_its_design_in_progress_and_its_wins() {
 }
 
 #[test]
+fn an_advanced_brief_has_its_winning_design() {
+    let tab = open_on(&device_of("cc79062b"), "#/96-paid-for-nothing?step=design");
+    let brief = tab.active_brief().unwrap();
+    assert!(brief.is_solved() && brief.author() == Author::Learner);
+    assert_says(brief.studio().design().to_toml(), "pass_key = true");
+    assert_eq!(brief.scores()[0].figures[0], "$465");
+}
+
+#[test]
 fn continue_returns_to_the_bookmark_on_the_chosen_path() {
-    let device = device_of("01aeb788");
-    let journey = Journey {
-        course: &COURSE,
-        roadmap: &ROADMAP,
-        progress: &device.progress.borrow(),
-        bookmarks: device.get(bookmarks::KEY).unwrap(),
-        choice: device.get("faultline.path").unwrap(),
-    };
-    let path = journey.path().unwrap();
-    assert_eq!(path.id, "architect");
-    assert_eq!(
-        journey.resume(journey.next_on(path).unwrap()),
-        "#/86-missing-orders?step=design"
-    );
+    for (release, id, slug) in [
+        ("01aeb788", "architect", "86-missing-orders"),
+        ("cc79062b", "cascades", "96-paid-for-nothing"),
+    ] {
+        let device = device_of(release);
+        let journey = Journey {
+            course: &COURSE,
+            roadmap: &ROADMAP,
+            progress: &device.progress.borrow(),
+            bookmarks: device.get(bookmarks::KEY).unwrap(),
+            choice: device.get("faultline.path").unwrap(),
+        };
+        let path = journey.path().unwrap();
+        assert_eq!(path.id, id);
+        assert_eq!(
+            journey.resume(journey.next_on(path).unwrap()),
+            format!("#/{slug}?step=design")
+        );
+    }
 }

@@ -1,0 +1,41 @@
+//! The lesson page's part in a room of release 0.5.0. See `tests/compat/cc79062b/README.md`.
+
+use faultline_page::keys::Press;
+use faultline_page::lab::SentRun;
+use serde_json::Value;
+
+use crate::support::{COURSE, QUESTION, Tab, assert_says, pinned};
+
+#[test]
+fn a_lectures_totals_download_as_they_did() {
+    let host: Value = pinned("cc79062b/room/host.json").parse().unwrap();
+    let record = host["sessionStorage"]["faultline.votes.v1"].as_str();
+    let earlier = Tab::open(QUESTION);
+    earlier.device.lecture.replace(record.map(str::to_owned));
+    let mut tab = earlier.visit(QUESTION);
+    let file = tab.send(Press::SaveVotes).device.download.take();
+    let saved = pinned("cc79062b/room/votes.csv");
+    assert_eq!(file, saved.trim_start_matches('\u{feff}'));
+}
+
+#[test]
+fn the_runs_that_students_sent_can_be_replayed() {
+    let messages: Vec<Value> = (pinned("cc79062b/room/messages.jsonl").lines())
+        .map(|line| line.parse().unwrap())
+        .collect();
+    let [goal, design, exercise] = ["06-quorums", "studio", "31-echo"].map(|slug| {
+        let mut runs = messages.iter().filter_map(|message| {
+            let run = message.pointer("/plain/lab/report/request/run")?;
+            Some(SentRun {
+                link: run["link"].as_str()?.to_owned(),
+                program: run["program"].as_u64().map(|index| index as usize),
+            })
+        });
+        let sent = runs.find(|run| run.slug().as_deref() == Some(slug));
+        sent.expect(slug).replay(COURSE.lesson(slug)).unwrap()
+    });
+    assert_says(Tab::open(&goal.to_string()).verdict(), "all three replicas");
+    assert_eq!(design.run().unwrap().unwrap().system, "studio");
+    let program = &COURSE.lesson("31-echo").unwrap().opening.code;
+    assert_eq!(&exercise.run().unwrap().unwrap().code, program);
+}

@@ -1,0 +1,88 @@
+//! A lecture and a lab that release 0.5.0 hosted. See `tests/compat/cc79062b/README.md`.
+
+use faultline_room::Host;
+use serde_json::{Value, from_value, json};
+
+const CALLS: &str = include_str!("../../../../../tests/compat/cc79062b/room/machine.jsonl");
+
+/// Each command, request and commit, with its line number.
+fn calls() -> Vec<(usize, Value)> {
+    let calls = CALLS.lines().map(|line| line.parse().unwrap());
+    (1..).zip(calls).collect()
+}
+
+/// An object may have gained fields, because the other side ignores those that it does not know.
+fn assert_covers(found: &Value, pinned: &Value, path: &str) {
+    match (found, pinned) {
+        (Value::Object(found), Value::Object(pinned)) => {
+            for (name, value) in pinned {
+                assert!(found.contains_key(name), "{path}/{name} is gone");
+                assert_covers(&found[name], value, &format!("{path}/{name}"));
+            }
+        }
+        (Value::Array(found), Value::Array(pinned)) if found.len() == pinned.len() => {
+            for (index, value) in pinned.iter().enumerate() {
+                assert_covers(&found[index], value, &format!("{path}/{index}"));
+            }
+        }
+        _ => assert_eq!(found, pinned, "{path}"),
+    }
+}
+
+/// Compares what the class and the instructor see with what they saw at a commit.
+fn check_room(host: &Host, line: usize, commit: &Value) {
+    let (room, now_ms) = (host.room(), commit["now"].as_u64().unwrap());
+    for (pointer, found) in [
+        ("/outgoing/announcement", json!(room.announcement())),
+        ("/overview", json!(room.overview(now_ms))),
+        ("/lab", json!(room.lab().view(now_ms))),
+    ] {
+        let pinned = commit.pointer(pointer).unwrap();
+        assert_covers(&found, pinned, &format!("line {line}: {pointer}"));
+    }
+}
+
+fn replay(mut host: Host, calls: &[(usize, Value)]) {
+    for (line, call) in calls {
+        if let Some(command) = call.get("command") {
+            host.apply(from_value(command.clone()).unwrap()).unwrap();
+        } else if let Some(device) = call["device"].as_str() {
+            let request = from_value(call["request"].clone()).unwrap();
+            host.receive(device, request, call["now"].as_u64().unwrap());
+        } else {
+            host.begin_commit();
+            let sent = json!(host.finish_commit());
+            assert_covers(&sent, &call["outgoing"], &format!("line {line}: /outgoing"));
+            check_room(&host, *line, call);
+        }
+    }
+}
+
+#[test]
+fn the_same_requests_get_the_same_announcements_and_receipts() {
+    let calls = calls();
+    assert_eq!(calls.len(), 89);
+    replay(Host::default(), &calls);
+}
+
+#[test]
+fn the_room_carries_on_from_each_of_its_snapshots() {
+    let calls = calls();
+    let mut restored = 0;
+    for (line, call) in &calls {
+        if let Some(snapshot) = call["snapshot"].as_str() {
+            let host = Host::restore(snapshot).unwrap();
+            check_room(&host, *line, call);
+            // A renamed field with a default would load, but lose its value.
+            let saved = snapshot.parse().unwrap();
+            assert_covers(
+                &json!(host.room()),
+                &saved,
+                &format!("line {line}: /snapshot"),
+            );
+            replay(host, &calls[*line..]);
+            restored += 1;
+        }
+    }
+    assert_eq!(restored, 40);
+}

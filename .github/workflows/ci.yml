@@ -22,8 +22,8 @@ env:
 jobs:
   lints:
     if: vars.OWN_COURSE != 'true'
-    # GitHub retires numbered images, which would stop an unattended fork from publishing.
-    runs-on: ubuntu-latest
+    # A new image can break the tests. All workflows name the same one, and so share their caches.
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
@@ -35,7 +35,7 @@ jobs:
       - run: cargo xtask test fmt scripts clippy --keep-going
 
   native:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
@@ -57,7 +57,7 @@ jobs:
 
   browser:
     if: vars.OWN_COURSE != 'true'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6

@@ -28,7 +28,7 @@ jobs:
       github.event_name == 'workflow_dispatch' ||
       (github.event.workflow_run.conclusion == 'success' &&
       contains(fromJSON('["push", "workflow_dispatch"]'), github.event.workflow_run.event))
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # Without a cache, two cores need well over an hour.
     timeout-minutes: 240
     outputs:
@@ -85,7 +85,7 @@ jobs:
 
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 40
     permissions:
       pages: write

@@ -12,7 +12,7 @@ permissions:
 jobs:
   # The page is WebAssembly, so one build serves every platform.
   page:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # A release is built without a cache, which takes two busy cores about 80 minutes.
     timeout-minutes: 240
     steps:
@@ -34,11 +34,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, macos-26-intel, windows-latest]
+        os: [ubuntu-24.04, macos-26, macos-26-intel, windows-2025]
         include:
           # The executable needs the glibc that it was built with. Unlike a runner's image, a
           # container's is not retired.
-          - os: ubuntu-latest
+          - os: ubuntu-24.04
             container: ubuntu:22.04
     runs-on: ${{ matrix.os }}
     container: ${{ matrix.container }}
@@ -85,20 +85,20 @@ jobs:
     needs: [page, archive]
     # A failure on macOS or Windows must not hold up Linux. Without its archive, the download fails.
     if: ${{ !cancelled() && needs.page.result == 'success' }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     container: ubuntu:22.04
     timeout-minutes: 10
     steps:
       - uses: actions/download-artifact@v8
         with:
-          name: archive-ubuntu-latest
+          name: archive-ubuntu-24.04
       - run: tar -xf faultline-*.tar.gz --strip-components 1
       - run: ./faultline grade 31-echo lessons/31-echo/solution.py
 
   release:
     needs: [archive, bare-ubuntu]
     if: ${{ !cancelled() && needs.bare-ubuntu.result == 'success' && github.ref_type == 'tag' }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:
       contents: write

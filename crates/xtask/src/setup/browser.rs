@@ -89,8 +89,7 @@ pub fn chromedriver() -> Result<PathBuf> {
          Debian: apt-get install chromium chromium-driver chromium-headless-shell\n\
          Fedora: dnf install chromium chromedriver\n\
          Arch:   pacman -S chromium\n\
-         macOS:  brew install --cask google-chrome chromedriver\n\
-         others: npx @puppeteer/browsers install chromedriver@stable\n\
+         macOS and others: install Chrome, then npx @puppeteer/browsers install chromedriver@stable\n\
          A driver elsewhere is named by the environment variable CHROMEDRIVER."
     )
 }

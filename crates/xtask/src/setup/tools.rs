@@ -46,6 +46,15 @@ pub const GECKODRIVER: Tool = Tool {
     minutes: 2,
 };
 
+/// Builds the site in the tests of `Trunk.toml`.
+pub const TRUNK: Tool = Tool {
+    package: "trunk",
+    program: "trunk",
+    version: Some("0.21.14"),
+    options: &[],
+    minutes: 8,
+};
+
 impl Tool {
     /// The program: from the cache, or installed into it.
     pub fn provide(&self, context: &Context) -> Result<PathBuf> {
@@ -66,18 +75,58 @@ impl Tool {
                 "  installing {package} with cargo (about {} minutes, once)",
                 self.minutes
             );
-            let mut install = process::command("cargo", &context.root);
-            install
-                .args(["install", &package, "--root"])
-                .arg(&folder)
-                // What runs for a second need not be optimised for minutes.
-                .args(["--profile", "dev"])
-                .args(self.options)
-                .env_remove("RUSTC_WORKSPACE_WRAPPER")
-                .env("CARGO_PROFILE_DEV_DEBUG", "0")
-                .env("CARGO_TARGET_DIR", context.target().join("tools"));
-            process::run(&mut install).with_context(|| format!("installing {package}"))?;
+            let install = |options: &[&str]| {
+                let mut cargo = process::command("cargo", &context.root);
+                cargo
+                    .args(["install", &package, "--root"])
+                    .arg(&folder)
+                    // What runs for a second need not be optimised for minutes.
+                    .args(["--profile", "dev"])
+                    .args(self.options)
+                    .args(options)
+                    .env_remove("RUSTC_WORKSPACE_WRAPPER")
+                    .env("CARGO_PROFILE_DEV_DEBUG", "0")
+                    // For macOS, as in Cargo.toml.
+                    .env("CARGO_PROFILE_DEV_STRIP", "none")
+                    .env("CARGO_TARGET_DIR", context.target().join("tools"));
+                process::run(&mut cargo)
+            };
+            locked_if_possible(install).with_context(|| format!("installing {package}"))?;
         }
         Ok(program)
+    }
+}
+
+/// The newest dependencies may need a newer compiler, but a registry's mirror may lack the locked
+/// ones.
+fn locked_if_possible(mut install: impl FnMut(&[&str]) -> Result<()>) -> Result<()> {
+    install(&["--locked"]).or_else(|_| {
+        println!("  its locked dependencies did not work; trying the newest ones");
+        install(&[])
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use anyhow::ensure;
+
+    use super::*;
+
+    #[test]
+    fn the_lock_file_is_dropped_only_after_it_has_failed() {
+        for (failures, expected) in [
+            (0, &["--locked"][..]),
+            (1, &["--locked", ""]),
+            (2, &["--locked", ""]),
+        ] {
+            let mut attempts = Vec::new();
+            let result = locked_if_possible(|options| {
+                attempts.push(options.concat());
+                ensure!(attempts.len() > failures);
+                Ok(())
+            });
+            assert_eq!(attempts, expected);
+            assert_eq!(result.is_ok(), failures < 2);
+        }
     }
 }

@@ -1,8 +1,9 @@
 //! A mosquitto of the test's own, on loopback.
 
+use std::fs::File;
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
@@ -12,11 +13,14 @@ use crate::PATIENCE;
 
 /// Debian installs it outside an ordinary user's `PATH`.
 const DEBIAN: &str = "/usr/sbin/mosquitto";
+const CONFIGURATION: &str = "mosquitto.conf";
 
 /// An MQTT broker that takes WebSocket connections, until it is dropped.
 pub struct Broker {
     port: u16,
-    configuration: PathBuf,
+    /// Holds its configuration and its log.
+    folder: PathBuf,
+    program: PathBuf,
     process: Option<Child>,
 }
 
@@ -24,7 +28,9 @@ impl Broker {
     /// Starts one on a free port.
     pub fn start() -> Result<Self> {
         let [plain, port] = free_ports()?;
-        let configuration = env::temp_dir().join(format!("faultline-mosquitto-{port}.conf"));
+        // Beside the test's executable, because the temporary folder may forbid running programs.
+        let folder = env::current_exe()?.with_file_name(format!("mosquitto-{port}"));
+        fs::create_dir_all(&folder)?;
         // Some versions refuse to start without a plain listener.
         let settings = format!(
             "allow_anonymous true\n\
@@ -33,10 +39,11 @@ impl Broker {
              protocol websockets\n\
              socket_domain ipv4\n"
         );
-        fs::write(&configuration, settings)?;
+        fs::write(folder.join(CONFIGURATION), settings)?;
         let mut broker = Self {
             port,
-            configuration,
+            program: program(&folder)?,
+            folder,
             process: None,
         };
         broker.restart()?;
@@ -59,22 +66,19 @@ impl Broker {
     /// Starts it afresh at the same address, and waits until it listens.
     pub fn restart(&mut self) -> Result<()> {
         self.stop();
-        let program = if Path::new(DEBIAN).exists() {
-            DEBIAN
-        } else {
-            "mosquitto"
-        };
-        let process = Command::new(program)
+        let log = self.folder.join("stderr.log");
+        let process = Command::new(&self.program)
             .arg("-c")
-            .arg(&self.configuration)
-            .stderr(Stdio::null())
+            .arg(self.folder.join(CONFIGURATION))
+            .stderr(File::create(&log)?)
             .spawn()
             .context("mosquitto did not start; is it installed?")?;
         let (process, began) = (self.process.insert(process), Instant::now());
         while TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)).is_err() {
             ensure!(
                 process.try_wait()?.is_none() && began.elapsed() < PATIENCE,
-                "mosquitto is not listening; was it built with WebSocket support?"
+                "mosquitto is not listening for WebSocket connections. It said:\n{}",
+                fs::read_to_string(&log)?
             );
             thread::sleep(Duration::from_millis(20));
         }
@@ -85,8 +89,21 @@ impl Broker {
 impl Drop for Broker {
     fn drop(&mut self) {
         self.stop();
-        let _ = fs::remove_file(&self.configuration);
+        let _ = fs::remove_dir_all(&self.folder);
     }
+}
+
+/// The executable to start. Ubuntu's AppArmor profile for the system's broker lets it read only
+/// the configuration in `/etc/mosquitto`, so the test runs a copy of its own.
+fn program(folder: &Path) -> Result<PathBuf> {
+    if !Path::new(DEBIAN).exists() {
+        return Ok("mosquitto".into());
+    }
+    // If this process wrote the copy, another test's child could inherit the open file, and
+    // starting it would fail with "Text file busy".
+    let status = Command::new("cp").arg(DEBIAN).arg(folder).status()?;
+    ensure!(status.success(), "{DEBIAN} could not be copied");
+    Ok(folder.join("mosquitto"))
 }
 
 fn free_ports() -> Result<[u16; 2]> {

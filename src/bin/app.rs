@@ -1,4 +1,4 @@
-//! The page's program.
+//! The page's program. Natively it starts `cargo xtask serve`, so that `cargo run` opens the lab.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
@@ -7,6 +7,25 @@ fn main() {
 
 #[cfg(not(target_arch = "wasm32"))]
 fn main() -> std::process::ExitCode {
-    eprintln!("The page runs in a browser. To build and open it, run: cargo xtask serve");
-    std::process::ExitCode::FAILURE
+    use std::env;
+    use std::process::{Command, ExitCode};
+
+    // The variable is still right if the checkout has moved since this was compiled.
+    let checkout = env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
+    let mut serve = Command::new(env::var_os("CARGO").unwrap_or("cargo".into()));
+    serve
+        .current_dir(checkout)
+        .args(["xtask", "serve"])
+        .args(env::args_os().skip(1));
+
+    // The server takes this process over, so that a signal to `cargo run` stops it.
+    #[cfg(unix)]
+    let error = std::os::unix::process::CommandExt::exec(&mut serve);
+    #[cfg(not(unix))]
+    let error = match serve.status() {
+        Ok(status) => std::process::exit(status.code().unwrap_or(1)),
+        Err(error) => error,
+    };
+    eprintln!("error: could not start `cargo xtask serve`: {error}");
+    ExitCode::FAILURE
 }

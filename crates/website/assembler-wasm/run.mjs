@@ -4,16 +4,29 @@
 // crates/website/assembler/src/checkout.rs describes the arguments.
 
 import { webcrypto } from "node:crypto";
+import { once } from "node:events";
 import fs from "node:fs";
+import os from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
+import { Worker, isMainThread, threadId, workerData } from "node:worker_threads";
 
 /** @typedef {{ initSync: (options: { module: Uint8Array }) => void }} Bindings */
-/** @typedef {{ write: (site: string) => void, reply: (address: string) => Uint8Array }} Course */
+/**
+ * @typedef {object} Course
+ * @property {(site: string) => void} write
+ * @property {(site: string) => void} write_all
+ * @property {(index: number) => boolean} cache_lesson
+ * @property {(address: string) => Uint8Array} reply
+ */
 /** @typedef {{ Course: new (lessons: string, cache?: string) => Course }} Assembler */
 /** @typedef {{ warm_up: () => void, answer: (order: Uint8Array, progress: () => void) => Uint8Array }} Engine */
 
-const [assemblerScript, engineScript, mode, lessons, folder] = process.argv.slice(2);
+/** Each thread has an assembler and an engine of its own, which take hundreds of megabytes. */
+const THREADS_MAX = 4;
+
+const argv = process.argv.slice(2);
+const [assemblerScript, engineScript, mode, lessons, folder, cache] = argv;
 
 /**
  * Imports a module's bindings, and returns a function that starts the module on its first call.
@@ -38,7 +51,8 @@ async function lazily(script, prepare) {
 }
 
 /** @type {(() => Engine) | undefined} The lessons are compiled before the engine has been built. */
-const engine = mode === "answer" ? await lazily(engineScript, (exports) => exports.warm_up()) : undefined;
+const engine =
+  mode === "lessons" ? undefined : await lazily(engineScript, (exports) => exports.warm_up());
 
 /** What src/host.rs imports. */
 const host = {
@@ -56,7 +70,7 @@ const host = {
    * @param {Uint8Array} content
    */
   write(file, content) {
-    const partial = path.join(path.dirname(file), `.${process.pid}.partial`);
+    const partial = path.join(path.dirname(file), `.${process.pid}-${threadId}.partial`);
     fs.mkdirSync(path.dirname(file), { recursive: true });
     fs.writeFileSync(partial, content);
     fs.renameSync(partial, file);
@@ -72,6 +86,31 @@ const host = {
 // Under this name the engine has no time limit. Node 18 has no global `crypto`, which it needs.
 Object.assign(globalThis, { host, name: "unhurried" }, "crypto" in globalThis ? {} : { crypto: webcrypto });
 
+/**
+ * Caches the files of one lesson after another, until none is left.
+ * @param {Course} course
+ * @param {Int32Array} next The index of the first lesson that no thread has taken.
+ */
+function cacheLessons(course, next) {
+  while (course.cache_lesson(Atomics.add(next, 0, 1)));
+}
+
+/**
+ * Fills the cache on several threads, and then writes the site from it.
+ * @param {Course} course
+ */
+async function writeAll(course) {
+  const next = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const workers = Array.from(
+    { length: Math.min(os.cpus().length, THREADS_MAX) - 1 },
+    () => new Worker(new URL(import.meta.url), { argv, workerData: next }),
+  );
+  cacheLessons(course, next);
+  // Whatever a failed thread has left undone is made again here, where an error ends the build.
+  await Promise.all(workers.map((worker) => once(worker, "exit")));
+  course.write_all(folder);
+}
+
 try {
   /** @type {() => Assembler} */
   const assembler = await lazily(assemblerScript);
@@ -81,8 +120,12 @@ try {
   } else if (mode === "answer") {
     const course = new Course(lessons, folder);
     for await (const address of createInterface({ input: process.stdin })) process.stdout.write(course.reply(address));
+  } else if (mode === "all") {
+    const course = new Course(lessons, cache);
+    if (isMainThread) await writeAll(course);
+    else cacheLessons(course, workerData);
   } else {
-    throw `unknown mode ${mode}; allowed: lessons, answer`;
+    throw `unknown mode ${mode}; allowed: lessons, answer, all`;
   }
 } catch (error) {
   // A stack trace would quote the whole script, which is its own address.

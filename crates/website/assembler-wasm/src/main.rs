@@ -1,7 +1,7 @@
 //! The site assembler as WebAssembly, which `run.mjs` starts under Node.js.
 //!
 //! It is linked from the crates that the page has just compiled, and records with the page's own
-//! engine, so `cargo xtask serve` compiles none of the product natively.
+//! engine, so `cargo xtask serve` and `trunk serve` compile none of the product natively.
 
 mod host;
 
@@ -45,12 +45,32 @@ impl Course {
         checkout::write(&Host, Path::new(site), self.assembly.files())
     }
 
+    /// Writes the lessons with all their tapes and articles.
+    ///
+    /// # Errors
+    /// A file cannot be written.
+    pub fn write_all(&self, site: &str) -> Result<(), String> {
+        let (files, warnings) = self.assembly.complete(self.maker());
+        for warning in warnings {
+            host::complain(&format!("warning: {warning}"));
+        }
+        checkout::write(&Host, Path::new(site), &files)
+    }
+
+    /// Puts a lesson's files into the cache, and returns whether there is a lesson at this index.
+    pub fn cache_lesson(&self, index: usize) -> bool {
+        self.assembly.cache_lesson(index, self.maker())
+    }
+
     /// Makes a tape or an article.
     pub fn reply(&self, address: &str) -> Vec<u8> {
-        let maker = Maker {
+        checkout::reply(&self.assembly, address, self.maker())
+    }
+
+    fn maker(&self) -> Maker<'_> {
+        Maker {
             engine: &Host,
             cache: &self.cache,
-        };
-        checkout::reply(&self.assembly, address, maker)
+        }
     }
 }

@@ -7,6 +7,8 @@ use faultline_compiler::Selection;
 use faultline_curriculum::{Course, Lesson};
 use faultline_lessons::{Playgrounds, page_files_of, playgrounds};
 use faultline_run::{RunError, Runner};
+#[cfg(not(target_arch = "wasm32"))]
+use rayon::prelude::*;
 
 use crate::maker::{Made, Maker, Recorder};
 use crate::opening::{self, Opening};
@@ -124,12 +126,11 @@ impl Assembly {
     }
 
     /// Makes all of them, and returns every file with a warning for each lesson whose steps fail.
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn complete(&self, maker: Maker) -> (Files, Vec<String>) {
-        use rayon::prelude::*;
-
+        let lessons = 0..self.runs.len();
         // Only one thread runs Python at a time, but the figures take as long as that.
-        let lessons = (0..self.runs.len()).into_par_iter().with_max_len(1);
+        #[cfg(not(target_arch = "wasm32"))]
+        let lessons = lessons.into_par_iter().with_max_len(1);
         let made: Vec<_> = lessons.map(|index| self.all_of(index, maker)).collect();
         let (mut files, mut warnings) = (self.files.clone(), Vec::new());
         let mut inventory = serde_json::Map::new();
@@ -147,8 +148,17 @@ impl Assembly {
         (files, warnings)
     }
 
+    /// Puts the files of the lesson at this index into the cache, and returns whether there is such
+    /// a lesson. WebAssembly has no threads, so several instances share the work in this way.
+    pub fn cache_lesson(&self, index: usize, maker: Maker) -> bool {
+        let exists = index < self.runs.len();
+        if exists {
+            self.all_of(index, maker);
+        }
+        exists
+    }
+
     /// A lesson's tapes, opening and article, and its first failure.
-    #[cfg(not(target_arch = "wasm32"))]
     fn all_of(&self, index: usize, maker: Maker) -> (Vec<Made>, Option<String>) {
         let (lesson, runs) = (&self.course.lessons[index], self.runs(index));
         let mut warning = runs.as_ref().err().map(|why| failure(lesson, why));

@@ -7,7 +7,7 @@
 //! | --- | --- |
 //! | `lessons LESSONS SITE` | writes the compiled lessons, and deletes the site's tapes and articles |
 //! | `answer LESSONS CACHE` | reads an address from each line of input, and writes its [`reply`] |
-//! | `all LESSONS SITE CACHE` | writes the tapes and articles too; only natively |
+//! | `all LESSONS SITE CACHE` | writes the tapes and articles too |
 
 use std::path::Path;
 

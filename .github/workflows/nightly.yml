@@ -16,9 +16,10 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checks, core, tools, lessons, verify, browser, walks, layouts, published]
+        part: [checks, core, tools, lessons, verify, browser, walks, layouts, trunk, published]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # Without a cache, the published site takes two slow cores well over an hour.
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
         with:
@@ -83,7 +84,7 @@ jobs:
       fail-fast: false
       matrix:
         version: ["1.93", stable]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
@@ -105,7 +106,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [ubuntu-24.04, macos-26, windows-2025]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 180
     defaults:

@@ -2,7 +2,7 @@
 // checker and the node tester.
 //
 // Until they are there, engine.json has a `build` field. `cargo xtask serve` says "waiting" or
-// "failed" (crates/website/site/src/live.rs), and `trunk serve`, which never builds them, says "absent".
+// "failed" (crates/website/site/src/live.rs).
 
 const POLL_MS = 1000;
 
@@ -23,7 +23,6 @@ export async function untilBuilt(subject, onWaiting, signal) {
     // The caller's own download will report a network failure.
     if (!note) return;
     if (note.build === "failed") throw `${subject} could not be built. Fix the error at the top of this page.`;
-    if (note.build === "absent") throw `${subject} is missing, because trunk builds only the page. Run “cargo xtask serve” instead.`;
     isBuilt = !note.build;
     if (isBuilt) return;
     onWaiting();

@@ -58,8 +58,8 @@ impl Assembler {
     }
 
     /// Writes the lessons with all their tapes and articles.
-    pub fn everything(context: &Context, site: &Path) -> Command {
-        let mut command = Self::Native.command(context, site);
+    pub fn everything(self, context: &Context, site: &Path) -> Command {
+        let mut command = self.command(context, site);
         command.args(["all", LESSONS]).arg(site).arg(cache(context));
         command
     }

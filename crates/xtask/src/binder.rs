@@ -1,6 +1,5 @@
 //! Runs `crates/website/bind`, which makes a compiled module fit for a browser.
 
-use std::env;
 use std::path::Path;
 use std::process::Command;
 
@@ -22,13 +21,7 @@ pub fn build_during(context: &Context, compile: impl FnOnce() -> Result<()>) -> 
     if cfg!(feature = "publish") {
         return compile();
     }
-    match process::at_low_priority(&cargo(context)) {
-        // Whoever limits the jobs is short of memory.
-        Some(mut cargo) if env::var_os("CARGO_BUILD_JOBS").is_none() => {
-            process::both(move || process::run(&mut cargo), compile)
-        }
-        _ => compile().and_then(|()| process::run(&mut cargo(context))),
-    }
+    process::run_on_idle_cores(cargo(context), compile)
 }
 
 /// Writes `NAME.js` and `NAME_bg.wasm` into a folder.

@@ -32,6 +32,16 @@ const LAYOUTS: [&str; 2] = [
     "present::every_step_fits_a_low_screen",
 ];
 
+/// One journey for each part of the site that is built separately.
+const TRUNK: [&str; 6] = [
+    "trunk::the_hash_lesson_is_solved_under_a_sub_path",
+    "article::a_protocol_in_python_plays_too",
+    "studio::a_cache_is_put_before_two_shards_and_one_of_them_dies",
+    "history_checker::a_dropped_history_is_checked_and_opens_at_the_violation",
+    "node_test::a_module_fails_and_shrinks_exactly_as_in_the_command_lines_recording",
+    "lecture::a_class_votes_through_reloads_and_a_broker_restart",
+];
+
 /// Which tests run in Chromium. Other browsers run what every browser must do.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Suite {
@@ -43,6 +53,8 @@ pub enum Suite {
     Walks,
     /// [`LAYOUTS`], on every lesson.
     Layouts,
+    /// [`TRUNK`], on the development site as Trunk builds it.
+    Trunk,
     /// Those for the published site. They repeat the development site's, because splitting and
     /// minifying the program can break any of them.
     Published,
@@ -57,7 +69,7 @@ impl Suite {
             Self::Journeys | Self::Walks | Self::Layouts => true,
             // There is time for that in a few tests, but not in all.
             Self::Published => !only.is_empty(),
-            Self::Development | Self::Smoke => false,
+            Self::Development | Self::Trunk | Self::Smoke => false,
         }
     }
 }
@@ -130,7 +142,7 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
     let filters = match suite {
         _ if !only.is_empty() => return only.iter().map(String::as_str).collect(),
         _ if browser != Browser::Chromium => "any_browser::",
-        Suite::Development => "--skip any_browser:: --skip published::",
+        Suite::Development => "--skip any_browser:: --skip published:: --skip trunk::",
         Suite::Journeys => {
             let mut rest = filters(browser, Suite::Development, only);
             rest.extend(
@@ -143,6 +155,7 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
         }
         Suite::Walks => return WALKS.to_vec(),
         Suite::Layouts => return LAYOUTS.to_vec(),
+        Suite::Trunk => return TRUNK.to_vec(),
         Suite::Published => "--skip any_browser:: --skip conformance::",
         Suite::Smoke => "any_browser:: published::size",
     };
@@ -313,7 +326,12 @@ mod tests {
     #[test]
     fn the_tests_that_are_named_here_exist() {
         let folder = Context::new().unwrap().root.join("tests/e2e/tests/browser");
-        for test in WALKS.into_iter().chain(LAYOUTS).chain([PREFLIGHT]) {
+        for test in WALKS
+            .into_iter()
+            .chain(LAYOUTS)
+            .chain(TRUNK)
+            .chain([PREFLIGHT])
+        {
             let (module, name) = test.split_once("::").unwrap();
             let source = fs::read_to_string(folder.join(format!("{module}.rs"))).unwrap();
             assert!(source.contains(&format!("async fn {name}()")), "{test}");

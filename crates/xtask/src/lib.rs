@@ -1,7 +1,7 @@
 //! `cargo xtask`: everything that is done to this repository, as one program.
 //!
-//! A clone and a Rust toolchain are all it asks for; what else a task needs is
-//! set up on the way and kept in a cache folder outside the checkout.
+//! It needs Rust and a C compiler, and Node.js with npm for the editor and for publishing. Whatever
+//! else a task needs is set up on the way, and kept in a cache folder outside the checkout.
 
 #[cfg(test)]
 mod architecture;
@@ -30,6 +30,8 @@ mod packages;
 #[cfg(any(feature = "publish", test))]
 mod packs;
 mod process;
+#[cfg(test)]
+mod profiles;
 #[cfg(feature = "publish")]
 mod publish;
 mod serve;
@@ -41,6 +43,7 @@ mod steps;
 #[cfg(any(feature = "publish", test))]
 mod streams;
 mod test;
+mod trunk;
 mod wasm_tests;
 
 use std::ffi::OsString;
@@ -101,6 +104,9 @@ enum Task {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true, required = true)]
         arguments: Vec<String>,
     },
+    /// Build the site for `trunk serve` or `trunk build`, which run this by themselves.
+    #[command(hide = true)]
+    TrunkHook,
     /// What `cargo test --target wasm32-unknown-unknown` runs each test program with.
     #[command(hide = true, disable_help_flag = true)]
     WasmRunner {
@@ -182,6 +188,7 @@ fn perform(task: &Task) -> Result<()> {
         Task::Check => test::check(&context),
         Task::Bench(options) => bench::run(&context, options),
         Task::Wasm { arguments } => setup::wasm::run_cargo(&context, arguments),
+        Task::TrunkHook => trunk::hook(&context),
         Task::WasmRunner { module, arguments } => {
             wasm_tests::run_module(&context, module, arguments)
         }

@@ -1,12 +1,12 @@
 // Makes WebAssembly files smaller, by binaryen's optimiser:
-// node optimise.mjs <binaryen's index.js> <input> <output> [<input> <output>]...
+// node optimise.mjs <binaryen's index.js> <a JSON file of [input, output] pairs>
 //
 // One process does many files: to start binaryen takes longer than most of them.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 
-const [library, ...files] = process.argv.slice(2);
+const [library, list] = process.argv.slice(2);
 const { default: binaryen } = await import(pathToFileURL(library));
 
 // For size, as `wasm-opt -Os` does.
@@ -31,8 +31,8 @@ const features = [
 // code would be smaller by a few KB of a megabyte, after another minute.
 const twice = 2_000_000;
 
-for (let at = 0; at < files.length; at += 2) {
-  const bytes = readFileSync(files[at]);
+for (const [input, output] of JSON.parse(readFileSync(list, "utf8"))) {
+  const bytes = readFileSync(input);
   const module = binaryen.readBinary(bytes);
   module.setFeatures(features);
   module.optimize();
@@ -45,6 +45,6 @@ for (let at = 0; at < files.length; at += 2) {
     "strip-producers",
     "strip-target-features",
   ]);
-  writeFileSync(files[at + 1], module.emitBinary());
+  writeFileSync(output, module.emitBinary());
   module.dispose();
 }

@@ -66,6 +66,17 @@ pub fn at_low_priority(command: &Command) -> Option<Command> {
     Some(nice)
 }
 
+/// Runs a build on the cores that some other work leaves idle, or else after that work.
+pub fn run_on_idle_cores(mut cargo: Command, work: impl FnOnce() -> Result<()>) -> Result<()> {
+    match at_low_priority(&cargo) {
+        // Whoever limits the jobs is short of memory.
+        Some(mut cargo) if env::var_os("CARGO_BUILD_JOBS").is_none() => {
+            both(move || run(&mut cargo), work)
+        }
+        _ => work().and_then(|()| run(&mut cargo)),
+    }
+}
+
 /// Runs a command with its output shown, and fails if it fails.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command

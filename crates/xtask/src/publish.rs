@@ -17,6 +17,7 @@ use faultline_release::{Source, executable};
 use faultline_site::{INDEX, SERVICE_WORKER, SOURCE, SiteAddress, output, short_hash};
 use sha2::{Digest, Sha256};
 
+use crate::assembler::Assembler;
 use crate::context::Context;
 use crate::process;
 use crate::setup::npm;
@@ -39,22 +40,29 @@ const PRELOAD: [&str; 2] = [
     <link rel="preload" href="app.bin" as="fetch" crossorigin fetchpriority="low">"#,
 ];
 
-/// Builds the site.
+/// Builds the site in `dist/`.
 pub fn run(context: &Context, url: Option<&SiteAddress>) -> Result<()> {
+    site(context, &context.dist(), url)?;
+    println!("The site is in {}", context.dist().display());
+    Ok(())
+}
+
+/// Builds the site, and replaces a folder with it.
+pub fn site(context: &Context, dist: &Path, url: Option<&SiteAddress>) -> Result<()> {
     let toolchain = Toolchain::new(context)?;
     let packages = npm::Packages::required(context)?;
     let _lock = context.lock(&context.target(), "dist")?;
     let site = begin(context)?;
-    build_small(context, &toolchain, &packages, &site)?;
-    site.assemble_course()?;
-    let dist = context.dist();
-    let _ = fs::remove_dir_all(&dist);
-    site.place(&dist, url)?;
+    // Link-time optimisation and binaryen spend minutes on a single core.
+    process::run_on_idle_cores(Assembler::cargo(context), || {
+        build_small(context, &toolchain, &packages, &site)
+    })?;
+    site.assemble_course(Assembler::Native)?;
+    let _ = fs::remove_dir_all(dist);
+    site.place(dist, url)?;
     packages.minify(context, &dist.join(SERVICE_WORKER))?;
     // The whole folder is replaced every time, so it needs no list of our files.
-    fs::remove_file(dist.join(output::LIST))?;
-    println!("The site is in {}", dist.display());
-    Ok(())
+    Ok(fs::remove_file(dist.join(output::LIST))?)
 }
 
 /// Builds the page alone. `faultline` adds the lessons, tapes and articles by itself, which saves
@@ -218,13 +226,18 @@ fn make(context: &Context, packages: &npm::Packages, files: &[(&PathBuf, PathBuf
     }
     let partial = |output: &Path| output.with_extension("partial");
     let mut processes = Vec::new();
-    for (_, share) in shares {
+    for (index, (_, share)) in shares.into_iter().enumerate() {
+        // Windows limits a command line to 32,767 characters, too few for hundreds of paths.
+        let list = context
+            .target()
+            .join(format!("binaryen/files-{index}.json"));
+        let pairs = share.iter().map(|(input, output)| (input, partial(output)));
+        fs::write(&list, serde_json::to_vec(&pairs.collect::<Vec<_>>())?)
+            .with_context(|| format!("writing {list:?}"))?;
         let mut node = process::command("node", &context.root);
         node.arg(context.root.join("crates/xtask/src/optimise.mjs"))
-            .arg(packages.binaryen());
-        for (input, output) in share {
-            node.arg(input).arg(partial(output));
-        }
+            .arg(packages.binaryen())
+            .arg(list);
         // It warns of names that it does not know, for each file.
         node.stderr(Stdio::piped());
         processes.push(node.spawn().context("starting node")?);

@@ -17,11 +17,13 @@ use notify::{Event, RecursiveMode, Watcher as _};
 
 use crate::assembler::Assembler;
 use crate::context::Context;
+use crate::setup::npm;
 use crate::setup::wasm::Toolchain;
 use crate::site::Site;
 use crate::{notices, process};
 use on_demand::OnDemand;
-use plan::{Part, Plan, WATCHED, changed_parts};
+pub use plan::WATCHED;
+use plan::{Part, Plan, changed_parts};
 
 /// How long nothing must change before what has changed is built.
 const SETTLED: Duration = Duration::from_millis(50);
@@ -99,7 +101,11 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     for folder in paths.iter().filter(|path| path.is_dir()) {
         watcher.watch(folder, RecursiveMode::Recursive)?;
     }
-    follow(&builder, plan, &changes, &address)
+    thread::scope(|scope| {
+        // They download while the page compiles. The editor's step retries and reports a failure.
+        scope.spawn(|| npm::Packages::new(context));
+        follow(&builder, plan, &changes, &address)
+    })
 }
 
 /// Builds what is planned, and then whatever changes.

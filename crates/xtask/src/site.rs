@@ -4,9 +4,9 @@
 //! | --- | --- |
 //! | `index.html`, and everything in `static/` | as it stands |
 //! | `app.js`, `app_bg.wasm` | the page's program |
-//! | `course/` | the lessons, and for the tests their stills |
+//! | `course/` | the lessons, and their stills, which `serve` makes on demand |
 //! | `code/` | the editor and the engine for learner code |
-//! | `code/tapes/`, `read/` | for the tests: the tapes and articles, which `serve` makes on demand |
+//! | `code/tapes/`, `read/` | the tapes and articles, which `serve` also makes on demand |
 //! | `history/checker*` | the history checker |
 //! | `live/built/` | the live room's state machine and libraries |
 //! | `test/` | the node tester, the report's script and style sheet, and the manual |
@@ -26,10 +26,6 @@ use crate::context::Context;
 use crate::setup::npm;
 use crate::setup::wasm::{TARGET, Toolchain};
 use crate::{binder, manual, notices, process};
-
-/// What trunk's server puts into the page's security policy for its own script; no other server
-/// does.
-const NONCE: &str = " 'nonce-LIVE-RELOAD-NONCE'";
 
 /// The cargo profile of the development site.
 pub const DEVELOPMENT: &str = "site";
@@ -60,7 +56,12 @@ pub struct Site<'a> {
 impl<'a> Site<'a> {
     /// The site for development, in `target/site`.
     pub fn new(context: &'a Context) -> Self {
-        Self::with(context, "site", DEVELOPMENT)
+        Self::for_development(context, "site")
+    }
+
+    /// The same in another folder of `target`.
+    pub fn for_development(context: &'a Context, folder: &str) -> Self {
+        Self::with(context, folder, DEVELOPMENT)
     }
 
     /// A site in a folder of `target`, with programs of a profile.
@@ -91,15 +92,30 @@ impl<'a> Site<'a> {
         Ok(())
     }
 
+    /// Builds all of the development site, for a server that cannot make files on demand.
+    pub fn build_whole(&self, assembler: Assembler) -> Result<()> {
+        let toolchain = Toolchain::new(self.context)?;
+        self.copy_files()?;
+        let page = || {
+            process::both(|| self.bundle_libraries(), || self.build_all(&toolchain))?;
+            self.write_notices()
+        };
+        let course = || self.assemble_course(assembler);
+        match assembler {
+            Assembler::Native => process::both(page, course),
+            // This one is built with the page.
+            Assembler::Node => page().and_then(|()| course()),
+        }
+    }
+
     /// Copies what is served as it stands.
     pub fn copy_files(&self) -> Result<()> {
         let root = &self.context.root;
         copy_folder(&root.join("static"), &self.folder)?;
         self.copy_tester_files()?;
         let html = fs::read_to_string(root.join("index.html"))?;
-        let for_trunk = |line: &&str| line.contains("data-trunk") || line.contains("`trunk serve`");
-        let lines = html.lines().filter(|line| !for_trunk(line));
-        let html = lines.collect::<Vec<_>>().join("\n").replace(NONCE, "");
+        let lines = html.lines().filter(|line| !line.contains("data-trunk"));
+        let html = lines.collect::<Vec<_>>().join("\n");
         fs::write(self.folder.join("index.html"), html).context("writing index.html")
     }
 
@@ -117,16 +133,22 @@ impl<'a> Site<'a> {
 
     /// Compiles the lessons, and deletes any tapes and articles.
     pub fn compile_lessons(&self, assembler: Assembler) -> Result<()> {
-        if assembler == Assembler::Native {
-            self.run(&mut Assembler::cargo(self.context))?;
-        }
+        self.provide(assembler)?;
         self.run(&mut assembler.lessons(self.context, &self.folder))
     }
 
     /// Compiles the lessons, and makes all their tapes and articles.
-    pub fn assemble_course(&self) -> Result<()> {
-        self.run(&mut Assembler::cargo(self.context))?;
-        self.run(&mut Assembler::everything(self.context, &self.folder))
+    pub fn assemble_course(&self, assembler: Assembler) -> Result<()> {
+        self.provide(assembler)?;
+        println!("  recording the lessons and writing the articles (a few minutes the first time)");
+        self.run(&mut assembler.everything(self.context, &self.folder))
+    }
+
+    fn provide(&self, assembler: Assembler) -> Result<()> {
+        match assembler {
+            Assembler::Native => self.run(&mut Assembler::cargo(self.context)),
+            Assembler::Node => Ok(()),
+        }
     }
 
     /// Writes the third-party notices, unless the dependencies are the same as last time.
@@ -155,13 +177,13 @@ impl<'a> Site<'a> {
     }
 
     /// Builds those and the workers in one go, which keeps all cores busy.
-    pub fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
+    fn build_all(&self, toolchain: &Toolchain) -> Result<()> {
         self.compile(self.cargo_for_all(toolchain)?)?;
         self.bind_programs()?;
         self.bind_workers()
     }
 
-    /// The command that compiles everything for [`Self::build_all`].
+    /// The command that compiles the page, the site assembler and the workers.
     pub fn cargo_for_all(&self, toolchain: &Toolchain) -> Result<Command> {
         self.cargo_for(toolchain, &format!("{PROGRAMS} {MODULES}"))
     }
@@ -285,7 +307,7 @@ pub fn local_page(context: &Context, out: &Path) -> Result<()> {
     output::prepare(out).map_err(Error::msg)?;
     let toolchain = Toolchain::new(context)?;
     let _lock = context.lock(&context.target(), "local")?;
-    let site = Site::with(context, "local", DEVELOPMENT);
+    let site = Site::for_development(context, "local");
     let _ = fs::remove_dir_all(&site.folder);
     site.copy_files()?;
     site.bundle_libraries()?;
@@ -322,21 +344,6 @@ mod tests {
     use faultline_release::Source;
 
     use super::*;
-
-    #[test]
-    fn trunk_copies_everything_in_static() {
-        let root = Context::new().unwrap().root;
-        let html = fs::read_to_string(root.join("index.html")).unwrap();
-        for entry in fs::read_dir(root.join("static")).unwrap().flatten() {
-            let kind = if entry.path().is_dir() { "dir" } else { "file" };
-            let name = entry.file_name().into_string().unwrap();
-            let link = format!(r#"<link data-trunk rel="copy-{kind}" href="static/{name}">"#);
-            assert!(
-                name.starts_with('.') || html.contains(&link),
-                "index.html lacks {link}"
-            );
-        }
-    }
 
     /// If this fails, a list in `crates/website/release/src/source.rs` lacks a file.
     #[test]

@@ -9,6 +9,7 @@ use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 
 use self::parts::Part;
+use crate::assembler::Assembler;
 use crate::binder;
 use crate::changes::Scope;
 use crate::context::Context;
@@ -20,7 +21,7 @@ use crate::setup::browser::Browser;
 use crate::setup::{go, npm, python, tools, wasm};
 use crate::site::{self, Site};
 use crate::steps::Steps;
-use crate::{lints, wasm_tests};
+use crate::{lints, trunk, wasm_tests};
 
 /// Options of `cargo xtask test`.
 #[derive(Args)]
@@ -91,9 +92,12 @@ enum Step {
     Journeys,
     /// Fits every lesson to a phone and a projector, where e2e takes a sample.
     Layouts,
+    /// `trunk build`, and a journey through each part of its site; only with --full.
+    Trunk,
     /// Documentation builds without a warning; only with --full.
     Doc,
-    /// The published site, and the tests of the page on it; only with --full.
+    /// The published site from `trunk build --release`, and the tests of the page on it; only
+    /// with --full.
     Published,
     /// The published site, and a walk through every lesson on it; only with --full.
     Walks,
@@ -258,7 +262,7 @@ impl Options {
             Step::Tools | Step::Lessons | Step::Journeys | Step::Walks | Step::Layouts => {
                 is_divided
             }
-            Step::Go | Step::Verify | Step::Doc | Step::Published => self.full,
+            Step::Go | Step::Verify | Step::Trunk | Step::Doc | Step::Published => self.full,
             Step::Lint | Step::Smoke => false,
         }
     }
@@ -292,6 +296,7 @@ impl Step {
             Self::Journeys => "journeys",
             Self::Walks => "walks",
             Self::Layouts => "layouts",
+            Self::Trunk => "trunk",
             Self::Doc => "doc",
             Self::Published => "published",
             Self::Smoke => "smoke",
@@ -316,6 +321,7 @@ impl Step {
             Self::E2e | Self::Journeys => "the page in a browser",
             Self::Walks => "every lesson of the published site, to its end",
             Self::Layouts => "every step on a phone and a projector",
+            Self::Trunk => "the site that Trunk builds",
             Self::Doc => "documentation",
             Self::Published => "the site as it is published",
             Self::Smoke => "every lesson of the site in dist/",
@@ -339,6 +345,7 @@ impl Step {
                 | Self::Journeys
                 | Self::Walks
                 | Self::Layouts
+                | Self::Trunk
                 | Self::Published
                 | Self::Smoke
         )
@@ -374,6 +381,10 @@ impl Step {
                 Browser::Chromium.driver(context)?;
                 wasm::Toolchain::new(context)?;
                 tools::TEST_RUNNER.provide(context)?;
+            }
+            Self::Trunk | Self::Published => {
+                end_to_end::prepare(context, browser)?;
+                trunk::program(context)?;
             }
             _ if self.tests_page() => end_to_end::prepare(context, browser)?,
             _ => {}
@@ -411,17 +422,7 @@ impl Step {
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
             }
-            Self::Site => {
-                let toolchain = wasm::Toolchain::new(context)?;
-                let site = Site::new(context);
-                site.copy_files()?;
-                site.bundle_libraries()?;
-                let page = || {
-                    site.build_all(&toolchain)
-                        .and_then(|()| site.write_notices())
-                };
-                process::both(page, || site.assemble_course())
-            }
+            Self::Site => Site::new(context).build_whole(Assembler::Native),
             Self::Wasm => wasm_tests::run(context, &[]),
             Self::E2e => in_browser(&Site::new(context).folder, Suite::Development),
             Self::Journeys => in_browser(&Site::new(context).folder, Suite::Journeys),
@@ -434,8 +435,13 @@ impl Step {
             }
             Self::Layouts => in_browser(&Site::new(context).folder, Suite::Layouts),
             Self::Smoke => in_browser(&context.dist(), Suite::Smoke),
+            Self::Trunk => {
+                let dist = context.target().join("trunk-dist");
+                trunk::build(context, &dist, &[])?;
+                in_browser(&dist, Suite::Trunk)
+            }
             Self::Published => {
-                crate::build(context, None)?;
+                trunk::build(context, &context.dist(), &["--release"])?;
                 in_browser(&context.dist(), Suite::Published)
             }
             Self::Doc => {

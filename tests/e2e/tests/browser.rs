@@ -61,5 +61,6 @@ mod browser {
     mod time;
     mod timeline;
     mod translated;
+    mod trunk;
     mod workspace;
 }

@@ -1,7 +1,7 @@
 //! Finding the built page, into which a course is put.
 
-use std::env;
 use std::path::Path;
+use std::{env, fs};
 
 use faultline_site::live::Live;
 use faultline_site::{INDEX, NOTICES, SOURCE, Site};
@@ -84,7 +84,7 @@ fn in_checkout(beside: &Path) -> Result<Option<Site>, Failure> {
         return Ok(None);
     };
     let folder = checkout.join(IN_CHECKOUT);
-    let Ok(page) = Site::read(&folder) else {
+    let Some(page) = read_release_build(&folder) else {
         return Ok(None);
     };
     if own_source::checkout().is_none() {
@@ -98,6 +98,36 @@ fn in_checkout(beside: &Path) -> Result<Option<Site>, Failure> {
     Ok(Some(page))
 }
 
+/// Trunk also uses that folder for the development site, which has no source, and for pages with a
+/// nonce that only its own server fills in. Neither may be published.
+fn read_release_build(folder: &Path) -> Option<Site> {
+    let html = fs::read_to_string(folder.join(INDEX)).ok()?;
+    let page = Site::read(folder).ok()?;
+    (page.file(SOURCE).is_some() && !html.contains("'nonce-")).then_some(page)
+}
+
 fn is_checkout(folder: &Path) -> bool {
     folder.join("crates/xtask").is_dir() && folder.join("static/sw.js").is_file()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_trunk_serve_leaves_behind_is_not_published() {
+        let dist = env::temp_dir().join(format!("faultline-dist-{}", std::process::id()));
+        fs::create_dir_all(&dist).unwrap();
+        let write = |name: &str, text: &str| fs::write(dist.join(name), text).unwrap();
+        let html = include_str!("../../../../index.html");
+        write(INDEX, html);
+        write("sw.js", include_str!("../../../../static/sw.js"));
+        write("app.js", "");
+        assert!(read_release_build(&dist).is_none());
+        write(SOURCE, "");
+        assert!(read_release_build(&dist).is_some());
+        write(INDEX, &html.replace("script-src", "script-src 'nonce-X'"));
+        assert!(read_release_build(&dist).is_none());
+        fs::remove_dir_all(dist).unwrap();
+    }
 }

@@ -22,10 +22,10 @@ pub const WATCHED: [(&str, &[Part]); 9] = [
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
     Files,
-    /// Before the lab opens, so that code can be written while the engine is built.
-    Editor,
     /// The page's, and the site assembler that compiles the lessons.
     Program,
+    /// Before the lab opens, so that code can be written while the engine is built.
+    Editor,
     Lessons,
     Notices,
     /// Tapes and articles are made with it, when they are asked for.
@@ -35,8 +35,8 @@ pub enum Part {
 impl Part {
     const ALL: [Self; 6] = [
         Self::Files,
-        Self::Editor,
         Self::Program,
+        Self::Editor,
         Self::Lessons,
         Self::Notices,
         Self::LearnerCode,

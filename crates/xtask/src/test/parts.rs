@@ -25,6 +25,8 @@ pub(super) enum Part {
     Walks,
     /// Every step of every lesson fits a phone and a projector.
     Layouts,
+    /// The development site as Trunk builds it.
+    Trunk,
     /// The published site: its sizes, offline use and the journeys.
     Published,
 }
@@ -40,6 +42,7 @@ impl Part {
             Self::Browser => &[Step::Site, Step::Wasm, Step::Journeys],
             Self::Walks => &[Step::Walks],
             Self::Layouts => &[Step::Site, Step::Layouts],
+            Self::Trunk => &[Step::Trunk],
             Self::Published => &[Step::Published],
         }
     }
@@ -95,11 +98,11 @@ mod tests {
             (
                 "--full --skip-core",
                 "fmt scripts clippy compile tools lessons go verify site wasm journeys \
-                 layouts doc published walks",
+                 layouts trunk doc published walks",
             ),
             (
                 "--full --only share::",
-                "fmt scripts clippy compile native go verify site wasm e2e doc published",
+                "fmt scripts clippy compile native go verify site wasm e2e trunk doc published",
             ),
         ] {
             assert_eq!(steps(arguments).unwrap().join(" "), expected);

@@ -18,7 +18,7 @@ jobs:
       matrix:
         part: [checks, core, tools, lessons, verify, browser, walks, layouts, trunk, published]
     runs-on: ubuntu-24.04
-    # Without a cache, the published site takes two slow cores well over an hour.
+    # A part should take under an hour, but may have a slow runner, no cache and tools to install.
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6

@@ -107,7 +107,7 @@ async function writeAll(course) {
   );
   cacheLessons(course, next);
   // Whatever a failed thread has left undone is made again here, where an error ends the build.
-  await Promise.all(workers.map((worker) => once(worker, "exit")));
+  await Promise.allSettled(workers.map((worker) => once(worker, "exit")));
   course.write_all(folder);
 }
 

@@ -92,10 +92,10 @@ impl<'a> Site<'a> {
         Ok(())
     }
 
-    /// Builds all of the development site, for a server that cannot make files on demand.
+    /// Builds everything that [`Self::copy_files`] does not copy, for a server that cannot make
+    /// files on demand.
     pub fn build_whole(&self, assembler: Assembler) -> Result<()> {
         let toolchain = Toolchain::new(self.context)?;
-        self.copy_files()?;
         let page = || {
             process::both(|| self.bundle_libraries(), || self.build_all(&toolchain))?;
             self.write_notices()
@@ -110,23 +110,28 @@ impl<'a> Site<'a> {
 
     /// Copies what is served as it stands.
     pub fn copy_files(&self) -> Result<()> {
+        self.copy_files_to(&self.folder)
+    }
+
+    /// The same, into another folder than its own.
+    pub fn copy_files_to(&self, folder: &Path) -> Result<()> {
         let root = &self.context.root;
-        copy_folder(&root.join("static"), &self.folder)?;
-        self.copy_tester_files()?;
+        copy_folder(&root.join("static"), folder)?;
+        self.copy_tester_files(&folder.join("test"))?;
         let html = fs::read_to_string(root.join("index.html"))?;
         let lines = html.lines().filter(|line| !line.contains("data-trunk"));
         let html = lines.collect::<Vec<_>>().join("\n");
-        fs::write(self.folder.join("index.html"), html).context("writing index.html")
+        fs::write(folder.join("index.html"), html).context("writing index.html")
     }
 
     /// The site's security policy forbids a report's inline script and styles, so it has copies.
-    fn copy_tester_files(&self) -> Result<()> {
-        let (root, folder) = (&self.context.root, self.folder.join("test"));
+    fn copy_tester_files(&self, folder: &Path) -> Result<()> {
+        let root = &self.context.root;
         let report = root.join("crates/tester/report/src");
         copy_folder(&report.join("script"), &folder.join("report"))?;
-        fs::copy(
-            report.join("page/style.css"),
-            folder.join("report/style.css"),
+        copy_file(
+            &report.join("page/style.css"),
+            &folder.join("report/style.css"),
         )?;
         fs::write(folder.join("manual.html"), manual::page(root)?).context("writing the manual")
     }
@@ -333,10 +338,16 @@ pub fn copy_folder(from: &Path, to: &Path) -> Result<()> {
         if entry.path().is_dir() {
             copy_folder(&entry.path(), &target)?;
         } else {
-            fs::copy(entry.path(), &target).with_context(|| format!("writing {target:?}"))?;
+            copy_file(&entry.path(), &target)?;
         }
     }
     Ok(())
+}
+
+/// On macOS, `fs::copy` reports a change to its source, which would make a watcher build again.
+pub fn copy_file(from: &Path, to: &Path) -> Result<()> {
+    let content = fs::read(from).with_context(|| format!("reading {from:?}"))?;
+    fs::write(to, content).with_context(|| format!("writing {to:?}"))
 }
 
 #[cfg(test)]

@@ -422,7 +422,11 @@ impl Step {
             Self::Lint => {
                 process::run(process::command(command_line(context)?, &context.root).arg("lint"))
             }
-            Self::Site => Site::new(context).build_whole(Assembler::Native),
+            Self::Site => {
+                let site = Site::new(context);
+                site.copy_files()?;
+                site.build_whole(Assembler::Native)
+            }
             Self::Wasm => wasm_tests::run(context, &[]),
             Self::E2e => in_browser(&Site::new(context).folder, Suite::Development),
             Self::Journeys => in_browser(&Site::new(context).folder, Suite::Journeys),

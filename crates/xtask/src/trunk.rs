@@ -8,13 +8,13 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use anyhow::{Context as _, Result};
-use faultline_site::INDEX;
+use faultline_site::{INDEX, SERVICE_WORKER};
 
 use crate::assembler::Assembler;
 use crate::context::Context;
 use crate::process;
 use crate::setup::tools;
-use crate::site::{Site, copy_folder};
+use crate::site::{Site, copy_file, copy_folder};
 
 /// The placeholder that `Trunk.toml` names.
 const NONCE: &str = "LIVE-RELOAD-NONCE";
@@ -36,18 +36,26 @@ pub fn hook(context: &Context) -> Result<()> {
             // The site's links are relative, so a path needs nothing. A full address also gives
             // canonical links and a sitemap.
             let url = env::var("TRUNK_PUBLIC_URL").unwrap_or_default();
-            crate::publish::site(context, &staging, url.parse().ok().as_ref())?;
+            // On Windows the staging folder has a verbatim path, which not every tool accepts.
+            let folder = context.target().join("trunk-release");
+            crate::publish::site(context, &folder, url.parse().ok().as_ref())?;
+            copy_folder(&folder, &staging)?;
         }
     } else {
         let _lock = context.lock(&context.target(), "trunk")?;
         let site = Site::for_development(context, "trunk");
         site.build_whole(Assembler::quickest_to_build())?;
+        // The staging folder starts empty, so a deleted file does not linger.
+        site.copy_files_to(&staging)?;
         copy_folder(&site.folder, &staging)?;
     }
-    match reload_script(&trunk_page) {
-        Some(script) => add_to_pages(&staging, script),
-        None => Ok(()),
+    if let Some(script) = reload_script(&trunk_page) {
+        add_to_pages(&staging, script)?;
+        // The pages no longer match a release's hashes, and an offline copy would hide every edit.
+        let empty_worker = context.root.join("static").join(SERVICE_WORKER);
+        copy_file(&empty_worker, &staging.join(SERVICE_WORKER))?;
     }
+    Ok(())
 }
 
 /// Runs `trunk build` for the tests, with the sub-path at which they visit the site.
@@ -57,7 +65,9 @@ pub fn build(context: &Context, dist: &Path, options: &[&str]) -> Result<()> {
         .args(["build", "--skip-version-check"])
         .args(["--public-url", "/faultline/", "--dist"])
         .arg(dist)
-        .args(options);
+        .args(options)
+        // Trunk 0.21 refuses its usual value, 1.
+        .env_remove("NO_COLOR");
     process::run(&mut trunk)
 }
 

@@ -14,7 +14,7 @@ use crate::app::part::Lazy as _;
 use crate::app::{dom, journey};
 use crate::content::{fetch, link};
 use crate::workspace::popover::FIRST_ITEM;
-use crate::workspace::{door, share};
+use crate::workspace::{panel, share};
 
 const VOTE_KEY: &str = "faultline.vote";
 const SPEAKER_VIEW_BLOCKED: &str =
@@ -104,8 +104,8 @@ impl LessonPage {
 
             Effect::SaveProgress(progress) => site.on_progress.emit((&data.slug, progress)),
             Effect::SaveBookmark(step) => journey::save_bookmark(&data.slug, step),
-            Effect::SavePinnedPanel(panel) => door::pin(panel),
-            Effect::SaveShowsTools(shows) => door::save_shows_tools(shows),
+            Effect::SavePinnedPanel(panel) => panel::pin(panel),
+            Effect::SaveShowsTools(shows) => panel::save_shows_tools(shows),
             Effect::SaveVote(vote) => save_vote(vote.as_deref()),
 
             Effect::Record | Effect::PrepareRecorder => match self.code_tools {
@@ -177,7 +177,7 @@ pub fn id_of(control: Control) -> &'static str {
         Control::FirstOffer => "first-offer",
         Control::FirstMenuItem => FIRST_ITEM,
         Control::Compare => "compare",
-        Control::CodeDoor => "door-code",
+        Control::CodeTab => "panel-code",
         Control::SelectedItem => "selected-item",
         Control::Inspector => "item-settings",
         Control::FollowButton => "follow-request",

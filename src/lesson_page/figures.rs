@@ -10,7 +10,7 @@ use faultline_view::{Label, Panel, Table, sentences};
 use yew::prelude::*;
 
 use super::measured::Measured;
-use super::tools::DoorProps;
+use super::tools::PanelProps;
 use crate::app::el::{El, el};
 use crate::workspace::intent::Workspace;
 use crate::workspace::picture::Still;
@@ -20,8 +20,8 @@ use crate::workspace::until;
 /// Width for which the pictures' heights are reckoned.
 const WIDTH: f32 = 300.0;
 
-/// What is behind the door.
-pub fn content(props: &DoorProps) -> Html {
+/// The panel's content.
+pub fn content(props: &PanelProps) -> Html {
     let workspace = &props.workspace;
     let panes = 0..workspace.player.read(Session::pane_count);
     let found = el("p")

@@ -20,8 +20,8 @@ use super::vote::Piece;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::part::Part;
-use crate::workspace::door::Door;
 use crate::workspace::intent::Intent;
+use crate::workspace::panel::Panel;
 use crate::workspace::picture::Still;
 use crate::workspace::{clock, marks, popover, strip};
 
@@ -34,14 +34,14 @@ impl PageView<'_> {
         let activity = self.component.draw_activity.and_then(|draw| draw(self));
         let activity = activity.unwrap_or_default();
         let is_briefing = state.activity().is_briefing();
-        let (marks, doors) = activity
+        let (marks, panels) = activity
             .strip
             .or(is_briefing.then(Default::default))
             .unzip();
         let strip = el("div")
             .class("strip")
             .child(self.player_strip(marks))
-            .child(doors.unwrap_or_else(|| self.doors()));
+            .child(panels.unwrap_or_else(|| self.panels()));
         // The style sheet shows it while the editor shows an error.
         let stale = el("p")
             .class("stale")
@@ -176,15 +176,15 @@ impl PageView<'_> {
         }
     }
 
-    fn doors(&self) -> Html {
+    fn panels(&self) -> Html {
         let state = self.state;
-        let protocol = state.shows_protocol().then_some(Door::Code);
+        let protocol = state.shows_protocol().then_some(Panel::Code);
         let open = state.panels().open().or(protocol);
-        let on_door = self.link.callback(Message::TogglePanel);
-        let doors = strip::doors(open, state.code_door_caption(), &on_door);
+        let on_panel = self.link.callback(Message::TogglePanel);
+        let panels = strip::panels(open, state.code_tab_caption(), &on_panel);
         let toggle = state.can_hide_tools().then(|| self.tools_toggle().into());
         let toggle: Html = toggle.unwrap_or_default();
-        html! { <>{ doors }{ toggle }</> }
+        html! { <>{ panels }{ toggle }</> }
     }
 
     fn tools_toggle(&self) -> El {
@@ -268,7 +268,7 @@ impl PageView<'_> {
     fn readout(&self) -> Html {
         let workspace = self.workspace.clone();
         // *Change it* has the same controls, with the same ids.
-        let has_settings = self.state.panels().open() != Some(Door::Change);
+        let has_settings = self.state.panels().open() != Some(Panel::Settings);
         let settings = has_settings.then(|| playground::Settings {
             fault: self.invalid_parameter(),
             on_set: self.on_set_parameter(),

@@ -4,13 +4,12 @@
 //! performs its [effects], and has [`view`] draw it.
 
 mod address_bar;
-mod break_it;
-mod change_it;
 mod commands;
 mod completion;
 mod control;
 mod effects;
 mod ending;
+mod faults;
 mod figures;
 mod goal;
 mod ink;
@@ -27,7 +26,9 @@ mod program;
 mod recap;
 mod rehearsal;
 mod room_keys;
+mod scenarios;
 mod sentence;
+mod settings;
 mod speaker;
 mod stages;
 mod step_picker;
@@ -58,9 +59,9 @@ use yew::prelude::*;
 use crate::app::part::Lazy as _;
 use crate::app::{Site, dom, error_pages, journey, opening, splash, warm_up};
 use crate::content::{LessonRef, OpenError, Whole, open};
-use crate::workspace::door;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::keys::{self, Press};
+use crate::workspace::panel;
 use crate::workspace::player::Player;
 use address_bar::AddressBar;
 use effects::Timers;
@@ -452,9 +453,9 @@ impl LessonPage {
             fragment: self.address_bar.take_opening(),
             has_read_still: interim::has_read_still(),
             is_presenting: site.room,
-            shows_tools: door::shows_tools(),
-            pinned_panel: door::pinned(),
-            requested_panel: door::take_requested(),
+            shows_tools: panel::shows_tools(),
+            pinned_panel: panel::pinned(),
+            requested_panel: panel::take_requested(),
             saved_vote: effects::saved_vote(),
             has_lecture: vote::browser::has_lecture(),
             guest,

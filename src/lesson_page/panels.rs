@@ -6,43 +6,44 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::ending;
-use super::tools::{DoorProps, ModalProps, Tools};
+use super::tools::{ModalProps, PanelProps, Tools};
 use super::view::PageView;
 use super::vote::Piece;
 use crate::app::dialog::Dialog;
 use crate::app::el::el;
 use crate::app::part::Part;
 use crate::app::prose::Definitions;
-use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::Press;
+use crate::workspace::panel::{Panel, Tab};
 
 impl PageView<'_> {
     /// What is open beneath the stage. *Break it* has a place of its own, in which a search outlives
     /// the closing of the panel.
     pub(super) fn drawers(&self) -> Html {
-        let drawer = |door: Option<Door>| door.map(|door| self.drawer(door)).unwrap_or_default();
+        let drawer =
+            |panel: Option<Panel>| panel.map(|panel| self.drawer(panel)).unwrap_or_default();
         let panels = self.state.panels();
-        let has_break = panels.is_exploring() || panels.open() == Some(Door::Break);
-        let other = panels.open().filter(|door| *door != Door::Break);
-        html! { <>{ drawer(has_break.then_some(Door::Break)) }{ drawer(other) }</> }
+        let has_break = panels.is_exploring() || panels.open() == Some(Panel::Faults);
+        let other = panels.open().filter(|panel| *panel != Panel::Faults);
+        html! { <>{ drawer(has_break.then_some(Panel::Faults)) }{ drawer(other) }</> }
     }
 
-    fn drawer(&self, door: Door) -> Html {
+    fn drawer(&self, panel: Panel) -> Html {
         let (link, panels) = (self.link, self.state.panels());
-        let is_open = panels.open() == Some(door);
-        let tabs = matches!(door, Door::Inside(_)).then(|| {
+        let is_open = panels.open() == Some(panel);
+        let tabs = matches!(panel, Panel::Inspect(_)).then(|| {
             let tab = |(tab, name, id): (Tab, &'static str, &'static str)| {
                 el("button")
                     .class("tab")
                     .id(id)
                     .set("type", "button")
-                    .state("aria-pressed", door == Door::Inside(tab))
-                    .on_click(link.callback(move |_| Message::TogglePanel(Door::Inside(tab))))
+                    .state("aria-pressed", panel == Panel::Inspect(tab))
+                    .on_click(link.callback(move |_| Message::TogglePanel(Panel::Inspect(tab))))
                     .text(name)
             };
             el("div").class("tabs").children(Tab::ALL.map(tab))
         });
-        let pin = door.can_be_pinned().then(|| {
+        let pin = panel.can_be_pinned().then(|| {
             let on_change = link.callback(|event: Event| {
                 Message::PinPanel(event.target_unchecked_into::<HtmlInputElement>().checked())
             });
@@ -56,15 +57,15 @@ impl PageView<'_> {
         });
         let close = el("button")
             .class("btn quiet close")
-            .id("close-door")
+            .id("close-panel")
             .set("type", "button")
-            .on_click(link.callback(move |_| Message::TogglePanel(door)))
+            .on_click(link.callback(move |_| Message::TogglePanel(panel)))
             .text("Close");
-        let props = DoorProps {
+        let props = PanelProps {
             workspace: self.workspace.clone(),
             lesson: self.lesson(),
             step: self.state.session().step_index(),
-            door,
+            panel,
             is_open,
             to: self.state.selection().chosen_target(),
             fault: self.invalid_parameter(),
@@ -72,7 +73,7 @@ impl PageView<'_> {
             on_set: self.on_set_parameter(),
             on_seed: link.callback(Message::SetSeed),
         };
-        let content = Callback::from(move |tools: &'static Tools| (tools.door)(&props));
+        let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
         let head = el("div")
             .class("drawer-head")
             .child_some(tabs)

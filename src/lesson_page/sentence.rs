@@ -12,8 +12,8 @@ use super::view::PageView;
 use crate::app::el::{El, button_of, el, refused};
 use crate::app::progress::Standing;
 use crate::app::prose;
-use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 
 impl PageView<'_> {
     pub(super) fn sentence(&self) -> Html {
@@ -60,11 +60,11 @@ impl PageView<'_> {
 
     /// The button that opens a step's longer text.
     pub(super) fn why(&self, step: &Step) -> El {
-        let is_open = self.state.panels().open() == Some(Door::Why);
+        let is_open = self.state.panels().open() == Some(Panel::Why);
         button_of("why", if step.by_code { "How?" } else { "Why?" })
             .id("why")
             .state("aria-expanded", is_open)
-            .on_click(self.link.callback(|_| Message::TogglePanel(Door::Why)))
+            .on_click(self.link.callback(|_| Message::TogglePanel(Panel::Why)))
     }
 
     pub(super) fn sentence_frame(
@@ -98,7 +98,7 @@ impl PageView<'_> {
         let details = self.state.offers_program_error().then(|| {
             let show = self
                 .link
-                .callback(|_| Message::Intent(Intent::Show(Door::Code)));
+                .callback(|_| Message::Intent(Intent::Show(Panel::Code)));
             button_of("btn", "Show the error")
                 .id("show-error")
                 .on_click(show)

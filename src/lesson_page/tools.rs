@@ -1,4 +1,4 @@
-//! What a first look at a lesson does without: it loads with the first door that is opened.
+//! What a first look at a lesson does without: it loads with the first panel that is opened.
 
 use faultline_curriculum::Lesson;
 use faultline_page::Message;
@@ -9,28 +9,28 @@ use web_sys::File;
 use yew::prelude::*;
 
 use super::{
-    break_it, change_it, ending, figures, paper, recap, room_keys, speaker, step_picker, text, vote,
+    ending, faults, figures, paper, recap, room_keys, settings, speaker, step_picker, text, vote,
 };
 use crate::app::part::Lazy;
 use crate::app::progress::Progress;
 use crate::app::{Site, dom, progress_dialog};
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
-use crate::workspace::door::{Door, Tab};
 use crate::workspace::intent::Workspace;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::{Panel, Tab};
 use crate::workspace::{charts, code, console, log, share, spacetime};
 
-/// What a door is given.
-pub struct DoorProps {
+/// What a panel is given.
+pub struct PanelProps {
     /// The run.
     pub workspace: Workspace,
     /// The lesson.
     pub lesson: LessonRef,
     /// The step that the learner is at.
     pub step: usize,
-    /// Which door.
-    pub door: Door,
+    /// Which panel.
+    pub panel: Panel,
     /// False for *Break it* while it is closed but its search goes on.
     pub is_open: bool,
     /// To which panes the reader's doings go.
@@ -63,8 +63,8 @@ pub struct ModalProps {
 
 /// Plain functions, so that they are called without waiting once they have loaded.
 pub struct Tools {
-    /// What is behind a door.
-    pub door: fn(&DoorProps) -> Html,
+    /// A panel's content.
+    pub panel: fn(&PanelProps) -> Html,
     /// What a dialog holds.
     pub modal: fn(&ModalProps) -> Html,
     /// A lesson's answer key, with its goals and its closing questions if it has them.
@@ -88,7 +88,7 @@ pub struct Tools {
 }
 
 static TOOLS: Tools = Tools {
-    door,
+    panel,
     modal,
     key: paper::key,
     progress: progress_dialog::content,
@@ -149,23 +149,23 @@ impl Lazy for CodeTools {
     }
 }
 
-fn door(props: &DoorProps) -> Html {
+fn panel(props: &PanelProps) -> Html {
     let workspace = &props.workspace;
-    match props.door {
-        Door::Break => break_it::content(workspace, props.lesson, props.is_open),
-        Door::Change => change_it::content(props),
-        Door::Inside(Tab::Messages) => spacetime::content(workspace),
-        Door::Inside(Tab::Log) => log::content(workspace),
-        Door::Inside(Tab::Charts) => charts::content(workspace),
-        Door::Inside(Tab::Figures) => figures::content(props),
-        Door::Code => code::content(code::Props {
+    match props.panel {
+        Panel::Faults => faults::content(workspace, props.lesson, props.is_open),
+        Panel::Settings => settings::content(props),
+        Panel::Inspect(Tab::Messages) => spacetime::content(workspace),
+        Panel::Inspect(Tab::Log) => log::content(workspace),
+        Panel::Inspect(Tab::Charts) => charts::content(workspace),
+        Panel::Inspect(Tab::Figures) => figures::content(props),
+        Panel::Code => code::content(code::Props {
             workspace: workspace.clone(),
             lesson: props.lesson,
             layout: code::Layout::Drawer,
         }),
-        Door::Type => console::content(workspace),
-        Door::Why => text::why(props.lesson, props.step),
-        Door::Words => text::in_words(workspace),
+        Panel::Terminal => console::content(workspace),
+        Panel::Why => text::why(props.lesson, props.step),
+        Panel::Words => text::in_words(workspace),
     }
 }
 

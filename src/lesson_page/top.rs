@@ -15,8 +15,8 @@ use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::mark;
 use crate::app::part::Part;
-use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 
 impl PageView<'_> {
     pub(super) fn top(&self) -> Html {
@@ -52,9 +52,9 @@ impl PageView<'_> {
             .id("words")
             .state(
                 "aria-expanded",
-                self.state.panels().open() == Some(Door::Words),
+                self.state.panels().open() == Some(Panel::Words),
             )
-            .on_click(self.link.callback(|_| Message::TogglePanel(Door::Words)));
+            .on_click(self.link.callback(|_| Message::TogglePanel(Panel::Words)));
         el("header")
             .class_if("top", !self.state.shows_tools(), "brief")
             .child(home_link())

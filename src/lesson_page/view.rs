@@ -88,6 +88,6 @@ pub struct Screen {
     pub card: Html,
     pub sentence: Html,
     pub menu: Html,
-    /// Marks on the timeline, and what takes the place of the doors.
+    /// Marks on the timeline, and what takes the place of the panels.
     pub strip: Option<(Html, Html)>,
 }

@@ -30,8 +30,8 @@ use gloo_timers::callback::Timeout;
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::door::Door;
 use super::intent::{Intent, Workspace};
+use super::panel::Panel;
 use crate::app::el::{El, el};
 use crate::app::part::Part;
 use crate::app::storage::{self, Local};
@@ -491,7 +491,7 @@ impl Component for Code {
             Msg::Tab(tab) => (self.tab, self.tab_before_error) = (tab, None),
             Msg::Maximise => match ctx.props().layout {
                 Layout::Beside { expands: true } if !self.is_maximised => {
-                    workspace.intend(Intent::Show(Door::Code));
+                    workspace.intend(Intent::Show(Panel::Code));
                 }
                 _ => self.is_maximised = !self.is_maximised,
             },

@@ -9,8 +9,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-use super::door::{self, Door};
 use super::intent::Workspace;
+use super::panel::{self, Panel};
 use super::player::Player;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
@@ -20,13 +20,13 @@ use crate::content::course;
 const FIELD: &str = "console-line";
 
 thread_local! {
-    /// What was typed, for when the door opens again.
+    /// What was typed, for when the panel opens again.
     static KEPT: RefCell<Option<(Player, Console)>> = const { RefCell::new(None) };
     /// Lines that belong to the lesson that opens next.
     static CARRIED: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
-/// What is behind the door.
+/// The panel's content.
 pub fn content(workspace: &Workspace) -> Html {
     html! { <Content workspace={workspace.clone()} /> }
 }
@@ -122,7 +122,7 @@ impl Component for Content {
             log.set_scroll_top(top.min(log.scroll_height()));
         }
         // Who has it always open has not asked for it just now.
-        if first && door::pinned() != Some(Door::Type) {
+        if first && panel::pinned() != Some(Panel::Terminal) {
             dom::focus(FIELD);
         }
     }
@@ -210,7 +210,7 @@ impl Content {
         let last = self.console.entries().last();
         if let Some(slug) = last.and_then(|entry| entry.lesson.clone()) {
             CARRIED.set(self.console.take_rest());
-            door::request(Door::Type);
+            panel::request(Panel::Terminal);
             dom::go(&Address::lesson(&slug).to_string());
         }
         is_new

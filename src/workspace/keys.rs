@@ -159,7 +159,7 @@ fn keeps(target: &Element, key: &str, press: Press) -> bool {
         return !(is_arrow_back
             || matches!(
                 press,
-                Press::Door(_) | Press::Advance | Press::Blank | Press::SecondVote | Press::Reveal
+                Press::Panel(_) | Press::Advance | Press::Blank | Press::SecondVote | Press::Reveal
             ));
     }
     let selector = match key {

@@ -9,9 +9,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::door::Door;
 use super::faults::{self, Fault, Seen};
 use super::intent::{Intent, Selected, Workspace};
+use super::panel::Panel;
 use crate::app::dom;
 use crate::app::el::{El, el};
 
@@ -33,8 +33,8 @@ pub fn view(workspace: &Workspace, anchor: Rect) -> Option<El> {
         let intent = Intent::Inject(fault.command.ok()?);
         Some((fault.label, fault.key, intent))
     });
-    let source = line.map(|_| ("Show the line", "", Intent::Show(Door::Code)));
-    let inspect = ("Inspect", "1", Intent::Show(Door::Break));
+    let source = line.map(|_| ("Show the line", "", Intent::Show(Panel::Code)));
+    let inspect = ("Inspect", "1", Intent::Show(Panel::Faults));
     let items = possible.chain(source).chain([inspect]);
     let item = |(index, (label, key, intent)): (usize, (&'static str, &'static str, Intent))| {
         el("button")

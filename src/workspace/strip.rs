@@ -1,11 +1,11 @@
-//! The strip beneath the stage: the player with its timeline, and the doors.
+//! The strip beneath the stage: the player with its timeline, and the panels.
 
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::clock::SPEEDS;
-use super::door::{Door, Tab};
 use super::keys::Press;
+use super::panel::{Panel, Tab};
 use crate::app::el::{El, button, el};
 use crate::app::icon::Icon;
 
@@ -167,44 +167,44 @@ fn typed(tell: &Callback<String>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// The doors, of which one may be open.
-pub fn doors(open: Option<Door>, code: Option<&'static str>, on_door: &Callback<Door>) -> El {
-    let door = |(door, id, name, about): (Door, &'static str, &'static str, &'static str)| {
-        let is_open = match (open, door) {
-            (Some(Door::Inside(_)), Door::Inside(_)) => true,
-            (open, door) => open == Some(door),
+/// The panels, of which one may be open.
+pub fn panels(open: Option<Panel>, code: Option<&'static str>, on_panel: &Callback<Panel>) -> El {
+    let panel = |(panel, id, name, about): (Panel, &'static str, &'static str, &'static str)| {
+        let is_open = match (open, panel) {
+            (Some(Panel::Inspect(_)), Panel::Inspect(_)) => true,
+            (open, panel) => open == Some(panel),
         };
         el("button")
-            .class("door")
+            .class("panel-tab")
             .id(id)
             .set("type", "button")
             .state("aria-expanded", is_open)
             .set(
                 "aria-controls",
-                if is_open && door == Door::Code {
+                if is_open && panel == Panel::Code {
                     "program drawer"
                 } else {
                     "drawer"
                 },
             )
-            .on_click(on_door.reform(move |_| door))
+            .on_click(on_panel.reform(move |_| panel))
             .child(el("b").text(name))
             .child(el("small").text(about))
     };
     let all = [
-        (Door::Break, "door-break", "Break it", "faults"),
-        (Door::Change, "door-change", "Change it", "parameters"),
+        (Panel::Faults, "panel-faults", "Break it", "faults"),
+        (Panel::Settings, "panel-settings", "Change it", "parameters"),
         (
-            Door::Inside(Tab::Messages),
-            "door-inside",
+            Panel::Inspect(Tab::Messages),
+            "panel-inspect",
             "Look inside",
             "messages, log, charts",
         ),
     ];
-    let typed = (Door::Type, "door-type", "Type it", "a terminal");
-    let code = code.map(|about| (Door::Code, "door-code", "Code it", about));
+    let typed = (Panel::Terminal, "panel-terminal", "Type it", "a terminal");
+    let code = code.map(|about| (Panel::Code, "panel-code", "Code it", about));
     el("nav")
-        .class("doors")
+        .class("panel-tabs")
         .set("aria-label", "Panels")
-        .children(all.into_iter().chain(code).chain([typed]).map(door))
+        .children(all.into_iter().chain(code).chain([typed]).map(panel))
 }

@@ -105,12 +105,12 @@ function player() {
 /** @type {(still: Still, areShown: boolean) => string} */
 function tools({ hasProtocol, hasCodePanel }, areShown) {
   /** @type {(id: string, name: string, about: string) => string} */
-  const door = (id, name, about) => button(`door-${id}`, "door", `<b>${name}</b><small>${about}</small>`);
-  return `<nav class="doors" aria-label="Panels">
-    ${door("break", "Break it", "faults")}
-    ${door("change", "Change it", "parameters")}
-    ${door("inside", "Look inside", "messages, log, charts")}
-    ${when(hasProtocol || hasCodePanel, door("code", "Code it", hasProtocol ? "protocol.py" : "your own algorithm"))}
-    ${door("type", "Type it", "a terminal")}
+  const panel = (id, name, about) => button(`panel-${id}`, "panel-tab", `<b>${name}</b><small>${about}</small>`);
+  return `<nav class="panel-tabs" aria-label="Panels">
+    ${panel("faults", "Break it", "faults")}
+    ${panel("settings", "Change it", "parameters")}
+    ${panel("inspect", "Look inside", "messages, log, charts")}
+    ${when(hasProtocol || hasCodePanel, panel("code", "Code it", hasProtocol ? "protocol.py" : "your own algorithm"))}
+    ${panel("terminal", "Type it", "a terminal")}
   </nav>${button("tools", "btn", areShown ? "Hide tools" : "Explore this run", `aria-expanded="${areShown}"`)}`;
 }

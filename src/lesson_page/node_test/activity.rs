@@ -14,9 +14,9 @@ use yew::Callback;
 
 use super::bridge::Bridge;
 use super::replay::Replay;
-use crate::workspace::door::Door;
 use crate::workspace::intent::Intent;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 
 const FIXED: &str = "A recording holds only what the nodes did, so it cannot show how they would \
     react to a change. Drop the program\u{2019}s .wasm module here to inject faults.";
@@ -48,11 +48,11 @@ impl Activity for TestActivity {
         }
     }
 
-    fn allows_panel(&self, door: Door) -> bool {
-        match door {
+    fn allows_panel(&self, panel: Panel) -> bool {
+        match panel {
             // The terminal would wait for time beyond the end of the test.
-            Door::Type => false,
-            Door::Change => self.has_module(),
+            Panel::Terminal => false,
+            Panel::Settings => self.has_module(),
             _ => true,
         }
     }
@@ -62,8 +62,8 @@ impl Activity for TestActivity {
         match message {
             Message::Press(Press::Share) => self.bridge.share(),
             Message::Press(Press::Forward) if is_over(page.session()) => {}
-            Message::TogglePanel(door) | Message::Press(Press::Door(door))
-                if !self.allows_panel(door) => {}
+            Message::TogglePanel(panel) | Message::Press(Press::Panel(panel))
+                if !self.allows_panel(panel) => {}
             _ if is_for_lessons(&message) => {}
             _ if changes_run(&message) && !self.has_module() => {
                 page.close_popover();

@@ -10,8 +10,8 @@ use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::lesson_page::playground::{EVENTS, event};
 use crate::lesson_page::view::{PageView, Screen};
-use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 
 pub fn draw(page: &PageView) -> Option<Screen> {
     let state = page.state;
@@ -52,7 +52,7 @@ fn top(page: &PageView, has_module: bool) -> Html {
         press("plain", "share-run", "Share", Press::Share),
         press("plain", "words", "In words", Press::Words).state(
             "aria-expanded",
-            page.state.panels().open() == Some(Door::Words),
+            page.state.panels().open() == Some(Panel::Words),
         ),
         press("plain wide-only", "present", "Present", Press::Present),
         press("plain wide-only", "help", "Help", Press::Help),

@@ -20,8 +20,8 @@ use crate::content::load_style;
 use crate::lesson_page::effects::tab_storage;
 use crate::lesson_page::{text, vote};
 use crate::workspace::clock;
-use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::{self, Mode, Press};
+use crate::workspace::panel::{Panel, Tab};
 
 const TITLE: &str = "Speaker view";
 const STOPWATCH_KEY: &str = "faultline.stopwatch";
@@ -326,8 +326,8 @@ fn buttons(cue: &Cue, on_press: &Callback<Press>) -> El {
         ("Metrics (M)", Tab::Figures),
     ];
     let tabs = tabs.map(|(words, tab)| {
-        let door = Door::Inside(tab);
-        button("btn", words, Press::Door(door)).state("aria-pressed", cue.door == Some(door))
+        let panel = Panel::Inspect(tab);
+        button("btn", words, Press::Panel(panel)).state("aria-pressed", cue.panel == Some(panel))
     });
     let run = [
         button("btn", "Play/pause (K)", Press::Play),

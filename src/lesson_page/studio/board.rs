@@ -18,8 +18,8 @@ use crate::app::el::{El, button_of, el};
 use crate::app::icon::outline;
 use crate::lesson_page::Msg;
 use crate::workspace::canvas::picture_size;
-use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 use crate::workspace::watch::SizeWatch;
 
 const PLUS: &str = "M12 6v12M6 12h12";
@@ -121,7 +121,7 @@ impl StudioView<'_> {
     fn buttons(&self) -> Option<El> {
         let state = self.page.state;
         // These work on single machines and messages, which the buttons would cover.
-        if state.selection().is_partitioning() || state.panels().open() == Some(Door::Break) {
+        if state.selection().is_partitioning() || state.panels().open() == Some(Panel::Faults) {
             return None;
         }
         let design = self.studio.design();

@@ -22,8 +22,8 @@ use crate::content::{Unloaded, load_style};
 use crate::lesson_page::goal;
 use crate::lesson_page::top::{home_link, more_menu};
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
-use crate::workspace::door::Door;
 use crate::workspace::keys::Press;
+use crate::workspace::panel::Panel;
 
 pub async fn load(slug: &'static str) -> Result<LoadedActivity, Unloaded> {
     let (goals, shared, own) = join3(
@@ -112,7 +112,7 @@ impl BriefView<'_> {
             editor.press("share", "Share", Press::Share),
             self.studio_button(),
             editor.download_button("").id("download-design"),
-            editor.panel_item("words", "In words", Door::Words),
+            editor.panel_item("words", "In words", Panel::Words),
             editor.press("present", "Presenter mode (F)", Press::Present),
             editor.press("help", "Help", Press::Help),
         ];

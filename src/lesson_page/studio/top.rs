@@ -8,8 +8,8 @@ use yew::Callback;
 use super::screen::StudioView;
 use crate::app::el::{El, button_of, el};
 use crate::lesson_page::top::{close_menu, home_link, more_menu};
-use crate::workspace::door::{Door, Tab};
 use crate::workspace::keys::Press;
+use crate::workspace::panel::{Panel, Tab};
 
 impl StudioView<'_> {
     pub fn top(&self) -> El {
@@ -69,13 +69,13 @@ impl StudioView<'_> {
     }
 
     /// An item of the menu that opens a panel.
-    pub fn panel_item(&self, id: &'static str, words: &'static str, door: Door) -> El {
-        self.press(id, words, Press::Door(door))
+    pub fn panel_item(&self, id: &'static str, words: &'static str, panel: Panel) -> El {
+        self.press(id, words, Press::Panel(panel))
             .on_click(Callback::from(|_| close_menu()))
     }
 
     fn more(&self) -> El {
-        let panel = |id, words, door| self.panel_item(id, words, door);
+        let panel = |id, words, panel| self.panel_item(id, words, panel);
         let narrow = [
             self.press("more-redo", "Redo", Press::Redo),
             self.press("more-compare", "Compare with a copy", Press::Compare),
@@ -89,15 +89,15 @@ impl StudioView<'_> {
             self.opens("", "Edit as text", StudioDialog::Text)
                 .id("edit-text"),
             self.download_button("").id("download-design"),
-            panel("door-break", "More faults", Door::Break),
-            panel("door-change", "Random seed", Door::Change),
-            panel("door-type", "Terminal", Door::Type),
+            panel("panel-faults", "More faults", Panel::Faults),
+            panel("panel-settings", "Random seed", Panel::Settings),
+            panel("panel-terminal", "Terminal", Panel::Terminal),
             panel(
-                "door-inside",
+                "panel-inspect",
                 "Metrics, messages and log",
-                Door::Inside(Tab::Figures),
+                Panel::Inspect(Tab::Figures),
             ),
-            panel("words", "In words", Door::Words),
+            panel("words", "In words", Panel::Words),
             self.press("present", "Presenter mode (F)", Press::Present),
             self.press("help", "Help", Press::Help),
         ];

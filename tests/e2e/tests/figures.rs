@@ -312,10 +312,10 @@ async fn clicks(page: &Page) -> Result<()> {
         "#press-back",
         "#show-result",
         "#show-both",
-        "#door-inside",
+        "#panel-inspect",
         "#tab-log",
         "#tab-charts",
-        "#close-door",
+        "#close-panel",
         "#help",
     ] {
         page.click(control).await?;

@@ -6,8 +6,8 @@ use std::any::Any;
 
 use faultline_curriculum::puzzle::Puzzle;
 
-use crate::door::Door;
 use crate::incident::briefing;
+use crate::panel::Panel;
 use crate::speaker::ActivityCue;
 use crate::state::Placement;
 use crate::vote::Subject;
@@ -30,7 +30,7 @@ pub trait Activity: Any {
     }
 
     /// Whether a guest lets this panel stay open as the page opens.
-    fn allows_panel(&self, _door: Door) -> bool {
+    fn allows_panel(&self, _panel: Panel) -> bool {
         true
     }
 
@@ -198,7 +198,7 @@ impl LessonState {
     /// Gives a guest the stage for good.
     pub(crate) fn hand_over_to(&mut self, mut guest: Box<dyn Activity>) {
         guest.take_over(self);
-        self.panels.close_if(|door| !guest.allows_panel(door));
+        self.panels.close_if(|panel| !guest.allows_panel(panel));
         self.activity = ActivitySlot {
             download: Download::Ready(guest),
             has_stage: true,

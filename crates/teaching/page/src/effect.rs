@@ -4,7 +4,7 @@ use std::fmt;
 
 use faultline_storage::progress::LessonProgress;
 
-use crate::door::Door;
+use crate::panel::Panel;
 
 /// Something for the browser to do, in the order given.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,7 +44,7 @@ pub enum Effect {
     /// Remembers the step that the reader is at, by its id.
     SaveBookmark(&'static str),
     /// Remembers which panel is always open.
-    SavePinnedPanel(Option<Door>),
+    SavePinnedPanel(Option<Panel>),
     /// Remembers whether a lesson's tools are in sight.
     SaveShowsTools(bool),
     /// Remembers which step's vote is on the screen, so that a reload does not go on past its result.
@@ -100,7 +100,7 @@ pub enum Control {
     /// *Compare*.
     Compare,
     /// *Code it*.
-    CodeDoor,
+    CodeTab,
     /// In the studio, the part or connection that was selected last.
     SelectedItem,
     /// Its settings.

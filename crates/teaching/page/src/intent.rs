@@ -7,7 +7,7 @@ use faultline_run::{Action, Run};
 use faultline_view::Selection;
 use faultline_view::display::Rect;
 
-use crate::door::Door;
+use crate::panel::Panel;
 
 /// What the reader wants, whichever part of the workspace it was said to.
 #[derive(Clone, Debug, PartialEq)]
@@ -67,7 +67,7 @@ pub enum Intent {
     /// Closes the editor of a protocol.
     CloseCode,
     /// Something opened beneath the stage.
-    Show(Door),
+    Show(Panel),
     /// To divide the network by hand, or not any more.
     Cut(bool),
     /// The cursor forward to where this holds.

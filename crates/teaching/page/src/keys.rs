@@ -4,7 +4,7 @@ mod keyboard;
 
 use serde::{Deserialize, Serialize};
 
-use crate::door::{Door, Tab};
+use crate::panel::{Panel, Tab};
 pub use keyboard::{Key, Keyboard, Mode, on_latin_keys};
 
 /// What a key or a button does.
@@ -97,7 +97,7 @@ pub enum Press {
     /// The stage in words.
     Words,
     /// Open something beneath the stage, or close it.
-    Door(Door),
+    Panel(Panel),
     /// The next theme.
     Theme,
     /// This help.
@@ -174,14 +174,14 @@ pub const HOT_KEYS: &[HotKey] = &[
     key(Faults, &["c"], &["C"], Press::Copy, "Duplicate the selected message"),
     key(Faults, &["j"], &["J"], Press::Join, "Heal the network partition"),
     key(View, &["u"], &["U"], Press::View, "Show the cluster, the results or both"),
-    key(View, &["1"], &["1"], Press::Door(Door::Break), "Break it"),
-    key(View, &["2"], &["2"], Press::Door(Door::Change), "Change it"),
-    key(View, &["3", "g"], &["3", "G"], Press::Door(Door::Inside(Tab::Messages)), "Look inside: messages"),
-    key(View, &["l"], &["L"], Press::Door(Door::Inside(Tab::Log)), "Look inside: log"),
-    key(View, &["v"], &["V"], Press::Door(Door::Inside(Tab::Charts)), "Look inside: charts"),
-    key(View, &["m"], &["M"], Press::Door(Door::Inside(Tab::Figures)), "Look inside: metrics and invariants"),
-    key(View, &["4", "e"], &["4", "E"], Press::Door(Door::Code), "Code it (in lessons with code)"),
-    key(View, &["5", "/"], &["5", "/"], Press::Door(Door::Type), "Type it"),
+    key(View, &["1"], &["1"], Press::Panel(Panel::Faults), "Break it"),
+    key(View, &["2"], &["2"], Press::Panel(Panel::Settings), "Change it"),
+    key(View, &["3", "g"], &["3", "G"], Press::Panel(Panel::Inspect(Tab::Messages)), "Look inside: messages"),
+    key(View, &["l"], &["L"], Press::Panel(Panel::Inspect(Tab::Log)), "Look inside: log"),
+    key(View, &["v"], &["V"], Press::Panel(Panel::Inspect(Tab::Charts)), "Look inside: charts"),
+    key(View, &["m"], &["M"], Press::Panel(Panel::Inspect(Tab::Figures)), "Look inside: metrics and invariants"),
+    key(View, &["4", "e"], &["4", "E"], Press::Panel(Panel::Code), "Code it (in lessons with code)"),
+    key(View, &["5", "/"], &["5", "/"], Press::Panel(Panel::Terminal), "Type it"),
     key(View, &["w"], &["W"], Press::Words, "In words: describe the stage"),
     key(View, &["s"], &["S"], Press::Share, "Share this run"),
     key(View, &["t"], &["T"], Press::Theme, "Change the theme"),

@@ -11,11 +11,11 @@ use faultline_storage::progress::Progress;
 use crate::Timer;
 use crate::activity::Activity;
 use crate::brief::BriefMessage;
-use crate::door::Door;
 use crate::goal::GoalMessage;
 use crate::incident::Evidence;
 use crate::intent::Intent;
 use crate::keys::Press;
+use crate::panel::Panel;
 use crate::state::{Modal, ViewChoice};
 use crate::studio::StudioMessage;
 use crate::vote::Voting;
@@ -41,7 +41,7 @@ pub enum Message {
     /// The reader's changes are to go to these panes.
     SetTargetPanes(Panes),
     /// A panel's button was pressed.
-    TogglePanel(Door),
+    TogglePanel(Panel),
     /// *Explore this run* or *Hide tools* was pressed.
     ToggleTools,
     /// The open panel is to be always open, or no longer.

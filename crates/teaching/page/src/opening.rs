@@ -9,7 +9,7 @@ use faultline_sharing::Address;
 use serde::Deserialize;
 
 use crate::activity::Activity;
-use crate::door::Door;
+use crate::panel::Panel;
 
 /// What a lesson's compiled file holds beside the [`Lesson`].
 #[derive(Clone, Default, Deserialize)]
@@ -55,9 +55,9 @@ pub struct Opening {
     /// Whether the reader left a lesson's tools in sight.
     pub shows_tools: bool,
     /// The panel that the reader has always open.
-    pub pinned_panel: Option<Door>,
+    pub pinned_panel: Option<Panel>,
     /// The panel that the previous lesson wanted this one to open with.
-    pub requested_panel: Option<Door>,
+    pub requested_panel: Option<Panel>,
     /// What [`Effect::SaveVote`](crate::Effect::SaveVote) kept last.
     pub saved_vote: Option<String>,
     /// Votes have been taken in this tab, or it has a live room.

@@ -14,8 +14,8 @@ use faultline_view::theme::Theme;
 use serde::{Deserialize, Serialize};
 
 use crate::LessonState;
-use crate::door::Door;
 use crate::keys::Press;
+use crate::panel::Panel;
 use crate::recap;
 use crate::state::Slide;
 use crate::vote::VoteCue;
@@ -70,7 +70,7 @@ pub struct Cue {
     /// Whether a closing question or the recap covers the stage.
     pub is_ending: bool,
     /// The open panel.
-    pub door: Option<Door>,
+    pub panel: Option<Panel>,
     /// The first few nodes: the name of each, and whether it is down.
     pub nodes: Vec<(String, bool)>,
     /// Whether the projected window has the whole screen.
@@ -257,7 +257,7 @@ impl LessonState {
             vote: self.voting().map(|one| one.cue(self)).unwrap_or_default(),
             is_blank: self.presenter.is_blank(),
             is_ending: false,
-            door: self.panels.open(),
+            panel: self.panels.open(),
             nodes: nodes
                 .map(|(node, name)| (name.to_string(), is_down(node)))
                 .collect(),

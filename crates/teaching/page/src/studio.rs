@@ -37,7 +37,7 @@ use faultline_view::arrangement::Shown;
 use faultline_view::mechanism::Focus;
 
 use crate::activity::Activity;
-use crate::door::Door;
+use crate::panel::Panel;
 use crate::state::{Placement, ViewChoice};
 use crate::{Effect, LessonState, Message, Timer};
 use baseline::Baseline;
@@ -393,7 +393,7 @@ impl Activity for Studio {
         Placement::Page
     }
 
-    fn allows_panel(&self, _: Door) -> bool {
+    fn allows_panel(&self, _: Panel) -> bool {
         false
     }
 }

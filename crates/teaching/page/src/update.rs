@@ -23,10 +23,10 @@ use faultline_reader::walkthrough::{Onward, Request, Walkthrough};
 use faultline_sharing::Address;
 
 use crate::activity::{ActivitySlot, Entry};
-use crate::door::Door;
 use crate::journey::main_steps_done;
 use crate::keys::Press;
 use crate::opening::Opening;
+use crate::panel::Panel;
 use crate::playback::Playback;
 use crate::state::{Content, Ending, Fingerprints, LeadIn, Modal, Panels, Placement};
 use crate::{Effect, Environment, LessonState, Message, Notice, Timer};
@@ -78,7 +78,7 @@ impl LessonState {
         let has_code_panel = lesson.code.is_some() && !lesson.has_protocol;
         let pinned = opening
             .pinned_panel
-            .filter(|door| !is_presenting && (*door != Door::Code || has_code_panel));
+            .filter(|panel| !is_presenting && (*panel != Panel::Code || has_code_panel));
         let mut panels = Panels::new(opening.requested_panel, pinned, opening.shows_tools);
         let has_sweep = Address::sweep_in(&fragment).is_some();
         panels.set_modal(has_sweep.then_some(Modal::WhatIf));
@@ -231,7 +231,7 @@ impl LessonState {
             }
             Message::SetSeed(seed) => _ = self.try_change(|session| session.set_seed(seed)),
             Message::SetTargetPanes(panes) => self.selection.set_target(panes),
-            Message::TogglePanel(door) => self.toggle_panel(door),
+            Message::TogglePanel(panel) => self.toggle_panel(panel),
             Message::ToggleTools => self.toggle_tools(),
             Message::PinPanel(is_pinning) => self.pin_panel(is_pinning),
             Message::ShowModal(modal) => self.show_modal(modal),

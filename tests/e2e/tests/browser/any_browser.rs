@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, eventually, visit_in_any_browser};
 
 use super::support::course;
-use super::support::lesson::{self, content, door, go_on, time};
+use super::support::lesson::{self, content, go_on, open_panel, time};
 
 /// Chooses the last of everything that is a free choice.
 const CHOOSE: &str = "
@@ -84,7 +84,7 @@ async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
                 {
                     return Ok(());
                 }
-                door(page, "#door-break").await?;
+                open_panel(page, "#panel-faults").await?;
                 page.run(CHOOSE).await?;
                 // The page is made anew, and what was chosen stays.
                 page.run("document.getElementById('press-back').click();")

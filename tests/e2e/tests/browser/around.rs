@@ -7,7 +7,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, visit};
 
 use super::support::clock;
-use super::support::lesson::{self, SHARDING, door};
+use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::site::Copy;
 
 /// They share a copy of the site, which takes seconds to make.
@@ -63,7 +63,7 @@ async fn a_new_release_begins_again_with_the_run(page: &Page, site: &Copy) -> Re
     page.run("window.old = true;").await?;
     site.remove_asset("code/editor.js")?;
     set_version(site.folder(), "new")?;
-    door(page, "#door-code").await?;
+    open_panel(page, "#panel-code").await?;
     page.until("!window.old").await?;
     lesson::shown(page).await?;
     let after = lesson::time(page).await?;
@@ -71,7 +71,7 @@ async fn a_new_release_begins_again_with_the_run(page: &Page, site: &Copy) -> Re
     // The file is gone for good here: that is said, and the page does not begin again for ever.
     page.run(WATCH_VERSION_CHECK).await?;
     page.run("window.old = true;").await?;
-    door(page, "#door-code").await?;
+    open_panel(page, "#panel-code").await?;
     page.wait_for("#code-text").await?;
     page.until("window.hasCheckedVersion").await?;
     clock::after_timers(page, 1_500).await?;

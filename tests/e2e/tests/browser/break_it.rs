@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, focus, press, tab_to};
-use super::support::lesson::{self, SHARDING, comes_to, door};
+use super::support::lesson::{self, SHARDING, comes_to, open_panel};
 use super::support::stage::{self, MECHANISM as MAP};
 
 #[tokio::test]
@@ -51,7 +51,7 @@ async fn crash_by_keyboard_alone(page: &Page) -> Result<()> {
 }
 
 async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     page.click("#more-faults summary").await?;
     let before = lesson::done(page).await?;
     for (usage, word) in [("remove <node>", "remove"), ("crash <node>", "crash")] {
@@ -80,7 +80,7 @@ async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
 
 async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
     lesson::follow(page, "#/09-bully").await?;
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     page.wait_for(&format!("{MAP} .target")).await?;
     // A message is named by its sender and a number.
     let message = format!("{MAP} .target[data-target*='.']");
@@ -120,7 +120,7 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
 
 async fn draw_a_partition(page: &Page) -> Result<()> {
     lesson::follow(page, "#/16-election").await?;
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     page.click("#more-faults summary").await?;
     page.click(".network .btn").await?;
     page.wait_for_text("#drawer", "Draw a line").await?;

@@ -63,7 +63,7 @@ async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<
     page.wait_for("#tools[aria-expanded=true]:focus").await?;
     // Each lesson reads the choice from the storage.
     lesson::follow(page, "#/10-breaker").await?;
-    page.click("#door-change").await?;
+    page.click("#panel-settings").await?;
     page.wait_for("#drawer").await?;
     page.click("#tools").await?;
     page.wait_for("[data-tools-hidden]:not(:has(#drawer))")

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::support::cli::faultline;
 use super::support::keyboard::{Key, press, tab_to};
-use super::support::lesson::{self, SHARDING, door};
+use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::{pixels, saved};
 
 #[tokio::test]
@@ -20,7 +20,7 @@ async fn a_run_is_charted_as_the_command_line_measures_it() -> Result<()> {
         saved::catch(page).await?;
         lesson::open(page, SHARDING).await?;
         lesson::seek_to_end(page).await?;
-        door(page, "#tab-charts").await?;
+        open_panel(page, "#tab-charts").await?;
         page.wait_for("#chart-metric").await?;
         measured(page).await?;
         (the_table_is_the_file_is_the_command_line(page).await).context("the table")?;
@@ -225,7 +225,7 @@ pub(super) async fn many(
 
     let seed = page.text("#many-table tbody td:last-child a").await?;
     page.click("#many-table tbody td:last-child a").await?;
-    door(page, "#door-change").await?;
+    open_panel(page, "#panel-settings").await?;
     page.wait_for("#seed").await?;
     let opened = page
         .run("return document.getElementById('seed').value;")

@@ -9,7 +9,7 @@ use super::charts;
 use super::link::replay;
 use super::support::clock;
 use super::support::keyboard::{Key, is_on, press, tab_to};
-use super::support::lesson::{self, door, metric};
+use super::support::lesson::{self, metric, open_panel};
 use super::support::run::shared;
 use super::support::saved;
 
@@ -398,7 +398,7 @@ async fn many_runs_come_to_what_the_command_line_comes_to(page: &Page) -> Result
     page.wait_for("td[data-metric='latency_ms_p95']").await?;
     // The file of a run says how far it has come.
     lesson::seek_to_end(page).await?;
-    door(page, "#tab-charts").await?;
+    open_panel(page, "#tab-charts").await?;
     page.wait_for("#chart-metric").await?;
     page.run(HOLD_ORDERS).await?;
     charts::many(page, "latency_ms_p95", async |page| {

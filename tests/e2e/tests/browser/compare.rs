@@ -6,7 +6,7 @@ use faultline_e2e::{Page, Visit, visit};
 use super::link::replay;
 use super::support::keyboard::{Key, press};
 use super::support::layout::assert_sound;
-use super::support::lesson::{self, Moment, SHARDING, door, moment, seek};
+use super::support::lesson::{self, Moment, SHARDING, moment, open_panel, seek};
 use super::support::run::shared;
 
 /// How much more of a metric the changed run has, as the table says it.
@@ -51,11 +51,11 @@ async fn fork_and_change(page: &Page) -> Result<Moment> {
     assert_equal(page, "at the fork").await?;
 
     // What is done goes to the changed one alone, and both go on in time together.
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     page.click("#more-faults summary").await?;
     page.click("[data-command='add [node]'] button").await?;
     page.wait_for(".mark[aria-label^='Changed: add']").await?;
-    door(page, "#tab-figures").await?;
+    open_panel(page, "#tab-figures").await?;
     page.click("#show-result").await?;
     seek(page, 9_000).await?;
     lesson::expect(page, "a", &[("node.D.keys", "251")]).await?;
@@ -87,7 +87,7 @@ async fn the_link_holds_both_runs(page: &Page, link: &str, made: &Moment) -> Res
     let (_, part) = link.split_once('#').context("no fragment")?;
     lesson::afresh(page, &format!("#{part}")).await?;
     page.wait_for(".mark[aria-label^='Changed: add']").await?;
-    door(page, "#tab-figures").await?;
+    open_panel(page, "#tab-figures").await?;
     page.wait_for("[data-fingerprint='run']").await?;
     let opened = (lesson::time(page).await?, lesson::fingerprint(page).await?);
     ensure!(

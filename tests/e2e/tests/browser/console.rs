@@ -58,7 +58,7 @@ async fn a_room_sees_the_chat_tested(page: &Page) -> Result<()> {
 }
 
 async fn a_line_is_corrected_completed_and_undone(page: &Page) -> Result<()> {
-    lesson::door(page, "#door-type").await?;
+    lesson::open_panel(page, "#panel-terminal").await?;
     page.wait_for(FIELD).await?;
     types(page, "crsh 3", "did you mean \"crash\"?").await?;
 

@@ -4,7 +4,7 @@ use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::press;
-use super::support::lesson::{self, SHARDING, STAGE, door};
+use super::support::lesson::{self, SHARDING, STAGE, open_panel};
 use super::support::{clock, pixels, route};
 
 async fn theme(page: &Page) -> Result<String> {
@@ -81,7 +81,7 @@ async fn shows_what_is_chosen(page: &Page) -> Result<()> {
         probe.remove();
         return backgroundColor;";
     page.prefer(&[("forced-colors", "active")]).await?;
-    door(page, "#tab-log").await?;
+    open_panel(page, "#tab-log").await?;
     let border = |selector: &str| {
         format!(
             "const {{ borderTopWidth, borderTopStyle }} = getComputedStyle(document.querySelector('{selector}'));

@@ -5,7 +5,7 @@ use faultline_course::{Address, Panes, Run};
 use faultline_e2e::{Page, Visit, visit};
 
 use super::support::keyboard::{Key, press};
-use super::support::lesson::{self, door};
+use super::support::lesson::{self, open_panel};
 use super::support::{clock, goal, stage};
 
 /// A run of the quorum lesson in which a search soon finds a stale read.
@@ -39,7 +39,7 @@ async fn a_puzzle_is_solved_by_hand_and_by_the_search() -> Result<()> {
 }
 
 async fn solve_by_hand(page: &Page) -> Result<()> {
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     page.click("[data-puzzle] button").await?;
     goal::ready(page).await?;
     for (at_ms, key) in [(7_000, Key::Delete.into()), (7_500, 'o')] {
@@ -51,7 +51,7 @@ async fn solve_by_hand(page: &Page) -> Result<()> {
     ensure!(goal::finish(page).await?.starts_with("Solved in 2 moves."));
     page.assert_accessible().await?;
     page.click("#go").await?;
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     let best = page.wait_for("[data-puzzle] a").await?.attr("href").await?;
 
     lesson::afresh(page, &best.context("the best has no link")?).await?;
@@ -61,14 +61,14 @@ async fn solve_by_hand(page: &Page) -> Result<()> {
 
 async fn search_while_the_panel_is_closed(page: &Page) -> Result<()> {
     lesson::follow(page, &weak_quorums()?).await?;
-    door(page, "#door-break").await?;
+    open_panel(page, "#panel-faults").await?;
     // The published site loads the panel's contents on demand.
     page.wait_for("#explore").await?;
     // The panel opens again when the search ends, so the page itself must see it closed.
     page.run(
         "new MutationObserver(() => { window.wasClosed ||= !document.getElementById('drawer'); })
             .observe(document.body, { subtree: true, childList: true });
-        for (const id of ['explore', 'close-door']) document.getElementById(id).click();",
+        for (const id of ['explore', 'close-panel']) document.getElementById(id).click();",
     )
     .await?;
     page.until("window.wasClosed").await?;

@@ -73,15 +73,15 @@ async fn every_lesson_begins_with_a_large_picture() -> Result<()> {
     .await
 }
 
-/// Every door at every size, 200 % zoom on a laptop among them: the stage stays legible.
+/// Every panel at every size, 200 % zoom on a laptop among them: the stage stays legible.
 #[tokio::test]
-async fn every_door_opens_on_every_screen() -> Result<()> {
+async fn every_panel_opens_on_every_screen() -> Result<()> {
     let still = Visit {
         still: true,
         dark: true,
         ..Visit::default()
     };
-    visit("doors", still, async |page| {
+    visit("panels", still, async |page| {
         let mut faults = Vec::new();
         page.open("").await?;
         page.wait_for("#begin").await?;
@@ -99,7 +99,7 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
         route::to_lesson(page, SHARDING).await?;
         for (width, height, touch) in sizes {
             screen(page, width, height, touch).await?;
-            for (key, door) in [
+            for (key, panel) in [
                 ('1', "break"),
                 ('2', "change"),
                 ('3', "messages"),
@@ -111,7 +111,7 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 page.run("document.activeElement.blur()").await?;
                 press(page, [key]).await?;
                 page.wait_for("#drawer:not(:has([aria-busy]))").await?;
-                let name = format!("{door}-{width}");
+                let name = format!("{panel}-{width}");
                 faults.extend(look(page, "#main", touch, &name).await);
                 let height = page
                     .run("return document.querySelector('#stages').clientHeight;")
@@ -119,7 +119,7 @@ async fn every_door_opens_on_every_screen() -> Result<()> {
                 if height.as_u64() < Some(280) {
                     faults.push(format!("{name}: the stage is {height} px high"));
                 }
-                if door == "log" {
+                if panel == "log" {
                     let count = "return document.querySelectorAll('.log-row').length;";
                     let rows = page.run(count).await?.as_u64().context("a number")?;
                     if !LOG_ROWS.contains(&rows) {

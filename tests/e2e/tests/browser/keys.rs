@@ -42,8 +42,8 @@ async fn every_control_is_reached(page: &Page) -> Result<()> {
         "#speed",
         ".mark-group",
         "#scrub",
-        "#door-break",
-        "#door-code",
+        "#panel-faults",
+        "#panel-code",
         "#tools",
     ] {
         tab_to(page, control).await?;

@@ -10,7 +10,7 @@ use faultline_e2e::fantoccini::actions::{
 use faultline_e2e::{Page, Visit, eventually, visit};
 
 use super::support::keyboard::{Key, press};
-use super::support::lesson::{self, SHARDING, door};
+use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::pixels;
 
 /// A screen with room for both. What scrolls smoothly is not where it is clicked.
@@ -72,7 +72,7 @@ const FIND_HEAD: &str = "
 async fn open(page: &Page) -> Result<()> {
     lesson::open(page, SHARDING).await?;
     lesson::seek(page, 900).await?;
-    door(page, "#tab-messages").await?;
+    open_panel(page, "#tab-messages").await?;
     page.wait_for("#space-time").await?;
     for _ in 0..4 {
         page.click("#st-closer").await?;
@@ -230,7 +230,7 @@ async fn current(page: &Page, class: &str) -> Result<(String, String)> {
 }
 
 async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<()> {
-    door(page, "#tab-log").await?;
+    open_panel(page, "#tab-log").await?;
     page.wait_for("#log-body").await?;
     page.assert_accessible().await?;
 
@@ -259,7 +259,7 @@ async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<
     press(page, [Key::End.into(), Key::Up.into()]).await?;
     let (_, message) = current(page, "log-message").await?;
     let (id, _) = message.split_once(' ').context("no message's name")?;
-    door(page, "#tab-messages").await?;
+    open_panel(page, "#tab-messages").await?;
     page.wait_for_text(".st-name", id).await?;
 
     // And the other way.
@@ -269,7 +269,7 @@ async fn the_log_is_searched_and_linked_with_the_diagram(page: &Page) -> Result<
     press(page, [Key::Left.into()]).await?;
     lesson::until_changed(page, ".st-name", &selected).await?;
     let name = page.text(".st-name").await?;
-    door(page, "#tab-log").await?;
+    open_panel(page, "#tab-log").await?;
     let (_, message) = current(page, "log-message").await?;
     let (id, _) = message.split_once(' ').context("no message's name")?;
     ensure!(
@@ -310,7 +310,7 @@ const LAST_ROW: &str = "
     const size = row && parseFloat(getComputedStyle(row).fontSize);";
 
 async fn the_log_is_legible_on_a_phone_and_in_a_room(page: &Page) -> Result<()> {
-    door(page, "#tab-log").await?;
+    open_panel(page, "#tab-log").await?;
     page.wait_for("#log-body").await?;
     let until = async |condition: &str| {
         let script = format!("(() => {{ {LAST_ROW} return isAtEnd && {condition}; }})()");
@@ -431,7 +431,7 @@ async fn only_a_store_is_told_whether_its_answers_fit_together(page: &Page) -> R
 
     // Who waits for two has no stale read; who waits for one has.
     lesson::follow(page, "#/06-quorums").await?;
-    door(page, "#tab-messages").await?;
+    open_panel(page, "#tab-messages").await?;
     page.wait_for_text("#st-answers", "Linearizable up to 4.1 s:")
         .await?;
     page.click(".st-panes button").await?;

@@ -87,7 +87,7 @@ fn test_natively() -> Result<Vec<u8>> {
 
 async fn last_fingerprint(page: &Page) -> Result<String> {
     lesson::seek_to_end(page).await?;
-    lesson::door(page, "#tab-figures").await?;
+    lesson::open_panel(page, "#tab-figures").await?;
     lesson::fingerprint(page).await
 }
 
@@ -225,7 +225,7 @@ async fn a_fault_by_hand_runs_the_module_again_and_can_be_undone(page: &Page) ->
     page.wait_for_text("#test-log", "stored").await?;
     page.assert_accessible().await?;
 
-    lesson::door(page, "#door-break").await?;
+    lesson::open_panel(page, "#panel-faults").await?;
     page.click("#more-faults summary").await?;
     page.click("[data-command^='isolate'] button").await?;
     page.wait_for_text(VERDICT, "Never repaired: n0").await?;

@@ -69,7 +69,7 @@ async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours(page: &Page)
 
     press(page, ['1']).await?;
     page.wait_for("#drawer:not(:has([aria-busy]))").await?;
-    assert_sound(page, "#main", false, "with a door open").await?;
+    assert_sound(page, "#main", false, "with a panel open").await?;
     press(page, ['1']).await?;
 
     // Full screen is left by Escape too, but by the browser itself.

@@ -110,7 +110,7 @@ async fn panels_fit(page: &Page, choices: &str) -> Result<()> {
         // The next panel begins on the screen on which this one ended, which saves a repaint.
         screens.reverse();
     }
-    page.click("#close-door").await
+    page.click("#close-panel").await
 }
 
 async fn a_panel_opens_while_a_total_is_being_typed(page: &Page) -> Result<()> {

@@ -6,7 +6,7 @@ use faultline_e2e::{Visit, visit};
 
 use super::code::{paste, until_written};
 use super::support::course::COURSE;
-use super::support::lesson::{self, door};
+use super::support::lesson::{self, open_panel};
 
 const PAXOS: &str = "47-paxos";
 /// The lines of `on_accept` that the lesson asks the learner to delete.
@@ -28,22 +28,22 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         let source = COURSE.lesson(PAXOS).context("the lesson")?.protocol();
         ensure!(source.contains(PROMISE_CHECK), "there is no promise check");
         lesson::open(page, &format!("#/{PAXOS}")).await?;
-        page.click("#door-code").await?;
+        page.click("#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         until_written(page, "class Acceptor").await?;
         paste(page, &source.replace(PROMISE_CHECK, "")).await?;
         page.click("#code-run").await?;
-        page.wait_for_text("#door-code", "edited").await?;
+        page.wait_for_text("#panel-code", "edited").await?;
         page.wait_for("#stages:not(:has(#waiting))").await?;
         page.assert_accessible().await?;
 
-        door(page, "#door-break").await?;
+        open_panel(page, "#panel-faults").await?;
         page.run(STOP_CLOCK).await?;
         page.click("#explore").await?;
         page.wait_for_text("#explored", "see the timeline").await?;
         page.run("delete performance.now;").await?;
         page.wait_for(".holds .violated").await?;
-        door(page, "#tab-figures").await?;
+        open_panel(page, "#tab-figures").await?;
         lesson::expect(page, "run", &[("values_chosen", "2")]).await?;
 
         let kept =

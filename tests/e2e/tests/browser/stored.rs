@@ -14,7 +14,7 @@ use super::code::{until_said, until_written};
 use super::support::course::checkout;
 use super::support::keyboard::{Key, press};
 use super::support::layout::assert_sound;
-use super::support::lesson::{self, door};
+use super::support::lesson::{self, open_panel};
 use super::support::{route, saved};
 
 /// What the page says of a run that was saved without a fingerprint.
@@ -128,11 +128,11 @@ async fn stored_work_is_there_and_its_results_are_flagged_until_they_run_again()
         history_has(page, "# ran long ago").await?;
 
         lesson::follow(page, "#/09-bully").await?;
-        door(page, "#door-break").await?;
+        open_panel(page, "#panel-faults").await?;
         page.wait_for_text(".puzzles", "Your best: 1 fault, in an earlier version")
             .await?;
         lesson::leave(page, page.click(".puzzles a")).await?;
-        door(page, "#door-break").await?;
+        open_panel(page, "#panel-faults").await?;
         page.wait_for_text(".puzzles", "Violated at").await?;
         let said = page.wait_for_text(".puzzles", "Your best: 1 fault").await?;
         ensure!(!said.contains("earlier version"), "{said}");
@@ -184,7 +184,7 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         history_has(page, "# second design").await?;
 
         lesson::follow(page, "#/47-paxos").await?;
-        page.click("#door-code").await?;
+        page.click("#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         history_has(page, "# my copy of Paxos").await?;
 

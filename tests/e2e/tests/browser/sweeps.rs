@@ -106,7 +106,7 @@ async fn a_click_on_a_point_opens_its_run(page: &Page) -> Result<()> {
     stage::drag(page, &[(left + width - 12.0, top + 32.0)]).await?;
     page.wait_for_text(".way-back", "in this run: 100").await?;
     lesson::shown(page).await?;
-    lesson::door(page, "#tab-figures").await?;
+    lesson::open_panel(page, "#tab-figures").await?;
     lesson::expect(page, "run", &[("keys_total", "100")]).await?;
     page.client.back().await?;
     page.wait_for_text(".sweep[data-complete] .sweep-at", "100")

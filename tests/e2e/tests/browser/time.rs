@@ -167,7 +167,7 @@ async fn changed(page: &Page, old: &[String]) -> Result<Vec<String>> {
 
 /// Another parameter is another run; taken back, it is the one before.
 async fn a_parameter_is_changed_and_taken_back(page: &Page) -> Result<()> {
-    lesson::door(page, "#door-change").await?;
+    lesson::open_panel(page, "#panel-settings").await?;
     let before = pixels::hashes(page, STAGE).await?;
     lesson::set(page, "virtual_nodes", "1").await?;
     let other = changed(page, &before).await?;

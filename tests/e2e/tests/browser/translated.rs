@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
 
-use super::support::lesson::{self, SHARDING, content, door, expect, go_on, metric, step};
+use super::support::lesson::{self, SHARDING, content, expect, go_on, metric, open_panel, step};
 
 /// As Chrome does it, with the words left as they are.
 const TRANSLATE: &str = "
@@ -52,8 +52,13 @@ async fn a_translated_lesson_goes_on() -> Result<()> {
         lesson::seek(page, 1_050).await?;
         let after = metric(page, "restarted", "keys_misplaced").await?;
         ensure!(before != after, "the figures are frozen at {before}");
-        for one in ["#door-break", "#door-change", "#tab-log", "#tab-charts"] {
-            door(page, one).await?;
+        for one in [
+            "#panel-faults",
+            "#panel-settings",
+            "#tab-log",
+            "#tab-charts",
+        ] {
+            open_panel(page, one).await?;
             translate(page).await?;
         }
         Ok(())

@@ -11,7 +11,7 @@ use super::code::{paste, run_by_keys, until_said, until_written, write, written}
 use super::support::clock;
 use super::support::keyboard::{Key, is_on, press};
 use super::support::layout::assert_sound;
-use super::support::lesson::{self, SHARDING, door};
+use super::support::lesson::{self, SHARDING, open_panel};
 use super::support::saved;
 
 const EDITOR: &str = "document.getElementById('code-editor').shadowRoot";
@@ -298,11 +298,11 @@ def get_node(key):
 
 async fn a_ring_written_with_a_class_moves_246_of_1000_keys(page: &Page) -> Result<()> {
     lesson::follow(page, SHARDING).await?;
-    door(page, "#door-code").await?;
+    open_panel(page, "#panel-code").await?;
     paste(page, RING).await?;
     run_by_keys(page).await?;
     until_said(page, "Ran in").await?;
-    door(page, "#tab-figures").await?;
+    open_panel(page, "#tab-figures").await?;
     page.wait_for("td[data-metric='keys_moved']").await?;
     // By itself, this pane moves 746.
     lesson::expect(page, "modulo", &[("keys_moved", "246")]).await

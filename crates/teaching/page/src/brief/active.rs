@@ -250,7 +250,7 @@ impl ActiveBrief {
     }
 
     pub(super) fn sync(&mut self, page: &mut LessonState) {
-        page.panels.close_if(|door| !door.is_text());
+        page.panels.close_if(|panel| !panel.is_text());
         self.follow_failure_if_due(page);
         self.studio.sync(page);
         if without_cursor(page.session()) != self.current.run {

@@ -8,10 +8,10 @@ use faultline_storage::results::GoalResult;
 use super::active::Version;
 use super::{ActiveBrief, Panel};
 use crate::activity::Activity as _;
-use crate::door::{Door, Tab};
 use crate::goal::{Author, GoalMessage, announce_copy, leave};
 use crate::intent::Intent;
 use crate::keys::Press;
+use crate::panel::{self, Tab};
 use crate::{Control, Effect, LessonState, Message, Timer};
 
 /// A fault needs this much of the timeline to show its effects.
@@ -134,7 +134,8 @@ impl ActiveBrief {
             Press::Close if !is_menu_open && self.panel.is_some() => self.panel = None,
             Press::Backward if self.goal().is_challenge() => leave(page, self.goal(), None),
             Press::Backward | Press::Again => return Some(press.into()),
-            Press::Door(door) if !door.is_text() && door != Door::Inside(Tab::Charts) => {}
+            Press::Panel(panel)
+                if !panel.is_text() && panel != panel::Panel::Inspect(Tab::Charts) => {}
             Press::Compare | Press::Extend => {}
             _ => return self.studio.handle(page, press.into()),
         }

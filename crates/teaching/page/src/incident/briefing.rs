@@ -4,9 +4,9 @@
 use faultline_view::arrangement::Shown;
 use faultline_view::mechanism::CONTROLS;
 
-use crate::door::Door;
 use crate::intent::Intent;
 use crate::keys::Press;
+use crate::panel::Panel;
 use crate::state::ViewChoice;
 use crate::{LessonState, Message};
 
@@ -14,7 +14,7 @@ use crate::{LessonState, Message};
 pub fn is_withheld(message: &Message, is_in_act: bool) -> bool {
     use Press::{Break, Compare, Copy, Extend, Hold, Join, Next, Previous, Restart, Toggle, Words};
     match message {
-        Message::TogglePanel(door) | Message::Press(Press::Door(door)) => *door != Door::Why,
+        Message::TogglePanel(panel) | Message::Press(Press::Panel(panel)) => *panel != Panel::Why,
         Message::Press(Words | Toggle(_) | Compare | Extend | Next | Previous)
         | Message::Intent(Intent::Offer(..)) => true,
         Message::Intent(Intent::Inject(_))
@@ -28,7 +28,7 @@ pub fn show_cluster(page: &mut LessonState) {
     page.stage_view.choose(ViewChoice::Show(Shown::Mechanism));
     // Under load, some message is always in flight, so slow motion would never end.
     page.playback.set_slow_motion(false);
-    page.panels.close_if(|door| door != Door::Why);
+    page.panels.close_if(|panel| panel != Panel::Why);
 }
 
 /// Hides the stage's controls, and any other parts that would give the cause away.

@@ -1,7 +1,7 @@
 //! Which panel is open beneath the stage, and which dialog over the page.
 
 use crate::Effect;
-use crate::door::Door;
+use crate::panel::Panel;
 
 /// A dialog over the page.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -23,9 +23,9 @@ pub enum Modal {
 /// See the module.
 #[derive(Debug, Default)]
 pub struct Panels {
-    open: Option<Door>,
+    open: Option<Panel>,
     /// What the device remembers as always open.
-    pinned: Option<Door>,
+    pinned: Option<Panel>,
     /// Whichever panel the reader opens becomes the pinned one.
     is_pinning: bool,
     /// The reader has pressed *Explore this run*.
@@ -35,7 +35,7 @@ pub struct Panels {
 }
 
 impl Panels {
-    pub(crate) fn new(requested: Option<Door>, pinned: Option<Door>, wants_tools: bool) -> Self {
+    pub(crate) fn new(requested: Option<Panel>, pinned: Option<Panel>, wants_tools: bool) -> Self {
         Self {
             open: requested.or(pinned),
             pinned,
@@ -46,7 +46,7 @@ impl Panels {
     }
 
     /// The open panel.
-    pub fn open(&self) -> Option<Door> {
+    pub fn open(&self) -> Option<Panel> {
         self.open
     }
 
@@ -67,7 +67,7 @@ impl Panels {
 
     /// Whether a panel other than a text is open.
     pub(crate) fn has_tools_open(&self) -> bool {
-        self.open.is_some_and(|door| !door.is_text())
+        self.open.is_some_and(|panel| !panel.is_text())
     }
 
     pub(crate) fn wants_tools(&self) -> bool {
@@ -79,19 +79,19 @@ impl Panels {
     }
 
     pub(crate) fn leaves_sweep_in_view(&self) -> bool {
-        self.is_pinning || self.open.is_none_or(|door| door == Door::Why)
+        self.is_pinning || self.open.is_none_or(|panel| panel == Panel::Why)
     }
 
-    pub(crate) fn show(&mut self, door: Door) {
-        self.open = Some(door);
+    pub(crate) fn show(&mut self, panel: Panel) {
+        self.open = Some(panel);
     }
 
     pub(crate) fn close(&mut self) {
         self.open = None;
     }
 
-    pub(crate) fn close_if(&mut self, is_unwanted: impl FnOnce(Door) -> bool) {
-        self.open.take_if(|door| is_unwanted(*door));
+    pub(crate) fn close_if(&mut self, is_unwanted: impl FnOnce(Panel) -> bool) {
+        self.open.take_if(|panel| is_unwanted(*panel));
     }
 
     pub(crate) fn return_to_pinned(&mut self) {
@@ -101,7 +101,9 @@ impl Panels {
     /// Pins the open panel, or unpins; returns what saves that.
     pub(crate) fn set_pinning(&mut self, is_pinning: bool) -> Effect {
         self.is_pinning = is_pinning;
-        self.pinned = self.open.filter(|door| is_pinning && door.can_be_pinned());
+        self.pinned = self
+            .open
+            .filter(|panel| is_pinning && panel.can_be_pinned());
         Effect::SavePinnedPanel(self.pinned)
     }
 
@@ -109,7 +111,7 @@ impl Panels {
         self.is_exploring = is_exploring;
         if !is_exploring {
             // The panel comes back with what the search has found.
-            self.show(Door::Break);
+            self.show(Panel::Faults);
         }
     }
 

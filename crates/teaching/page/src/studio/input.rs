@@ -7,9 +7,9 @@ use faultline_view::display::Size;
 
 use super::follow::{FollowIntent, Following};
 use super::{Edit, Studio, StudioDialog, StudioMessage, machine_faults, write_address};
-use crate::door::{Door, Tab};
 use crate::intent::Intent;
 use crate::keys::Press;
+use crate::panel::{Panel, Tab};
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Message, Timer};
 
@@ -51,10 +51,10 @@ impl Studio {
             (Press::Close, _) if self.following.is_some() => self.follow(page, FollowIntent::Close),
             (Press::Close, Some(_)) => self.update(page, StudioMessage::Select(None)),
             (Press::Close, _) if self.shows_charts => self.shows_charts = false,
-            (Press::Door(Door::Inside(Tab::Charts)) | Press::View, _) => {
+            (Press::Panel(Panel::Inspect(Tab::Charts)) | Press::View, _) => {
                 self.update(page, StudioMessage::ToggleCharts);
             }
-            (Press::Door(Door::Code), _) => self.show_dialog(page, Some(StudioDialog::Text)),
+            (Press::Panel(Panel::Code), _) => self.show_dialog(page, Some(StudioDialog::Text)),
             (Press::Break | Press::Restart, Some(Item::Part(part))) if !is_covered => {
                 let faults =
                     machine_faults(&self.design.parts[part], page.session().lab(self.pane));

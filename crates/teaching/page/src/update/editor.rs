@@ -1,6 +1,6 @@
 //! Where the editor stands: beside the stage, in the coding workspace, or behind *Code it*.
 
-use crate::door::Door;
+use crate::panel::Panel;
 use crate::{Control, Effect, LessonState, Region};
 
 const PROGRAM_FAILED: &str = "The program could not finish its run.";
@@ -35,11 +35,11 @@ impl LessonState {
     }
 
     /// What the *Code it* button says beneath its name; none where there is no such button.
-    pub fn code_door_caption(&self) -> Option<&'static str> {
+    pub fn code_tab_caption(&self) -> Option<&'static str> {
         let (lesson, session) = (self.lesson(), self.session());
         if !lesson.has_protocol {
-            let has_door = lesson.code.is_some() && !lesson.shows_program();
-            return has_door.then_some("your own algorithm");
+            let has_panel = lesson.code.is_some() && !lesson.shows_program();
+            return has_panel.then_some("your own algorithm");
         }
         if lesson.is_coding_step(session.step_index()) {
             return None;
@@ -74,7 +74,7 @@ impl LessonState {
     pub(super) fn show_program_error(&mut self) {
         let has_run = self.editor.has_run_at(self.session().step_index());
         let is_in_use = self.is_coding()
-            || self.panels.open() == Some(Door::Code)
+            || self.panels.open() == Some(Panel::Code)
             || self.lesson().shows_program() && has_run;
         match is_in_use {
             true => self.emit(Effect::Reveal(Region::Editor)),
@@ -97,9 +97,9 @@ impl LessonState {
         } else if lesson.shows_program() {
             self.editor.expand_at(step);
             // In the workspace, the step's longer text covers the stage, and its description the tabs.
-            self.panels.close_if(Door::is_text);
+            self.panels.close_if(Panel::is_text);
         } else {
-            self.panels.show(Door::Code);
+            self.panels.show(Panel::Code);
         }
         self.emit(Effect::Reveal(Region::Editor));
     }
@@ -121,7 +121,7 @@ impl LessonState {
 
     pub(super) fn close_protocol(&mut self) {
         self.editor.close_protocol();
-        self.emit(Effect::Focus(Control::CodeDoor));
+        self.emit(Effect::Focus(Control::CodeTab));
         self.emit(Effect::Reveal(Region::Heading));
     }
 }

@@ -4,8 +4,8 @@
 use faultline_curriculum::suite::Feedback;
 use faultline_run::Run;
 
-use crate::door::Door;
 use crate::intent::Tested;
+use crate::panel::Panel;
 use crate::{Control, Effect, LessonState, Region};
 
 impl LessonState {
@@ -25,7 +25,7 @@ impl LessonState {
         self.playback.pause();
         self.editor.note_run_at(self.session().step_index());
         if self.is_exercise() {
-            self.panels.close_if(Door::is_text);
+            self.panels.close_if(Panel::is_text);
             self.take_step(|session| session.run_step(code));
             // With nothing to play, the step's picture stays while the program is recorded.
             if self.playback.playing_until() <= Some(self.session().opens_at()) {
@@ -54,7 +54,7 @@ impl LessonState {
     pub(super) fn leave_exercise(&mut self) {
         self.playback.pause();
         self.clear_stage();
-        self.panels.close_if(Door::is_text);
+        self.panels.close_if(Panel::is_text);
         let outcome = self
             .playback
             .change(|session| self.walkthrough.leave_exercise(session));
@@ -81,7 +81,7 @@ impl LessonState {
     pub(super) fn show_failed_test(&mut self, run: &Run, heading: String, found: &str) {
         self.playback.pause();
         self.clear_stage();
-        self.panels.close_if(Door::is_text);
+        self.panels.close_if(Panel::is_text);
         self.walkthrough.stop();
         if self.try_change(|session| session.go_to(run)).is_none() {
             return;

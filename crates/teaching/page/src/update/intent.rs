@@ -4,8 +4,8 @@ use faultline_sim::Time;
 use faultline_view::Selection;
 
 use crate::activity::Entry;
-use crate::door::Door;
 use crate::intent::{Intent, Selected};
+use crate::panel::Panel;
 use crate::{Effect, LessonState, Region};
 
 impl LessonState {
@@ -68,11 +68,11 @@ impl LessonState {
             Intent::Saw(code) => self.note_program_seen(&code),
             Intent::CloseCode => self.close_protocol(),
 
-            Intent::Show(Door::Break) if self.selection.popover().is_some() => {
-                self.toggle_panel(Door::Break);
+            Intent::Show(Panel::Faults) if self.selection.popover().is_some() => {
+                self.toggle_panel(Panel::Faults);
             }
-            Intent::Show(Door::Code) => self.show_code(),
-            Intent::Show(door) => self.panels.show(door),
+            Intent::Show(Panel::Code) => self.show_code(),
+            Intent::Show(panel) => self.panels.show(panel),
             Intent::Exploring(is_exploring) => self.panels.set_exploring(is_exploring),
             Intent::Refuse(why) => self.status.refuse(why),
             Intent::Say(words) => self.status.announce(words),
@@ -87,9 +87,9 @@ impl LessonState {
             // What is looked at closely stands still.
             self.playback.pause();
         }
-        let has_inspector = matches!(self.panels.open(), Some(Door::Break | Door::Inside(_)));
+        let has_inspector = matches!(self.panels.open(), Some(Panel::Faults | Panel::Inspect(_)));
         if matches!(selected.what, Selection::Mark(_)) && !has_inspector {
-            self.panels.show(Door::Break);
+            self.panels.show(Panel::Faults);
         }
         self.status.clear_refusal();
         self.selection.select(selected);

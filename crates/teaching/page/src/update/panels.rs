@@ -2,24 +2,24 @@
 
 use faultline_view::display::Rect;
 
-use crate::door::Door;
 use crate::intent::Selected;
+use crate::panel::Panel;
 use crate::state::Modal;
 use crate::{Control, Effect, LessonState, Region};
 
 impl LessonState {
-    pub(super) fn toggle_panel(&mut self, door: Door) {
-        if door == Door::Code && self.lesson().has_protocol {
+    pub(super) fn toggle_panel(&mut self, panel: Panel) {
+        if panel == Panel::Code && self.lesson().has_protocol {
             return self.toggle_protocol();
         }
         // *Inspect*, in the stage's menu, never closes the panel.
-        let inspects = self.selection.popover().is_some() && door == Door::Break;
+        let inspects = self.selection.popover().is_some() && panel == Panel::Faults;
         self.close_popover();
-        if self.panels.open() == Some(door) && !inspects {
+        if self.panels.open() == Some(panel) && !inspects {
             self.panels.close();
         } else {
-            self.panels.show(door);
-            if door == Door::Break {
+            self.panels.show(panel);
+            if panel == Panel::Faults {
                 self.stage_view.watch();
             }
             self.emit(Effect::Reveal(Region::Panel));

@@ -2,8 +2,8 @@
 
 use faultline_reader::walkthrough::{Onward, Request};
 
-use crate::door::Door;
 use crate::keys::{Mode, Press};
+use crate::panel::Panel;
 use crate::{Control, Effect, LessonState};
 
 impl LessonState {
@@ -56,7 +56,7 @@ impl LessonState {
             self.request_voting();
         }
         // That is for the speaker alone.
-        self.panels.close_if(|door| door == Door::Why);
+        self.panels.close_if(|panel| panel == Panel::Why);
         self.emit(Effect::Present(is_presenting));
         self.emit(Effect::Focus(Control::Page));
     }

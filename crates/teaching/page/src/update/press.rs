@@ -9,9 +9,9 @@ use faultline_view::Selection;
 use faultline_view::arrangement::Shown;
 
 use crate::activity::Entry;
-use crate::door::Door;
 use crate::intent::Intent;
 use crate::keys::Press;
+use crate::panel::Panel;
 use crate::state::{LeadIn, Modal};
 use crate::{Control, Effect, LessonState, clock, faults};
 
@@ -91,10 +91,10 @@ impl LessonState {
                 self.dismiss_popover();
                 self.stage_view.cycle(&self.playback);
             }
-            Press::Door(Door::Code) if self.lesson().code.is_none() => {}
-            Press::Door(Door::Code) if self.lesson().shows_program() => self.toggle_workspace(),
-            Press::Door(door) => self.toggle_panel(door),
-            Press::Words => self.toggle_panel(Door::Words),
+            Press::Panel(Panel::Code) if self.lesson().code.is_none() => {}
+            Press::Panel(Panel::Code) if self.lesson().shows_program() => self.toggle_workspace(),
+            Press::Panel(panel) => self.toggle_panel(panel),
+            Press::Words => self.toggle_panel(Panel::Words),
             Press::Share => self.show_modal(Some(Modal::Share)),
             Press::Help => self.show_modal(Some(Modal::Help)),
             Press::Theme => self.emit(Effect::NextTheme),

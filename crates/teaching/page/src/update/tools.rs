@@ -29,7 +29,7 @@ impl LessonState {
         self.panels.set_wants_tools(wants_tools);
         self.emit(Effect::SaveShowsTools(wants_tools));
         if !wants_tools {
-            self.panels.close_if(|door| !door.is_text());
+            self.panels.close_if(|panel| !panel.is_text());
             // A pinned panel would bring the tools back in the next lesson.
             if self.panels.is_pinning() {
                 self.pin_panel(false);

@@ -1,21 +1,21 @@
 //! Panels, dialogs and the editor's place.
 
-use faultline_page::door::{Door, Tab as Inside};
 use faultline_page::intent::Intent;
+use faultline_page::panel::{Panel, Tab as Inside};
 use faultline_page::state::Modal;
 use faultline_page::{Effect, Message};
 
 use crate::support::{BULLY, QUESTION, SHARDING, Tab};
 
-fn open_panel(tab: &Tab) -> Option<Door> {
+fn open_panel(tab: &Tab) -> Option<Panel> {
     tab.state.panels().open()
 }
 
 #[test]
 fn one_panel_is_open_at_a_time_and_a_pinned_one_comes_back() {
-    let log = Some(Door::Inside(Inside::Log));
+    let log = Some(Panel::Inspect(Inside::Log));
     let mut tab = Tab::open(SHARDING);
-    assert_eq!(open_panel(tab.press("1 2")), Some(Door::Change));
+    assert_eq!(open_panel(tab.press("1 2")), Some(Panel::Settings));
     assert_eq!(open_panel(tab.press("2")), None);
     assert_eq!(open_panel(&tab.visit(BULLY)), None);
 
@@ -62,7 +62,7 @@ fn a_search_for_faults_reopens_its_panel_when_it_ends() {
     assert!(tab.state.panels().is_exploring() && open_panel(&tab).is_none());
     assert_eq!(
         open_panel(tab.send(Intent::Exploring(false))),
-        Some(Door::Break)
+        Some(Panel::Faults)
     );
 }
 

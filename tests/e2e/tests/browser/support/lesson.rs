@@ -336,12 +336,12 @@ pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
     Ok(())
 }
 
-/// Opens what is behind a door, or one of the tabs inside.
-pub async fn door(page: &Page, id: &str) -> Result<()> {
+/// Opens a panel, or one of the tabs inside.
+pub async fn open_panel(page: &Page, id: &str) -> Result<()> {
     if id.starts_with("#tab-") {
         let open = format!("return document.querySelector('{id}') !== null;");
         if page.run(&open).await? != true {
-            page.click("#door-inside").await?;
+            page.click("#panel-inspect").await?;
         }
     }
     page.wait_for(id).await?;

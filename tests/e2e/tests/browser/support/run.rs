@@ -11,9 +11,9 @@ use super::lesson::{self, SHARDING};
 pub async fn make_a_run(page: &Page) -> Result<()> {
     lesson::open_with_figures(page, &format!("{SHARDING}?step=modulo-cost")).await?;
     lesson::go_on(page).await?;
-    lesson::door(page, "#door-change").await?;
+    lesson::open_panel(page, "#panel-settings").await?;
     lesson::set(page, "virtual_nodes", "200").await?;
-    lesson::door(page, "#tab-figures").await?;
+    lesson::open_panel(page, "#tab-figures").await?;
     for _ in 0..3 {
         page.click("#press-back").await?;
     }

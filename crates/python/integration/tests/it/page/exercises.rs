@@ -2,8 +2,8 @@
 
 use faultline_course::Run;
 use faultline_course::suite::{Options, Testing};
-use faultline_page::door::Door;
 use faultline_page::intent::{Intent, Tested};
+use faultline_page::panel::Panel;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::{Control, Effect};
 use faultline_storage::progress::Standing;
@@ -155,7 +155,7 @@ fn an_error_leaves_the_layout_alone_until_the_reader_asks_to_see_it() {
         let mut tab = Tab::open(address);
         tab.send(Intent::ProgramFailed).rest();
         assert!(!tab.state.shows_workspace() && tab.state.offers_program_error());
-        tab.send(Intent::Show(Door::Code));
+        tab.send(Intent::Show(Panel::Code));
         assert!(tab.state.shows_workspace() && tab.refusal().is_empty());
     }
 }

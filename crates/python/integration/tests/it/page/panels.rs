@@ -9,11 +9,11 @@ use crate::support::Tab;
 fn a_protocols_editor_makes_way_for_a_panel_and_outlasts_being_closed() {
     let mut tab = Tab::open("#/47-paxos");
     assert!(!tab.state.has_editor());
-    assert_eq!(tab.state.code_door_caption(), Some("protocol.py"));
+    assert_eq!(tab.state.code_tab_caption(), Some("protocol.py"));
     assert!(tab.press("e").state.shows_workspace());
     assert!(!tab.press("1").state.shows_protocol());
     assert!(tab.press("1").state.shows_protocol());
     tab.send(Intent::CloseCode);
     assert!(tab.state.has_editor() && !tab.state.is_coding());
-    assert_eq!(tab.focus(), Some(Control::CodeDoor));
+    assert_eq!(tab.focus(), Some(Control::CodeTab));
 }

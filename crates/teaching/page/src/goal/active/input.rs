@@ -54,7 +54,7 @@ impl ActiveGoal {
                 return Some(message);
             }
             // The other panels would change the run behind the goal's back.
-            Message::TogglePanel(door) if !door.is_text() => {}
+            Message::TogglePanel(panel) if !panel.is_text() => {}
             _ => return Some(message),
         }
         None
@@ -126,7 +126,7 @@ impl ActiveGoal {
                 // Looking ahead would give the next decision away.
                 return kind == Kind::Decide;
             }
-            Press::Door(door) => return !door.is_text(),
+            Press::Panel(panel) => return !panel.is_text(),
             Press::Undo
             | Press::Redo
             | Press::Compare

@@ -14,9 +14,9 @@ use std::task::Poll;
 use faultline_course::author::{Files, Selection};
 use faultline_course::{Course, Recorded, RecordingRequest, Session, compile};
 use faultline_curriculum::roadmap::Roadmap;
-use faultline_page::door::Door;
 use faultline_page::goal::Records;
 use faultline_page::incident::Recorder;
+use faultline_page::panel::Panel;
 use faultline_page::studio::library::Storage;
 use faultline_page::vote::Browser;
 use faultline_storage::progress::{LessonProgress, Progress};
@@ -70,7 +70,7 @@ pub struct Device {
     pub progress: RefCell<Progress>,
     pub bookmarks: RefCell<String>,
     pub shows_tools: Cell<bool>,
-    pub pinned_panel: Cell<Option<Door>>,
+    pub pinned_panel: Cell<Option<Panel>>,
     pub vote: RefCell<Option<String>>,
     pub lecture: RefCell<Option<String>>,
     /// The last request to the live room, and the last file that was downloaded.

@@ -221,7 +221,7 @@ impl Tab {
                         .replace_with(|text| bookmarks::with_visit(text, slug, step));
                 }
                 Effect::SaveShowsTools(shows) => self.device.shows_tools.set(shows),
-                Effect::SavePinnedPanel(door) => self.device.pinned_panel.set(door),
+                Effect::SavePinnedPanel(panel) => self.device.pinned_panel.set(panel),
                 Effect::SaveVote(vote) => *self.device.vote.borrow_mut() = vote,
                 Effect::Record
                 | Effect::LoadGoals

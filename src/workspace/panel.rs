@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-pub use faultline_page::door::{Door, Tab};
+pub use faultline_page::panel::{Panel, Tab};
 
 use crate::app::storage;
 
@@ -12,27 +12,27 @@ const PINNED: &str = "faultline.door";
 const TOOLS: &str = "faultline.tools";
 
 thread_local! {
-    static REQUESTED: Cell<Option<Door>> = const { Cell::new(None) };
+    static REQUESTED: Cell<Option<Panel>> = const { Cell::new(None) };
 }
 
 /// Has the next lesson open with this panel.
-pub fn request(door: Door) {
-    REQUESTED.set(Some(door));
+pub fn request(panel: Panel) {
+    REQUESTED.set(Some(panel));
 }
 
 /// What the last lesson wanted this one to open with.
-pub fn take_requested() -> Option<Door> {
+pub fn take_requested() -> Option<Panel> {
     REQUESTED.take()
 }
 
 /// What the reader has always open.
-pub fn pinned() -> Option<Door> {
-    storage::read(PINNED, |name| Some(Door::from_name(name)))
+pub fn pinned() -> Option<Panel> {
+    storage::read(PINNED, |name| Some(Panel::from_name(name)))
 }
 
 /// Keeps what is always open from now on.
-pub fn pin(door: Option<Door>) {
-    storage::write(PINNED, door.and_then(Door::name).unwrap_or_default());
+pub fn pin(panel: Option<Panel>) {
+    storage::write(PINNED, panel.and_then(Panel::name).unwrap_or_default());
 }
 
 /// Whether the reader left the tools in sight.

@@ -5,11 +5,11 @@ use faultline_session::Session;
 use yew::prelude::*;
 
 use super::control::{Shown, control};
-use super::tools::DoorProps;
+use super::tools::PanelProps;
 use crate::app::el::el;
 
-/// What is behind the door.
-pub fn content(props: &DoorProps) -> Html {
+/// The panel's content.
+pub fn content(props: &PanelProps) -> Html {
     let shown = props.workspace.player.read(|session| shown(session, props));
     let controls = shown.iter().map(|one| control(one, &props.on_set));
     el("div")
@@ -20,7 +20,7 @@ pub fn content(props: &DoorProps) -> Html {
 }
 
 /// The parameters that the lesson shows, as they are where the reader's doings go.
-fn shown(session: &Session, props: &DoorProps) -> Vec<Shown> {
+fn shown(session: &Session, props: &PanelProps) -> Vec<Shown> {
     let values = match props.to {
         Panes::Only(pane) if pane < session.pane_count() => session.lab(pane).values().clone(),
         _ => session.values(),
@@ -42,7 +42,7 @@ fn shown(session: &Session, props: &DoorProps) -> Vec<Shown> {
 }
 
 /// The only source of chance.
-fn seed(props: &DoorProps) -> Html {
+fn seed(props: &PanelProps) -> Html {
     let seed = props.workspace.player.read(Session::seed);
     let on_seed = props.on_seed.clone();
     let on_type = Callback::from(move |event: Event| {

@@ -1,6 +1,6 @@
 //! What opens beneath the stage, one at a time.
 //!
-//! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Door`]
+//! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Panel`]
 //! needs one in `src/workspace/strip.rs`, whose row is already full on a phone, and another in the
 //! studio's menu (`src/lesson_page/studio/top.rs`). Hot-keys are in [`crate::keys`].
 
@@ -8,17 +8,17 @@ use serde::{Deserialize, Serialize};
 
 /// What can be opened, named by what one wants to do.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
-pub enum Door {
+pub enum Panel {
     /// Faults of machines, messages and the network.
-    Break,
+    Faults,
     /// Parameters.
-    Change,
+    Settings,
     /// The run from close by.
-    Inside(Tab),
+    Inspect(Tab),
     /// The learner's program.
     Code,
     /// A terminal for the run.
-    Type,
+    Terminal,
     /// The longer text of a step.
     Why,
     /// The stage in words.
@@ -49,27 +49,27 @@ impl Tab {
 }
 
 /// The panels that can be pinned open, with the names under which the device keeps them.
-const PINNABLE: [(Door, &str); 8] = [
-    (Door::Break, "break"),
-    (Door::Change, "change"),
-    (Door::Inside(Tab::Messages), "messages"),
-    (Door::Inside(Tab::Log), "log"),
-    (Door::Inside(Tab::Charts), "charts"),
-    (Door::Inside(Tab::Figures), "figures"),
-    (Door::Code, "code"),
-    (Door::Type, "type"),
+const PINNABLE: [(Panel, &str); 8] = [
+    (Panel::Faults, "break"),
+    (Panel::Settings, "change"),
+    (Panel::Inspect(Tab::Messages), "messages"),
+    (Panel::Inspect(Tab::Log), "log"),
+    (Panel::Inspect(Tab::Charts), "charts"),
+    (Panel::Inspect(Tab::Figures), "figures"),
+    (Panel::Code, "code"),
+    (Panel::Terminal, "type"),
 ];
 
-impl Door {
+impl Panel {
     /// The pinnable panel of a stored name.
     pub fn from_name(name: &str) -> Option<Self> {
-        let (door, _) = PINNABLE.into_iter().find(|(_, own)| *own == name)?;
-        Some(door)
+        let (panel, _) = PINNABLE.into_iter().find(|(_, own)| *own == name)?;
+        Some(panel)
     }
 
     /// The name under which it is stored; none if it cannot be pinned.
     pub fn name(self) -> Option<&'static str> {
-        let (_, name) = PINNABLE.into_iter().find(|(door, _)| *door == self)?;
+        let (_, name) = PINNABLE.into_iter().find(|(panel, _)| *panel == self)?;
         Some(name)
     }
 

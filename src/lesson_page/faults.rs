@@ -21,7 +21,7 @@ use crate::workspace::inspector::inspector;
 use crate::workspace::intent::{Intent, Workspace};
 use crate::workspace::network::network;
 
-/// What is behind the door. While that is closed, only the search is left, in the same place.
+/// The panel's content. While that is closed, only the search is left, in the same place.
 pub fn content(workspace: &Workspace, lesson: LessonRef, is_open: bool) -> Html {
     let hint = (workspace.selected.what == Selection::None && !workspace.cutting).then(|| {
         el("p").class("muted").text(

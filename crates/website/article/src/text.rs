@@ -88,6 +88,15 @@ fn blocks(blocks: &[Block]) -> String {
             let lines: Vec<_> = std::iter::once(head).chain(rows).map(row).collect();
             lines.join("\n")
         }
+        Block::List {
+            ordered: true,
+            items,
+        } => {
+            let lines = (1..)
+                .zip(items)
+                .map(|(number, item)| format!("{number}. {}", self::blocks(item)));
+            lines.collect::<Vec<_>>().join("\n")
+        }
         other => other.plain(),
     };
     blocks.iter().map(words).collect::<Vec<_>>().join("\n\n")

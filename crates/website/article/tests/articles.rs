@@ -6,7 +6,9 @@ use faultline_article::{Article, Edition, Solutions};
 use faultline_course::author::Files;
 use faultline_course::author::screens::views;
 use faultline_course::figure::{Figure, Width, shapes};
-use faultline_course::{Address, Course, compile};
+use faultline_course::{Address, Block, Course, compile};
+use faultline_exports::html;
+use faultline_reader::handout;
 use faultline_view::Tone;
 use faultline_view::theme::Theme;
 
@@ -115,6 +117,45 @@ fn no_article_of_the_course_has_a_stage_direction_or_a_mistake() {
         "see docs/lessons.md:\n{}",
         problems.join("\n")
     );
+}
+
+#[test]
+fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() {
+    let (files, course) = ours();
+    let edition = Edition::new(&course, None);
+    for (slug, subject) in [
+        ("03-balancing", "least connections"),
+        ("04-rate-limiting", "refill rate"),
+        ("05-sharding", "hash ring"),
+        ("06-quorums", "highest version"),
+        ("08-gossip", "fanout"),
+        ("09-bully", "Coordinator"),
+        ("10-breaker", "half-open"),
+    ] {
+        let lesson = course.lesson(slug).unwrap();
+        let rules = &lesson.remember[1];
+        let Block::List {
+            ordered: true,
+            items,
+        } = rules
+        else {
+            panic!("the recap of {slug} does not begin with numbered rules");
+        };
+        // A learner who stops after the main part must get the algorithm too.
+        let text = rules.plain();
+        let main_part = text.split("Going deeper").next().unwrap();
+        assert!((4..=6).contains(&main_part.lines().count()), "{slug}");
+        assert_has(main_part, &[subject]);
+
+        let list = html::blocks(std::slice::from_ref(rules));
+        assert!(list.starts_with("<ol>"), "{list}");
+        assert_has(&handout::key(lesson), &[&list]);
+        let article = Article::new(&files, lesson, &Solutions::Shown);
+        let [(_, page), _] = edition.files(&article);
+        assert_has(&String::from_utf8(page).unwrap(), &[&list]);
+        let second_rule = format!("\n2. {}\n", items[1][0].plain());
+        assert_has(&article.text(), &[&second_rule]);
+    }
 }
 
 #[test]

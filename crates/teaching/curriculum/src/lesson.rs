@@ -335,7 +335,7 @@ impl Lesson {
     }
 
     /// Whether the program stands beside the stage in every step. A protocol's is too long for that,
-    /// so it waits behind *Code it* until the exercise.
+    /// so it waits behind *Code* until the exercise.
     pub fn shows_program(&self) -> bool {
         self.is_written() && !self.has_protocol
     }

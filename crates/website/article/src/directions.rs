@@ -6,7 +6,9 @@ const GESTURES: [&str; 4] = ["click", "press", "drag", "tap"];
 const LEADS: [&str; 9] = [
     "and", "or", "then", "now", "so", "can", "may", "also", "please",
 ];
-/// The lesson page's panels, and the button that shows them.
+/// The lesson page's tabs. They are ordinary words, so they count only after "under".
+const TABS: [&str; 4] = ["Settings", "Faults", "Inspect", "Code"];
+/// The button that shows them, and the names that older lessons know them by.
 const PANELS: [&str; 6] = [
     "Explore this run",
     "Code it",
@@ -64,7 +66,10 @@ pub fn is_direction(sentence: &str) -> bool {
     let names = |panel: &&str| {
         sentence.contains(&format!(" {panel}")) || sentence.starts_with(&format!("{panel} opens"))
     };
-    PANELS.iter().any(names)
+    let is_under = |tab: &&str| {
+        sentence.contains(&format!(" under {tab}")) || sentence.starts_with(&format!("Under {tab}"))
+    };
+    PANELS.iter().any(names) || TABS.iter().any(is_under)
 }
 
 /// Whether an author should look at a sentence.

@@ -43,7 +43,7 @@ pub enum Icon {
     Check,
     /// Close or take away.
     Cross,
-    /// Sliders: the drawer of parameters.
+    /// Sliders: parameters.
     Sliders,
     /// Up.
     Up,

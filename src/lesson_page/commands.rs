@@ -1,23 +1,114 @@
-//! Commands as forms: each place in a command's usage becomes a field or a list of nodes.
+//! The chooser of commands. Each place in a command's usage becomes a field or a list of nodes.
 
 use std::rc::Rc;
 
 use faultline_page::controls::usage::{Piece, compose, pieces};
-use faultline_systems::CommandSpec;
+use faultline_run::Panes;
+use faultline_session::Session;
+use faultline_systems::{COMMON_COMMANDS, CommandSpec};
 use faultline_view::Label;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use super::figures::part;
+use crate::app::dom;
 use crate::app::el::{El, el};
-use crate::workspace::intent::Intent;
+use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::network;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub workspace: Workspace,
+    /// The panes that a command goes to.
+    pub to: Panes,
+}
+
+/// A list of the commands, and the form of the chosen one. Messages are chosen on the stage.
+#[component]
+pub fn Chooser(Props { workspace, to }: &Props) -> Html {
+    let usage = use_state(String::new);
+    let system = workspace.player.read(Session::system);
+    let common = |is_wanted: fn(&&CommandSpec) -> bool| {
+        let is_overridden = |usage| system.commands.iter().any(|own| own.usage == usage);
+        let specs = COMMON_COMMANDS.iter().filter(is_wanted);
+        specs.filter(|spec| !is_overridden(spec.usage)).collect()
+    };
+    let groups: [(_, Vec<&'static CommandSpec>); 3] = [
+        ("This system", system.commands.iter().collect()),
+        ("A node", common(|spec| spec.usage.contains(" <node>"))),
+        (
+            "The network",
+            common(|spec| network::form_of(spec).is_some()),
+        ),
+    ];
+    let option = |value: &'static str, label: &'static str| {
+        el("option")
+            .set("value", value)
+            .flag("selected", value == *usage)
+            .text(label)
+    };
+    let filled = groups.iter().filter(|(_, specs)| !specs.is_empty());
+    let options = filled.map(|(label, specs)| {
+        el("optgroup")
+            .set("label", *label)
+            .children(specs.iter().map(|spec| option(spec.usage, spec.label)))
+    });
+    let choose = usage.setter();
+    let list = el("select")
+        .class("select")
+        .id("command")
+        .set("aria-label", "Command")
+        .on_change(Callback::from(move |event: Event| {
+            choose.set(event.target_unchecked_into::<HtmlSelectElement>().value());
+            dom::show_soon(".commands");
+        }))
+        .child(option("", "Choose\u{2026}"))
+        .children(options);
+    let mut specs = groups.iter().flat_map(|(_, specs)| specs);
+    let chosen = specs.find(|spec| spec.usage == *usage).copied();
+    let form = chosen.map(|spec| {
+        let form = match network::form_of(spec) {
+            Some(form) => form(workspace, *to),
+            None => {
+                let nodes = workspace
+                    .player
+                    .read(|session| nodes_for(session, *to, spec));
+                form(&Rc::new(nodes), &workspace.on_intent, spec)
+            }
+        };
+        // The key keeps what was typed for one command out of the next one's fields.
+        form.key(spec.usage).set("data-command", spec.usage)
+    });
+    let help = chosen.map_or("Or click a node or a message on the stage.", |spec| {
+        spec.help
+    });
+    part("commands-title", "Other faults and commands")
+        .class("commands")
+        .child(list)
+        .child(el("div").child_some(form))
+        .child(el("p").class("muted").text(help))
+        .into()
+}
+
+/// The nodes to which a command can be given.
+fn nodes_for(session: &Session, to: Panes, spec: &CommandSpec) -> Vec<Label> {
+    let system = session.system();
+    let mut nodes = session.lab(network::panes(session, to).start).node_names();
+    let index = system
+        .commands
+        .iter()
+        .position(|own| own.usage == spec.usage);
+    if let (Some(protocol), Some(index)) = (system.protocol, index) {
+        // A protocol's command is a method of one class.
+        let class = &protocol.classes[protocol.commands[index].class];
+        nodes.retain(|node| class.nodes.iter().any(|name| **name == **node));
+    }
+    nodes
+}
 
 /// One command: a button alone, or fields and a button.
-pub fn form(
-    nodes: &Rc<Vec<Label>>,
-    on_intent: &Callback<Intent>,
-    spec: &'static CommandSpec,
-) -> El {
+fn form(nodes: &Rc<Vec<Label>>, on_intent: &Callback<Intent>, spec: &'static CommandSpec) -> El {
     let fields: Vec<El> = pieces(spec.usage)
         .enumerate()
         .filter_map(|(place, piece)| {
@@ -40,11 +131,9 @@ pub fn form(
     let submit = el("button")
         .class("btn")
         .set("type", "submit")
-        .set("title", spec.help)
         .text(spec.label);
     el("form")
-        .class_if("command", !fields.is_empty(), "with-input")
-        .set("data-command", spec.usage)
+        .class("command")
         .on_submit(on_submit)
         .children(fields)
         .child(submit)

@@ -9,7 +9,7 @@ use web_sys::Storage;
 use yew::Context;
 
 use super::tools::{CodeTools, Tools};
-use super::{LessonPage, Msg, OpenLesson, goal, phone, studio, top};
+use super::{LessonPage, Msg, OpenLesson, goal, menu, phone, studio};
 use crate::app::part::Lazy as _;
 use crate::app::{dom, journey};
 use crate::content::{fetch, link};
@@ -73,9 +73,9 @@ impl LessonPage {
             ),
             Effect::RefocusMainButton => dom::focus_from(":is(#goal-card, #goal-controls)", "#go"),
             Effect::Reveal(region) => reveal(region),
-            Effect::CloseMenu => top::close_menu(),
+            Effect::CloseMenu => menu::close(),
             Effect::LeaveMenu => {
-                top::close_menu();
+                menu::close();
                 dom::focus("more-toggle");
             }
             Effect::Notify(notice) if notice.is_about_run() => {
@@ -177,7 +177,7 @@ pub fn id_of(control: Control) -> &'static str {
         Control::FirstOffer => "first-offer",
         Control::FirstMenuItem => FIRST_ITEM,
         Control::Compare => "compare",
-        Control::CodeTab => "panel-code",
+        Control::Tools => "tools",
         Control::SelectedItem => "selected-item",
         Control::Inspector => "item-settings",
         Control::FollowButton => "follow-request",
@@ -190,10 +190,13 @@ fn reveal(region: Region) {
         Region::Top => dom::window().scroll_to_with_x_and_y(0.0, 0.0),
         Region::Header => dom::show_soon("#app > .top"),
         Region::Heading => dom::show_soon(".lesson > .event"),
-        Region::Panel => dom::scroll_soon(".lesson > .event"),
+        Region::Panel => {
+            dom::show_soon("#column");
+            dom::show_soon("#inspector-title");
+        }
         Region::Stage => dom::show_soon("#stages"),
         Region::Editor => dom::show_soon(".code-body"),
-        Region::PartitionControls => dom::reveal_soon("#drawer section:has(#divide)"),
+        Region::PartitionControls => dom::show_soon("#inspector"),
         Region::MainButton if phone::is_phone() => {
             dom::show_soon(".go");
         }

@@ -1,4 +1,4 @@
-//! *Look inside*, the figures: what is measured, what must hold, and the way to the next moment at
+//! *Inspect*, the figures: what is measured, what must hold, and the way to the next moment at
 //! which something does.
 
 use std::rc::Rc;

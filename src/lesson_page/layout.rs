@@ -12,16 +12,16 @@ use faultline_view::picture::legend;
 use faultline_view::sentences;
 use yew::prelude::*;
 
+use super::column;
 use super::ink::Ink;
-use super::playground::{self, Playground};
+use super::playground::Playground;
 use super::tools::Tools;
 use super::view::PageView;
 use super::vote::Piece;
 use crate::app::dom;
-use crate::app::el::{El, button_of, el};
+use crate::app::el::{El, el};
 use crate::app::part::Part;
 use crate::workspace::intent::Intent;
-use crate::workspace::panel::Panel;
 use crate::workspace::picture::Still;
 use crate::workspace::{clock, marks, popover, strip};
 
@@ -34,14 +34,14 @@ impl PageView<'_> {
         let activity = self.component.draw_activity.and_then(|draw| draw(self));
         let activity = activity.unwrap_or_default();
         let is_briefing = state.activity().is_briefing();
-        let (marks, panels) = activity
+        let (marks, buttons) = activity
             .strip
             .or(is_briefing.then(Default::default))
             .unzip();
         let strip = el("div")
             .class("strip")
             .child(self.player_strip(marks))
-            .child(panels.unwrap_or_else(|| self.panels()));
+            .child(buttons.unwrap_or_else(|| self.tools_button().into()));
         // The style sheet shows it while the editor shows an error.
         let stale = el("p")
             .class("stale")
@@ -75,7 +75,7 @@ impl PageView<'_> {
             .main()
             .class_if(class, state.is_presenting(), "room")
             .flag("data-tools-hidden", is_plain && !state.shows_tools())
-            .flag("data-panel-open", state.panels().open().is_some())
+            .set_some("data-column", state.panels().open().map(column::width))
             .flag("data-fills-phone", is_plain && self.fills_phone())
             .child_some(state.is_presenting().then(|| self.spoken_title()))
             .child(above)
@@ -94,15 +94,11 @@ impl PageView<'_> {
             .child_some(self.vote(Piece::Vote).filter(|_| !is_covered))
             .child_some(self.vote(Piece::Corner).filter(|_| has_corner))
             .child(strip)
-            .child(self.drawers())
+            .child(self.column())
             // Beneath a modal dialog they would be inert, so then they are in the dialog.
             .child_some(modal.is_none().then(|| self.definitions()))
             .child(self.popover().map_or(activity.menu, Html::from));
-        let said = el("p")
-            .class("said")
-            .set("role", "status")
-            .id("said")
-            .text(state.status().announcement().to_owned());
+        let said = super::live_region::view(state.status());
         let top = match state.is_presenting() {
             true => self.room_keys(),
             false => activity.top.unwrap_or_else(|| self.top()),
@@ -136,6 +132,7 @@ impl PageView<'_> {
             .child_some(has_text.then(|| self.legend()))
             .child_some(has_text.then(|| self.sentence()))
             .child(el("div").class("strip").child(self.player_strip(None)))
+            .child(super::live_region::view(self.state.status()))
             .child_some(self.popover())
             .child_some((has_text && !has_steps).then(|| self.definitions()))
             .child_some(has_steps.then(|| self.modal(Modal::Steps)))
@@ -174,28 +171,6 @@ impl PageView<'_> {
             Some(command) => Some(popover::prompt(&self.workspace, command, open.anchor)),
             None => popover::view(&self.workspace, open.anchor),
         }
-    }
-
-    fn panels(&self) -> Html {
-        let state = self.state;
-        let protocol = state.shows_protocol().then_some(Panel::Code);
-        let open = state.panels().open().or(protocol);
-        let on_panel = self.link.callback(Message::TogglePanel);
-        let panels = strip::panels(open, state.code_tab_caption(), &on_panel);
-        let toggle = state.can_hide_tools().then(|| self.tools_toggle().into());
-        let toggle: Html = toggle.unwrap_or_default();
-        html! { <>{ panels }{ toggle }</> }
-    }
-
-    fn tools_toggle(&self) -> El {
-        let words = match self.state.shows_tools() {
-            true => "Hide tools",
-            false => "Explore this run",
-        };
-        button_of("btn", words)
-            .id("tools")
-            .state("aria-expanded", self.state.shows_tools())
-            .on_click(self.link.callback(|_| Message::ToggleTools))
     }
 
     /// What a presenter draws on.
@@ -267,15 +242,7 @@ impl PageView<'_> {
     /// Beneath the playground's stage.
     fn readout(&self) -> Html {
         let workspace = self.workspace.clone();
-        // *Change it* has the same controls, with the same ids.
-        let has_settings = self.state.panels().open() != Some(Panel::Settings);
-        let settings = has_settings.then(|| playground::Settings {
-            fault: self.invalid_parameter(),
-            on_set: self.on_set_parameter(),
-        });
-        let content = Callback::from(move |parts: &'static Playground| {
-            (parts.readout)(&workspace, settings.as_ref())
-        });
+        let content = Callback::from(move |parts: &'static Playground| (parts.readout)(&workspace));
         let refused = self.refusal().map(Html::from).unwrap_or_default();
         html! { <>{ refused }<Part<Playground> {content} /></> }
     }

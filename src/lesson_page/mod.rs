@@ -4,9 +4,11 @@
 //! performs its [effects], and has [`view`] draw it.
 
 mod address_bar;
+mod column;
 mod commands;
 mod completion;
 mod control;
+mod dialogs;
 mod effects;
 mod ending;
 mod faults;
@@ -16,9 +18,10 @@ mod ink;
 mod interim;
 pub mod lab;
 mod layout;
+mod live_region;
 mod measured;
+mod menu;
 pub mod node_test;
-mod panels;
 mod paper;
 mod phone;
 mod playground;
@@ -454,6 +457,7 @@ impl LessonPage {
             has_read_still: interim::has_read_still(),
             is_presenting: site.room,
             shows_tools: panel::shows_tools(),
+            has_room_for_column: column::fits_beside_stage(),
             pinned_panel: panel::pinned(),
             requested_panel: panel::take_requested(),
             saved_vote: effects::saved_vote(),
@@ -508,7 +512,7 @@ impl LessonPage {
             },
             reduces_motion: dom::reduced_motion(),
             has_letter_keys: site.letter_keys,
-            is_menu_open: top::is_menu_open(),
+            is_menu_open: menu::is_open(),
             progress: Rc::clone(&site.progress),
         }
     }

@@ -1,4 +1,4 @@
-//! The playground's toolbar, settings, invariants and events. It is a part of the published program that
+//! The playground's toolbar, invariants and events. It is a part of the published program that
 //! lessons do not load.
 
 use std::sync::OnceLock;
@@ -9,35 +9,27 @@ use faultline_sim::Time;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::control::{Shown, compact_control};
 use super::node_test;
 use super::scenarios::scenario_list;
 use crate::app::dom;
-use crate::app::el::{El, button_of, el};
+use crate::app::el::{El, el};
 use crate::app::part::Lazy;
 use crate::content::{Unloaded, systems};
 use crate::lazy::lazy;
 use crate::workspace::clock;
 use crate::workspace::faults::has_python_nodes;
-use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::intent::Workspace;
 use crate::workspace::rules::rule;
 
 /// How many of the latest events are listed.
 pub(super) const EVENTS: usize = 5;
-
-/// What the sliders and switches are given.
-pub struct Settings {
-    /// The parameter that was given something it does not allow, and why not.
-    pub fault: Option<(&'static str, AttrValue)>,
-    pub on_set: Callback<(&'static str, String)>,
-}
 
 /// The playground's parts.
 pub struct Playground {
     /// The choice of system, for the header.
     pub systems: fn(&'static str) -> Html,
     pub toolbar: fn(&Workspace) -> Html,
-    pub readout: fn(&Workspace, Option<&Settings>) -> Html,
+    pub readout: fn(&Workspace) -> Html,
 }
 
 lazy! { playground:
@@ -58,40 +50,8 @@ impl Lazy for Playground {
     }
 }
 
-/// The parameters that matter most.
-fn settings(workspace: &Workspace, props: &Settings) -> Option<El> {
-    let (system, values) = workspace
-        .player
-        .read(|session| (session.system(), session.values()));
-    let param = |name: &&str| {
-        let spec = system.params.iter().find(|spec| spec.name == *name)?;
-        let value = values.get(spec.name)?;
-        let fault = props.fault.as_ref().filter(|(name, _)| *name == spec.name);
-        let shown = Shown {
-            spec,
-            value,
-            own: value,
-            fault: fault.map(|(_, why)| why.clone()),
-        };
-        Some(compact_control(&shown, &props.on_set))
-    };
-    let params = system.playground.params;
-    (!params.is_empty()).then(|| {
-        el("section")
-            .id("settings")
-            .set("aria-label", "Settings")
-            .children(params.iter().filter_map(param))
-    })
-}
-
 fn toolbar(workspace: &Workspace) -> Html {
     let system = workspace.player.read(Session::system);
-    let action = |&(label, command): &(&'static str, &'static str)| {
-        let inject = workspace
-            .on_intent
-            .reform(move |_| Intent::Inject(command.to_owned()));
-        button_of("btn primary", label).on_click(inject)
-    };
     let is_lab = system.protocol.is_none() && has_python_nodes(system);
     let test = is_lab.then(|| {
         el("a")
@@ -103,7 +63,6 @@ fn toolbar(workspace: &Workspace) -> Html {
     el("div")
         .class("toolbar")
         .child(scenario_list(workspace))
-        .children(system.playground.actions.iter().map(action))
         .child_some(test)
         .into()
 }
@@ -141,13 +100,11 @@ struct Props {
     workspace: Workspace,
 }
 
-fn readout(workspace: &Workspace, props: Option<&Settings>) -> Html {
-    let settings = props.and_then(|props| settings(workspace, props));
+fn readout(workspace: &Workspace) -> Html {
     el("div")
         .class("readout")
         // The panel of the workspace's first tab.
         .id("task")
-        .child(settings.map(Html::from).unwrap_or_default())
         .child(html! { <Readout workspace={workspace.clone()} /> })
         .into()
 }

@@ -75,11 +75,12 @@ impl PageView<'_> {
         go: El,
     ) -> Html {
         let is_tab = self.state.shows_workspace();
-        // In the workspace and on a phone the words scroll, and the button stays in view.
+        // Where room is short the words scroll, and the button stays in view.
+        let scrolls = is_tab || self.fills_phone() || self.state.panels().has_tools_open();
         let steps = self.step_picker(step).child_some(self.standing(step));
         let words = el("div")
             .class("words")
-            .set_some("tabindex", (is_tab || self.fills_phone()).then_some("0"))
+            .set_some("tabindex", scrolls.then_some("0"))
             .child_some(preface)
             .child(told);
         el("section")

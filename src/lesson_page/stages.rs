@@ -15,6 +15,10 @@ use crate::workspace::intent::Workspace;
 use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::watch::{ScreenWatch, SizeWatch};
 
+/// How much narrower than usual a stage may be and still show both views beside the tools, where a
+/// change and its result belong together. The results then keep at least a phone's width.
+const COLUMN_ALLOWANCE: f32 = 150.0;
+
 /// The elements of the stage, and what watches them.
 #[derive(Default)]
 pub struct Stages {
@@ -105,6 +109,12 @@ impl Stages {
     /// Whether the stage, as it is laid out now, has room for mechanism and results side by side.
     pub fn has_room(&self) -> bool {
         let whole = self.whole.cast::<Element>();
-        whole.is_some_and(|whole| has_room_for_both(picture_size(&whole)))
+        whole.is_some_and(|whole| {
+            let mut size = picture_size(&whole);
+            if whole.matches("[data-column=narrow] *") == Ok(true) {
+                size.width += COLUMN_ALLOWANCE;
+            }
+            has_room_for_both(size)
+        })
     }
 }

@@ -31,7 +31,7 @@ pub struct PanelProps {
     pub step: usize,
     /// Which panel.
     pub panel: Panel,
-    /// False for *Break it* while it is closed but its search goes on.
+    /// False for *Faults* while it is closed but its search goes on.
     pub is_open: bool,
     /// To which panes the reader's doings go.
     pub to: Panes,
@@ -39,10 +39,8 @@ pub struct PanelProps {
     pub fault: Option<(&'static str, AttrValue)>,
     /// What a search has found.
     pub found: AttrValue,
-    /// Sets a parameter.
-    pub on_set: Callback<(&'static str, String)>,
-    /// Sets the seed.
-    pub on_seed: Callback<u64>,
+    /// What the last change of a setting did to the run's commands.
+    pub notice: Option<AttrValue>,
 }
 
 /// What a dialog is given.
@@ -152,7 +150,7 @@ impl Lazy for CodeTools {
 fn panel(props: &PanelProps) -> Html {
     let workspace = &props.workspace;
     match props.panel {
-        Panel::Faults => faults::content(workspace, props.lesson, props.is_open),
+        Panel::Faults => faults::content(props),
         Panel::Settings => settings::content(props),
         Panel::Inspect(Tab::Messages) => spacetime::content(workspace),
         Panel::Inspect(Tab::Log) => log::content(workspace),
@@ -161,7 +159,7 @@ fn panel(props: &PanelProps) -> Html {
         Panel::Code => code::content(code::Props {
             workspace: workspace.clone(),
             lesson: props.lesson,
-            layout: code::Layout::Drawer,
+            layout: code::Layout::Column,
         }),
         Panel::Terminal => console::content(workspace),
         Panel::Why => text::why(props.lesson, props.step),

@@ -4,19 +4,17 @@ use faultline_page::Message;
 use faultline_page::state::Modal;
 use faultline_run::Panes;
 use faultline_sharing::Address;
-use web_sys::Element;
 use yew::prelude::*;
 
-use super::Msg;
 use super::paper::Paper;
 use super::playground::Playground;
 use super::view::PageView;
+use super::{Msg, menu};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::mark;
 use crate::app::part::Part;
 use crate::workspace::keys::Press;
-use crate::workspace::panel::Panel;
 
 impl PageView<'_> {
     pub(super) fn top(&self) -> Html {
@@ -48,13 +46,6 @@ impl PageView<'_> {
         let (undoes, redoes) = (session.can_undo(), session.can_redo());
         let undo = (undoes || redoes)
             .then(|| press("undo", "Undo", Press::Undo).state("aria-disabled", !undoes));
-        let words = button_of("plain wide-only", "In words")
-            .id("words")
-            .state(
-                "aria-expanded",
-                self.state.panels().open() == Some(Panel::Words),
-            )
-            .on_click(self.link.callback(|_| Message::TogglePanel(Panel::Words)));
         el("header")
             .class_if("top", !self.state.shows_tools(), "brief")
             .child(home_link())
@@ -64,25 +55,14 @@ impl PageView<'_> {
             .child_some(
                 content
                     .is_playground()
-                    .then(|| self.what_if_button("btn wide-only")),
+                    .then(|| self.what_if_button("plain wide-only")),
             )
             .child_some(
                 self.article_link()
                     .map(|link| link.class("plain").id("article").text("Article")),
             )
-            .child_some(
-                self.playground_link()
-                    .map(|link| link.class("plain wide-only").id("playground")),
-            )
-            .child_some(
-                content
-                    .is_playground()
-                    .then(|| press("share-run", "Share", Press::Share)),
-            )
             .child(press("compare", "Compare", Press::Compare))
-            .child(words)
-            .child(glossary().class("plain wide-only").id("glossary"))
-            .child(press("help", "Help", Press::Help))
+            .child(press("share-run", "Share", Press::Share))
             .child(self.more())
             .into()
     }
@@ -104,65 +84,63 @@ impl PageView<'_> {
     fn more(&self) -> El {
         let link = self.link;
         let item = |id, name, press| button_of("", name).id(id).on_click(self.presses(press));
-        let [theme, letters, backup] = self.device_items();
         let print = |id, name, paper| {
             button_of("", name)
                 .id(id)
                 .on_click(link.callback(move |_| Msg::Print(paper)))
         };
-        let narrow = |item: El| el("li").class("narrow-only").child(item);
-        let always = |item: El| el("li").child(item);
-        let items = [
-            narrow(item("more-undo", "Undo", Press::Undo)),
-            narrow(item("more-compare", "Compare", Press::Compare)),
-            narrow(item("more-words", "In words", Press::Words)),
-            narrow(glossary()),
-            narrow(item("more-help", "Help", Press::Help)),
-            always(item("share", "Share, or create a story", Press::Share)),
-            always(item("redo", "Redo", Press::Redo)),
-            always(item("present", "Presenter mode (F)", Press::Present)),
-            always(item("speaker", "Speaker view", Press::Speaker)),
-            always(item("open-room", "Live room", Press::LiveRoom)),
-            always(print("print", "Print a worksheet", Paper::Sheet)),
-            always(print("print-key", "Print the answer key", Paper::Key)),
-            always(theme),
-            always(letters),
-            always(backup),
-            always(item("again", "Restart this lesson", Press::Again)),
-            always(el("a").set("href", "#/").text("All lessons")),
-        ];
+        let is_lesson = !self.state.content().is_playground();
         let has_votes = self
             .state
             .voting()
             .is_some_and(|voting| voting.cue(self.state).has_results);
-        more_menu(
-            el("ul")
-                .child_some(
-                    self.playground_link()
-                        .map(|link| narrow(link.id("more-playground"))),
-                )
-                .child_some(
-                    (!self.state.content().is_playground())
-                        .then(|| always(self.what_if_button(""))),
-                )
-                .child_some(
-                    has_votes.then(|| {
-                        always(item("save-votes", "Download the votes", Press::SaveVotes))
-                    }),
-                )
-                .children(items),
-        )
+        let run = [
+            item("more-undo", "Undo", Press::Undo).class("narrow-only"),
+            item("redo", "Redo", Press::Redo),
+            menu::closing(item("more-compare", "Compare", Press::Compare)).class("narrow-only"),
+            menu::closing(item("more-words", "In words", Press::Words)),
+            item("share", "Share, or create a story", Press::Share),
+        ];
+        let what_if = is_lesson.then(|| self.what_if_button(""));
+        let playground = self
+            .playground_link()
+            .map(|link| link.id("more-playground"));
+        let restart = if is_lesson {
+            "Restart this lesson"
+        } else {
+            "Start again"
+        };
+        let course = [
+            item("again", restart, Press::Again),
+            el("a").set("href", "#/").text("All lessons"),
+            glossary().id("glossary"),
+            item("more-help", "Help", Press::Help),
+        ];
+        let teaching = [
+            item("present", "Presenter mode (F)", Press::Present),
+            item("speaker", "Speaker view", Press::Speaker),
+            item("open-room", "Live room", Press::LiveRoom),
+            print("print", "Print a worksheet", Paper::Sheet),
+            print("print-key", "Print the answer key", Paper::Key),
+        ];
+        let votes = has_votes.then(|| item("save-votes", "Download the votes", Press::SaveVotes));
+        menu::more([
+            menu::group("This run", run.into_iter().chain(what_if)),
+            menu::group("The course", playground.into_iter().chain(course)),
+            menu::group("Teaching", teaching.into_iter().chain(votes)),
+            self.browser_group(),
+        ])
     }
 
     /// The menu's items that are about this browser, and not about the run.
-    pub(super) fn device_items(&self) -> [El; 3] {
+    pub(super) fn browser_group(&self) -> El {
         let site = self.site;
         let theme = format!("Theme: {}", site.choice.name());
         let letters = match site.letter_keys {
             true => "Letter shortcuts: on",
             false => "Letter shortcuts: off",
         };
-        [
+        let items = [
             button_of("", theme)
                 .id("theme")
                 .on_click(site.on_theme.reform(|_| ())),
@@ -175,7 +153,8 @@ impl PageView<'_> {
                     self.link
                         .callback(|_| Message::ShowModal(Some(Modal::Backup))),
                 ),
-        ]
+        ];
+        menu::group("This browser", items)
     }
 
     /// Above the sentence while two runs are compared: to which of them the reader's doings go.
@@ -184,8 +163,7 @@ impl PageView<'_> {
         if !session.is_compared() {
             return None;
         }
-        let panes = 0..session.pane_count();
-        let names: Vec<_> = panes.map(|pane| session.pane(pane).title.clone()).collect();
+        let names = faultline_page::panes::titles(session);
         let choices = names.iter().enumerate();
         let choices = choices.map(|(pane, name)| (Panes::Only(pane), name.as_str()));
         let choice = |(panes, name): (Panes, &str)| {
@@ -227,14 +205,6 @@ pub(super) fn home_link() -> El {
         .child(el("span").class("wide-only").text(dom::site_name()))
 }
 
-pub(super) fn more_menu(items: El) -> El {
-    el("details")
-        .class("menu")
-        .id("more")
-        .child(el("summary").class("plain").id("more-toggle").text("More"))
-        .child(items)
-}
-
 fn glossary() -> El {
     let address = Address::Glossary(String::new()).to_string();
     el("a").set("href", address).text("Glossary")
@@ -253,18 +223,4 @@ fn systems(title: String, current: &'static str) -> El {
                 .text("Playground"),
         )
         .child(html! { <Part<Playground> {content} /> })
-}
-
-fn open_menu() -> Option<Element> {
-    dom::document().query_selector("#more[open]").ok().flatten()
-}
-
-pub(super) fn is_menu_open() -> bool {
-    open_menu().is_some()
-}
-
-pub(super) fn close_menu() {
-    if let Some(menu) = open_menu() {
-        let _ = menu.remove_attribute("open");
-    }
 }

@@ -60,11 +60,6 @@ impl<'a> PageView<'a> {
         let (name, why) = self.state.status().invalid_parameter()?;
         Some((name, why.to_owned().into()))
     }
-
-    pub fn on_set_parameter(&self) -> Callback<(&'static str, String)> {
-        self.link
-            .callback(|(name, text)| Message::SetParameter(name, text))
-    }
 }
 
 /// An activity with its markup, which load together.
@@ -88,6 +83,6 @@ pub struct Screen {
     pub card: Html,
     pub sentence: Html,
     pub menu: Html,
-    /// Marks on the timeline, and what takes the place of the panels.
+    /// Marks on the timeline, and what takes the place of the tools' button.
     pub strip: Option<(Html, Html)>,
 }

@@ -39,7 +39,7 @@ const BITE_EVENTS: u64 = 1_000;
 const PICTURE_EVERY_MS: f64 = 120.0;
 const TABLE_EVERY_MS: f64 = 600.0;
 
-/// What *Look inside* shows.
+/// What *Inspect* shows.
 pub fn content(workspace: &Workspace) -> Html {
     html! { <Charts workspace={workspace.clone()} /> }
 }

@@ -67,8 +67,8 @@ fn now_ms() -> u64 {
 /// Where the editor stands on the page.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Layout {
-    /// In the panel beneath the stage, in a lesson that is not about a program.
-    Drawer,
+    /// In the column of tools, in a lesson that is not about a program.
+    Column,
     /// Beside the stage, with its output beneath it.
     Beside {
         /// Whether the page can change to the workspace.
@@ -215,7 +215,7 @@ impl Component for Code {
         let running = workspace.player.read(|session| session.code().to_owned());
         let after_ms = match layout {
             Layout::Beside { .. } => EDITOR_AFTER_MS,
-            Layout::Drawer | Layout::Workspace | Layout::Closed => 0,
+            Layout::Column | Layout::Workspace | Layout::Closed => 0,
         };
         let load = link.callback(|()| Msg::LoadEditor);
         kept::brought(&running);
@@ -318,7 +318,7 @@ impl Component for Code {
             });
             self.editor = Editor::new(&host, &self.text, self.file.api(), tell);
             // Someone who has opened the panel wants to write; elsewhere the editor is always there.
-            takes_focus = *layout == Layout::Drawer;
+            takes_focus = *layout == Layout::Column;
             self.mark();
             self.marked = None;
             if self.editor.is_none() {
@@ -586,7 +586,7 @@ impl Component for Code {
 
     fn destroy(&mut self, ctx: &Context<Self>) {
         // A panel may open again, but otherwise the lesson has been left.
-        if ctx.props().layout != Layout::Drawer {
+        if ctx.props().layout != Layout::Column {
             kept::forget_last();
         }
     }

@@ -1,4 +1,4 @@
-//! *Type it*: a terminal for the run.
+//! *Terminal*: a terminal for the run.
 
 use std::cell::RefCell;
 

@@ -173,8 +173,16 @@ impl Component for Explore {
         };
         let faults = el("fieldset")
             .class("kinds")
-            .child(el("legend").text("Allowed faults"))
+            .set("aria-labelledby", "search-faults")
             .children(kinds.iter().map(fault));
+        // Folded away, so that nobody takes these for switches of the run's own network.
+        let faults = el("details")
+            .child(
+                el("summary")
+                    .id("search-faults")
+                    .text("Faults that the search may try"),
+            )
+            .child(faults);
         let search = el("section")
             .class("explore")
             .set("aria-labelledby", "explore-title")

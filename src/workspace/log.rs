@@ -27,7 +27,7 @@ use table::Table;
 /// The field that is searched by.
 const SEARCH: &str = "log-search";
 
-/// What *Look inside* shows.
+/// What *Inspect* shows.
 pub fn content(workspace: &Workspace) -> Html {
     html! { <Content workspace={workspace.clone()} /> }
 }

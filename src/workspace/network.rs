@@ -2,72 +2,126 @@
 //! without drawing.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
+use faultline_run::Panes;
+use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_systems::commands::partition_command;
+use faultline_systems::{CommandSpec, NetworkReport};
 use faultline_view::Label;
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use super::inspector::{given, number, section};
 use super::intent::{Intent, Workspace};
-use crate::app::el::{El, el};
+use crate::app::el::{El, button_of, el};
 
 /// The longest latency that is offered, milliseconds.
 const LATENCY_MS_MAX: u32 = 3_600_000;
 /// Of more nodes than this the sides are drawn, or typed as ranges.
 const BOXES_MAX: usize = 64;
+/// The rates of loss that take one press, in percent.
+const LOSS_PERCENTS: [u8; 4] = [0, 10, 20, 50];
 
-/// Loss, duplication and latency of all links, and what divides the network.
-pub fn network(workspace: &Workspace) -> Html {
-    let report = workspace.player.read(|session| session.lab(0).network());
-    let (low, high) = report.latency;
-    let whole = report.parts.is_empty();
-    let cut = el("button")
-        .class("btn")
-        .set("type", "button")
-        .on_click(workspace.on_intent.reform(|_| Intent::Cut(true)))
-        .text("Partition…");
-    let heal = workspace.on_intent.reform(move |_| match whole {
-        true => Intent::Refuse("There is no partition to heal.".to_owned()),
-        false => Intent::Place {
-            at: None,
-            text: "heal".to_owned(),
-        },
-    });
-    let heal = el("button")
-        .class("btn")
-        .set("type", "button")
-        .set(
-            "title",
-            if whole {
-                "There is no partition to heal"
+/// The indices of the panes that a command goes to.
+pub fn panes(session: &Session, to: Panes) -> Range<usize> {
+    match to {
+        Panes::Only(pane) if pane < session.pane_count() => pane..pane + 1,
+        _ => 0..session.pane_count(),
+    }
+}
+
+fn reports(workspace: &Workspace, to: Panes) -> Vec<NetworkReport> {
+    workspace.player.read(|session| {
+        let report = |pane| session.lab(pane).network();
+        panes(session, to).map(report).collect()
+    })
+}
+
+/// The commonest faults of the network: partitions and lost messages.
+pub fn network(workspace: &Workspace, to: Panes) -> Html {
+    let reports = reports(workspace, to);
+    let is_whole = reports.iter().all(|report| report.parts.is_empty());
+    let cut = button_of("btn", "Partition\u{2026}")
+        .id("partition")
+        .on_click(workspace.on_intent.reform(|_| Intent::Cut(true)));
+    let heal = button_of("btn", "Heal")
+        .id("heal")
+        .set("title", "Heal the partition (J)")
+        .state("aria-disabled", is_whole)
+        .on_click(workspace.on_intent.reform(move |_| {
+            if is_whole {
+                Intent::Refuse("There is no partition to heal.".to_owned())
             } else {
-                "Shortcut: J"
-            },
-        )
-        .set_some("aria-disabled", whole.then_some("true"))
-        .on_click(heal)
-        .text("Heal");
-    let high = high.map(millis).unwrap_or_else(|| millis(low));
-    el("div")
+                Intent::Inject("heal".to_owned())
+            }
+        }));
+    el("section")
         .class("network")
-        .child(el("h3").text("Network"))
-        .child(el("div").class("fault-buttons").children([cut, heal]))
-        .child(share(
-            workspace,
-            "loss",
-            "Message loss",
-            report.loss_percent,
-        ))
-        .child(share(
-            workspace,
-            "duplication",
-            "Duplication",
-            report.duplicate_percent,
-        ))
-        .child(latency(workspace, &millis(low), &high))
+        .set("aria-label", "Network")
+        .child(
+            el("div")
+                .class("row")
+                .children([el("h2").text("Network"), cut, heal]),
+        )
+        .child(loss(workspace, &reports))
         .into()
+}
+
+fn loss(workspace: &Workspace, reports: &[NetworkReport]) -> El {
+    let is_current = |percent: u8| {
+        reports
+            .iter()
+            .all(|report| report.loss_percent == f64::from(percent))
+    };
+    let choice = |percent: u8| {
+        let inject = move |_| Intent::Inject(format!("loss {percent}"));
+        button_of("", format!("{percent}%"))
+            .set("data-loss", percent.to_string())
+            .state("aria-pressed", is_current(percent))
+            .on_click(workspace.on_intent.reform(inject))
+    };
+    let other = (!LOSS_PERCENTS.into_iter().any(is_current)).then(|| {
+        let rate = |report: &NetworkReport| format!("{}%", report.loss_percent);
+        let mut rates: Vec<_> = reports.iter().map(rate).collect();
+        rates.dedup();
+        el("small")
+            .class("muted")
+            .text(format!("now {}", rates.join(" and ")))
+    });
+    let choices = el("div")
+        .class("loss-rates")
+        .set("role", "group")
+        .set("aria-label", "Lose messages from now on")
+        .children(LOSS_PERCENTS.map(choice));
+    el("div")
+        .class("row")
+        .child(
+            el("p")
+                .child(el("span").text("Lose messages"))
+                .child_some(other),
+        )
+        .child(choices)
+}
+
+/// What draws the form of a command that sets all links, filled in with their present values.
+pub fn form_of(spec: &CommandSpec) -> Option<fn(&Workspace, Panes) -> El> {
+    match spec.usage {
+        "loss <percent>" => Some(|workspace, to| {
+            let percent = reports(workspace, to)[0].loss_percent;
+            share(workspace, "loss", "Message loss", percent)
+        }),
+        "duplication <percent>" => Some(|workspace, to| {
+            let percent = reports(workspace, to)[0].duplicate_percent;
+            share(workspace, "duplication", "Duplication", percent)
+        }),
+        "latency <a>-<b>ms" => Some(|workspace, to| {
+            let (low, high) = reports(workspace, to)[0].latency;
+            latency(workspace, &millis(low), &millis(high.unwrap_or(low)))
+        }),
+        _ => None,
+    }
 }
 
 fn share(workspace: &Workspace, verb: &'static str, label: &'static str, percent: f64) -> El {

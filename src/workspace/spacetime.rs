@@ -37,7 +37,7 @@ const KEYS: &str = "The left and right arrows move between messages, and the up 
      selection. Plus and minus zoom, Page Up and Page Down scroll, W shows the whole run, and F \
      follows the current time.";
 
-/// What *Look inside* shows.
+/// What *Inspect* shows.
 pub fn content(workspace: &Workspace) -> Html {
     html! { <Content workspace={workspace.clone()} /> }
 }

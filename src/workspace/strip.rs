@@ -1,11 +1,10 @@
-//! The strip beneath the stage: the player with its timeline, and the panels.
+//! The strip beneath the stage: the player with its timeline.
 
 use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::clock::SPEEDS;
 use super::keys::Press;
-use super::panel::{Panel, Tab};
 use crate::app::el::{El, button, el};
 use crate::app::icon::Icon;
 
@@ -165,46 +164,4 @@ fn typed(tell: &Callback<String>) -> Callback<KeyboardEvent> {
         }
         let _ = field.blur();
     })
-}
-
-/// The panels, of which one may be open.
-pub fn panels(open: Option<Panel>, code: Option<&'static str>, on_panel: &Callback<Panel>) -> El {
-    let panel = |(panel, id, name, about): (Panel, &'static str, &'static str, &'static str)| {
-        let is_open = match (open, panel) {
-            (Some(Panel::Inspect(_)), Panel::Inspect(_)) => true,
-            (open, panel) => open == Some(panel),
-        };
-        el("button")
-            .class("panel-tab")
-            .id(id)
-            .set("type", "button")
-            .state("aria-expanded", is_open)
-            .set(
-                "aria-controls",
-                if is_open && panel == Panel::Code {
-                    "program drawer"
-                } else {
-                    "drawer"
-                },
-            )
-            .on_click(on_panel.reform(move |_| panel))
-            .child(el("b").text(name))
-            .child(el("small").text(about))
-    };
-    let all = [
-        (Panel::Faults, "panel-faults", "Break it", "faults"),
-        (Panel::Settings, "panel-settings", "Change it", "parameters"),
-        (
-            Panel::Inspect(Tab::Messages),
-            "panel-inspect",
-            "Look inside",
-            "messages, log, charts",
-        ),
-    ];
-    let typed = (Panel::Terminal, "panel-terminal", "Type it", "a terminal");
-    let code = code.map(|about| (Panel::Code, "panel-code", "Code it", about));
-    el("nav")
-        .class("panel-tabs")
-        .set("aria-label", "Panels")
-        .children(all.into_iter().chain(code).chain([typed]).map(panel))
 }

@@ -1,4 +1,4 @@
-//! Controls that several parts of *Look inside* have.
+//! Controls that several parts of *Inspect* have.
 
 use faultline_page::panes::title;
 use faultline_view::Label;

@@ -27,13 +27,13 @@ export function page(still, { isPhone, showsTools }) {
       <div class="scene">${editor(still)}<div class="stages" id="stages"></div></div>
       ${when(legend !== null, `<div class="legend" aria-hidden="true">${legend}</div>`)}
       ${sentence(still, isPhone)}
-      <div class="strip">${player()}${when(!still.isIncident, tools(still, showsTools))}</div>
+      <div class="strip">${player()}${when(!still.isIncident, button("tools", "btn", "Explore this run", 'aria-expanded="false"'))}</div>
       ${still.definitions}
     </main>`;
 }
 
 /** @type {(still: Still, showsTools: boolean) => string} */
-function header({ slug, system, title, subtitle }, showsTools) {
+function header({ slug, title, subtitle }, showsTools) {
   const spare = "plain wide-only";
   return `<header class="top ${when(!showsTools, "brief")}">
     <a class="logo" href="#/">
@@ -42,10 +42,8 @@ function header({ slug, system, title, subtitle }, showsTools) {
     <a class="title" id="title" href="read/${slug}/"><h1>${title}</h1><small class="wide-only">${subtitle}</small></a>
     <span class="space"></span>
     <a class="plain" id="article" href="read/${slug}/">Article</a>
-    <a class="${spare}" id="playground" href="#/${system}">Playground</a>
-    ${button("compare", spare, "Compare")}${button("words", spare, "In words")}
-    <a class="${spare}" id="glossary" href="#/glossary">Glossary</a>
-    ${button("help", spare, "Help")}${button("more-toggle", "plain", "More")}
+    ${button("compare", spare, "Compare")}${button("share-run", spare, "Share")}
+    ${button("more-toggle", "plain", "More")}
   </header>`;
 }
 
@@ -100,17 +98,4 @@ function player() {
     ${button("press-play", "btn icon play", icon, 'aria-label="Play"')}
     <p class="timeline muted" role="status">Loading the lab…</p>
   </div>`;
-}
-
-/** @type {(still: Still, areShown: boolean) => string} */
-function tools({ hasProtocol, hasCodePanel }, areShown) {
-  /** @type {(id: string, name: string, about: string) => string} */
-  const panel = (id, name, about) => button(`panel-${id}`, "panel-tab", `<b>${name}</b><small>${about}</small>`);
-  return `<nav class="panel-tabs" aria-label="Panels">
-    ${panel("faults", "Break it", "faults")}
-    ${panel("settings", "Change it", "parameters")}
-    ${panel("inspect", "Look inside", "messages, log, charts")}
-    ${when(hasProtocol || hasCodePanel, panel("code", "Code it", hasProtocol ? "protocol.py" : "your own algorithm"))}
-    ${panel("terminal", "Type it", "a terminal")}
-  </nav>${button("tools", "btn", areShown ? "Hide tools" : "Explore this run", `aria-expanded="${areShown}"`)}`;
 }

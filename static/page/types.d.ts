@@ -1,7 +1,6 @@
 /** A lesson's first frame, from crates/website/assembler/src/opening/still.rs. Its texts are HTML. */
 export interface Still {
   slug: string;
-  system: string;
   title: string;
   subtitle: string;
   heading: string;
@@ -15,8 +14,6 @@ export interface Still {
   answers: string[];
   stepCount: number;
   isIncident: boolean;
-  hasProtocol: boolean;
-  hasCodePanel: boolean;
   hasResults: boolean;
   program: { text: string; isQuoted: boolean } | null;
   /** The titles of its runs, and the index of the one whose cluster is shown. */

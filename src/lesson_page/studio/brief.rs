@@ -20,7 +20,8 @@ use crate::app::el::{El, button_of, el};
 use crate::app::storage::Local;
 use crate::content::{Unloaded, load_style};
 use crate::lesson_page::goal;
-use crate::lesson_page::top::{home_link, more_menu};
+use crate::lesson_page::menu;
+use crate::lesson_page::top::home_link;
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
@@ -102,7 +103,7 @@ impl BriefView<'_> {
             .press("goal-undo", "Undo", Press::Undo)
             .class("plain")
             .state("aria-disabled", !self.active.can_undo());
-        let items = [
+        let design = [
             editor.press("redo", "Redo", Press::Redo),
             self.goal_button(
                 "goal-again",
@@ -112,11 +113,12 @@ impl BriefView<'_> {
             editor.press("share", "Share", Press::Share),
             self.studio_button(),
             editor.download_button("").id("download-design"),
+        ];
+        let tools = [
             editor.panel_item("words", "In words", Panel::Words),
             editor.press("present", "Presenter mode (F)", Press::Present),
             editor.press("help", "Help", Press::Help),
         ];
-        let items = items.into_iter().chain(self.page.device_items());
         el("header")
             .class("top studio-top")
             .child(home_link())
@@ -128,9 +130,11 @@ impl BriefView<'_> {
                     .press("share-run", "Share", Press::Share)
                     .class("plain wide-only"),
             )
-            .child(more_menu(
-                el("ul").children(items.map(|item| el("li").child(item))),
-            ))
+            .child(menu::more([
+                menu::group("This design", design),
+                menu::group("Tools", tools),
+                self.page.browser_group(),
+            ]))
     }
 
     /// Opens a copy of the design without the brief's rules. A link would be encoded at every redraw.

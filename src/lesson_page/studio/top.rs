@@ -3,11 +3,11 @@
 use faultline_page::Message;
 use faultline_page::state::Modal;
 use faultline_page::studio::{StudioDialog, StudioMessage};
-use yew::Callback;
 
 use super::screen::StudioView;
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::top::{close_menu, home_link, more_menu};
+use crate::lesson_page::menu;
+use crate::lesson_page::top::home_link;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::{Panel, Tab};
 
@@ -70,8 +70,7 @@ impl StudioView<'_> {
 
     /// An item of the menu that opens a panel.
     pub fn panel_item(&self, id: &'static str, words: &'static str, panel: Panel) -> El {
-        self.press(id, words, Press::Panel(panel))
-            .on_click(Callback::from(|_| close_menu()))
+        menu::closing(self.press(id, words, Press::Panel(panel)))
     }
 
     fn more(&self) -> El {
@@ -85,32 +84,33 @@ impl StudioView<'_> {
                     .with(|_| Message::ShowModal(Some(Modal::WhatIf))),
             ),
         ];
-        let always = [
+        let design = [
             self.opens("", "Edit as text", StudioDialog::Text)
                 .id("edit-text"),
             self.download_button("").id("download-design"),
-            panel("panel-faults", "More faults", Panel::Faults),
-            panel("panel-settings", "Random seed", Panel::Settings),
-            panel("panel-terminal", "Terminal", Panel::Terminal),
+        ];
+        let tools = [
+            panel("more-faults", "More faults", Panel::Faults),
+            panel("more-seed", "Random seed", Panel::Settings),
+            panel("more-terminal", "Terminal", Panel::Terminal),
             panel(
-                "panel-inspect",
+                "more-inspect",
                 "Metrics, messages and log",
                 Panel::Inspect(Tab::Figures),
             ),
             panel("words", "In words", Panel::Words),
+        ];
+        let course = [
             self.press("present", "Presenter mode (F)", Press::Present),
             self.press("help", "Help", Press::Help),
         ];
-        more_menu(
-            el("ul")
-                .children(narrow.map(|item| el("li").class("narrow-only").child(item)))
-                .children(
-                    always
-                        .into_iter()
-                        .chain(self.brief_link("Try a guided design brief"))
-                        .chain(self.page.device_items())
-                        .map(|item| el("li").child(item)),
-                ),
-        )
+        let narrow = narrow.map(|item| item.class("narrow-only"));
+        let brief = self.brief_link("Try a guided design brief");
+        menu::more([
+            menu::group("This design", narrow.into_iter().chain(design)),
+            menu::group("Tools", tools),
+            menu::group("The course", course.into_iter().chain(brief)),
+            self.page.browser_group(),
+        ])
     }
 }

@@ -35,7 +35,7 @@ impl Code {
         match ctx.props().layout {
             Layout::Workspace if self.exercise(ctx).is_some() => &ALL,
             Layout::Workspace => &ALL[..3],
-            Layout::Drawer => &ALL[1..3],
+            Layout::Column => &ALL[1..3],
             Layout::Beside { .. } | Layout::Closed => &[],
         }
     }

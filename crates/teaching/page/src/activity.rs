@@ -34,6 +34,11 @@ pub trait Activity: Any {
         true
     }
 
+    /// Whether a screen reader hears the run's events while it has the stage.
+    fn allows_commentary(&self) -> bool {
+        false
+    }
+
     /// What the speaker view shows of it.
     fn cue(&self, _page: &LessonState) -> Option<ActivityCue> {
         None
@@ -46,7 +51,7 @@ pub(crate) enum Entry {
     Step,
     /// With the attempt in a link.
     Link,
-    /// As a puzzle under *Break it*.
+    /// As a puzzle under *Faults*.
     Puzzle(Box<Puzzle>),
 }
 

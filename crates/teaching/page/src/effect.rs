@@ -99,8 +99,8 @@ pub enum Control {
     FirstMenuItem,
     /// *Compare*.
     Compare,
-    /// *Code it*.
-    CodeTab,
+    /// The button that shows and hides the tools.
+    Tools,
     /// In the studio, the part or connection that was selected last.
     SelectedItem,
     /// Its settings.

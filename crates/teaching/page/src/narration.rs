@@ -14,7 +14,7 @@ const UNSOLVED: &str = "This step follows an exercise. The stage may differ from
 const REPLACED: &str =
     "The stage runs your program, while this text describes the lesson\u{2019}s.";
 const EDITED_PROTOCOL: &str = "The stage runs your version of the protocol, which the \
-    lesson\u{2019}s text does not describe. Test it under Break it, or return to the step you were \
+    lesson\u{2019}s text does not describe. Test it under Faults, or return to the step you were \
     on. Your edits are saved.";
 const CHANGED_RUN: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
     describes it. Keep experimenting, or return to the step you were on.";

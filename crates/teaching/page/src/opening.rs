@@ -54,6 +54,8 @@ pub struct Opening {
     pub is_presenting: bool,
     /// Whether the reader left a lesson's tools in sight.
     pub shows_tools: bool,
+    /// Whether the tools would stand beside the stage, rather than in a sheet beneath it.
+    pub has_room_for_column: bool,
     /// The panel that the reader has always open.
     pub pinned_panel: Option<Panel>,
     /// The panel that the previous lesson wanted this one to open with.

@@ -1,12 +1,11 @@
-//! What opens beneath the stage, one at a time.
+//! What the column beside the stage shows, one at a time.
 //!
 //! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Panel`]
-//! needs one in `src/workspace/strip.rs`, whose row is already full on a phone, and another in the
-//! studio's menu (`src/lesson_page/studio/top.rs`). Hot-keys are in [`crate::keys`].
+//! needs one in `src/lesson_page/column.rs`. Hot-keys are in [`crate::keys`].
 
 use serde::{Deserialize, Serialize};
 
-/// What can be opened, named by what one wants to do.
+/// A tool or a text.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub enum Panel {
     /// Faults of machines, messages and the network.
@@ -25,7 +24,7 @@ pub enum Panel {
     Words,
 }
 
-/// A part of *Look inside*.
+/// A part of *Inspect*.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub enum Tab {
     /// The space-time diagram.
@@ -79,7 +78,7 @@ impl Panel {
     }
 
     /// Whether it is only for reading, and so cannot change the run.
-    pub(crate) fn is_text(self) -> bool {
+    pub fn is_text(self) -> bool {
         matches!(self, Self::Why | Self::Words)
     }
 }

@@ -13,6 +13,7 @@ mod presenting;
 mod press;
 mod run;
 mod safeguards;
+pub(crate) mod settings;
 mod steps;
 mod time;
 mod tools;
@@ -118,6 +119,8 @@ impl LessonState {
             stage_view: Default::default(),
             selection: Default::default(),
             status: Default::default(),
+            speech: Default::default(),
+            settings_notice: None,
             editor: Default::default(),
             exercise: Default::default(),
             search: Default::default(),
@@ -132,8 +135,13 @@ impl LessonState {
             page.emit(Effect::DecodeFeedback(code.to_owned()));
         }
         page.begin(if is_link { Entry::Link } else { Entry::Step });
+        if is_link && page.content.is_playground() {
+            page.playback.hold();
+        }
         if let Some(guest) = opening.guest {
             page.hand_over_to(guest);
+        } else if opening.has_room_for_column {
+            page.open_playground_settings();
         }
         if has_lecture {
             page.await_voting();
@@ -166,6 +174,7 @@ impl LessonState {
 
     fn drain_inbox(&mut self) -> Vec<Effect> {
         let (mut looks_different, mut has_news) = (false, false);
+        let step = self.session().step_index();
         while let Some(message) = self.next_message() {
             // The speaker view asks often enough for what merely plays.
             let merely_plays = matches!(message, Message::Changed) && self.playback.is_playing();
@@ -180,6 +189,10 @@ impl LessonState {
             if !matches!(self.inbox.front(), Some(Message::Intent(_))) {
                 self.with_voting(|voting, page| voting.sync(page));
             }
+        }
+        looks_different |= self.speak();
+        if self.session().step_index() != step {
+            self.make_room_for_step();
         }
         self.load_ending_if_wanted();
         self.watch_for_stop();
@@ -206,6 +219,7 @@ impl LessonState {
 
     /// Handles a message that no activity has taken; returns whether the page looks different.
     pub(crate) fn handle(&mut self, message: Message) -> bool {
+        self.speech.observe(&message, self.playback.session());
         match message {
             Message::Press(press) => self.press(press),
             Message::Intent(intent) => self.intend(intent),
@@ -224,12 +238,6 @@ impl LessonState {
                 self.stage_view.choose(choice);
             }
             Message::SetSpeed(index) => self.set_speed(index),
-            Message::SetParameter(name, text) => {
-                let why = self.set_parameter(name.to_owned(), text).err();
-                self.status
-                    .set_invalid_parameter(why.map(|why| (name, why)));
-            }
-            Message::SetSeed(seed) => _ = self.try_change(|session| session.set_seed(seed)),
             Message::SetTargetPanes(panes) => self.selection.set_target(panes),
             Message::TogglePanel(panel) => self.toggle_panel(panel),
             Message::ToggleTools => self.toggle_tools(),

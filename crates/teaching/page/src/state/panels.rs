@@ -1,4 +1,4 @@
-//! Which panel is open beneath the stage, and which dialog over the page.
+//! Which panel is open beside the stage, and which dialog over the page.
 
 use crate::Effect;
 use crate::panel::Panel;
@@ -24,6 +24,8 @@ pub enum Modal {
 #[derive(Debug, Default)]
 pub struct Panels {
     open: Option<Panel>,
+    /// The tool that has made way for a text or for the protocol's editor.
+    set_aside: Option<Panel>,
     /// What the device remembers as always open.
     pinned: Option<Panel>,
     /// Whichever panel the reader opens becomes the pinned one.
@@ -55,7 +57,7 @@ impl Panels {
         self.is_pinning
     }
 
-    /// Whether a search for faults is running, so that *Break it* must outlive being closed.
+    /// Whether a search for faults is running, so that *Faults* must outlive being closed.
     pub fn is_exploring(&self) -> bool {
         self.is_exploring
     }
@@ -66,7 +68,7 @@ impl Panels {
     }
 
     /// Whether a panel other than a text is open.
-    pub(crate) fn has_tools_open(&self) -> bool {
+    pub fn has_tools_open(&self) -> bool {
         self.open.is_some_and(|panel| !panel.is_text())
     }
 
@@ -83,15 +85,34 @@ impl Panels {
     }
 
     pub(crate) fn show(&mut self, panel: Panel) {
+        if panel.is_text() {
+            self.make_way();
+        } else {
+            self.set_aside = None;
+        }
         self.open = Some(panel);
     }
 
-    pub(crate) fn close(&mut self) {
-        self.open = None;
+    /// Closes the column until [`Self::dismiss`] brings its tool back.
+    pub(crate) fn make_way(&mut self) {
+        let tool = self.open.take().filter(|panel| !panel.is_text());
+        self.set_aside = tool.or(self.set_aside);
     }
 
-    pub(crate) fn close_if(&mut self, is_unwanted: impl FnOnce(Panel) -> bool) {
-        self.open.take_if(|panel| is_unwanted(*panel));
+    /// Closes the open panel, and returns to any tool that had made way.
+    pub(crate) fn dismiss(&mut self) {
+        self.open = self.set_aside.take();
+    }
+
+    pub(crate) fn close(&mut self) {
+        (self.open, self.set_aside) = (None, None);
+    }
+
+    pub(crate) fn close_if(&mut self, is_unwanted: impl Fn(Panel) -> bool) {
+        self.set_aside.take_if(|panel| is_unwanted(*panel));
+        if self.open.is_some_and(is_unwanted) {
+            self.close();
+        }
     }
 
     pub(crate) fn return_to_pinned(&mut self) {

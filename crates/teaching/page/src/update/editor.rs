@@ -1,4 +1,4 @@
-//! Where the editor stands: beside the stage, in the coding workspace, or behind *Code it*.
+//! Where the editor stands: beside the stage, in the coding workspace, or behind *Code*.
 
 use crate::panel::Panel;
 use crate::{Control, Effect, LessonState, Region};
@@ -34,7 +34,7 @@ impl LessonState {
         self.editor.is_protocol_open() && !self.panels.has_tools_open()
     }
 
-    /// What the *Code it* button says beneath its name; none where there is no such button.
+    /// What the *Code* tab opens; none where there is no such tab.
     pub fn code_tab_caption(&self) -> Option<&'static str> {
         let (lesson, session) = (self.lesson(), self.session());
         if !lesson.has_protocol {
@@ -93,7 +93,7 @@ impl LessonState {
             if !lesson.is_coding_step(step) {
                 self.editor.open_protocol();
             }
-            self.panels.close();
+            self.panels.make_way();
         } else if lesson.shows_program() {
             self.editor.expand_at(step);
             // In the workspace, the step's longer text covers the stage, and its description the tabs.
@@ -121,7 +121,8 @@ impl LessonState {
 
     pub(super) fn close_protocol(&mut self) {
         self.editor.close_protocol();
-        self.emit(Effect::Focus(Control::CodeTab));
+        self.panels.dismiss();
+        self.emit(Effect::Focus(Control::Tools));
         self.emit(Effect::Reveal(Region::Heading));
     }
 }

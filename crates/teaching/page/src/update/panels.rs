@@ -16,7 +16,7 @@ impl LessonState {
         let inspects = self.selection.popover().is_some() && panel == Panel::Faults;
         self.close_popover();
         if self.panels.open() == Some(panel) && !inspects {
-            self.panels.close();
+            self.dismiss_panel();
         } else {
             self.panels.show(panel);
             if panel == Panel::Faults {
@@ -26,6 +26,15 @@ impl LessonState {
         }
         if self.panels.is_pinning() {
             self.pin_panel(true);
+        }
+    }
+
+    pub(super) fn dismiss_panel(&mut self) {
+        if self.shows_protocol() {
+            // A tool that came back now would displace the editor.
+            self.panels.make_way();
+        } else {
+            self.panels.dismiss();
         }
     }
 

@@ -13,7 +13,7 @@ use crate::intent::Intent;
 use crate::keys::Press;
 use crate::panel::Panel;
 use crate::state::{LeadIn, Modal};
-use crate::{Control, Effect, LessonState, clock, faults};
+use crate::{Control, Effect, LessonState, clock, faults, speech};
 
 impl LessonState {
     pub(super) fn press(&mut self, press: Press) {
@@ -35,24 +35,15 @@ impl LessonState {
                 let is_on = self.playback.has_slow_motion();
                 self.playback.set_slow_motion(!is_on);
             }
-            Press::Forward | Press::Back => {
-                self.playback.step(press == Press::Forward);
-                self.announce_stage();
-            }
-            Press::Start => {
-                self.playback.seek(Time::ZERO);
-                self.announce_stage();
-            }
-            Press::End => {
-                self.playback.seek(self.session().end());
-                self.announce_stage();
-            }
+            Press::Forward | Press::Back => self.playback.step(press == Press::Forward),
+            Press::Start => self.playback.seek(Time::ZERO),
+            Press::End => self.playback.seek(self.session().end()),
             Press::Next => self.playback.search(self.search.look_for_notable()),
             Press::Previous => {
                 self.playback.pause();
                 let event = self.playback.change(Session::back_to_notable);
-                self.status
-                    .announce(event.as_deref().unwrap_or("Start of the run"));
+                let words = speech::stopped(self.destination(), event.as_deref());
+                self.status.announce(words);
             }
             Press::Extend => {
                 if self.playback.change(Session::extend) {
@@ -128,7 +119,7 @@ impl LessonState {
         } else if self.lead_in == LeadIn::Playing {
             self.finish_lead_in();
         } else if self.panels.open().is_some() {
-            self.panels.close();
+            self.dismiss_panel();
         } else {
             self.request_presenting(Request::Escape);
         }

@@ -1,4 +1,4 @@
-//! The reader's own changes to the run: commands, parameters and scenarios.
+//! The reader's own changes to the run: commands and scenarios.
 
 use faultline_run::{Action, Run, RunError};
 use faultline_session::Session;
@@ -20,28 +20,13 @@ impl LessonState {
         self.status.report(outcome);
     }
 
-    pub(super) fn set_parameter(&mut self, name: String, value: String) -> Result<(), String> {
-        self.walkthrough.intervene();
-        let panes = self.selection.target(self.session());
-        let change = |session: &mut Session| session.set_in(panes, &[(name, value)]);
-        match self.playback.change(change) {
-            Ok(_) => Ok(()),
-            Err(RunError::Command { at, text, .. }) => Err(format!(
-                "With that value, \u{201c}{text}\u{201d} at {at} could not happen. Remove it from \
-                 the timeline first."
-            )),
-            Err(error) => Err(error.to_string()),
-        }
-    }
-
     /// Places a command at a time, or at the cursor; returns its id.
     pub(super) fn place(&mut self, at: Option<Time>, text: &str) -> Option<u64> {
         self.walkthrough.intervene();
         let panes = self.selection.target(self.session());
         let at = at.unwrap_or(self.session().now());
         let id = self.try_change(|session| session.insert_in(panes, at, text));
-        self.announce_stage();
-        id
+        id.inspect(|_| self.announce_command(at, text))
     }
 
     /// Places a command at the cursor, and plays on to show what comes of it. If it is refused, the
@@ -50,19 +35,26 @@ impl LessonState {
         let Some(id) = self.place(None, text) else {
             return;
         };
-        let mut commands = self.session().commands().into_iter();
-        let placed = commands.find(|command| command.id == id);
-        if let Some(why) = placed.and_then(|command| command.refused) {
-            // A command that does nothing is no reason to leave the lesson's run.
-            self.playback.change(Session::take_back);
-            return self.status.refuse(format!("That had no effect: {why}."));
+        if let Err(why) = self.take_back_if_refused(id) {
+            return self.status.refuse(why);
         }
         self.close_popover();
         self.selection.deselect();
-        self.play_on();
+        self.play_on_unless_held();
     }
 
-    /// Does what one of the lesson's buttons under *Break it* does, and plays that.
+    /// A command that does nothing is no reason to leave the lesson's run.
+    pub(super) fn take_back_if_refused(&mut self, id: u64) -> Result<(), String> {
+        let mut commands = self.session().commands().into_iter();
+        let placed = commands.find(|command| command.id == id);
+        let Some(why) = placed.and_then(|command| command.refused) else {
+            return Ok(());
+        };
+        self.playback.change(Session::take_back);
+        Err(format!("That had no effect: {why}."))
+    }
+
+    /// Does what one of the lesson's buttons under *Faults* does, and plays that.
     pub(super) fn act(&mut self, action: &Action) {
         self.playback.pause();
         let panes = self.selection.target(self.session());

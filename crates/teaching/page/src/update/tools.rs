@@ -1,5 +1,6 @@
 //! Whether a lesson's tools are in sight, or wait behind *Explore this run*.
 
+use crate::panel::Panel;
 use crate::state::Placement;
 use crate::{Effect, LessonState};
 
@@ -9,7 +10,7 @@ impl LessonState {
         self.content.placement() == Placement::Page && !self.content.is_playground()
     }
 
-    /// Whether the panels' buttons and the finer controls of playback are in sight.
+    /// Whether the timeline's marks and the finer controls of playback are in sight.
     pub fn shows_tools(&self) -> bool {
         !self.can_hide_tools() || self.panels.wants_tools() || self.panels.has_tools_open()
     }
@@ -25,15 +26,45 @@ impl LessonState {
     }
 
     pub(super) fn toggle_tools(&mut self) {
-        let wants_tools = !self.shows_tools();
-        self.panels.set_wants_tools(wants_tools);
-        self.emit(Effect::SaveShowsTools(wants_tools));
-        if !wants_tools {
-            self.panels.close_if(|panel| !panel.is_text());
+        let wants_tools = !self.panels.has_tools_open();
+        if self.can_hide_tools() {
+            self.panels.set_wants_tools(wants_tools);
+            self.emit(Effect::SaveShowsTools(wants_tools));
+        }
+        if wants_tools {
+            // A node's test is about its faults, and a recorded one has no settings.
+            let is_test = self.content.placement() == Placement::Guest;
+            self.toggle_panel(if is_test {
+                Panel::Faults
+            } else {
+                Panel::Settings
+            });
+        } else {
+            self.panels.close();
             // A pinned panel would bring the tools back in the next lesson.
             if self.panels.is_pinning() {
                 self.pin_panel(false);
             }
+        }
+    }
+
+    /// A playground opens on its settings, unless its editor or another panel has the room.
+    pub(super) fn open_playground_settings(&mut self) {
+        let is_playground =
+            self.content.is_playground() && self.content.placement() == Placement::Page;
+        if is_playground && self.panels.open().is_none() && !self.is_coding() {
+            self.panels.show(Panel::Settings);
+        }
+    }
+
+    /// Tools left open from an earlier step would hide an exercise's tests or a step's chart.
+    pub(super) fn make_room_for_step(&mut self) {
+        let session = self.session();
+        let needs_room = self.lesson().is_coding_step(session.step_index())
+            || self.content.has_sweep(session.step_id());
+        if needs_room && !self.panels.is_pinning() {
+            self.panels
+                .close_if(|panel| matches!(panel, Panel::Settings | Panel::Faults));
         }
     }
 }

@@ -51,7 +51,6 @@ pub fn of(
     let stages: Vec<_> = sizes.iter().map(draw).collect();
     Some(json!({
         "slug": escaped(&lesson.slug),
-        "system": escaped(&lesson.opening.system),
         "title": escaped(&lesson.title),
         "subtitle": escaped(&lesson.subtitle),
         "heading": escaped(&html::unbroken(heading)),
@@ -63,8 +62,6 @@ pub fn of(
         "answers": Value::from_iter(step.options.iter().map(|option| escaped(option))),
         "stepCount": opening.step_count,
         "isIncident": opening.is_incident,
-        "hasProtocol": lesson.has_protocol,
-        "hasCodePanel": lesson.code.is_some() && !lesson.shows_program(),
         "hasResults": views[0].has_results(),
         "program": program(lesson, step, sizes[0].width < NARROW),
         "panes": Value::from_iter(views.iter().map(|view| escaped(&view.title))),

@@ -115,3 +115,17 @@ fn charts_and_nodes_agree_when_time_stops_between_two_samples() {
         }
     }
 }
+
+#[test]
+fn a_screen_reader_is_not_told_the_events_behind_the_alert() {
+    let mut tab = Tab::open(INCIDENT);
+    tab.press("Enter");
+    let heard: String = (0..100)
+        .map(|_| tab.wait(100).announcement().to_owned())
+        .collect();
+    let events = tab.session().lab(0).latest_events(100);
+    assert!(!events.is_empty());
+    for (_, event) in events {
+        assert!(!heard.contains(&event), "{event}");
+    }
+}

@@ -55,6 +55,7 @@ impl ActiveGoal {
             }
             // The other panels would change the run behind the goal's back.
             Message::TogglePanel(panel) if !panel.is_text() => {}
+            Message::ToggleTools => {}
             _ => return Some(message),
         }
         None

@@ -104,6 +104,7 @@ pub fn opening(text: &str, device: &Device) -> Opening {
         has_read_still: false,
         is_presenting: false,
         shows_tools: device.shows_tools.get(),
+        has_room_for_column: true,
         pinned_panel: device.pinned_panel.get(),
         requested_panel: None,
         saved_vote: device.vote.borrow().clone(),

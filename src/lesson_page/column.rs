@@ -1,0 +1,180 @@
+//! The column beside the stage, which holds the tools or a text. On a narrow screen it is a sheet.
+
+use faultline_page::Message;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::menu;
+use super::tools::{PanelProps, Tools};
+use super::view::PageView;
+use crate::app::dom;
+use crate::app::el::{El, button, button_of, el};
+use crate::app::icon::Icon;
+use crate::app::part::Part;
+use crate::workspace::panel::{Panel, Tab};
+
+/// Whether the window is as wide as `static/page/column.css` asks.
+pub fn fits_beside_stage() -> bool {
+    dom::matches("(min-width: 1101px), (min-width: 720px) and (orientation: landscape)")
+}
+
+/// How much width a panel needs, as the style sheet names it.
+pub fn width(panel: Panel) -> &'static str {
+    match panel {
+        Panel::Settings | Panel::Faults => "narrow",
+        Panel::Terminal | Panel::Why | Panel::Words => "medium",
+        Panel::Inspect(_) | Panel::Code => "wide",
+    }
+}
+
+impl PageView<'_> {
+    /// The button that opens and closes the column.
+    pub(super) fn tools_button(&self) -> El {
+        let is_open = self.state.panels().has_tools_open();
+        let words = if is_open {
+            "Hide tools"
+        } else if self.state.can_hide_tools() {
+            "Explore this run"
+        } else {
+            "Show tools"
+        };
+        button_of("btn", words)
+            .id("tools")
+            .state("aria-expanded", is_open)
+            .on_click(self.link.callback(|_| Message::ToggleTools))
+    }
+
+    pub(super) fn column(&self) -> El {
+        let open = self.state.panels().open();
+        // *Faults* has a place of its own, in which a search outlives the closing of its tab.
+        let has_faults = self.state.panels().is_exploring() || open == Some(Panel::Faults);
+        let other = open.filter(|panel| *panel != Panel::Faults);
+        let parts = [
+            open.map(|panel| self.column_head(panel).into()),
+            has_faults.then(|| self.panel(Panel::Faults)),
+            other.map(|panel| self.panel(panel)),
+        ];
+        let title = open.and_then(|panel| self.text_title(panel));
+        el("section")
+            .set_some("class", open.and(Some("column")))
+            .set_some("id", open.and(Some("column")))
+            .flag("hidden", open.is_none())
+            .set("tabindex", "-1")
+            .set("aria-label", title.unwrap_or("Tools"))
+            .children(parts.map(Option::unwrap_or_default))
+    }
+
+    fn panel(&self, panel: Panel) -> Html {
+        let props = PanelProps {
+            workspace: self.workspace.clone(),
+            lesson: self.lesson(),
+            step: self.state.session().step_index(),
+            panel,
+            is_open: self.state.panels().open() == Some(panel),
+            to: self.state.target_panes(),
+            fault: self.invalid_parameter(),
+            found: self.state.search_outcome().to_owned().into(),
+            notice: self
+                .state
+                .settings_notice()
+                .map(|words| words.to_owned().into()),
+        };
+        let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
+        html! { <Part<Tools> {content} /> }
+    }
+
+    fn text_title(&self, panel: Panel) -> Option<&'static str> {
+        let step = self.state.session().current_step();
+        match panel {
+            Panel::Why if step.is_some_and(|step| step.by_code) => Some("How?"),
+            Panel::Why => Some("Why?"),
+            Panel::Words => Some("In words"),
+            _ => None,
+        }
+    }
+
+    /// A text has no tabs, because it also opens where the tools are withheld, as in a goal.
+    fn column_head(&self, open: Panel) -> El {
+        let close = button("close-panel", Icon::Cross, "Close the panel").on_click(
+            self.link.callback(move |_| {
+                dom::focus(if open == Panel::Why { "why" } else { "tools" });
+                Message::TogglePanel(open)
+            }),
+        );
+        let head = el("div").class("column-head");
+        if let Some(title) = self.text_title(open) {
+            return head.child(el("h2").text(title)).child(close);
+        }
+        let views = matches!(open, Panel::Inspect(_)).then(|| {
+            el("div")
+                .class("tabs")
+                .set("role", "group")
+                .set("aria-label", "What to inspect")
+                .children(Tab::ALL.map(|(tab, name, id)| self.tab(id, name, Panel::Inspect(tab))))
+        });
+        head.child(self.tabs(open).child(close))
+            .child(views.map(Html::from).unwrap_or_default())
+    }
+
+    fn tabs(&self, open: Panel) -> El {
+        let inspect = match open {
+            Panel::Inspect(_) => open,
+            _ => Panel::Inspect(Tab::Messages),
+        };
+        let code = self.state.code_tab_caption().map(|caption| {
+            self.tab("panel-code", "Code", Panel::Code)
+                .set("title", caption)
+        });
+        el("nav")
+            .class("panel-tabs")
+            .set("aria-label", "Panels")
+            .child(self.tab("panel-settings", "Settings", Panel::Settings))
+            .child(self.tab("panel-faults", "Faults", Panel::Faults))
+            .child(self.tab("panel-inspect", "Inspect", inspect))
+            .child(code.map(Html::from).unwrap_or_default())
+            .child(self.overflow())
+    }
+
+    /// Unlike its hot-key, a tab does not close its panel.
+    fn tab(&self, id: &'static str, name: &'static str, panel: Panel) -> El {
+        let is_open = self.state.panels().open() == Some(panel);
+        let link = self.link.clone();
+        button_of("tab", name)
+            .id(id)
+            .state("aria-pressed", is_open)
+            .on_click(Callback::from(move |_| {
+                menu::close();
+                if !is_open {
+                    link.send_message(Message::TogglePanel(panel));
+                }
+            }))
+    }
+
+    fn overflow(&self) -> El {
+        let pin = el("input")
+            .set("type", "checkbox")
+            .id("always")
+            .checked(self.state.panels().is_pinning())
+            .on_change(self.link.callback(|event: Event| {
+                Message::PinPanel(event.target_unchecked_into::<HtmlInputElement>().checked())
+            }));
+        let items = [
+            self.tab("panel-terminal", "Terminal", Panel::Terminal),
+            self.tab("panel-words", "In words", Panel::Words),
+            el("label")
+                .class("always")
+                .child(pin)
+                .child(el("span").text("Always keep this panel open")),
+        ];
+        let toggle = el("summary")
+            .class("tab")
+            .id("more-tools")
+            .set("aria-label", "More tools")
+            .set("title", "More tools")
+            .text("\u{b7}\u{b7}\u{b7}");
+        el("details")
+            .class("menu")
+            .child(toggle)
+            .child(menu::list(items))
+    }
+}

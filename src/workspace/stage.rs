@@ -30,7 +30,8 @@ pub fn canvases(id: &'static str, node: &NodeRef, panes: &[PaneText], stacked: b
         // Filled outside the virtual DOM: see `targets`.
         let targets = el("div")
             .class("targets")
-            .set("role", "group")
+            // In a mere group, a screen reader keeps the arrow keys for its own cursor.
+            .set("role", "toolbar")
             .set("aria-label", "Nodes and messages");
         let picture = el("div").class("picture").child(canvas).child(targets);
         el("section")

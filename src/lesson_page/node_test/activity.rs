@@ -38,6 +38,10 @@ struct Rerun {
 }
 
 impl Activity for TestActivity {
+    fn allows_commentary(&self) -> bool {
+        true
+    }
+
     fn take_over(&mut self, page: &mut LessonState) {
         let playback = page.playback_mut();
         playback.show_milliseconds();

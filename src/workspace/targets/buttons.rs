@@ -12,6 +12,8 @@ use crate::app::dom;
 const BUTTONS_MAX: usize = 48;
 /// Between two times that all of them follow their targets.
 const FOLLOW_EVERY_MS: f64 = 250.0;
+/// A screen reader speaks each new name of the focused button, so while time runs they are rare.
+const RENAME_EVERY_MS: f64 = 15_000.0;
 /// A button is at least so large, pixels.
 const SIDE_MIN: f32 = 24.0;
 
@@ -24,6 +26,8 @@ pub struct Buttons {
     /// It has the focus.
     focused: bool,
     followed_ms: f64,
+    /// When the focused button last got a new name while time ran.
+    renamed_ms: Option<f64>,
 }
 
 struct Button {
@@ -43,6 +47,7 @@ impl Buttons {
             at: 0,
             focused: false,
             followed_ms: f64::NEG_INFINITY,
+            renamed_ms: None,
         }
     }
 
@@ -62,7 +67,7 @@ impl Buttons {
         let Some(index) = self.index(event) else {
             return;
         };
-        self.focused = focused;
+        (self.focused, self.renamed_ms) = (focused, None);
         if focused {
             self.stop_at(index);
         }
@@ -89,7 +94,7 @@ impl Buttons {
         let due = |now_ms: f64| now_ms - self.followed_ms >= FOLLOW_EVERY_MS;
         if now_ms.is_none_or(due) {
             self.followed_ms = now_ms.unwrap_or(f64::NEG_INFINITY);
-            return self.refresh(list, selected);
+            return self.refresh(list, selected, now_ms);
         }
         if !self.focused {
             return None;
@@ -100,7 +105,7 @@ impl Buttons {
                 button.place(target);
                 None
             }
-            None => self.refresh(list, selected),
+            None => self.refresh(list, selected, None),
         }
     }
 
@@ -129,7 +134,7 @@ impl Buttons {
         if let Some(button) = self.all.get_mut(index) {
             button.spot = spot;
         }
-        self.refresh(list, selected);
+        self.refresh(list, selected, None);
         self.all.get(self.at).map(|button| button.element.clone())
     }
 
@@ -141,7 +146,12 @@ impl Buttons {
     }
 
     /// Makes the buttons those of the targets around the one that Tab stops at.
-    fn refresh(&mut self, list: &DisplayList, selected: Option<&Spot>) -> Option<String> {
+    fn refresh(
+        &mut self,
+        list: &DisplayList,
+        selected: Option<&Spot>,
+        now_ms: Option<f64>,
+    ) -> Option<String> {
         let targets = reachable(list);
         let mut said = None;
         let place = self.place_of(list, &targets).unwrap_or_else(|| {
@@ -163,8 +173,20 @@ impl Buttons {
         let start = start.min(targets.len().saturating_sub(BUTTONS_MAX));
         let end = targets.len().min(start + BUTTONS_MAX);
         self.shift(place - start, end - start);
-        for (button, target) in self.all.iter_mut().zip(&targets[start..end]) {
+        let is_too_soon = now_ms
+            .zip(self.renamed_ms)
+            .is_some_and(|(now, renamed)| now - renamed < RENAME_EVERY_MS);
+        for (index, (button, target)) in self.all.iter_mut().zip(&targets[start..end]).enumerate() {
             button.show(list, target, selected);
+            let has_focus = self.focused && index == self.at;
+            let keeps_name = has_focus && is_too_soon && said.is_none();
+            let label = list.str(target.label);
+            if button.label != label && !keeps_name {
+                button.rename(label);
+                if has_focus {
+                    self.renamed_ms = now_ms;
+                }
+            }
         }
         said
     }
@@ -249,18 +271,18 @@ impl Button {
         })
     }
 
-    /// Becomes the button of a target.
+    fn rename(&mut self, label: &str) {
+        label.clone_into(&mut self.label);
+        let _ = self.element.set_attribute("aria-label", label);
+    }
+
+    /// Becomes the button of a target, apart from its name.
     fn show(&mut self, list: &DisplayList, target: &Target, selected: Option<&Spot>) {
         self.place(target);
         let spot = spot(list, target);
         if self.spot != spot {
             let _ = self.element.set_attribute("data-target", &spot.id);
             self.spot = spot;
-        }
-        let label = list.str(target.label);
-        if self.label != label {
-            label.clone_into(&mut self.label);
-            let _ = self.element.set_attribute("aria-label", label);
         }
         let is_pressed = selected == Some(&self.spot);
         if self.is_pressed != is_pressed {

@@ -83,6 +83,10 @@ impl Activity for LessonBriefs {
         }
     }
 
+    fn allows_commentary(&self) -> bool {
+        self.goals.allows_commentary()
+    }
+
     fn cue(&self, page: &LessonState) -> Option<ActivityCue> {
         let Some(active) = self.active() else {
             return self.goals.cue(page);

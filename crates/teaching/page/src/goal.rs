@@ -6,7 +6,7 @@ mod hints;
 use std::rc::Rc;
 
 use faultline_curriculum::puzzle::Puzzle;
-use faultline_goals::Goal;
+use faultline_goals::{Goal, Kind};
 use faultline_run::Run;
 use faultline_session::Session;
 use faultline_sim::Time;
@@ -149,6 +149,12 @@ impl Activity for LessonGoals {
         let awaits_choice = self.active().is_some_and(ActiveGoal::awaits_choice);
         let decision = self.active().and_then(|active| active.decision(page));
         page.activity.set_decision(awaits_choice, decision);
+    }
+
+    /// Other kinds of goal ask what happens next, or hold their results back for the verdict.
+    fn allows_commentary(&self) -> bool {
+        self.active()
+            .is_some_and(|active| active.goal().kind() == Kind::Break)
     }
 
     fn cue(&self, page: &LessonState) -> Option<ActivityCue> {

@@ -4,7 +4,7 @@ use faultline_curriculum::Check;
 use faultline_session::{SearchGoal, SearchResult};
 use faultline_sim::Time;
 
-use crate::clock;
+use crate::{clock, speech};
 
 #[derive(Default)]
 pub(crate) struct SearchState {
@@ -36,7 +36,7 @@ impl SearchState {
         let words = match (result, &self.metric) {
             (SearchResult::Going, _) => return None,
             (SearchResult::Found(value), Some(metric)) => format!("At {at}: {metric} is {value}"),
-            (SearchResult::Found(event), None) => format!("At {at}: {event}"),
+            (SearchResult::Found(event), None) => speech::stopped(now, Some(&event)),
             (SearchResult::Ended(None), _) => {
                 format!("Reached the end, at {at}, without finding anything more.")
             }

@@ -8,6 +8,7 @@ pub struct Status {
     refusal: Option<String>,
     invalid_parameter: Option<(&'static str, String)>,
     announcement: String,
+    announcement_count: u64,
 }
 
 impl Status {
@@ -25,6 +26,11 @@ impl Status {
     /// The text of the live region.
     pub fn announcement(&self) -> &str {
         &self.announcement
+    }
+
+    /// How many announcements there have been, which tells a repeated one from the last.
+    pub fn announcement_count(&self) -> u64 {
+        self.announcement_count
     }
 
     pub(crate) fn refuse(&mut self, why: impl Into<String>) {
@@ -47,5 +53,6 @@ impl Status {
 
     pub(crate) fn announce(&mut self, words: impl Into<String>) {
         self.announcement = words.into();
+        self.announcement_count += 1;
     }
 }

@@ -1,0 +1,226 @@
+//! What a screen reader hears of the run, and when.
+//!
+//! After every update, the run's news joins whatever else that update has announced. While time
+//! runs, each announcement gets long enough to be spoken before the next is made.
+
+mod news;
+mod words;
+
+use faultline_run::Run;
+use faultline_session::Session;
+use faultline_sim::Time;
+
+use crate::activity::Activity;
+use crate::intent::Intent;
+use crate::keys::Press;
+use crate::panel::Panel;
+use crate::{LessonState, Message};
+use news::News;
+pub(crate) use words::stopped;
+
+/// An unhurried voice takes about this long for a word.
+const WORD_MS: f64 = 300.0;
+/// The silence after an announcement, and the time between two looks for news.
+const GAP_MS: f64 = 1_000.0;
+/// How long a change in mid-run gets to show in the headline figure.
+const EFFECT_MS: f64 = 6_000.0;
+
+/// What has been said, and what is still owed.
+#[derive(Default)]
+pub(crate) struct Speech {
+    /// None once the run has been replaced, because its past is not news.
+    news: Option<News>,
+    /// The step that the news belongs to, and whether its button has been pressed.
+    step: (usize, bool),
+    /// The cursor and fingerprint at the last look for news.
+    moment: (Time, u64),
+    /// The reader has stopped or moved the cursor, and is to hear where it is.
+    owes_time: bool,
+    /// The reader has given a command at the cursor.
+    owes_news: bool,
+    /// The playing time until the headline figures are due.
+    results_in_ms: Option<f64>,
+    last_results: String,
+    /// The playing time until there may be more news.
+    quiet_ms: f64,
+    last_frame_ms: Option<f64>,
+    /// How many announcements there had been by the end of the last update.
+    announcements: u64,
+    command_count: usize,
+    /// The run as it was before the reader tried to change a setting.
+    before_setting: Option<Run>,
+    has_read_panel: bool,
+}
+
+impl Speech {
+    /// Notes what the reader is about to do.
+    pub fn observe(&mut self, message: &Message, session: &Session) {
+        match message {
+            Message::Intent(Intent::Adjust(_) | Intent::Seed(_) | Intent::Set(..)) => {
+                self.before_setting = Some(session.edits());
+            }
+            Message::Intent(Intent::Edit { .. } | Intent::Remove(_)) => {
+                (self.news, self.results_in_ms) = (None, Some(0.0));
+            }
+            Message::Press(Press::Undo | Press::Redo | Press::Again | Press::Keep(_))
+            | Message::Intent(Intent::Start(_) | Intent::Code(_) | Intent::Counterexample(..)) => {
+                (self.news, self.results_in_ms, self.quiet_ms) = (None, None, GAP_MS);
+            }
+            Message::Press(
+                Press::Play | Press::Forward | Press::Back | Press::Start | Press::End,
+            ) => self.owes_time = true,
+            _ => {}
+        }
+    }
+
+    fn note_setting(&mut self, before: &Run, after: &Run) {
+        if before == after {
+            return;
+        }
+        // A slider that is still moving keeps putting the announcement off.
+        self.quiet_ms = GAP_MS / 2.0;
+        let mut at_cursor = after
+            .commands
+            .iter()
+            .filter(|command| command.at == after.at);
+        let is_from_now = before.params == after.params
+            && at_cursor.any(|command| !before.commands.contains(command));
+        if is_from_now {
+            (self.owes_news, self.results_in_ms) = (true, Some(EFFECT_MS));
+        } else {
+            (self.news, self.results_in_ms) = (None, Some(0.0));
+        }
+    }
+
+    fn pass_time(&mut self, frame_ms: Option<f64>) {
+        let last_ms = std::mem::replace(&mut self.last_frame_ms, frame_ms);
+        let passed_ms = frame_ms.zip(last_ms).map_or(0.0, |(now, last)| now - last);
+        self.quiet_ms -= passed_ms;
+        self.results_in_ms = self.results_in_ms.map(|due_ms| due_ms - passed_ms);
+    }
+}
+
+impl LessonState {
+    /// Announces whatever is due at the end of an update; returns whether anything was.
+    pub(crate) fn speak(&mut self) -> bool {
+        self.speech.pass_time(self.playback.last_frame_ms());
+        self.note_changes();
+        let mut sentences = self.commentary();
+        sentences.extend(self.newly_opened_words());
+        let has_spoken = !sentences.is_empty();
+        if has_spoken {
+            if self.status.announcement_count() != self.speech.announcements {
+                sentences.push(self.status.announcement().to_owned());
+            }
+            self.status.announce(sentences.join(" "));
+        }
+        let count = self.status.announcement_count();
+        if std::mem::replace(&mut self.speech.announcements, count) != count {
+            let words = self.status.announcement().split(' ').count();
+            self.speech.quiet_ms = words as f64 * WORD_MS + GAP_MS;
+        }
+        has_spoken
+    }
+
+    /// Confirms a command. One at the cursor is among the latest events, so it needs no more words.
+    pub(crate) fn announce_command(&mut self, at: Time, text: &str) {
+        let now = self.destination();
+        self.speech.owes_news = at == now;
+        if at != now {
+            self.status.announce(words::placed(text, at));
+        }
+        if at < now {
+            (self.speech.news, self.speech.results_in_ms) = (None, Some(0.0));
+        }
+    }
+
+    /// Where the cursor was sent, which a long run takes several frames to reach.
+    pub(crate) fn destination(&self) -> Time {
+        Time::from_nanos(self.session().edits().at)
+    }
+
+    fn note_changes(&mut self) {
+        let (session, speech) = (self.playback.session(), &mut self.speech);
+        let step = (session.step_index(), self.walkthrough.is_playing());
+        // A step's text tells how the last one ended, and its button may start another run.
+        let last_step = std::mem::replace(&mut speech.step, step);
+        if step != last_step && (step.0 != last_step.0 || step.1) {
+            (speech.news, speech.results_in_ms) = (None, None);
+            (speech.quiet_ms, speech.owes_time) = (0.0, false);
+        }
+        let count = session.command_count();
+        if std::mem::replace(&mut speech.command_count, count) < count {
+            speech.quiet_ms = 0.0;
+        }
+        if let Some(before) = speech.before_setting.take() {
+            speech.note_setting(&before, &session.edits());
+        }
+    }
+
+    fn commentary(&mut self) -> Vec<String> {
+        let (session, is_playing) = (self.playback.session(), self.playback.is_playing());
+        self.speech.owes_time &= !is_playing;
+        let is_on_its_way =
+            session.needs_recording() || session.is_catching_up() || self.playback.is_searching();
+        if is_on_its_way || self.selection.popover().is_some() {
+            return Vec::new();
+        }
+        let (now, pane) = (session.now(), self.stage_view.followed(session));
+        let owes_time = std::mem::take(&mut self.speech.owes_time);
+        let owes_news = std::mem::take(&mut self.speech.owes_news);
+        let time = (owes_time && !self.activity.has_stage()).then(|| words::paused(now));
+        if self.withholds_commentary() {
+            (self.speech.news, self.speech.results_in_ms) = (None, None);
+            return Vec::from_iter(time);
+        }
+
+        let speech = &mut self.speech;
+        let moment = (now, session.fingerprint());
+        speech.news.take_if(|news| !news.continues_to(pane, now));
+        let is_new_run = speech.news.is_none();
+        let news = speech
+            .news
+            .get_or_insert_with(|| News::new(&self.playback, pane));
+        if is_playing && speech.quiet_ms > 0.0 {
+            return Vec::new();
+        }
+        speech.quiet_ms = GAP_MS;
+        let has_moved = std::mem::replace(&mut speech.moment, moment) != moment;
+        let mut sentences = Vec::new();
+        if is_playing || owes_time || owes_news || has_moved && !is_new_run {
+            sentences = news.take(&self.playback);
+        }
+        let due = speech.results_in_ms.take_if(|due_ms| *due_ms <= 0.0);
+        if (due.is_some() || owes_time) && !self.activity.has_stage() {
+            sentences.extend(time);
+            let results = words::results(&self.playback);
+            if !results.is_empty() && (due.is_some() || results != speech.last_results) {
+                sentences.push(results.clone());
+            }
+            speech.last_results = results;
+        }
+        sentences
+    }
+
+    /// Events and results could answer a question, or name an incident's cause. During the lead-in
+    /// they would interrupt the first reading of the page.
+    fn withholds_commentary(&self) -> bool {
+        if self.content.is_incident() || self.awaits_goal() {
+            return true;
+        }
+        if self.activity.has_stage() {
+            let activity = self.activity.loaded();
+            return !activity.is_some_and(Activity::allows_commentary);
+        }
+        let is_asking =
+            self.walkthrough.awaits_answer(self.session()) && !self.walkthrough.is_playing();
+        (is_asking || self.is_leading_in()) && !self.is_off_script()
+    }
+
+    fn newly_opened_words(&mut self) -> Option<String> {
+        let is_open = self.panels.open() == Some(Panel::Words);
+        let was_open = std::mem::replace(&mut self.speech.has_read_panel, is_open);
+        let pane = self.stage_view.followed(self.session());
+        (is_open && !was_open).then(|| words::overview(&self.playback, pane))
+    }
+}

@@ -1,0 +1,174 @@
+//! Which of a run's latest events are worth interrupting a listener for.
+//!
+//! A command always is. After it, each kind of event is told once, so a steady run falls silent.
+
+use faultline_sim::{Span, Time};
+use faultline_view::Label;
+use faultline_view::paint::node_name;
+
+use super::words;
+use crate::playback::Playback;
+
+/// How many of the latest events are considered.
+const CONSIDERED: usize = 128;
+/// The most events in one announcement, and the most of those that are commands.
+const EVENTS_MAX: usize = 4;
+const COMMANDS_MAX: usize = 2;
+/// A kind of event is news again once it has not happened for this long.
+const FORGOTTEN_AFTER: Span = Span::from_secs(12);
+
+/// How far a listener has followed one pane's run.
+pub(super) struct News {
+    pane: usize,
+    until: Time,
+    /// The events at that very time that have been considered. More may follow them.
+    considered: Vec<String>,
+    /// When each kind of event last happened.
+    kinds: Vec<(String, Time)>,
+    leaders: Vec<Label>,
+    has_named_run: bool,
+}
+
+struct Item {
+    sentence: String,
+    kind: String,
+    is_command: bool,
+}
+
+impl News {
+    /// Starts at the cursor.
+    pub fn new(playback: &Playback, pane: usize) -> Self {
+        Self {
+            pane,
+            until: playback.session().now(),
+            considered: Vec::new(),
+            kinds: Vec::new(),
+            leaders: leaders(playback, pane),
+            has_named_run: false,
+        }
+    }
+
+    pub fn continues_to(&self, pane: usize, now: Time) -> bool {
+        self.pane == pane && self.until <= now
+    }
+
+    /// The news since the last call, in the order in which it happened.
+    pub fn take(&mut self, playback: &Playback) -> Vec<String> {
+        let session = playback.session();
+        let lab = session.lab(self.pane);
+        let leaders = leaders(playback, self.pane);
+        let winner = leaders.iter().find(|name| !self.leaders.contains(name));
+        let winner = winner.map(|name| node_name(name) + " ");
+        self.leaders = leaders;
+
+        let events = lab.latest_events(CONSIDERED);
+        let commands: Vec<Time> = lab.commands().iter().map(|command| command.at).collect();
+        let mut items = self.sift(&events, &commands, !playback.is_playing());
+        shorten(&mut items, &events);
+        self.until = session.now();
+        let at_cursor = events.iter().take_while(|(at, _)| *at >= self.until);
+        self.considered = at_cursor.map(|(_, sentence)| sentence.clone()).collect();
+
+        let mut sentences: Vec<String> = items.into_iter().map(|item| item.sentence).collect();
+        // The election's outcome may be among what was left out.
+        if let Some(winner) = winner {
+            let latest = events.iter().find(|(_, words)| words.starts_with(&winner));
+            if latest.is_none_or(|(_, words)| !sentences.contains(words)) {
+                sentences.push(words::leaders(&self.leaders));
+            }
+        }
+        if session.pane_count() > 1 && !sentences.is_empty() && !self.has_named_run {
+            self.has_named_run = true;
+            sentences.insert(0, words::followed_run(session, self.pane));
+        }
+        sentences
+    }
+
+    /// Leaves out repetitions. At a pause, the last event is always told.
+    fn sift(&mut self, events: &[(Time, String)], commands: &[Time], is_paused: bool) -> Vec<Item> {
+        let mut items = Vec::<Item>::new();
+        for (age, (at, sentence)) in events.iter().enumerate().rev() {
+            if *at < self.until || *at == self.until && self.considered.contains(sentence) {
+                continue;
+            }
+            let kind = kind_of(sentence);
+            let cause = commands.iter().filter(|command| *command <= at).max();
+            self.kinds
+                .retain(|(_, last)| Some(last) >= cause && at.since(*last) < FORGOTTEN_AFTER);
+            let known = self.kinds.iter().position(|(other, _)| *other == kind);
+            let is_first = known.map(|index| self.kinds.swap_remove(index)).is_none();
+            self.kinds.push((kind.clone(), *at));
+
+            // Of several of one kind, only the last is still true.
+            let is_same = |item: &Item| item.kind == kind && !item.is_command;
+            let outdated = items.iter().position(is_same);
+            let replaces = outdated.map(|index| items.remove(index)).is_some();
+            // At one moment, commands come before what they cause.
+            let earlier = events[age + 1..]
+                .iter()
+                .take_while(|(other, _)| other == at);
+            let is_command = earlier.count() < commands.iter().filter(|other| *other == at).count();
+            if is_command || is_first || replaces || is_paused && age == 0 {
+                items.push(Item {
+                    sentence: words::ended(sentence),
+                    kind,
+                    is_command,
+                });
+            }
+        }
+        items
+    }
+}
+
+/// Drops surplus commands first, then the commonest kinds of event, and of equals the oldest.
+fn shorten(items: &mut Vec<Item>, events: &[(Time, String)]) {
+    if items.len() <= EVENTS_MAX {
+        return;
+    }
+    let kinds: Vec<String> = events.iter().map(|(_, words)| kind_of(words)).collect();
+    while items.len() > EVENTS_MAX {
+        let has_surplus = items.iter().filter(|item| item.is_command).count() > COMMANDS_MAX;
+        let dullness = |index: &usize| {
+            let item = &items[*index];
+            let frequency = kinds.iter().filter(|kind| **kind == item.kind).count();
+            (item.is_command == has_surplus, frequency)
+        };
+        let dullest = (0..items.len()).rev().max_by_key(dullness);
+        items.remove(dullest.unwrap_or(0));
+    }
+}
+
+fn leaders(playback: &Playback, pane: usize) -> Vec<Label> {
+    let view = playback.view(pane);
+    let leaders = view.cluster.nodes.iter().filter(|node| node.lead);
+    leaders.map(|node| node.name.clone()).collect()
+}
+
+/// A sentence without its names, numbers, units, plurals, quotations and asides. Events have no
+/// type to go by, because a protocol in Python words its own.
+fn kind_of(sentence: &str) -> String {
+    let unquoted = sentence.split(['“', '”', '(', ')']).step_by(2);
+    unquoted
+        .flat_map(|part| part.split([' ', ',', '.']))
+        .filter(|word| word.len() > 2 && word.bytes().all(|byte| byte.is_ascii_lowercase()))
+        .map(|word| word.trim_end_matches('s'))
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::kind_of;
+
+    #[test]
+    fn events_of_one_kind_differ_only_in_their_details() {
+        for (first, second) in [
+            ("Server 1 answers in 20 ms.", "Server 12 answers in 1.5 s."),
+            ("A request times out.", "A request times out (9 so far)."),
+            ("Node A stores 1 key.", "Node B stores 1,000 keys."),
+            ("Alice says “hello”.", "Bob says “good morning”."),
+        ] {
+            assert_eq!(kind_of(first), kind_of(second));
+        }
+        assert_ne!(kind_of("Node 1 crashes."), kind_of("Node 1 restarts."));
+    }
+}

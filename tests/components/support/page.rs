@@ -109,10 +109,11 @@ impl Page {
         self.arrive().await;
     }
 
-    /// Presses a button of the playground's toolbar, which should give a command. Time then runs,
+    /// Presses one of the playground's main actions, which should give a command. Time then runs,
     /// until the next [`Self::seek`].
     pub async fn press(&mut self, button: &str, command: &str) {
-        click_on(".toolbar button", button).await;
+        open_settings();
+        click_on(".main-actions button", button).await;
         self.expect(command);
     }
 
@@ -140,7 +141,8 @@ impl Page {
 
     /// Changes one of the playground's settings.
     pub async fn set(&mut self, name: &str, value: &str) {
-        let field = format!("select#param-{name}, #param-{name}-number");
+        open_settings();
+        let field = format!("#param-{name}");
         change_value(&wait_for(&field).await, value);
         self.expected.set(name, value).unwrap();
         self.expected.settle(u64::MAX);
@@ -149,8 +151,13 @@ impl Page {
 
     async fn show(&self, view: &str) {
         // A lesson keeps the switch among its tools, which a newcomer has yet to open.
-        if let Some(tools) = find("#tools[aria-expanded=false]") {
-            tools.click();
+        if find("[data-tools-hidden]").is_some() {
+            click("#tools").await;
+        }
+        // The pictures are read at the stage's full width.
+        rest().await;
+        if let Some(close) = find("#close-panel") {
+            close.click();
         }
         click(&format!("#show-{view}")).await;
         wait_for(&format!("#stages[data-shown={view}]")).await;
@@ -212,4 +219,10 @@ fn simulate(course: &Course, run: Run) -> Session {
     let mut session = Session::open(course, run).unwrap();
     session.settle(u64::MAX);
     session
+}
+
+fn open_settings() {
+    if let Some(tools) = find("#tools[aria-expanded=false]") {
+        tools.click();
+    }
 }

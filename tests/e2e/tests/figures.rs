@@ -312,18 +312,20 @@ async fn clicks(page: &Page) -> Result<()> {
         "#press-back",
         "#show-result",
         "#show-both",
+        "#tools",
         "#panel-inspect",
         "#tab-log",
         "#tab-charts",
         "#close-panel",
-        "#help",
+        "#more-toggle",
+        "#more-help",
     ] {
         page.click(control).await?;
         sleep(Duration::from_millis(400)).await;
     }
     // Shorter ones are not reported: they count as the least that is.
     let script = "const clicks = window.clicks_ms;
-        while (clicks.length < 13) clicks.push(16);
+        while (clicks.length < 15) clicks.push(16);
         return clicks;";
     let clicks = page.run(script).await?;
     print("click to paint", Some(100.0), &clicks)

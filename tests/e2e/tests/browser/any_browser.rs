@@ -1,5 +1,7 @@
 //! Every lesson opens, plays, takes its first step and runs its program.
 
+mod styles;
+
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, eventually, visit_in_any_browser};
 
@@ -85,6 +87,7 @@ async fn every_lesson_opens_plays_and_goes_on() -> Result<()> {
                     return Ok(());
                 }
                 open_panel(page, "#panel-faults").await?;
+                lesson::choose_command(page, "crash").await?;
                 page.run(CHOOSE).await?;
                 // The page is made anew, and what was chosen stays.
                 page.run("document.getElementById('press-back').click();")

@@ -14,7 +14,7 @@ async fn nodes_messages_and_the_network_are_broken() -> Result<()> {
         still: true,
         ..Visit::default()
     };
-    visit("break-it", still, async |page| {
+    visit("faults", still, async |page| {
         lesson::open(page, SHARDING).await?;
         (crash_by_keyboard_alone(page).await).context("crashing a node")?;
         (commands_do_what_their_fields_show(page).await).context("giving commands")?;
@@ -52,9 +52,9 @@ async fn crash_by_keyboard_alone(page: &Page) -> Result<()> {
 
 async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
     open_panel(page, "#panel-faults").await?;
-    page.click("#more-faults summary").await?;
     let before = lesson::done(page).await?;
     for (usage, word) in [("remove <node>", "remove"), ("crash <node>", "crash")] {
+        lesson::choose_command(page, usage).await?;
         let form = format!("[data-command='{usage}']");
         let script = format!("return document.querySelector(\"{form} select\").value;");
         let shown = page.run(&script).await?;
@@ -66,6 +66,7 @@ async fn commands_do_what_their_fields_show(page: &Page) -> Result<()> {
     }
 
     // Typed and sent by Enter; hostile text is text.
+    lesson::choose_command(page, "lookup").await?;
     let key = page.wait_for("[data-command='lookup <key>'] input").await?;
     key.send_keys("<b>x</b>\n").await?;
     comes_to(page, &format!("{before}; lookup <b>x</b>")).await?;
@@ -121,11 +122,21 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
 async fn draw_a_partition(page: &Page) -> Result<()> {
     lesson::follow(page, "#/16-election").await?;
     open_panel(page, "#panel-faults").await?;
-    page.click("#more-faults summary").await?;
-    page.click(".network .btn").await?;
-    page.wait_for_text("#drawer", "Draw a line").await?;
+    page.click("#partition").await?;
+    page.wait_for_text("#column", "Draw a line").await?;
     page.assert_accessible().await?;
     stage::cut(page, 0.45).await?;
     page.wait_for(".mark[aria-label^='partition ']").await?;
+    page.click("#heal[aria-disabled=false]").await?;
+    page.wait_for(".mark[aria-label^=heal]").await?;
+
+    // One press loses messages, and the chooser takes any other rate.
+    page.click("[data-loss='20']").await?;
+    page.wait_for("[data-loss='20'][aria-pressed=true]").await?;
+    lesson::choose_command(page, "loss").await?;
+    let rate = page.wait_for("#loss[value='20']").await?;
+    rate.clear().await?;
+    rate.send_keys("35\n").await?;
+    page.wait_for_text(".network", "now 35%").await?;
     Ok(())
 }

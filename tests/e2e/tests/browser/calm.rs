@@ -52,23 +52,56 @@ async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<
 
     page.click("#more-toggle").await?;
     let menu = controls(page).await?.join(" ");
-    let moved = "more-undo more-compare more-words more-help";
+    let moved = ["undo", "compare", "words", "help", "playground"];
     ensure!(
-        menu.contains(moved) && menu.contains("more-playground"),
+        moved.iter().all(|id| menu.contains(&format!("more-{id}"))),
         "{menu}"
     );
     page.click("#more-toggle").await?;
 
+    let height = "document.getElementById('stages').clientHeight";
+    let before = page.run(&format!("return {height};")).await?;
     page.click("#tools").await?;
     page.wait_for("#tools[aria-expanded=true]:focus").await?;
+    page.until(&is_in_sight("#column .control")).await?;
+    page.wait_for("#show-both").await?;
+    for tab in ["#panel-faults", "#tab-log", "#panel-settings"] {
+        lesson::open_panel(page, tab).await?;
+        assert_eq!(
+            page.run(&format!("return {height};")).await?,
+            before,
+            "{tab}"
+        );
+    }
+    (the_sheet_leaves_the_picture_in_view(page).await).context("on a phone")?;
+
     // Each lesson reads the choice from the storage.
     lesson::follow(page, "#/10-breaker").await?;
-    page.click("#panel-settings").await?;
-    page.wait_for("#drawer").await?;
+    page.wait_for("#main:not([data-tools-hidden])").await?;
     page.click("#tools").await?;
-    page.wait_for("[data-tools-hidden]:not(:has(#drawer))")
+    page.wait_for("#column").await?;
+    page.click("#tools").await?;
+    page.wait_for("[data-tools-hidden]:not(:has(#column))")
         .await?;
     Ok(())
+}
+
+async fn the_sheet_leaves_the_picture_in_view(page: &Page) -> Result<()> {
+    page.resize(PHONE.0, PHONE.1).await?;
+    for tab in ["#panel-faults", "#panel-settings"] {
+        lesson::open_panel(page, tab).await?;
+        page.until(
+            "(() => {
+                const [stage, sheet] = ['stages', 'column']
+                    .map((id) => document.getElementById(id).getBoundingClientRect());
+                return stage.top >= 0 && stage.height >= 340 && stage.bottom <= sheet.top
+                    && sheet.height >= 250 && sheet.bottom <= innerHeight + 1;
+            })()",
+        )
+        .await?;
+    }
+    page.until(&is_in_sight("#column .control")).await?;
+    page.resize(LAPTOP.0, LAPTOP.1).await
 }
 
 /// A condition that holds once nothing covers or clips the middle of an element.

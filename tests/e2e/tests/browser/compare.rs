@@ -52,7 +52,7 @@ async fn fork_and_change(page: &Page) -> Result<Moment> {
 
     // What is done goes to the changed one alone, and both go on in time together.
     open_panel(page, "#panel-faults").await?;
-    page.click("#more-faults summary").await?;
+    lesson::choose_command(page, "add").await?;
     page.click("[data-command='add [node]'] button").await?;
     page.wait_for(".mark[aria-label^='Changed: add']").await?;
     open_panel(page, "#tab-figures").await?;

@@ -66,13 +66,13 @@ async fn search_while_the_panel_is_closed(page: &Page) -> Result<()> {
     page.wait_for("#explore").await?;
     // The panel opens again when the search ends, so the page itself must see it closed.
     page.run(
-        "new MutationObserver(() => { window.wasClosed ||= !document.getElementById('drawer'); })
+        "new MutationObserver(() => { window.wasClosed ||= !document.getElementById('column'); })
             .observe(document.body, { subtree: true, childList: true });
         for (const id of ['explore', 'close-panel']) document.getElementById(id).click();",
     )
     .await?;
     page.until("window.wasClosed").await?;
-    page.wait_for("#drawer").await?;
+    page.wait_for("#column").await?;
     page.wait_for_text("#explored", "see the timeline").await?;
     page.wait_for(".holds .violated").await?;
     Ok(())

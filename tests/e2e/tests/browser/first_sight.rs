@@ -100,8 +100,8 @@ async fn every_panel_opens_on_every_screen() -> Result<()> {
         for (width, height, touch) in sizes {
             screen(page, width, height, touch).await?;
             for (key, panel) in [
-                ('1', "break"),
-                ('2', "change"),
+                ('1', "faults"),
+                ('2', "settings"),
                 ('3', "messages"),
                 ('l', "log"),
                 ('v', "charts"),
@@ -110,13 +110,13 @@ async fn every_panel_opens_on_every_screen() -> Result<()> {
             ] {
                 page.run("document.activeElement.blur()").await?;
                 press(page, [key]).await?;
-                page.wait_for("#drawer:not(:has([aria-busy]))").await?;
+                page.wait_for("#column:not(:has([aria-busy]))").await?;
                 let name = format!("{panel}-{width}");
                 faults.extend(look(page, "#main", touch, &name).await);
                 let height = page
                     .run("return document.querySelector('#stages').clientHeight;")
                     .await?;
-                if height.as_u64() < Some(280) {
+                if height.as_u64() < Some(340) {
                     faults.push(format!("{name}: the stage is {height} px high"));
                 }
                 if panel == "log" {

@@ -84,7 +84,7 @@ async fn on_a_phone_the_cause_is_found_by_keyboard_and_the_focus_stays_in_sight(
 async fn the_first_step_needs_no_console_and_hides_the_trigger(page: &Page) -> Result<()> {
     lesson::open(page, &format!("#/{INCIDENT}")).await?;
     let shown =
-        "return document.querySelectorAll('#alert, .marks, [id^=panel-], #show-result').length;";
+        "return document.querySelectorAll('#alert, .marks, #tools, #column, #show-result').length;";
     ensure!(page.run(shown).await? == 0, "something gives it away");
     page.click("#go").await?;
     page.wait_for_text("#alert", "Alert:").await.map(drop)

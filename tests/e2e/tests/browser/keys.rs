@@ -28,11 +28,25 @@ async fn the_page_is_worked_by_keyboard() -> Result<()> {
 async fn every_control_is_reached(page: &Page) -> Result<()> {
     // The lesson opens on its results alone.
     press(page, ['u']).await?;
-    for control in [".skip", ".logo", "#title", "#article", "#compare", "#help"] {
+    for control in [
+        ".skip",
+        ".logo",
+        "#title",
+        "#article",
+        "#compare",
+        "#share-run",
+        "#more summary",
+    ] {
         tab_to(page, control).await?;
     }
-    a_dialog_gives_the_focus_back(page, "#help", "#help-dialog").await?;
-    for control in ["#more summary", "#mechanism .target", "#go", "#jump"] {
+    press(page, ['?']).await?;
+    page.wait_for("#help-dialog[open]:not(:has([aria-busy]))")
+        .await?;
+    page.assert_accessible().await?;
+    layout::assert_sound(page, "#help-dialog", false, "the help").await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.wait_for("#more-toggle:focus").await?;
+    for control in ["#mechanism .target", "#go", "#jump"] {
         tab_to(page, control).await?;
     }
     a_dialog_gives_the_focus_back(page, "#jump", "#steps-dialog").await?;
@@ -42,12 +56,21 @@ async fn every_control_is_reached(page: &Page) -> Result<()> {
         "#speed",
         ".mark-group",
         "#scrub",
-        "#panel-faults",
-        "#panel-code",
         "#tools",
     ] {
         tab_to(page, control).await?;
     }
+    press(page, [Key::Enter.into()]).await?;
+    for control in [
+        "#panel-faults",
+        "#panel-code",
+        "#more-tools",
+        "#close-panel",
+    ] {
+        tab_to(page, control).await?;
+    }
+    press(page, [Key::Enter.into()]).await?;
+    page.wait_for("#tools[aria-expanded=false]:focus").await?;
     Ok(())
 }
 

@@ -1,4 +1,4 @@
-//! *Look inside*: the space-time diagram and the log, linked with each other, and what is changed
+//! *Inspect*: the space-time diagram and the log, linked with each other, and what is changed
 //! in the diagram changes the run.
 
 use std::time::Duration;

@@ -226,7 +226,7 @@ async fn a_fault_by_hand_runs_the_module_again_and_can_be_undone(page: &Page) ->
     page.assert_accessible().await?;
 
     lesson::open_panel(page, "#panel-faults").await?;
-    page.click("#more-faults summary").await?;
+    lesson::choose_command(page, "isolate").await?;
     page.click("[data-command^='isolate'] button").await?;
     page.wait_for_text(VERDICT, "Never repaired: n0").await?;
     lesson::seek(page, 4_000).await?;

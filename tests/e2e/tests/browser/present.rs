@@ -68,7 +68,7 @@ async fn a_room_sees_the_stage_in_large_letters_and_its_own_colours(page: &Page)
     ensure!(smallest.as_f64() >= Some(24.0), "letters of {smallest} px");
 
     press(page, ['1']).await?;
-    page.wait_for("#drawer:not(:has([aria-busy]))").await?;
+    page.wait_for("#column:not(:has([aria-busy]))").await?;
     assert_sound(page, "#main", false, "with a panel open").await?;
     press(page, ['1']).await?;
 
@@ -179,12 +179,12 @@ async fn totals_are_typed_and_survive_a_reload(page: &Page) -> Result<()> {
 async fn hands_are_counted_and_what_was_drawn_goes_with_the_step(page: &Page) -> Result<()> {
     const HEIGHT: &str = "return document.getElementById('stage').clientHeight;";
     press(page, "fm".chars()).await?;
-    page.wait_for_text("#drawer .panels", "Who leads").await?;
+    page.wait_for_text("#column .panels", "Who leads").await?;
     press(page, "m".chars()).await?;
     page.wait_for(".ballot").await?;
     press(page, "122234".chars()).await?;
     until_counted(page, "2,123,16").await?;
-    page.wait_for(".room:not(:has(.right, .verdict, #drawer))")
+    page.wait_for(".room:not(:has(.right, .verdict, #column))")
         .await?;
     let height = page.run(HEIGHT).await?;
 

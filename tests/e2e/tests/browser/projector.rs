@@ -125,7 +125,7 @@ async fn the_terminal_traps_no_remote(page: &Page) -> Result<()> {
     press(page, ['/']).await?;
     page.wait_for("#console-line:focus").await?;
     press(page, [Key::Escape.into()]).await?;
-    page.wait_for(".room:has(#vote):not(:has(#drawer))").await?;
+    page.wait_for(".room:has(#vote):not(:has(#column))").await?;
     press(page, ['/']).await?;
     page.wait_for("#console-line:focus").await?;
     click_through(page).await

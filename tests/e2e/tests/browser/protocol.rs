@@ -28,12 +28,15 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         let source = COURSE.lesson(PAXOS).context("the lesson")?.protocol();
         ensure!(source.contains(PROMISE_CHECK), "there is no promise check");
         lesson::open(page, &format!("#/{PAXOS}")).await?;
+        page.click("#tools").await?;
         page.click("#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         until_written(page, "class Acceptor").await?;
         paste(page, &source.replace(PROMISE_CHECK, "")).await?;
         page.click("#code-run").await?;
-        page.wait_for_text("#panel-code", "edited").await?;
+        page.click("#tools").await?;
+        page.wait_for("#panel-code[title$=edited]").await?;
+        page.click("#panel-code").await?;
         page.wait_for("#stages:not(:has(#waiting))").await?;
         page.assert_accessible().await?;
 

@@ -211,7 +211,7 @@ async fn embed(page: &Page, moment: &Moment) -> Result<()> {
     ensure!(part.ends_with("&embed"), "{part}");
     lesson::open(page, &format!("#{part}")).await?;
     ensure!(lesson::time(page).await? == moment.time, "another moment");
-    let others = "return document.querySelectorAll('.sentence, .panel-tabs, header').length;";
+    let others = "return document.querySelectorAll('.sentence, #tools, header').length;";
     ensure!(page.run(others).await? == 0, "more than the stage");
     page.click("#press-back").await?;
     page.assert_accessible().await

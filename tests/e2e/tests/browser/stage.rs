@@ -34,7 +34,7 @@ async fn playgrounds_are_broken_and_tuned() -> Result<()> {
         // A run that stands still leaves the processor to the test.
         page.prefer(&[("prefers-reduced-motion", "reduce")]).await?;
         page.resize(1280, 800).await?;
-        (n_r_and_w_have_sliders(page).await).context("quorums")
+        (n_r_and_w_have_steppers(page).await).context("quorums")
     })
     .await
 }
@@ -74,19 +74,19 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.until("!document.querySelector('.room')").await
 }
 
-async fn n_r_and_w_have_sliders(page: &Page) -> Result<()> {
+async fn n_r_and_w_have_steppers(page: &Page) -> Result<()> {
     lesson::follow(page, "#/quorum").await?;
-    for (row, key, rule) in [
-        (1, Key::Right, "R + W = 4 ≤ N = 4"),
-        (2, Key::Right, "R + W = 5 > N = 4"),
-        (3, Key::Left, "R + W = 4 ≤ N = 4"),
+    for (name, key, rule) in [
+        ("n", Key::Up, "R + W = 4 ≤ N = 4"),
+        ("r", Key::Up, "R + W = 5 > N = 4"),
+        ("w", Key::Down, "R + W = 4 ≤ N = 4"),
     ] {
-        let slider = format!("#settings .control:nth-child({row}) [type=range]");
+        let field = format!("#param-{name}");
         ensure!(
-            page.wait_for(&slider).await?.is_displayed().await?,
-            "{slider} is hidden"
+            page.wait_for(&field).await?.is_displayed().await?,
+            "{field} is hidden"
         );
-        page.run(&format!("document.querySelector({slider:?}).focus();"))
+        page.run(&format!("document.querySelector({field:?}).focus();"))
             .await?;
         press(page, [key.into()]).await?;
         page.wait_for(&format!("{MECHANISM} canvas[aria-label*='{rule}']"))

@@ -181,7 +181,7 @@ async fn a_parameter_is_changed_and_taken_back(page: &Page) -> Result<()> {
 
     // A value that is not allowed is refused in words, and the run stays.
     lesson::set(page, "virtual_nodes", "5000").await?;
-    page.wait_for_text("[data-param='virtual_nodes'] .fault", "1000")
+    page.wait_for_text("[data-param='virtual_nodes'] .fault", "1,000")
         .await?;
     ensure!(
         pixels::hashes(page, STAGE).await? == other,
@@ -191,7 +191,7 @@ async fn a_parameter_is_changed_and_taken_back(page: &Page) -> Result<()> {
 }
 
 async fn playback_does_not_wipe_out_a_number_that_is_being_typed(page: &Page) -> Result<()> {
-    const FIELD: &str = "document.querySelector('#param-timeout_randomness-number')";
+    const FIELD: &str = "document.querySelector('#param-timeout_randomness')";
     page.run(&format!("{FIELD}.focus(); {FIELD}.select();"))
         .await?;
     page.keys("37").await?;
@@ -202,7 +202,6 @@ async fn playback_does_not_wipe_out_a_number_that_is_being_typed(page: &Page) ->
     let typed = page.run(&format!("return {FIELD}.value;")).await?;
     ensure!(typed == "37", "the field holds {typed}");
     press(page, [char::from(Key::Enter)]).await?;
-    page.wait_for("#param-timeout_randomness[aria-valuetext='37 %']")
-        .await?;
+    page.until(&format!("{FIELD}.value === '37%'")).await?;
     Ok(())
 }

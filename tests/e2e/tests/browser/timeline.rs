@@ -104,8 +104,9 @@ async fn a_long_condition_stays_in_its_column(page: &Page) -> Result<()> {
 }
 
 async fn close_marks_are_gathered_and_can_still_be_edited(page: &Page) -> Result<()> {
+    page.wait_for(".main-actions .btn").await?;
     // In one task, so that all three fall on one moment.
-    page.run("for (let n = 0; n < 3; n++) document.querySelector('.toolbar .primary').click();")
+    page.run("for (let n = 0; n < 3; n++) document.querySelector('.main-actions .btn').click();")
         .await?;
     page.wait_for_text(".mark-group", "3 events").await?;
     page.click(".mark-group").await?;

@@ -126,4 +126,4 @@ function layoutFaults(scope, touch) {
 }
 
 // The controls that a lesson is worked with, and so must suit fingers.
-const TOUCHED = ".black, .answer, .panel-tab, .player .btn, .drawer .btn, .control input, .control select, dialog button";
+const TOUCHED = ".black, .answer, .column .tab, .player .btn, .column .btn, .control input, .control select, dialog button";

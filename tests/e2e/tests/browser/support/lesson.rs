@@ -323,12 +323,13 @@ pub async fn address(page: &Page) -> Result<String> {
     Ok(page.client.current_url().await?.into())
 }
 
-/// Gives a parameter's field another number; *Change it* is open.
+/// Gives a parameter's field another number; *Settings* is open.
 pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
-    let field = format!("#param-{parameter}-number");
+    let field = format!("[data-param='{parameter}'] input");
     page.wait_for(&field).await?;
     page.run(&format!(
         "const field = document.querySelector({field:?});
+        field.closest('details')?.setAttribute('open', '');
         field.value = {value:?};
         field.dispatchEvent(new Event('change', {{ bubbles: true }}));"
     ))
@@ -336,8 +337,12 @@ pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
     Ok(())
 }
 
-/// Opens a panel, or one of the tabs inside.
+/// Opens the tools on one of their tabs, or on a part of *Inspect*.
 pub async fn open_panel(page: &Page, id: &str) -> Result<()> {
+    page.wait_for("#tools").await?;
+    page.run("document.querySelector('#tools[aria-expanded=false]')?.click();")
+        .await?;
+    page.wait_for(".panel-tabs").await?;
     if id.starts_with("#tab-") {
         let open = format!("return document.querySelector('{id}') !== null;");
         if page.run(&open).await? != true {
@@ -345,12 +350,19 @@ pub async fn open_panel(page: &Page, id: &str) -> Result<()> {
         }
     }
     page.wait_for(id).await?;
-    let pressed = format!(
-        "const button = document.querySelector('{id}');
-        const open = ['aria-pressed', 'aria-expanded'].some((name) => button.getAttribute(name) === 'true');
-        if (!open) button.click();"
-    );
-    page.run(&pressed).await?;
-    page.wait_for("#drawer:not(:has([aria-busy]))").await?;
+    page.run(&format!("document.querySelector('{id}').click();"))
+        .await?;
+    page.wait_for("#column:not(:has([aria-busy]))").await?;
+    Ok(())
+}
+
+/// Brings up the form of the command whose usage begins so; *Faults* is open.
+pub async fn choose_command(page: &Page, usage: &str) -> Result<()> {
+    let option = page
+        .wait_for(&format!("#command [value^='{usage}']"))
+        .await?;
+    option.click().await?;
+    page.wait_for(&format!("form[data-command^='{usage}']"))
+        .await?;
     Ok(())
 }

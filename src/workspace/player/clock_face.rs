@@ -5,6 +5,8 @@ use faultline_page::playback::Playback;
 use faultline_sim::Time;
 use web_sys::{Element, HtmlInputElement, Node};
 
+use crate::app::dom;
+
 /// So many places of the slider of time are told apart: more than a wide one has pixels.
 const SLIDER_PLACES: f64 = 2_000.0;
 
@@ -32,14 +34,35 @@ impl ClockFace {
         self.time == *time && self.scrub == *scrub
     }
 
+    /// The element for the digits. While time runs it is hidden from screen readers, which would be
+    /// told of every frame and drop announcements to keep up. The slider still gives them the time.
+    fn digits(&self, is_running: bool) -> Option<Element> {
+        if !is_running {
+            return Some(self.time.clone());
+        }
+        let known = self.time.first_element_child();
+        known
+            .filter(|digits| digits.has_attribute("aria-hidden"))
+            .or_else(|| {
+                let digits = dom::document().create_element("span").ok()?;
+                digits.set_attribute("aria-hidden", "true").ok()?;
+                self.time.set_text_content(None);
+                self.time.append_child(&digits).ok()?;
+                Some(digits)
+            })
+    }
+
     /// A new text node would have the browser match every `:has()` around it again, in each frame.
-    fn write_time(&self, time: &str) {
+    fn write_time(&self, time: &str, is_running: bool) {
+        let Some(digits) = self.digits(is_running) else {
+            return;
+        };
         // Typing or translation may have left other nodes.
         let is_whole_text =
             |node: &Node| node.node_type() == Node::TEXT_NODE && node.next_sibling().is_none();
-        match self.time.first_child().filter(is_whole_text) {
+        match digits.first_child().filter(is_whole_text) {
             Some(text) => text.set_node_value(Some(time)),
-            None => self.time.set_text_content(Some(time)),
+            None => digits.set_text_content(Some(time)),
         }
     }
 
@@ -64,7 +87,9 @@ impl ClockFace {
             } else {
                 clock::seconds
             };
-            self.write_time(&write(now));
+            self.write_time(&write(now), playback.is_playing());
+        } else if let Some(digits) = self.time.first_element_child() {
+            let _ = digits.remove_attribute("aria-hidden");
         }
         let part = now.saturating_sub(beginning) as f64 / (end - beginning).max(1) as f64;
         let place = (part * SLIDER_PLACES) as u32;

@@ -1,4 +1,7 @@
 //! The buttons over a pane's picture.
+//!
+//! A screen reader that is told of too many changes drops some, announcements among them. So while
+//! time runs, names change a few at a time, and a message is hidden from it until a key goes there.
 
 use faultline_page::stage::overlay::center;
 use faultline_view::display::{DisplayList, Point, Rect, Target, TargetKind};
@@ -14,6 +17,8 @@ const BUTTONS_MAX: usize = 48;
 const FOLLOW_EVERY_MS: f64 = 250.0;
 /// A screen reader speaks each new name of the focused button, so while time runs they are rare.
 const RENAME_EVERY_MS: f64 = 15_000.0;
+/// How many of the other buttons get a new name at once while time runs.
+const RENAMES_MAX: usize = 2;
 /// A button is at least so large, pixels.
 const SIDE_MIN: f32 = 24.0;
 
@@ -25,9 +30,12 @@ pub struct Buttons {
     at: usize,
     /// It has the focus.
     focused: bool,
+    /// When they all last followed their targets; infinitely long ago while time rests.
     followed_ms: f64,
     /// When the focused button last got a new name while time ran.
     renamed_ms: Option<f64>,
+    /// The button whose turn it is to get a new name.
+    next_renamed: usize,
 }
 
 struct Button {
@@ -37,6 +45,7 @@ struct Button {
     rect: Rect,
     is_round: bool,
     is_pressed: bool,
+    is_hidden: bool,
 }
 
 impl Buttons {
@@ -48,6 +57,7 @@ impl Buttons {
             focused: false,
             followed_ms: f64::NEG_INFINITY,
             renamed_ms: None,
+            next_renamed: 0,
         }
     }
 
@@ -94,7 +104,7 @@ impl Buttons {
         let due = |now_ms: f64| now_ms - self.followed_ms >= FOLLOW_EVERY_MS;
         if now_ms.is_none_or(due) {
             self.followed_ms = now_ms.unwrap_or(f64::NEG_INFINITY);
-            return self.refresh(list, selected, now_ms);
+            return self.refresh(list, selected);
         }
         if !self.focused {
             return None;
@@ -105,7 +115,7 @@ impl Buttons {
                 button.place(target);
                 None
             }
-            None => self.refresh(list, selected, None),
+            None => self.refresh(list, selected),
         }
     }
 
@@ -133,8 +143,9 @@ impl Buttons {
         self.stop_at(index);
         if let Some(button) = self.all.get_mut(index) {
             button.spot = spot;
+            button.rename(list.str(targets[next].label));
         }
-        self.refresh(list, selected, None);
+        self.refresh(list, selected);
         self.all.get(self.at).map(|button| button.element.clone())
     }
 
@@ -146,12 +157,7 @@ impl Buttons {
     }
 
     /// Makes the buttons those of the targets around the one that Tab stops at.
-    fn refresh(
-        &mut self,
-        list: &DisplayList,
-        selected: Option<&Spot>,
-        now_ms: Option<f64>,
-    ) -> Option<String> {
+    fn refresh(&mut self, list: &DisplayList, selected: Option<&Spot>) -> Option<String> {
         let targets = reachable(list);
         let mut said = None;
         let place = self.place_of(list, &targets).unwrap_or_else(|| {
@@ -173,22 +179,36 @@ impl Buttons {
         let start = start.min(targets.len().saturating_sub(BUTTONS_MAX));
         let end = targets.len().min(start + BUTTONS_MAX);
         self.shift(place - start, end - start);
-        let is_too_soon = now_ms
-            .zip(self.renamed_ms)
-            .is_some_and(|(now, renamed)| now - renamed < RENAME_EVERY_MS);
-        for (index, (button, target)) in self.all.iter_mut().zip(&targets[start..end]).enumerate() {
+        let (targets, is_moving) = (&targets[start..end], self.followed_ms.is_finite());
+        for (index, (button, target)) in self.all.iter_mut().zip(targets).enumerate() {
+            let is_hidden = is_moving && target.kind == TargetKind::Message && index != self.at;
+            if !is_moving || is_hidden || button.spot != spot(list, target) {
+                button.rename(list.str(target.label));
+            }
+            button.set_hidden(is_hidden);
             button.show(list, target, selected);
-            let has_focus = self.focused && index == self.at;
-            let keeps_name = has_focus && is_too_soon && said.is_none();
-            let label = list.str(target.label);
-            if button.label != label && !keeps_name {
-                button.rename(label);
-                if has_focus {
-                    self.renamed_ms = now_ms;
+        }
+        self.rename_some(list, targets);
+        said
+    }
+
+    /// Brings the names up to date whose turn it is.
+    fn rename_some(&mut self, list: &DisplayList, targets: &[&Target]) {
+        let is_focus_due = self
+            .renamed_ms
+            .is_none_or(|renamed| self.followed_ms - renamed >= RENAME_EVERY_MS);
+        let (first, count, mut renames) = (self.next_renamed, self.all.len().min(targets.len()), 0);
+        for index in (first..first + count).map(|index| index % count) {
+            let (button, label) = (&mut self.all[index], list.str(targets[index].label));
+            if self.focused && index == self.at {
+                if is_focus_due && button.rename(label) {
+                    self.renamed_ms = Some(self.followed_ms);
                 }
+            } else if renames < RENAMES_MAX && button.rename(label) {
+                renames += 1;
+                self.next_renamed = index + 1;
             }
         }
-        said
     }
 
     /// Makes so many buttons, with the one that Tab stops at on a place, without taking that one
@@ -268,12 +288,25 @@ impl Button {
             rect: Rect::new(0.0, 0.0, 0.0, 0.0),
             is_round: false,
             is_pressed: false,
+            is_hidden: false,
         })
     }
 
-    fn rename(&mut self, label: &str) {
-        label.clone_into(&mut self.label);
-        let _ = self.element.set_attribute("aria-label", label);
+    /// Returns whether the name is new.
+    fn rename(&mut self, label: &str) -> bool {
+        let is_new = self.label != label;
+        if is_new {
+            label.clone_into(&mut self.label);
+            let _ = self.element.set_attribute("aria-label", label);
+        }
+        is_new
+    }
+
+    fn set_hidden(&mut self, is_hidden: bool) {
+        if std::mem::replace(&mut self.is_hidden, is_hidden) != is_hidden {
+            let hidden = if is_hidden { "true" } else { "false" };
+            let _ = self.element.set_attribute("aria-hidden", hidden);
+        }
     }
 
     /// Becomes the button of a target, apart from its name.

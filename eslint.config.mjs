@@ -16,5 +16,6 @@ export default [
   js.configs.recommended,
   { languageOptions: { globals: globals.browser } },
   { files: ["crates/website/assembler-wasm/run.mjs"], languageOptions: { globals: globals.node } },
+  { files: ["tests/e2e/tests/browser/any_browser/*.js"], languageOptions: { sourceType: "script" } },
   { files: ["examples/nodes/*.js"], languageOptions: { sourceType: "commonjs" } },
 ];

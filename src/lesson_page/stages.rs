@@ -1,6 +1,7 @@
 //! The stage's canvases: a mechanism and a result for each pane.
 
 use faultline_page::LessonState;
+use faultline_page::panel::leaves_room_for_both;
 use faultline_page::playback::HasPlayback as _;
 use faultline_session::Session;
 use faultline_view::arrangement::{Shown, has_room_for_both};
@@ -14,10 +15,6 @@ use crate::workspace::canvas::picture_size;
 use crate::workspace::intent::Workspace;
 use crate::workspace::stage::{PaneText, StageWatch, canvases};
 use crate::workspace::watch::{ScreenWatch, SizeWatch};
-
-/// How much narrower than usual a stage may be and still show both views beside the tools, where a
-/// change and its result belong together. The results then keep at least a phone's width.
-const COLUMN_ALLOWANCE: f32 = 150.0;
 
 /// The elements of the stage, and what watches them.
 #[derive(Default)]
@@ -110,11 +107,12 @@ impl Stages {
     pub fn has_room(&self) -> bool {
         let whole = self.whole.cast::<Element>();
         whole.is_some_and(|whole| {
-            let mut size = picture_size(&whole);
+            let size = picture_size(&whole);
             if whole.matches("[data-column=narrow] *") == Ok(true) {
-                size.width += COLUMN_ALLOWANCE;
+                leaves_room_for_both(size)
+            } else {
+                has_room_for_both(size)
             }
-            has_room_for_both(size)
         })
     }
 }

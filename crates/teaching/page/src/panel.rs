@@ -3,6 +3,8 @@
 //! A new panel is usually a [`Tab`], because [`Tab::ALL`] gives it a button everywhere. A [`Panel`]
 //! needs one in `src/lesson_page/column.rs`. Hot-keys are in [`crate::keys`].
 
+use faultline_view::arrangement::has_room_for_both;
+use faultline_view::display::Size;
 use serde::{Deserialize, Serialize};
 
 /// A tool or a text.
@@ -81,4 +83,11 @@ impl Panel {
     pub fn is_text(self) -> bool {
         matches!(self, Self::Why | Self::Words)
     }
+}
+
+/// Whether a stage beside the settings shows the cluster and the results together. It may be
+/// narrower than usual, so that a change and its result are both in view on a small laptop.
+pub fn leaves_room_for_both(stage: Size) -> bool {
+    const ALLOWANCE: f32 = 185.0;
+    has_room_for_both(Size::new(stage.width + ALLOWANCE, stage.height))
 }

@@ -43,14 +43,14 @@ const fn screen(name: &'static str, widths: (f32, f32), height: f32, magnified: 
     }
 }
 
-/// Windows of 1366x680, 390x750 and 1920x1080, and presenter mode at 1280x720. On a phone, an open
-/// panel takes nothing from the stage; in presenter mode, the stage is drawn smaller beside it.
+/// Windows of 1366x680, 390x750 and 1920x1080, and presenter mode at 1280x720. The column of tools
+/// takes width from the stage, except on a phone; in presenter mode, the stage is drawn smaller.
 pub const SCREENS: [Screen; 6] = [
     screen("laptop", (1278.0, 800.0), 390.0, 1.0).with_workspace(570.0, 280.0),
-    screen("laptop-panel", (1278.0, 800.0), 280.0, 1.0).with_workspace(570.0, 280.0),
+    screen("laptop-panel", (984.0, 610.0), 390.0, 1.0).with_workspace(570.0, 280.0),
     screen("phone", (358.0, 358.0), 340.0, 1.0),
     screen("desktop", (1640.0, 1040.0), 660.0, 1.0).with_workspace(730.0, 420.0),
-    screen("desktop-panel", (1640.0, 1040.0), 280.0, 1.0).with_workspace(730.0, 280.0),
+    screen("desktop-panel", (1340.0, 840.0), 660.0, 1.0).with_workspace(730.0, 420.0),
     screen("presenter", (794.0, 560.0), 270.0, 1.13),
 ];
 

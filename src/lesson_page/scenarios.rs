@@ -1,13 +1,14 @@
-//! A playground's choice of scenario.
+//! A playground's list of scenarios, and the button that starts the chosen one again.
 
+use faultline_run::Run;
 use faultline_session::{Session, playground};
 use yew::prelude::*;
 
-use super::playground::{chosen, list};
+use super::control::select;
 use crate::app::el::{button_of, el};
 use crate::workspace::intent::{Intent, Workspace};
 
-/// The scenarios, and a button that starts the chosen one again.
+/// The list and the button.
 pub(super) fn scenario_list(workspace: &Workspace) -> Html {
     html! { <Scenarios workspace={workspace.clone()} /> }
 }
@@ -19,39 +20,42 @@ struct Props {
 
 #[component]
 fn Scenarios(props: &Props) -> Html {
-    let workspace = &props.workspace;
-    let system = workspace.player.read(Session::system);
+    let Workspace {
+        player, on_intent, ..
+    } = &props.workspace;
+    let system = player.read(Session::system);
     let scenarios = system.playground.scenarios;
-    // A link opens on a run of its own, which is none of the scenarios.
-    let current = use_state(|| workspace.player.read(playground::scenario_of));
-    let start = {
-        let (current, on_intent) = (current.clone(), workspace.on_intent.clone());
-        Callback::from(move |index: usize| {
-            current.set(Some(index));
-            let scenario = scenarios.get(index);
-            let run = scenario.map(|scenario| playground::run_of(system, scenario));
-            let run = run.unwrap_or_else(|| playground::opening(system));
-            on_intent.emit(Intent::Start(Box::new(run)));
-        })
+    let run = Run {
+        at: 0,
+        ..player.read(Session::edits)
     };
-    let options = scenarios.iter().enumerate().map(|(index, scenario)| {
-        el("option")
-            .flag("selected", *current == Some(index))
-            .text(scenario.title)
+    let current = *use_memo(run, |_| player.read(playground::scenario_of));
+    // Reset goes back to the scenario that the reader's changes began from.
+    let latest = use_mut_ref(|| 0);
+    let again = current.unwrap_or(*latest.borrow());
+    latest.replace(again);
+
+    let start = on_intent.reform(move |index: usize| {
+        let run = match scenarios.get(index) {
+            Some(scenario) => playground::run_of(system, scenario),
+            None => playground::opening(system),
+        };
+        Intent::Start(Box::new(run))
     });
-    let shared = current.is_none().then(|| {
-        el("option")
-            .flag("selected", true)
-            .flag("disabled", true)
-            .text("A shared run")
-    });
-    let list = list("scenario", "Scenario")
-        .on_change(start.reform(|event: Event| chosen(&event)))
-        .children(options)
-        .child_some(shared);
-    let again = current.unwrap_or_default();
+    let custom = current
+        .is_none()
+        .then(|| el("option").flag("disabled", true).text("Custom"));
+    let options = scenarios
+        .iter()
+        .map(|scenario| el("option").text(scenario.title))
+        .chain(custom);
+    let field = el("select")
+        .id("scenario")
+        .set("aria-label", "Scenario")
+        .set("title", "Scenario");
     let reset = button_of("btn", "Reset")
         .id("reset")
         .on_click(start.reform(move |_| again));
+    let list = select(field, options, current.unwrap_or(scenarios.len()), start);
     html! { <>{ list }{ reset }</> }
 }

@@ -1,82 +1,135 @@
-//! *Change it*: the parameters that the lesson shows, and the seed.
+//! The *Settings* tab: the main settings and actions, those of each run in a comparison, and the rest.
 
+mod actions;
+mod row;
+
+use faultline_page::settings::{Group, Key, Setting, Settings, failed_commands, sized_servers};
 use faultline_run::Panes;
 use faultline_session::Session;
 use yew::prelude::*;
 
-use super::control::{Shown, control};
+use super::control::{select, typed};
 use super::tools::PanelProps;
-use crate::app::el::el;
+use crate::app::el::{El, button_of, el};
+use crate::workspace::intent::{Intent, Workspace};
+use actions::Actions;
+use row::Row;
 
-/// The panel's content.
+/// The tab's content.
 pub fn content(props: &PanelProps) -> Html {
-    let shown = props.workspace.player.read(|session| shown(session, props));
-    let controls = shown.iter().map(|one| control(one, &props.on_set));
+    html! {
+        <SettingsTab
+            workspace={props.workspace.clone()}
+            target={props.to}
+            fault={props.fault.clone()}
+            notice={props.notice.clone()}
+        />
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    workspace: Workspace,
+    target: Panes,
+    fault: Option<(&'static str, AttrValue)>,
+    notice: Option<AttrValue>,
+}
+
+#[component]
+fn SettingsTab(props: &Props) -> Html {
+    let workspace = &props.workspace;
+    let chosen_server = use_state(|| 1);
+    // A refusal belongs beside the control of the run that was edited.
+    let edited = use_mut_ref(Panes::default);
+    let servers = workspace.player.read(sized_servers);
+    let server = servers.min(*chosen_server);
+    let settings = workspace
+        .player
+        .read(|session| Settings::of(session, props.target, server));
+
+    let row = |setting: &Setting| {
+        let (spec, panes) = (setting.key.spec(), setting.panes);
+        let fault = props.fault.as_ref();
+        let fault = fault.filter(|(name, _)| *name == spec.name && *edited.borrow() == panes);
+        let edited = edited.clone();
+        Row {
+            setting: *setting,
+            fault: fault.map(|(_, why)| why.clone()),
+            chooser: matches!(setting.key, Key::Size(_))
+                .then(|| server_list(servers, server, chosen_server.setter())),
+            on_intent: workspace.on_intent.reform(move |intent| {
+                edited.replace(panes);
+                intent
+            }),
+        }
+        .view()
+    };
+    let group = |group: &Group| {
+        let title = Some(group.title.clone()).filter(|title| !title.is_empty());
+        el("div")
+            .class("setting-group")
+            .set("role", "group")
+            .set_some("aria-label", title.clone())
+            .child_some(title.map(|title| el("h2").text(title)))
+            .child(el("div").children(group.settings.iter().map(row)))
+    };
+    let more = el("details")
+        .id("more-settings")
+        .child(el("summary").text("More settings"))
+        .child(el("div").children(settings.more.iter().map(row)))
+        .child(seed(workspace));
     el("div")
-        .class("change-it")
-        .children(controls)
-        .child(seed(props))
+        .class("settings")
+        .id("settings")
+        .child(group(&settings.shared).child(html! { <Actions workspace={workspace.clone()} /> }))
+        .children(settings.runs.iter().map(group))
+        .child(more)
+        .child(notes(props))
         .into()
 }
 
-/// The parameters that the lesson shows, as they are where the reader's doings go.
-fn shown(session: &Session, props: &PanelProps) -> Vec<Shown> {
-    let values = match props.to {
-        Panes::Only(pane) if pane < session.pane_count() => session.lab(pane).values().clone(),
-        _ => session.values(),
-    };
-    let own = props.lesson.values(session.system());
-    let params = session.system().params.iter();
-    let shown = |name: &String| {
-        let spec = params.clone().find(|spec| spec.name == name)?;
-        let value = values.get(spec.name)?;
-        let fault = props.fault.as_ref().filter(|(name, _)| *name == spec.name);
-        Some(Shown {
-            spec,
-            value,
-            own: own.get(spec.name).unwrap_or(value),
-            fault: fault.map(|(_, why)| why.clone()),
-        })
-    };
-    props.lesson.0.controls.iter().filter_map(shown).collect()
+fn server_list(count: u32, chosen: u32, choose: UseStateSetter<u32>) -> El {
+    let options = (1..=count).map(|server| el("option").text(server.to_string()));
+    let on_pick = Callback::from(move |index: usize| choose.set(index as u32 + 1));
+    let field = el("select").set("aria-label", "Server whose size is shown");
+    select(field, options, chosen as usize - 1, on_pick)
 }
 
-/// The only source of chance.
-fn seed(props: &PanelProps) -> Html {
-    let seed = props.workspace.player.read(Session::seed);
-    let on_seed = props.on_seed.clone();
-    let on_type = Callback::from(move |event: Event| {
-        let input = event.target_unchecked_into::<web_sys::HtmlInputElement>();
-        match input.value().trim().parse() {
-            Ok(seed) => on_seed.emit(seed),
-            Err(_) => input.set_value(&seed.to_string()),
-        }
+/// What a change does to the run, and what the last one did to its commands.
+fn notes(props: &Props) -> El {
+    let failed = props.workspace.player.read(failed_commands);
+    let failed = failed.into_iter().map(|words| el("p").class("fault").text(words));
+    let consequences = el("div")
+        .id("settings-notice")
+        .set("role", "status")
+        .child_some(props.notice.clone().map(|words| el("p").text(words)))
+        .children(failed);
+    let replay = el("p")
+        .class("muted")
+        .text("A change replays the run from the start, unless it is marked \u{201c}from now on\u{201d}.");
+    el("div").class("settings-notes").child(consequences).child(replay)
+}
+
+fn seed(workspace: &Workspace) -> El {
+    let seed = workspace.player.read(Session::seed);
+    let on_type = workspace.on_intent.reform(|text: String| {
+        let why = || format!("A seed is a whole number from 0 to {}.", u64::MAX);
+        text.trim().parse().map_or_else(|_| Intent::Refuse(why()), Intent::Seed)
     });
-    let another = props
-        .on_seed
-        .reform(move |_: MouseEvent| seed.wrapping_add(1));
     let field = el("input")
         .class("number figures")
         .id("seed")
-        .set("inputmode", "numeric")
-        .set("size", "9")
-        .value_until_edited("seed", seed.to_string())
-        .on_change(on_type);
-    let dice = el("button")
-        .class("btn")
+        .set("inputmode", "numeric");
+    let next = workspace
+        .on_intent
+        .reform(move |_| Intent::Seed(seed.wrapping_add(1)));
+    let another = button_of("btn", "New seed")
         .id("another-seed")
-        .set("type", "button")
         .set("title", "Repeat the run with different random choices")
-        .on_click(another)
-        .text("New seed");
+        .on_click(next);
     el("div")
         .class("control")
-        .child(
-            el("div")
-                .class("control-head")
-                .child(el("label").set("for", "seed").text("Random seed"))
-                .child(field),
-        )
-        .child(dice)
-        .into()
+        .child(el("label").class("control-name").set("for", "seed").text("Random seed"))
+        .child(typed(field, "seed", seed.to_string(), &on_type))
+        .child(another)
 }

@@ -1,6 +1,7 @@
 //! How the figures of two runs side by side differ, as a table.
 
 use faultline_page::metrics::difference::{signed, text};
+use faultline_page::panes::titles;
 use faultline_session::{Difference, Session};
 use faultline_systems::MetricValue;
 
@@ -9,10 +10,11 @@ use crate::app::el::{El, el};
 /// Metrics of both panes, with how much more B has.
 pub fn table(session: &Session, differences: &[Difference]) -> El {
     let panes = [0, 1].map(|pane| session.pane_id(pane).to_owned());
-    let head = |text: &'static str| el("th").set("scope", "col").text(text);
+    let head = |text: String| el("th").set("scope", "col").text(text);
     let heads = el("tr")
         .child(el("td"))
-        .children(["As it was", "Changed", "Difference"].map(head));
+        .children(titles(session).into_iter().take(2).map(head))
+        .child(head("Difference".to_owned()));
     el("table")
         .class("measured differences")
         .set("aria-labelledby", "measured-title")

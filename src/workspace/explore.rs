@@ -10,7 +10,6 @@ use faultline_session::Session;
 use faultline_sim::FaultKind;
 use faultline_systems::PropertyReport;
 use faultline_systems::text::grouped;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::clock;
@@ -187,7 +186,7 @@ impl Component for Explore {
             .class("explore")
             .set("aria-labelledby", "explore-title")
             .child(el("h2").id("explore-title").text("Find what breaks it"))
-            .child(el("div").class("row").child_some(panes).child(properties))
+            .child(el("div").child_some(panes).child(properties))
             .child(self.tools(link, workspace.player.read(Session::system).takes_design()))
             .child(faults);
         let puzzles = puzzles::show(workspace, &self.puzzles, &rules);
@@ -398,18 +397,20 @@ fn list(
     (texts, chosen): (&[String], usize),
     on_pick: Callback<usize>,
 ) -> El {
-    let on_pick = on_pick.reform(|event: Event| {
-        let list = event.target_unchecked_into::<HtmlSelectElement>();
-        usize::try_from(list.selected_index()).unwrap_or_default()
-    });
-    el("select")
+    // Radio buttons, because a drop-down list in the column would cut these sentences short.
+    let choice = |(index, text): (usize, &String)| {
+        let input = el("input")
+            .set("type", "radio")
+            .set("name", id)
+            .checked(index == chosen)
+            .on_change(on_pick.reform(move |_| index));
+        el("label")
+            .child(input)
+            .child(el("span").text(text.clone()))
+    };
+    el("fieldset")
         .id(id)
-        .class("select")
-        .set("aria-label", label)
-        .on_change(on_pick)
-        .children(texts.iter().enumerate().map(|(index, text)| {
-            el("option")
-                .flag("selected", index == chosen)
-                .text(text.clone())
-        }))
+        .class("kinds")
+        .child(el("legend").class("muted").text(label))
+        .children(texts.iter().enumerate().map(choice))
 }

@@ -1,16 +1,14 @@
-//! A setting on one line. Every change reruns the design, so numbers have steppers and not sliders.
+//! A setting on one line.
 
 use faultline_design::Setting;
 use faultline_design::value::word_for;
-use faultline_page::studio::stepper::step;
+use faultline_page::controls::stepper::step;
 use faultline_page::studio::words::{choice_help, number_text, value_text};
 use faultline_systems::{ParamKind, Value};
-use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::app::el::{El, button_of, el};
-
-type Options = &'static [(&'static str, &'static str)];
+use crate::app::el::{El, el};
+use crate::lesson_page::control::{Options, list, stepper, typed};
 
 const IF_IT_FAILS: Options = &[("off", "fail the request"), ("on", "carry on without it")];
 
@@ -67,7 +65,7 @@ pub fn control(
                     .on_change(flip),
             )
         }
-        _ => row.child(label).child(stepper(
+        _ => row.child(label).child(number(
             field("input").state("aria-invalid", why.is_some()),
             setting,
             range,
@@ -116,36 +114,12 @@ pub fn text_field(id: &'static str, label: &'static str, text: &str, set: &Callb
         .child(field)
 }
 
-fn typed(field: El, name: &'static str, text: String, set: &Callback<String>) -> El {
-    field
-        .set("type", "text")
-        .set("autocomplete", "off")
-        .value_until_edited(name, text)
-        .on_change(
-            set.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value()),
-        )
-}
-
-fn stepper(field: El, setting: &Setting, range: ParamKind, set: &Callback<String>) -> El {
+fn number(field: El, setting: &Setting, range: ParamKind, set: &Callback<String>) -> El {
     let (spec, value) = (setting.spec, setting.value);
-    let button = |sign: &'static str, verb: &str, is_up| {
-        let next = step(&range, value, is_up);
-        button_of("", sign)
-            .set("aria-label", format!("{verb}: {}", spec.label))
-            .state("aria-disabled", next.is_none())
-            .on_click(set.reform(move |_| next.unwrap_or(value).to_string()))
-    };
     let text = word_for(spec, value).map_or_else(|| number_text(value), str::to_owned);
-    let mode = if matches!(value, Value::Span(_)) {
-        "text"
-    } else {
-        "decimal"
-    };
-    el("div")
-        .class("stepper")
-        .child(button("\u{2212}", "Decrease", false))
-        .child(typed(field.set("inputmode", mode), spec.name, text, set))
-        .child(button("+", "Increase", true))
+    let neighbours = [false, true].map(|is_up| step(&range, value, is_up));
+    let field = typed(field, spec.name, text, set);
+    stepper(field, spec.label, value, neighbours, set)
 }
 
 fn radios(
@@ -167,22 +141,4 @@ fn radios(
     group
         .child(el("legend").text(legend))
         .children(options.iter().map(radio))
-}
-
-fn list(field: El, value: Value, options: Options, set: &Callback<String>) -> El {
-    let option = |&(name, label): &(&'static str, &'static str)| {
-        let is_chosen = value == Value::Choice(name);
-        // An option that the reader has picked ignores its attribute, so Undo needs a new element.
-        el("option")
-            .key(if is_chosen { label } else { name })
-            .set("value", name)
-            .flag("selected", is_chosen)
-            .text(label)
-    };
-    field
-        .class("select")
-        .on_change(
-            set.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value()),
-        )
-        .children(options.iter().map(option))
 }

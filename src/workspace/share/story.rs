@@ -109,7 +109,7 @@ impl Component for Editor {
         match msg {
             Msg::Title(title) => story.title = title,
             Msg::Add => {
-                let moment = player.read(Session::run);
+                let moment = player.read(Session::titled_run);
                 story.steps.push(StoryStep {
                     moment,
                     ..StoryStep::default()
@@ -216,7 +216,7 @@ fn apply(
         Edit::Say(say) => step.say = say,
         Edit::Note(note) => step.note = note,
         Edit::Time(text) => (step.moment.at, step.fingerprint) = (clock::read(&text)?, None),
-        Edit::Retake => (step.moment, step.fingerprint) = (player.read(Session::run), None),
+        Edit::Retake => (step.moment, step.fingerprint) = (player.read(Session::titled_run), None),
         Edit::Ask if step.options.is_empty() => step.options.push(String::new()),
         Edit::Ask => step.options.clear(),
         Edit::Choice(place, words) => {

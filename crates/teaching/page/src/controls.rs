@@ -1,5 +1,5 @@
-//! What sliders and forms mean.
+//! What steppers, sliders and forms mean.
 
-pub mod scale;
+pub mod stepper;
 pub mod stops;
 pub mod usage;

@@ -8,6 +8,7 @@ use faultline_view::Selection;
 use faultline_view::display::Rect;
 
 use crate::panel::Panel;
+use crate::settings::Change;
 
 /// What the reader wants, whichever part of the workspace it was said to.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,8 +21,12 @@ pub enum Intent {
     Prompt(String, Rect),
     /// A command at the cursor, and then time running to show what comes of it.
     Inject(String),
-    /// Another value for a parameter.
+    /// Another value for a parameter, from a control that is drawn on the stage.
     Set(String, String),
+    /// A change in the *Settings* tab.
+    Adjust(Box<Change>),
+    /// Another seed.
+    Seed(u64),
     /// Another run, from its beginning.
     Start(Box<Run>),
     /// Another step of the lesson: its index.

@@ -96,7 +96,7 @@ pub enum Press {
     Share,
     /// The stage in words.
     Words,
-    /// Open something beneath the stage, or close it.
+    /// Open a panel, or close it.
     Panel(Panel),
     /// The next theme.
     Theme,

@@ -12,6 +12,7 @@
 //! | how a class votes | [`vote`] |
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
 //! | what it says while the picture moves | `interim.rs` |
+//! | what a screen reader hears of the run | `speech.rs` |
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how a lesson ends | [`quiz`], then [`completion`] and [`recap`] |
 //! | how time runs | [`playback`] |
@@ -64,10 +65,12 @@ pub mod program;
 mod question;
 pub mod quiz;
 pub mod recap;
+pub mod settings;
 pub mod share;
 pub mod site;
 pub mod spacetime;
 pub mod speaker;
+mod speech;
 pub mod stage;
 pub mod state;
 pub mod studio;

@@ -34,10 +34,6 @@ pub enum Message {
     ChooseView(ViewChoice),
     /// A speed was chosen, by its index in [`SPEEDS`](crate::clock::SPEEDS).
     SetSpeed(usize),
-    /// A parameter's control was given this text.
-    SetParameter(&'static str, String),
-    /// Another seed was chosen.
-    SetSeed(u64),
     /// The reader's changes are to go to these panes.
     SetTargetPanes(Panes),
     /// A panel's button was pressed.

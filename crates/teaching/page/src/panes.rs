@@ -1,23 +1,37 @@
 //! What each of several runs side by side is called.
 
-use faultline_run::Panes;
+use faultline_run::{MAX_PANES, Panes};
 use faultline_session::Session;
 use faultline_view::Label;
 
-/// What a pane is called; never empty.
+/// What a pane is called; never empty, and never the same as another.
 pub fn title(session: &Session, pane: usize) -> Label {
-    let own = session.pane(pane);
-    let mut others = (0..session.pane_count()).filter(|other| *other != pane);
-    let title = match others.any(|other| session.pane(other).title == own.title) {
+    let words = |pane: usize| match session.pane_title(pane) {
         // A view is costly to build, but only it knows what an untitled pane is called.
-        _ if own.title.is_empty() => session.view(pane).title,
-        true if !own.term.is_empty() => format!("{}, {}", own.title, own.term).into(),
-        _ => own.title.as_str().into(),
+        [title, _] if title.is_empty() && session.pane_count() > 1 => {
+            let view = session.view(pane);
+            [view.title, view.term]
+        }
+        own => own,
     };
-    match title.is_empty() {
-        true => "This run".into(),
-        false => title,
+    let [title, term] = words(pane);
+    let others = (0..session.pane_count()).filter(|other| *other != pane);
+    let namesakes: Vec<_> = others.map(words).filter(|other| other[0] == title).collect();
+    if title.is_empty() {
+        "This run".into()
+    } else if namesakes.iter().any(|other| other[1] == term) {
+        format!("{title} ({} run)", ordinal(pane).to_lowercase()).into()
+    } else if namesakes.is_empty() || term.is_empty() {
+        title
+    } else {
+        format!("{title}, {term}").into()
     }
+}
+
+/// A pane's place, which holds whether the runs are side by side, stacked or behind tabs.
+pub(crate) fn ordinal(pane: usize) -> &'static str {
+    const ORDINALS: [&str; MAX_PANES] = ["First", "Second", "Third"];
+    ORDINALS[pane]
 }
 
 /// What a sentence that starts with a pane's run calls it.
@@ -36,14 +50,8 @@ pub fn only(session: &Session, id: u64) -> Option<Label> {
     }
 }
 
-/// The names of the panes, told apart.
+/// The names of the panes.
 pub fn titles(session: &Session) -> Vec<String> {
     let panes = 0..session.pane_count();
-    let plain: Vec<String> = panes.map(|pane| title(session, pane).to_string()).collect();
-    let twice = |title: &String| plain.iter().filter(|other| *other == title).count() > 1;
-    let told = |(pane, title): (usize, &String)| match twice(title) {
-        true => format!("{title} ({})", session.pane_id(pane)),
-        false => title.clone(),
-    };
-    plain.iter().enumerate().map(told).collect()
+    panes.map(|pane| title(session, pane).to_string()).collect()
 }

@@ -47,6 +47,7 @@ pub struct Playback {
     search: Option<Search>,
     /// How the last search ended, until that is read.
     search_result: Option<SearchResult>,
+    is_held: bool,
     shows_milliseconds: bool,
     focus: Focus,
     clickable: Option<Vec<Subject>>,
@@ -63,6 +64,7 @@ impl Playback {
             session: Viewed::new(session),
             search: None,
             search_result: None,
+            is_held: false,
             shows_milliseconds: false,
             focus: Focus::default(),
             clickable: None,
@@ -154,6 +156,7 @@ impl Playback {
     /// Runs until a moment, at most to the end of the timeline.
     pub fn play_until(&mut self, until: Time) {
         self.search = None;
+        self.release();
         let until = until.min(self.session.end());
         self.motion.start(self.session.now(), until);
         self.note_change();
@@ -171,6 +174,20 @@ impl Playback {
         self.note_change();
     }
 
+    /// Whether time stands still by the reader's own choice, and not because a step has ended.
+    pub(crate) fn is_held(&self) -> bool {
+        self.is_held
+    }
+
+    /// Notes that choice, until time runs again or it is [released](Self::release).
+    pub(crate) fn hold(&mut self) {
+        self.is_held = true;
+    }
+
+    pub(crate) fn release(&mut self) {
+        self.is_held = false;
+    }
+
     /// Pauses, and moves the cursor.
     pub(crate) fn seek(&mut self, to: Time) {
         self.pause();
@@ -186,6 +203,7 @@ impl Playback {
 
     /// Pauses, and moves one event forward or back.
     pub(crate) fn step(&mut self, is_forward: bool) {
+        self.hold();
         self.pause();
         if self.session.needs_recording() {
             // There is nowhere to go yet.

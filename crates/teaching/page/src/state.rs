@@ -20,6 +20,8 @@ use faultline_session::Session;
 
 use crate::activity::ActivitySlot;
 use crate::playback::{HasPlayback, Playback};
+use crate::speech::Speech;
+use crate::update::settings::SettingsNotice;
 use crate::vote::VoteSlot;
 use crate::{Effect, Environment, Message};
 pub use content::{Content, Placement};
@@ -53,6 +55,8 @@ pub struct LessonState {
     pub(crate) stage_view: StageView,
     pub(crate) selection: SelectionState,
     pub(crate) status: Status,
+    pub(crate) speech: Speech,
+    pub(crate) settings_notice: Option<SettingsNotice>,
     pub(crate) editor: EditorState,
     pub(crate) exercise: ExerciseState,
     pub(crate) search: SearchState,

@@ -16,7 +16,6 @@ pub mod outages;
 mod pace;
 pub mod placing;
 mod rules;
-pub mod stepper;
 pub mod test;
 mod text;
 pub mod words;

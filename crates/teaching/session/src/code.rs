@@ -244,6 +244,7 @@ impl Session {
             && self.is_recorded(until)
         {
             self.extended = until;
+            self.opening = None;
             return true;
         }
         let before = self.undo.pop();

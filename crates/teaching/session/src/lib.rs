@@ -19,6 +19,7 @@ mod duplicate;
 pub mod early_end;
 mod fork;
 mod goals;
+mod original;
 pub mod playground;
 mod progress;
 mod protocol;
@@ -27,6 +28,7 @@ mod saved;
 mod script;
 mod search;
 mod staging;
+mod titles;
 
 use std::rc::Rc;
 
@@ -96,6 +98,7 @@ struct Setup {
     info: &'static SystemInfo,
     /// What the panes' programs answered when the run was recorded last, in the panes' order.
     tapes: Vec<Rc<Tape>>,
+    titles: titles::Cache,
 }
 
 impl Session {
@@ -198,7 +201,7 @@ impl Session {
         self.run.seed
     }
 
-    /// The run's parameters before any pane sets its own: what the controls show.
+    /// The run's parameters before any pane sets its own.
     pub fn values(&self) -> Values {
         self.setup
             .values(&self.run.params)
@@ -289,12 +292,11 @@ impl Session {
     /// What a pane shows at the cursor. Its title says how it differs from the others; one that
     /// is alone has none.
     pub fn view(&self, pane: usize) -> View {
-        let SessionPane { pane, lab } = &self.panes[pane];
-        let view = lab.view();
-        let [title, term] = match self.panes.len() {
-            1 => Default::default(),
-            _ if pane.title.is_empty() => [view.title, view.term],
-            _ => [pane.title.clone().into(), pane.term.clone().into()],
+        let view = self.lab(pane).view();
+        let [title, term] = match self.pane_title(pane) {
+            _ if self.panes.len() == 1 => Default::default(),
+            [title, _] if title.is_empty() => [view.title, view.term],
+            own => own,
         };
         View {
             title,
@@ -346,6 +348,18 @@ impl Session {
         let end = self.end();
         self.extended = (end + self.duration()).min(MAX_END);
         self.extended > end
+    }
+
+    /// Makes the timeline reach a moment, up to [`MAX_END`], unless it is confined. A run with a
+    /// program goes there once it is recorded.
+    #[doc(hidden)]
+    pub fn extend_to(&mut self, moment: Time) {
+        if self.window.is_none() && moment > self.end() {
+            self.extended = moment.min(MAX_END);
+            if self.needs_recording() {
+                self.opening = Some((self.extended, 0));
+            }
+        }
     }
 
     /// Takes back every extension of the timeline, and puts the cursor at its start.
@@ -400,6 +414,7 @@ impl Setup {
             lesson: lesson.map(Rc::new),
             info,
             tapes: Vec::new(),
+            titles: titles::Cache::default(),
         })
     }
 

@@ -61,11 +61,14 @@ impl Session {
 
     /// Whether a run has this session's seed, parameters, panes and commands.
     pub(crate) fn is_experiment(&self, run: &Run) -> bool {
-        self.as_spelled(run) == Some(experiment(self.edits()))
+        // Spelling the commands starts the run, which is slow for a large cluster.
+        let normal = self.setup.normal_form(run);
+        normal.is_ok_and(|normal| normal.params == self.run.params)
+            && self.as_spelled(run) == Some(experiment(self.edits()))
     }
 
     /// A run's experiment with its parameters and commands in their normal form.
-    fn as_spelled(&self, run: &Run) -> Option<Run> {
+    pub(crate) fn as_spelled(&self, run: &Run) -> Option<Run> {
         let (_, placed) = self.setup.build(run, &run.commands, 1).ok()?;
         Some(experiment(Run {
             commands: placed.iter().map(Placed::command).collect(),

@@ -57,7 +57,7 @@ pub struct Form {
 impl Form {
     /// Suggests a sweep of the run on the stage.
     pub fn suggested(session: &Session) -> Self {
-        let (system, run) = (session.system(), session.edits());
+        let (system, run) = (session.system(), session.titled_run());
         let values = session.lab(0).values();
         let last = run.commands.last().map(|last| Time::from_nanos(last.at));
         let usual_end =

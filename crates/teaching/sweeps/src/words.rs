@@ -151,8 +151,16 @@ impl Curves {
             .panes
             .get(usize::from(line.pane))
             .filter(|_| has_panes);
+        // A title such as "100 nodes" is false of a line on which that very setting varies.
+        let is_varied = |(name, _): &(String, String)| {
+            *name == self.plan.param || line.set.iter().any(|(other, _)| other == name)
+        };
+        let mut compared = self.plan.run.panes.iter().flat_map(|pane| &pane.set);
+        let is_outdated = compared.any(is_varied);
         let pane = pane.map(|pane| {
-            if pane.title.is_empty() {
+            if is_outdated {
+                format!("Run {}", line.pane + 1)
+            } else if pane.title.is_empty() {
                 pane.id.clone()
             } else {
                 pane.title.clone()

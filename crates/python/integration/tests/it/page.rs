@@ -7,4 +7,5 @@ mod pictures;
 mod program_links;
 mod released;
 mod safeguards;
+mod settings;
 mod steps;

@@ -34,7 +34,7 @@ impl Studio {
                 }
                 return Some(message);
             }
-            Message::SetParameter(..) | Message::Intent(Intent::Set(..)) => {
+            Message::Intent(Intent::Set(..)) => {
                 page.selection.set_target(self.edited_panes(page.session()));
                 self.baseline = None;
                 return Some(message);

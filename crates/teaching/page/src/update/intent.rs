@@ -34,17 +34,13 @@ impl LessonState {
                 let panes = self.selection.target_of_command(self.session(), id);
                 self.try_change(|session| session.remove_in(panes, id));
             }
-            Intent::Set(name, value) => {
-                let outcome = self.set_parameter(name, value);
-                self.status.report(outcome);
-            }
+            Intent::Set(name, value) => self.set_on_stage(name, value),
+            Intent::Adjust(change) => self.adjust(*change),
+            Intent::Seed(seed) => self.set_seed(seed),
             Intent::Act(action) => self.act(&action),
             Intent::Start(run) => self.start_scenario(&run),
 
-            Intent::Seek(at) => {
-                self.close_popover();
-                self.playback.seek(Time::from_nanos(at));
-            }
+            Intent::Seek(at) => self.seek(Time::from_nanos(at)),
             Intent::Until(check) => self.playback.search(self.search.look_for(check)),
             Intent::Hold => self.playback.pause(),
 

@@ -58,7 +58,7 @@ impl LessonState {
     pub(super) fn act(&mut self, action: &Action) {
         self.playback.pause();
         let panes = self.selection.target(self.session());
-        if let Some(span) = self.try_change(|session| session.act_in(panes, action)) {
+        if let Some(span) = self.try_change(|session| session.act_adjusted(panes, action)) {
             self.stage_view.watch();
             self.playback.play_until(self.session().now() + span);
         }

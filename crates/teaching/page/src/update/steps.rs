@@ -144,6 +144,8 @@ impl LessonState {
     /// Takes the stage back from the lead-in, and from the reader's menu and selection.
     pub(crate) fn clear_stage(&mut self) {
         self.lead_in = LeadIn::Over;
+        self.playback.release();
+        self.status.set_invalid_parameter(None);
         self.close_popover();
         self.selection.deselect();
     }

@@ -1,12 +1,12 @@
 //! Time on the page: playing, pausing, and running on in the playground.
 
 use faultline_reader::walkthrough::Onward;
-use faultline_session::Session;
+use faultline_session::{MAX_END, Session};
 use faultline_sim::Time;
-use faultline_view::sentences;
 
 use crate::LessonState;
-use crate::clock::{self, SPEEDS};
+use crate::clock::SPEEDS;
+use crate::state::Placement;
 
 /// A protocol's playground stops after so many of its runs' lengths, until the reader extends it:
 /// each extension records the whole run again.
@@ -30,6 +30,7 @@ impl LessonState {
     pub(super) fn play_or_pause(&mut self) {
         self.close_popover();
         if self.playback.is_playing() || self.playback.is_searching() {
+            self.playback.hold();
             return self.playback.pause();
         }
         if self.session().now() >= self.session().end() {
@@ -59,6 +60,32 @@ impl LessonState {
         self.playback.play_to_end();
     }
 
+    /// Shows what comes of a change, unless the reader has stopped time to make several at once.
+    pub(super) fn play_on_unless_held(&mut self) {
+        if !self.playback.is_held() {
+            self.play_on();
+        }
+    }
+
+    /// Moves the cursor. A typed time may lie beyond the timeline, which then grows.
+    pub(super) fn seek(&mut self, to: Time) {
+        self.close_popover();
+        let is_fixed = self.activity.is_briefing() || self.content.placement() == Placement::Guest;
+        if to > self.session().end() && !is_fixed {
+            if to > MAX_END {
+                let limit = MAX_END.as_secs_f64();
+                return self.status.refuse(format!("A run lasts at most {limit} s."));
+            }
+            self.status.clear_refusal();
+            self.playback.change(|session| session.extend_to(to));
+        }
+        // Skipping the lead-in only gets the reader to the first step.
+        if !self.is_leading_in() {
+            self.playback.hold();
+        }
+        self.playback.seek(to);
+    }
+
     /// In the playground, time does not stop at the end of the timeline.
     fn keep_playground_running(&mut self) {
         let may_grow = |session: &Session| {
@@ -80,17 +107,6 @@ impl LessonState {
             self.playback.set_speed(*speed);
             self.status.announce(format!("Speed {name}"));
         }
-    }
-
-    /// Says what there is to see. While time runs, that would be noise.
-    pub(super) fn announce_stage(&mut self) {
-        let at = clock::spoken(self.session().now().as_nanos());
-        let headlines = (0..self.session().pane_count()).filter_map(|pane| {
-            let view = self.playback.view(pane);
-            Some(format!(" {}: {}", view.title, sentences::headline(&view)?))
-        });
-        let words = format!("At {at}.{}", headlines.collect::<String>());
-        self.status.announce(words);
     }
 
     fn announce_search_result(&mut self) {

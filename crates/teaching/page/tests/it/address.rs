@@ -11,7 +11,7 @@ use crate::support::{COURSE, SHARDING, Tab, opening, pinned};
 fn changed_run() -> Tab {
     let mut tab = Tab::open("#/05-sharding?step=modulo-cost");
     tab.go_on();
-    tab.send(Message::SetParameter("virtual_nodes", "200".to_owned()));
+    tab.set("virtual_nodes", "200");
     tab.rest().press("ArrowLeft ArrowLeft ArrowLeft").rest();
     tab
 }

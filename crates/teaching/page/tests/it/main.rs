@@ -18,7 +18,9 @@ mod presenting;
 mod quiz;
 mod recap;
 mod released;
+mod settings;
 mod share;
+mod speech;
 mod steps;
 mod studio;
 // Parts of it are only for the tests that need the Python engine.

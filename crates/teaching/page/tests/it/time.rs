@@ -41,7 +41,7 @@ fn ten_events_forward_and_back_are_the_same_moments() {
     }
     let fingerprints: BTreeSet<_> = forward.iter().map(|((_, print), _)| print).collect();
     assert_eq!(fingerprints.len(), 11);
-    assert_says(tab.announcement(), "At 1 second.");
+    assert_says(tab.announcement(), "Time is paused at 1 second.");
 }
 
 #[test]

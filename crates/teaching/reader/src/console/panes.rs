@@ -14,12 +14,10 @@ pub fn lab(session: &Session) -> &Lab {
 }
 
 fn title(session: &Session, pane: usize) -> String {
-    let Pane {
-        id, title, term, ..
-    } = session.pane(pane);
-    match (&**title, &**term) {
-        ("", _) => id.clone(),
-        (_, "") => title.clone(),
+    let [title, term] = session.pane_title(pane);
+    match (&*title, &*term) {
+        ("", _) => session.pane_id(pane).to_owned(),
+        (_, "") => title.to_string(),
         _ => format!("{title}, {term}"),
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The tests of `faultline-integration` include this too, with a real `crate::engine`.
 
+pub mod experiments;
 mod tab;
 
 use std::cell::{Cell, RefCell};

@@ -1,0 +1,170 @@
+//! What the *Settings* tab offers. Every value is read from the run on the stage.
+
+mod actions;
+mod setting;
+
+use faultline_run::Panes;
+use faultline_session::Session;
+use faultline_systems::{ParamSpec, live};
+
+use crate::{clock, panes};
+pub use actions::{actions, removable_nodes};
+pub use setting::{Change, Key, Setting};
+
+/// How many parameters the tab opens on, counting one that is compared once for each run.
+const MAIN_COUNT: usize = 5;
+/// However much the runs differ in, this many shared ones stay in sight.
+const SHARED_MIN: usize = 2;
+
+/// The settings of a run, or of the runs in a comparison.
+#[derive(Debug)]
+pub struct Settings {
+    /// The main ones that all runs share.
+    pub shared: Group,
+    /// For each run, those in which the runs differ; empty if there are none.
+    pub runs: Vec<Group>,
+    /// The other shared ones, which are folded away.
+    pub more: Vec<Setting>,
+}
+
+/// Settings that change the same runs.
+#[derive(Debug)]
+pub struct Group {
+    /// Which runs those are; empty if there is only one.
+    pub title: String,
+    /// Its settings.
+    pub settings: Vec<Setting>,
+}
+
+impl Settings {
+    /// The settings of a session. A shared one changes the `target`, which is every run unless the
+    /// reader has forked one to compare. `server` is the one whose size is shown.
+    pub fn of(session: &Session, target: Panes, server: u32) -> Self {
+        let originals = session.original_values();
+        let setting = |key: Key, panes: Panes| Setting::read(session, key, panes, &originals);
+        let each_pane = || (0..session.pane_count()).map(Panes::Only);
+        let compared = session.compared_params();
+        let is_compared = |key: &Key| {
+            let value = |panes| setting(*key, panes).map(|setting| setting.value);
+            matches!(key, Key::Param(spec) if compared.iter().any(|other| other.name == spec.name))
+                || each_pane().skip(1).any(|panes| value(panes) != value(Panes::Only(0)))
+        };
+
+        let (featured, others) = params(session, &compared);
+        let all = featured.iter().chain(&others).map(|spec| Key::Param(spec));
+        let keys = all.chain(extra_keys(session, server));
+        let (own, shared): (Vec<_>, Vec<_>) = keys.partition(is_compared);
+        let room = MAIN_COUNT.saturating_sub(own.len() * session.pane_count());
+        let is_main = |(index, key): &(usize, Key)| match key {
+            Key::Param(spec) if !is_loss(session, spec) => {
+                *index < room.max(SHARED_MIN) && featured.contains(spec)
+            }
+            _ => true,
+        };
+        let (main, more): (Vec<_>, Vec<_>) = shared.into_iter().enumerate().partition(is_main);
+        let read = |keys: Vec<(usize, Key)>| {
+            let settings = keys.into_iter().filter_map(|(_, key)| setting(key, target));
+            settings.collect()
+        };
+        let run = |panes: Panes| Group {
+            title: group_title(session, panes),
+            settings: own.iter().filter_map(|key| setting(*key, panes)).collect(),
+        };
+        Self {
+            shared: Group {
+                title: group_title(session, target),
+                settings: read(main),
+            },
+            runs: each_pane().filter(|_| !own.is_empty()).map(run).collect(),
+            more: read(more),
+        }
+    }
+
+    /// All of them, in the order in which they are shown.
+    pub fn all(&self) -> impl Iterator<Item = &Setting> {
+        let groups = std::iter::once(&self.shared).chain(&self.runs);
+        groups.flat_map(|group| &group.settings).chain(&self.more)
+    }
+}
+
+/// The parameters that the lesson or the playground features, in its order, and then the others.
+fn params(
+    session: &Session,
+    compared: &[&ParamSpec],
+) -> (Vec<&'static ParamSpec>, Vec<&'static ParamSpec>) {
+    let system = session.system();
+    let lesson = session.lesson().filter(|lesson| lesson.slug != system.name);
+    let names: Vec<&str> = match lesson {
+        Some(lesson) => lesson.controls.iter().map(String::as_str).collect(),
+        None if system.playground.params.is_empty() => {
+            system.params.iter().map(|spec| spec.name).collect()
+        }
+        None => system.playground.params.to_vec(),
+    };
+    let specs = || system.params.iter().filter(|spec| !spec.is_design());
+    let find = |name: &&str| specs().find(|spec| spec.name == *name);
+    // A protocol may have parameters that only stage its lesson, or that give an incident away.
+    let offers_all = lesson.is_none_or(|lesson| !lesson.has_protocol);
+    let is_other =
+        |spec: &&ParamSpec| !names.contains(&spec.name) && (offers_all || compared.contains(spec));
+    (
+        names.iter().filter_map(find).collect(),
+        specs().filter(is_other).collect(),
+    )
+}
+
+fn is_loss(session: &Session, spec: &ParamSpec) -> bool {
+    live::command(session.system().name, spec.name) == Some(setting::LOSS_COMMAND)
+}
+
+/// The settings that are commands rather than parameters.
+fn extra_keys(session: &Session, server: u32) -> impl Iterator<Item = Key> {
+    let size = (1..=sized_servers(session)).contains(&server);
+    let mut params = session.system().params.iter();
+    let loss = !params.any(|spec| is_loss(session, spec));
+    [size.then_some(Key::Size(server)), loss.then_some(Key::Loss)]
+        .into_iter()
+        .flatten()
+}
+
+/// How many servers can be given a size from the start; 0 if the system's nodes have no size.
+pub fn sized_servers(session: &Session) -> u32 {
+    if session.system().name != "service" {
+        return 0;
+    }
+    let counts = (0..session.pane_count()).map(|pane| session.lab(pane).values().read("nodes"));
+    counts.min().unwrap_or_default()
+}
+
+fn group_title(session: &Session, panes: Panes) -> String {
+    match (panes, session.pane_count()) {
+        (_, 1) => String::new(),
+        (Panes::All, 2) => "Both runs".to_owned(),
+        (Panes::All, _) => "All runs".to_owned(),
+        (Panes::Only(pane), _) => format!("{} run", panes::ordinal(pane)),
+    }
+}
+
+/// A sentence for each command that has had no effect in a run that it was meant for.
+pub fn failed_commands(session: &Session) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for command in session.commands() {
+        let at = clock::seconds(command.at.as_nanos());
+        let subject = format!("\u{201c}{}\u{201d} at {at} had no effect", command.text);
+        if let Some(why) = &command.refused {
+            sentences.push(format!("{subject}: {why}."));
+            continue;
+        }
+        let meant = session.panes_of(command.id).unwrap_or_default();
+        for pane in (0..session.pane_count()).filter(|pane| meant.contain(*pane)) {
+            let lab = session.lab(pane);
+            let why = match session.id_in_pane(command.id, pane) {
+                Some(id) => lab.command(id).and_then(|own| own.refused),
+                None => Some("it does not fit that cluster".to_owned()),
+            };
+            let run = panes::ordinal(pane).to_lowercase();
+            sentences.extend(why.map(|why| format!("{subject} in the {run} run: {why}.")));
+        }
+    }
+    sentences
+}

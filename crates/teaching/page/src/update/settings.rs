@@ -1,0 +1,174 @@
+//! The reader's changes to settings, from now on or from the start of the run.
+
+use faultline_run::{Panes, Run, RunError, TimedCommand};
+use faultline_session::Session;
+use faultline_sim::Time;
+use faultline_view::sentences;
+
+use crate::LessonState;
+use crate::settings::{Change, Key};
+use crate::state::ViewChoice;
+
+/// What became of the run's commands when a setting changed, and the run that it speaks of.
+pub(crate) struct SettingsNotice {
+    words: String,
+    run: Run,
+}
+
+impl LessonState {
+    /// What the last change of a setting did to the run's commands, until the run changes again.
+    pub fn settings_notice(&self) -> Option<&str> {
+        let notice = self.settings_notice.as_ref()?;
+        (notice.run == without_cursor(self.session())).then_some(&notice.words)
+    }
+
+    /// The runs that a shared setting or a command changes.
+    pub fn target_panes(&self) -> Panes {
+        self.selection.target(self.session())
+    }
+
+    /// Makes a change from the *Settings* tab, which shows a refusal beside the control.
+    pub(super) fn adjust(&mut self, change: Change) {
+        let Change { key, panes, .. } = change;
+        let is_from_now = change.is_from_now && self.session().now() > Time::ZERO;
+        let outcome = change.value.and_then(|value| {
+            let text = value.to_string();
+            match key.command(self.session()) {
+                Some(prefix) if is_from_now => self.set_from_now(panes, &prefix, &text),
+                Some(prefix) => self.replay(|session| {
+                    let run = with_value_from_start(session, key, panes, &prefix, text);
+                    session.go_to(&run).map(|()| None)
+                }),
+                None => self.set_parameter(panes, key.spec().name.to_owned(), text),
+            }
+        });
+        if let (Ok(()), Panes::Only(pane)) = (&outcome, panes) {
+            self.stage_view.choose(ViewChoice::Follow(pane));
+        }
+        let invalid = outcome.err().map(|why| (key.spec().name, why));
+        self.status.set_invalid_parameter(invalid);
+    }
+
+    /// Makes a change with a control that is drawn on the stage, and so belongs to the run in view.
+    pub(super) fn set_on_stage(&mut self, name: String, value: String) {
+        let compared = self.session().compared_params();
+        let panes = if compared.iter().any(|spec| spec.name == name) {
+            Panes::Only(self.stage_view.followed(self.session()))
+        } else {
+            self.target_panes()
+        };
+        let outcome = self.set_parameter(panes, name, value);
+        self.status.report(outcome);
+        // The tab that would show it may be closed.
+        if let Some(notice) = self.settings_notice.take() {
+            self.status.refuse(notice.words);
+        }
+    }
+
+    pub(super) fn set_seed(&mut self, seed: u64) {
+        let outcome = self.replay(|session| Ok(session.adjust_seed(seed)?.notice()));
+        self.status.report(outcome);
+    }
+
+    fn set_parameter(&mut self, panes: Panes, name: String, value: String) -> Result<(), String> {
+        self.replay(|session| Ok(session.adjust(panes, &[(name, value)])?.notice()))
+    }
+
+    /// Makes a change that starts the run again, and shows a run that it has affected.
+    fn replay(
+        &mut self,
+        change: impl FnOnce(&mut Session) -> Result<Option<String>, RunError>,
+    ) -> Result<(), String> {
+        self.walkthrough.intervene();
+        self.settings_notice = None;
+        let before = self.appearances();
+        let notice = self.playback.change(change);
+        let notice = notice.map_err(|error| error.to_string())?;
+        self.settings_notice = notice.map(|words| SettingsNotice {
+            words,
+            run: without_cursor(self.session()),
+        });
+        let after = self.appearances();
+        let is_affected = |pane: &usize| before.get(*pane) != after.get(*pane);
+        if !is_affected(&self.stage_view.followed(self.session()))
+            && let Some(pane) = (0..after.len()).find(is_affected)
+        {
+            self.stage_view.choose(ViewChoice::Follow(pane));
+        }
+        Ok(())
+    }
+
+    /// What has happened in each run of a comparison, and what its cluster shows.
+    fn appearances(&self) -> Vec<(u64, Vec<String>)> {
+        let session = self.session();
+        let appearance = |pane: usize| {
+            let words = sentences::mechanism(&self.playback.view(pane));
+            (session.lab(pane).fingerprint(), words)
+        };
+        let count = session.pane_count();
+        (0..count).filter(|_| count > 1).map(appearance).collect()
+    }
+
+    fn set_from_now(&mut self, panes: Panes, prefix: &str, value: &str) -> Result<(), String> {
+        self.walkthrough.intervene();
+        let (session, text) = (self.session(), format!("{prefix}{value}"));
+        let now = session.now();
+        // Several presses during one pause leave one mark on the timeline.
+        let replaced = session.commands().into_iter().rfind(|command| {
+            command.at == now
+                && command.text.starts_with(prefix)
+                && session.panes_of(command.id) == Some(panes)
+        });
+        let placed = self.playback.change(|session| match replaced {
+            Some(command) => session.edit_in(panes, command.id, now, &text),
+            None => session.insert_in(panes, now, &text),
+        });
+        let id = placed.map_err(|error| match error {
+            RunError::Command { why, .. } => why.to_string(),
+            error => error.to_string(),
+        })?;
+        self.take_back_if_refused(id)?;
+        self.play_on_unless_held();
+        Ok(())
+    }
+}
+
+fn without_cursor(session: &Session) -> Run {
+    Run {
+        at: 0,
+        ..session.edits()
+    }
+}
+
+/// The run in which a setting that has a command holds one value from the start up to the cursor.
+fn with_value_from_start(
+    session: &Session,
+    key: Key,
+    panes: Panes,
+    prefix: &str,
+    value: String,
+) -> Run {
+    let mut run = session.edits();
+    for command in std::mem::take(&mut run.commands) {
+        if command.at > run.at || !command.text.starts_with(prefix) {
+            run.commands.push(command);
+            continue;
+        }
+        let keeps = |pane: &usize| command.panes.contain(*pane) && !panes.contain(*pane);
+        for pane in (0..session.pane_count()).filter(keeps) {
+            run.commands.push(TimedCommand {
+                panes: Panes::Only(pane),
+                ..command.clone()
+            });
+        }
+    }
+    match key {
+        Key::Param(spec) => run.set(panes, &[(spec.name.to_owned(), value)]),
+        _ if value == key.spec().kind.default_value().to_string() => {}
+        _ => run.place(TimedCommand {
+            panes,
+            ..TimedCommand::new(0, format!("{prefix}{value}"))
+        }),
+    }
+    run
+}

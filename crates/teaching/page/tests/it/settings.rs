@@ -1,0 +1,189 @@
+//! The *Settings* tab, and the titles that follow it.
+
+use faultline_course::{Course, Panes, Session, playground};
+use faultline_page::intent::Intent;
+use faultline_page::panes;
+use faultline_page::playback::HasPlayback as _;
+use faultline_page::settings::{Group, failed_commands, removable_nodes};
+use faultline_sim::Time;
+use faultline_systems::Value;
+
+use crate::support::experiments::{experiment, is_true_title, starts};
+use crate::support::{BULLY, COURSE, SHARDING, Tab, assert_says};
+
+const FIRST: Panes = Panes::Only(0);
+const SECOND: Panes = Panes::Only(1);
+
+fn names(group: &Group) -> Vec<&str> {
+    let settings = group.settings.iter();
+    settings.map(|setting| setting.key.spec().name).collect()
+}
+
+fn tabs(tab: &Tab) -> Vec<String> {
+    panes::titles(tab.session())
+}
+
+#[test]
+fn the_screen_stays_true_whatever_is_changed() {
+    let starts = starts(false);
+    let seeds = faultline_testing::seeds(30, 2 * starts.len() as u64);
+    let accepted = seeds.map(|seed| experiment(&starts[(seed as usize - 1) % starts.len()], seed));
+    assert!(accepted.sum::<usize>() > 0);
+}
+
+#[test]
+fn the_check_catches_an_outdated_title() {
+    let mut tab = Tab::paused(SHARDING);
+    let authored = tab.titles().remove(1);
+    tab.set_in(SECOND, "strategy", "modulo");
+    let wrong_value = ["Strategy: Hash ring".to_owned(), String::new()];
+    let wrong_fault = ["Node B crashes".to_owned(), String::new()];
+    for title in [authored, wrong_value, wrong_fault] {
+        assert!(!is_true_title(tab.session(), 1, &title), "{title:?}");
+    }
+}
+
+#[test]
+fn every_step_shows_its_authors_titles() {
+    for lesson in &COURSE.lessons {
+        let runs = (0..lesson.steps.len()).map(|step| lesson.moment(step));
+        for run in runs.filter(|run| run.panes.len() > 1) {
+            let (course, panes) = (Course::of(lesson.clone()), run.panes.clone());
+            let session = Session::open_among(&COURSE.systems(), &course, run).unwrap();
+            for (index, pane) in panes.iter().enumerate() {
+                assert_eq!(*session.pane_title(index)[0], pane.title, "{}", lesson.slug);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_shared_setting_changes_both_runs_and_a_compared_one_only_its_own() {
+    let mut tab = Tab::paused(SHARDING);
+    let (settings, heading) = (tab.settings(), tab.heading());
+    assert_eq!(settings.shared.title, "Both runs");
+    assert_eq!(settings.runs.iter().map(names).collect::<Vec<_>>(), [["strategy"]; 2]);
+
+    tab.set("nodes", "6").rest();
+    assert_says(tab.commands(), "add G");
+    assert_eq!(tab.setting("nodes", Panes::All).original, Some(Value::Int(3)));
+    assert_eq!(tabs(&tab), ["Modulo hashing", "Consistent hashing"]);
+
+    tab.set_in(FIRST, "strategy", "jump");
+    assert_eq!(tabs(&tab), ["Jump hashing", "Consistent hashing"]);
+    tab.set_in(FIRST, "strategy", "modulo").set_in(SECOND, "strategy", "modulo");
+    assert_eq!(tabs(&tab), ["Modulo hashing (first run)", "Modulo hashing (second run)"]);
+    assert_eq!(tab.reload().titles(), tab.titles());
+    assert_eq!(tab.session().titled_run().panes[1].title, "Modulo hashing");
+
+    tab.set_in(SECOND, "strategy", "ring").set("nodes", "3").rest();
+    assert_eq!(tab.heading(), heading);
+}
+
+#[test]
+fn titles_name_what_tells_the_runs_apart() {
+    let mut gossip = Tab::paused("#/08-gossip");
+    assert_eq!(gossip.setting("nodes", FIRST).value, Value::Int(100));
+    assert_eq!(tabs(gossip.set_in(SECOND, "nodes", "50")), ["100 nodes", "50 nodes"]);
+
+    let mut quorums = Tab::paused("#/06-quorums");
+    quorums.set("n", "5").set_in(SECOND, "w", "3");
+    assert_eq!(tabs(&quorums), ["R = 1 \u{b7} W = 1", "R = 2 \u{b7} W = 3"]);
+
+    let mut bully = Tab::paused(BULLY);
+    assert_eq!(tabs(bully.set("nodes", "8")), ["Node 8 crashes", "Node 8 is cut off"]);
+}
+
+#[test]
+fn a_fork_is_named_after_what_was_changed_in_it() {
+    let mut tab = Tab::paused("#/bully");
+    assert_eq!(tabs(tab.press("b")), ["As it was", "Changed"]);
+    tab.set_in(SECOND, "timeout", "300 ms");
+    assert_eq!(tabs(&tab), ["Timeout: 1 s", "Timeout: 300 ms"]);
+}
+
+#[test]
+fn the_stage_switches_to_the_run_that_a_change_affects() {
+    let mut tab = Tab::paused("#/10-breaker");
+    let followed = |tab: &Tab| tab.state.stage_view().followed(tab.session());
+    assert_eq!(followed(&tab), 0);
+    assert_eq!(followed(tab.set("threshold", "5")), 1);
+}
+
+#[test]
+fn a_scenario_loses_its_name_until_the_change_is_undone() {
+    let mut tab = Tab::paused("#/quorum");
+    assert_eq!(playground::scenario_of(tab.set("n", "5").session()), None);
+    assert_eq!(playground::scenario_of(tab.press("z").session()), Some(0));
+}
+
+#[test]
+fn the_rate_changes_from_now_on_or_from_the_start() {
+    let mut tab = Tab::paused("#/service");
+    let past = tab.seek(14_000).moment();
+    tab.seek(15_000).set("rate", "7").set("rate", "10");
+    assert_eq!(tab.commands(), "rate 10");
+    let rate = tab.setting("rate", Panes::All);
+    assert_eq!((rate.value, rate.since), (Value::Float(10.0), Some(Time::from_secs(15))));
+    assert_eq!(tab.seek(14_000).moment(), past);
+    assert_eq!(tab.setting("rate", Panes::All).value, Value::Float(4.0));
+
+    tab.seek(15_000).send(rate.set_from_start(rate.value));
+    assert_eq!(tab.commands(), "");
+    assert_eq!(tab.session().values().float("rate"), 10.0);
+    assert_eq!(tab.press("z").commands(), "rate 10");
+}
+
+#[test]
+fn one_press_loses_messages_and_one_doubles_a_server() {
+    let mut tab = Tab::paused("#/service");
+    tab.seek(2_000);
+    for name in ["message_loss", "size"] {
+        assert!(names(&tab.settings().shared).contains(&name));
+        let next = tab.setting(name, Panes::All).step(true).unwrap();
+        tab.set(name, &next.to_string());
+    }
+    assert_eq!(tab.commands(), "size 1 2; loss 10");
+    assert_eq!(tab.set("size", "1\u{d7}").commands(), "loss 10");
+}
+
+#[test]
+fn only_members_of_the_cluster_can_be_removed() {
+    let mut tab = Tab::paused(SHARDING);
+    let offered = |tab: &Tab| {
+        let nodes = removable_nodes(tab.session(), &tab.state.playback().view(1));
+        nodes.iter().map(ToString::to_string).collect::<String>()
+    };
+    assert_eq!(offered(&tab), "ABCD");
+    assert_eq!(offered(tab.choose("remove B").seek(9_000)), "ACD");
+    assert_eq!(offered(&Tab::paused(BULLY)), "");
+}
+
+#[test]
+fn a_command_that_fails_in_one_run_is_reported() {
+    let mut tab = Tab::paused(BULLY);
+    assert!(failed_commands(tab.session()).is_empty());
+    let failed = failed_commands(tab.choose("restart 3").session());
+    assert_says(&failed[0], "had no effect in the second run");
+}
+
+#[test]
+fn faults_placed_during_a_pause_strike_together() {
+    let mut tab = Tab::just_opened("#/bully");
+    tab.wait(1_000).click("1").choose("crash 1");
+    assert!(tab.is_playing());
+    tab.wait(500).send(faultline_page::keys::Press::Play);
+    let paused_at = tab.session().now();
+    tab.click("2").choose("crash 2").wait(500);
+    tab.click("3").choose("crash 3").wait(500);
+    assert_eq!(tab.session().now(), paused_at);
+}
+
+#[test]
+fn a_typed_time_extends_the_run_up_to_its_limit() {
+    let mut tab = Tab::paused("#/rate-limit");
+    assert_eq!(tab.seek(90_000).session().now(), Time::from_secs(90));
+    tab.send(Intent::Seek(Time::from_secs(4_000).as_nanos()));
+    assert_says(tab.refusal(), "3600 s");
+    assert_eq!(tab.session().now(), Time::from_secs(90));
+}

@@ -1,0 +1,150 @@
+//! What the runs of a comparison are called.
+//!
+//! An author's titles hold only while the settings and commands are the author's. Otherwise the
+//! titles are derived from whatever tells the runs apart. The run keeps the author's words, so they
+//! come back with the author's settings.
+
+mod derived;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use faultline_run::{Pane, Panes, Run, over};
+use faultline_systems::{ParamSpec, Values};
+use faultline_view::Label;
+
+use crate::Session;
+
+/// The titles of the last run that needed them, because every frame asks.
+pub(crate) type Cache = RefCell<Option<Rc<Titles>>>;
+
+pub(crate) struct Titles {
+    /// The run that they describe, without its cursor.
+    run: Run,
+    /// Whether its program was recorded, and whether a goal was being played.
+    circumstances: (bool, bool),
+    /// Each pane's title and term; none while the run's own hold.
+    derived: Option<Vec<[Label; 2]>>,
+    compared: Vec<&'static ParamSpec>,
+}
+
+impl Session {
+    /// A pane's title and term, true of its run as it is now. They are empty if the system is to
+    /// name the pane.
+    #[doc(hidden)]
+    pub fn pane_title(&self, pane: usize) -> [Label; 2] {
+        let titles = self.titles();
+        if let Some(derived) = titles.as_ref().and_then(|titles| titles.derived.as_ref()) {
+            return derived[pane].clone();
+        }
+        let Pane { title, term, .. } = self.pane(pane);
+        [title.as_str().into(), term.as_str().into()]
+    }
+
+    /// The run under the titles that the stage shows, for a story or a chart that is made of it.
+    #[doc(hidden)]
+    pub fn titled_run(&self) -> Run {
+        let mut run = self.run();
+        // A fork is recognised by its ids, and its titles always follow its settings.
+        if !self.is_compared() {
+            for (index, pane) in run.panes.iter_mut().enumerate() {
+                [pane.title, pane.term] = self.pane_title(index).map(|words| words.to_string());
+            }
+        }
+        run
+    }
+
+    /// The parameters in which the panes differ, or in which their author meant them to.
+    #[doc(hidden)]
+    pub fn compared_params(&self) -> Vec<&'static ParamSpec> {
+        let titles = self.titles();
+        titles.map_or_else(Vec::new, |titles| titles.compared.clone())
+    }
+
+    fn titles(&self) -> Option<Rc<Titles>> {
+        // Two designs need not have the same parameters, and the studio lists their differences.
+        if self.pane_count() == 1 || self.system().takes_design() {
+            return None;
+        }
+        let run = Run {
+            at: 0,
+            ..self.edits()
+        };
+        let circumstances = (self.played_code() == self.code(), self.window.is_some());
+        let mut cache = self.setup.titles.borrow_mut();
+        cache.take_if(|known| known.run != run || known.circumstances != circumstances);
+        let titles = cache.get_or_insert_with(|| {
+            let authored = self.authored_comparisons();
+            let values = authored.first().map(|run| self.values_of_panes(run));
+            let values = values.unwrap_or_default();
+            let compared = self.differing_params(&values);
+            let are_true = if self.is_compared() {
+                let mut commands = run.commands.iter();
+                compared.is_empty() && commands.all(|command| command.panes != Panes::Only(0))
+            } else {
+                authored.is_empty() || authored.iter().any(|other| self.is_as_authored(other))
+            };
+            Rc::new(Titles {
+                derived: (!are_true).then(|| derived::titles(self, &compared, &values)),
+                run,
+                circumstances,
+                compared,
+            })
+        });
+        Some(Rc::clone(titles))
+    }
+
+    /// The lesson's runs whose panes have these titles, starting with the current step's.
+    fn authored_comparisons(&self) -> Vec<Run> {
+        let Some(lesson) = self.lesson() else {
+            return Vec::new();
+        };
+        let current = self.step_index();
+        let steps = (current..=lesson.steps.len()).chain(0..current);
+        let mut runs: Vec<_> = steps.map(|step| lesson.moment(step)).collect();
+        runs.extend(lesson.reference.clone());
+        for failure in lesson.failures.iter().filter(|action| action.run.is_some()) {
+            runs.push(lesson.opening.after(Panes::All, failure));
+        }
+        fn names(run: &Run) -> impl Iterator<Item = [&String; 3]> {
+            let panes = run.panes.iter();
+            panes.map(|pane| [&pane.id, &pane.title, &pane.term])
+        }
+        runs.retain(|run| names(run).eq(names(&self.run)));
+        runs
+    }
+
+    fn is_as_authored(&self, authored: &Run) -> bool {
+        let values = self.panes.iter().map(|pane| pane.lab.values());
+        // A program can take the place of the very algorithm that a title names.
+        if authored.code.is_empty() && self.code() != self.system().source()
+            || !values.eq(&self.values_of_panes(authored))
+        {
+            return false;
+        }
+        // A goal's text refers to the titles while the learner makes their moves.
+        if self.window.is_some() {
+            return true;
+        }
+        let commands = self.edits().commands;
+        let is_respelled = || {
+            let spelled = self.as_spelled(authored);
+            spelled.is_some_and(|spelled| spelled.commands == commands)
+        };
+        authored.commands == commands || authored.commands.len() == commands.len() && is_respelled()
+    }
+
+    fn values_of_panes(&self, run: &Run) -> Vec<Values> {
+        let values = |pane: &Pane| self.setup.values(&over(&run.params, &pane.set)).ok();
+        run.panes.iter().filter_map(values).collect()
+    }
+
+    fn differing_params(&self, authored: &[Values]) -> Vec<&'static ParamSpec> {
+        let current = self.values_of_panes(&self.run);
+        let differs = |spec: &&ParamSpec| {
+            let mut pairs = current.windows(2).chain(authored.windows(2));
+            pairs.any(|pair| pair[0].get(spec.name) != pair[1].get(spec.name))
+        };
+        self.system().params.iter().filter(differs).collect()
+    }
+}

@@ -1,0 +1,127 @@
+//! Titles made from the settings and commands in which the runs of a comparison differ.
+
+use faultline_run::Run;
+use faultline_sim::Span;
+use faultline_systems::text::{capitalised, grouped, shortened};
+use faultline_systems::{Lab, ParamKind, ParamSpec, Value, Values};
+use faultline_view::Label;
+
+use crate::Session;
+
+/// A title has to fit a tab, and with its term half of the stage.
+const TITLE_CHARS: usize = 36;
+const TERM_CHARS: usize = 48;
+/// Labels and commands have commas of their own.
+const SEPARATOR: &str = " \u{b7} ";
+
+/// Each pane's title and term. `authored` has the values that the panes' author gave them.
+pub(super) fn titles(session: &Session, compared: &[&ParamSpec], authored: &[Values]) -> Vec<[Label; 2]> {
+    let panes = || 0..session.pane_count();
+    let of_system: Vec<_> = panes()
+        .map(|pane| session.lab(pane).view())
+        .map(|view| [view.title, view.term])
+        .collect();
+    let is_distinct = |pane: usize| (0..pane).all(|other| of_system[other][0] != of_system[pane][0]);
+    // An author who uses one of the system's titles compares just what those describe. They stay
+    // right when the runs become alike, or when a program overrides the compared setting.
+    let is_authors_choice = || {
+        let mut labs = authored.iter().filter_map(|values| without_program(session, values));
+        labs.any(|lab| {
+            let title = lab.view().title;
+            panes().any(|pane| session.pane(pane).title == *title)
+        })
+    };
+    let suits_system = compared.len() == 1 && (panes().all(is_distinct) || is_authors_choice());
+    let title = |pane: usize| {
+        let mut phrases = setting_phrases(session, pane, compared);
+        phrases.extend(command_phrases(session, pane));
+        if phrases.is_empty() || suits_system && phrases.len() == 1 {
+            return of_system[pane].clone();
+        }
+        let is_short = phrases.join(SEPARATOR).chars().count() <= TITLE_CHARS / 2;
+        let (title, term) = phrases.split_at(if is_short { phrases.len() } else { 1 });
+        [
+            shortened(&capitalised(&title.join(SEPARATOR)), TITLE_CHARS).into(),
+            shortened(&term.join(SEPARATOR), TERM_CHARS).into(),
+        ]
+    };
+    panes().map(title).collect()
+}
+
+fn without_program(session: &Session, values: &Values) -> Option<Lab> {
+    session.setup.start(&Run::default(), 0, values).ok()
+}
+
+/// Those in which the runs still differ come first.
+fn setting_phrases(session: &Session, pane: usize, compared: &[&ParamSpec]) -> Vec<String> {
+    let value = |pane: usize, spec: &ParamSpec| session.lab(pane).values().get(spec.name);
+    let is_shared = |spec: &&&ParamSpec| {
+        (1..session.pane_count()).all(|other| value(other, spec) == value(0, spec))
+    };
+    // A preset only stands for the settings that are named beside it.
+    let specs = compared
+        .iter()
+        .filter(|spec| spec.presets.is_empty() || compared.len() == 1);
+    let (shared, differing): (Vec<_>, Vec<_>) = specs.partition(is_shared);
+    let phrase = |spec: &&ParamSpec| Some(setting_phrase(spec, value(pane, spec)?));
+    let ordered = differing.into_iter().chain(shared);
+    ordered.filter_map(phrase).collect()
+}
+
+fn setting_phrase(spec: &ParamSpec, value: Value) -> String {
+    let text = match (value, spec.kind) {
+        (Value::Choice(name), ParamKind::Choice { options, .. }) => {
+            let option = options.iter().find(|option| option.0 == name);
+            option.map_or(name, |option| option.1).to_owned()
+        }
+        (Value::Span(span), _) if span > Span::ZERO && span < Span::from_secs(1) => {
+            format!("{} ms", span.as_millis_f64())
+        }
+        (Value::Span(span), _) => format!("{} s", span.as_secs_f64()),
+        _ if spec.unit == "%" => format!("{value}%"),
+        (Value::Int(count @ 0..), _) => grouped(count.unsigned_abs()),
+        _ => value.to_string(),
+    };
+    match spec.label.split_once(", ") {
+        // "R, read quorum" starts with its symbol.
+        Some((symbol, _)) if symbol.len() == 1 => format!("{symbol} = {text}"),
+        _ => format!("{}: {text}", spec.label),
+    }
+}
+
+/// What happens in this pane and not in all the others, or else what it is spared.
+fn command_phrases(session: &Session, pane: usize) -> Vec<String> {
+    let partial = session
+        .placed
+        .iter()
+        .filter(|placed| placed.in_panes.contains(&None));
+    let (own, others): (Vec<_>, Vec<_>) = partial.partition(|placed| placed.in_panes[pane].is_some());
+    match (&own[..], &others[..]) {
+        ([], []) => Vec::new(),
+        ([], [other]) => vec![format!("without \u{201c}{}\u{201d}", other.text)],
+        ([], _) => vec!["without the extra commands".to_owned()],
+        _ => own.iter().map(|placed| event(&placed.text)).collect(),
+    }
+}
+
+fn event(command: &str) -> String {
+    let node = |name: &str| {
+        let is_word = name.chars().filter(char::is_ascii_alphabetic).count() > 1;
+        format!("{} {name}", if is_word { "the" } else { "node" })
+    };
+    let alone = |sides: &str| {
+        let (first, second) = sides.split_once('|')?;
+        let mut single = [first, second].into_iter();
+        let name = single.find(|side| !side.contains([',', '-']))?;
+        (!second.contains('|')).then(|| node(name))
+    };
+    match command.split(' ').collect::<Vec<_>>()[..] {
+        ["crash", name] => format!("{} crashes", node(name)),
+        ["restart", name] => format!("{} restarts", node(name)),
+        ["partition", sides] => match alone(sides) {
+            Some(name) => format!("{name} is cut off"),
+            None => format!("partition {sides}"),
+        },
+        _ => format!("with \u{201c}{command}\u{201d}"),
+    }
+}

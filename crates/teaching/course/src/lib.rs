@@ -138,6 +138,8 @@ pub mod samples {
 /// A run being looked at: what the page and the command line both hold.
 pub mod session {
     pub use faultline_run::{RunError, SETTLE_EVENTS};
+    #[doc(hidden)]
+    pub use faultline_session::{Adjusted, fit_to_cluster};
     pub use faultline_session::{
         CheckStatus, Difference, MAX_END, MAX_UNDO, Script, Search, SearchGoal, SearchResult,
         Session, is_protocol,

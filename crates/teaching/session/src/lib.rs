@@ -9,6 +9,7 @@
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+mod adjust;
 mod change;
 mod code;
 mod cursor;
@@ -42,6 +43,7 @@ use faultline_view::View;
 
 use code::Played;
 
+pub use adjust::{Adjusted, fit_to_cluster, fitted_to_cluster};
 pub use difference::Difference;
 pub use progress::CheckStatus;
 pub use protocol::is_protocol;

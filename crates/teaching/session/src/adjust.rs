@@ -1,0 +1,219 @@
+//! Changing settings so that a scenario keeps its meaning.
+//!
+//! A run stores concrete commands, such as `crash 5`. When its settings change, the author's
+//! commands are derived again from the authored run, by the role that each node had there. The
+//! result therefore depends on the settings alone, and not on the changes that led to them.
+
+mod buttons;
+mod cluster;
+mod notice;
+mod origin;
+mod pane_run;
+mod partition;
+mod roles;
+
+use faultline_run::{Panes, Run, RunError, TimedCommand};
+use faultline_systems::{SystemInfo, Value};
+
+use crate::{BuildError, Session};
+use cluster::{Cluster, MAX_EVENTS};
+use notice::Change;
+use origin::Origin;
+use pane_run::{PaneRun, merge};
+
+pub use notice::Adjusted;
+
+impl Session {
+    /// Sets parameters like [`Session::set_in`], and fits the commands to them. The author's follow
+    /// their nodes' roles; the user's stay on their nodes, or are dropped with them.
+    ///
+    /// # Errors
+    /// A name or value that is not allowed; nothing is changed then.
+    #[doc(hidden)]
+    pub fn adjust(
+        &mut self,
+        panes: Panes,
+        params: &[(String, String)],
+    ) -> Result<Adjusted, RunError> {
+        self.check_panes(panes)?;
+        let mut run = self.edits();
+        run.set(panes, params);
+        self.adjust_to(run)
+    }
+
+    /// Changes the seed, and fits the commands as [`Session::adjust`] does.
+    ///
+    /// # Errors
+    /// A run that no longer fits in a link.
+    #[doc(hidden)]
+    pub fn adjust_seed(&mut self, seed: u64) -> Result<Adjusted, RunError> {
+        self.adjust_to(Run {
+            seed,
+            ..self.edits()
+        })
+    }
+
+    fn adjust_to(&mut self, mut run: Run) -> Result<Adjusted, RunError> {
+        let mut adjusted = self.fit(&mut run)?;
+        self.change(|current| *current = run)?;
+        if !adjusted.is_authored {
+            self.report_ineffective(&mut adjusted);
+        }
+        Ok(adjusted)
+    }
+
+    /// Fits the commands of `run`, which is this session's with other settings.
+    fn fit(&self, run: &mut Run) -> Result<Adjusted, RunError> {
+        run.check_limits()?;
+        let authored = self.authored_runs();
+        let before = PaneRun::all(self.system(), &self.edits())?;
+        let mut after = PaneRun::all(self.system(), run)?;
+        let mut adjusted = Adjusted::default();
+        for (old, new) in before.iter().zip(&mut after) {
+            let origin = Origin::find(&authored, old);
+            fit_node_params(origin.source, old, new, &mut adjusted);
+            new.commands = origin.commands_for(old, new, &mut adjusted);
+        }
+        store(self.system(), &after, run)?;
+        if let Some(original) = authored.iter().find(|original| original.panes == after) {
+            run.commands.clone_from(&original.commands);
+            adjusted.is_authored = true;
+        }
+        // The user's commands may depend on later ones, so only a whole run can refuse them.
+        loop {
+            match self.setup.build(run, &run.commands, 1) {
+                Err(BuildError::Command(refusal)) => {
+                    adjusted.add(Change::Dropped(run.commands.remove(refusal.index)));
+                }
+                Err(error) => return Err(error.into()),
+                Ok((_, placed)) => {
+                    let is_partial = |ids: &[Option<u64>]| ids.contains(&None);
+                    for command in placed.iter().filter(|_| !adjusted.is_authored) {
+                        if command.panes == Panes::All && is_partial(&command.in_panes) {
+                            adjusted.changes.push(Change::Partial(command.command()));
+                        }
+                    }
+                    return Ok(adjusted);
+                }
+            }
+        }
+    }
+
+    /// Looks ahead for commands that will do nothing.
+    fn report_ineffective(&self, adjusted: &mut Adjusted) {
+        if !self.code().is_empty() {
+            // What a program does is unknown until it has been recorded again.
+            for command in self.edits().commands {
+                if roles::names_message(&command.text) {
+                    adjusted.add(Change::Uncertain(command));
+                }
+            }
+            return;
+        }
+        let Some(last) = self.placed.last() else {
+            return;
+        };
+        for pane in &self.panes {
+            let mut lab = pane.lab.untraced();
+            lab.seek(last.at.max(lab.now()), MAX_EVENTS);
+            for placed in lab.commands() {
+                if let Some(why) = placed.refused {
+                    let command = TimedCommand::new(placed.at.as_nanos(), placed.text);
+                    adjusted.add(Change::Ineffective { command, why });
+                }
+            }
+        }
+    }
+}
+
+/// Fits the commands of `run`, which is `authored` with other settings, in each pane whose cluster
+/// has changed size. A run that cannot start is left as it is, for whoever opens it to refuse.
+#[doc(hidden)]
+pub fn fit_to_cluster(system: &'static SystemInfo, authored: &Run, run: &mut Run) -> Adjusted {
+    try_fit_to_cluster(system, authored, run).unwrap_or_default()
+}
+
+/// The same where no notice can be shown: `run` is left as it is rather than lose a command.
+#[doc(hidden)]
+pub fn fitted_to_cluster(system: &'static SystemInfo, authored: &Run, run: Run) -> Run {
+    let mut fitted = run.clone();
+    let changes = fit_to_cluster(system, authored, &mut fitted).changes;
+    let has_dropped = changes
+        .iter()
+        .any(|change| matches!(change, Change::Dropped(_)));
+    if has_dropped { run } else { fitted }
+}
+
+fn try_fit_to_cluster(
+    system: &'static SystemInfo,
+    authored: &Run,
+    run: &mut Run,
+) -> Result<Adjusted, RunError> {
+    let mut adjusted = Adjusted::default();
+    if system.takes_design() {
+        return Ok(adjusted);
+    }
+    let mut after = PaneRun::all(system, run)?;
+    for (old, new) in PaneRun::all(system, authored)?.iter().zip(&mut after) {
+        if old.values == new.values {
+            continue;
+        }
+        fit_node_params(Some(old), old, new, &mut adjusted);
+        if !old.commands.is_empty()
+            && Cluster::start(old).names.len() != Cluster::start(new).names.len()
+        {
+            new.commands = Origin::whole(old).commands_for(old, new, &mut adjusted);
+        }
+    }
+    store(system, &after, run)?;
+    Ok(adjusted)
+}
+
+/// Keeps a parameter such as `slow_node` within the cluster, unless the user has chosen it.
+fn fit_node_params(
+    source: Option<&PaneRun>,
+    old: &PaneRun,
+    new: &mut PaneRun,
+    adjusted: &mut Adjusted,
+) {
+    for (spec, node) in new.node_params() {
+        let authored = |pane: &PaneRun| source?.value_in(spec, pane);
+        let value = Some(Value::Int(node));
+        let is_authors = old.values.get(spec.name) == value && authored(old) == value;
+        let label = spec.label;
+        if is_authors && let Some(Value::Int(fitted)) = authored(new) {
+            if fitted != node && new.values.set(spec.name, &fitted.to_string()).is_ok() {
+                adjusted.add(Change::ParamMoved {
+                    label,
+                    node: fitted,
+                });
+            }
+        } else if new.value_in(spec, new) != value
+            && Cluster::start(new).find(&node.to_string()).is_none()
+        {
+            adjusted.add(Change::ParamUnused { label, node });
+        }
+    }
+}
+
+/// Writes what was fitted in the panes back to their run.
+fn store(system: &'static SystemInfo, panes: &[PaneRun], run: &mut Run) -> Result<(), RunError> {
+    for (index, (stored, pane)) in PaneRun::all(system, run)?.iter().zip(panes).enumerate() {
+        if stored.commands != pane.commands {
+            run.commands = merge(panes);
+        }
+        for (spec, node) in pane.node_params() {
+            let has_value = |pane: &PaneRun| pane.values.get(spec.name) == Some(Value::Int(node));
+            if !has_value(stored) {
+                let is_shared = panes.iter().all(has_value);
+                let target = if is_shared {
+                    Panes::All
+                } else {
+                    Panes::Only(index)
+                };
+                run.set(target, &[(spec.name.to_owned(), node.to_string())]);
+            }
+        }
+    }
+    Ok(())
+}

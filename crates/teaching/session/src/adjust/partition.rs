@@ -1,0 +1,136 @@
+//! Carrying a network partition over to another cluster.
+
+use std::ops::Range;
+
+use faultline_run::TimedCommand;
+use faultline_sim::{Fault, NodeId};
+use faultline_systems::commands::{Names, fault_text};
+
+use super::cluster::Cluster;
+
+/// In a larger cluster, one side is left unlisted to keep the command short.
+const MAX_LISTED: usize = 12;
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Partition {
+    /// The side of each node.
+    pub sides: Vec<usize>,
+    /// How many sides the command lists. Any other nodes are on the side of this number.
+    listed: usize,
+}
+
+impl Partition {
+    pub fn read(text: &str, cluster: &Cluster) -> Option<Self> {
+        let fault = TimedCommand::new(0, text).fault(Names(&cluster.names))?;
+        let Ok(Fault::Partition { groups }) = fault else {
+            return None;
+        };
+        let listed = groups.len();
+        let mut sides = vec![listed; cluster.names.len()];
+        for (side, nodes) in groups.iter().enumerate() {
+            for node in nodes {
+                sides[node.index()] = side;
+            }
+        }
+        Some(Self { sides, listed })
+    }
+
+    /// The command; none if all nodes are on one side.
+    pub fn write(&self, cluster: &Cluster) -> Option<String> {
+        if self.sides.iter().all(|side| *side == self.sides[0]) {
+            return None;
+        }
+        let unlisted = (self.sides.len() > MAX_LISTED).then(|| self.default_side());
+        let mut groups = vec![Vec::new(); self.listed];
+        for (node, &side) in self.sides.iter().enumerate() {
+            if side < self.listed && Some(side) != unlisted {
+                groups[side].push(NodeId(node as u32));
+            }
+        }
+        groups.retain(|group| !group.is_empty());
+        Some(fault_text(
+            &Fault::Partition { groups },
+            Names(&cluster.names),
+        ))
+    }
+
+    /// Every node stays on its side, and new nodes form no side of their own.
+    pub fn by_name(&self, old: &Cluster, new: &Cluster) -> Self {
+        let mut sides = vec![self.default_side(); new.names.len()];
+        for (node, side) in self.sides.iter().enumerate() {
+            if let Some(namesake) = new.namesake(old, node) {
+                sides[namesake] = *side;
+            }
+        }
+        Self { sides, ..*self }
+    }
+
+    /// Every side keeps its share of each kind of node. `pairs` has old nodes with the new ones
+    /// that should be on their sides, the most important first.
+    pub fn by_share(&self, old: &Cluster, new: &Cluster, pairs: &[(usize, usize)]) -> Self {
+        let mut scaled = self.by_name(old, new);
+        for group in old.groups().into_iter().filter(|group| group.len() > 1) {
+            let peers = new.peers(old, group.start);
+            let largest = self.largest_side(&group);
+            scaled.sides[peers.clone()].fill(largest);
+            for side in (0..=self.listed).filter(|side| *side != largest) {
+                let members: Vec<usize> = self.members(side, &group).collect();
+                let Some(first) = members.first() else {
+                    continue;
+                };
+                let is_at_end = members.len() > 1 && first + members.len() == group.end;
+                let preference = |node: usize| {
+                    let paired = pairs.iter().position(|(_, paired)| *paired == node);
+                    let place = node - peers.start + group.start;
+                    match paired {
+                        Some(rank) if self.sides.get(pairs[rank].0) == Some(&side) => (0, rank),
+                        Some(rank) => (4, pairs.len() - rank),
+                        None if is_at_end => (1, peers.end - node),
+                        None if members.binary_search(&place).is_ok() => (1, node),
+                        None if place > *first => (2, node),
+                        None => (3, peers.end - node),
+                    }
+                };
+                let free = scaled.members(largest, &peers);
+                let mut free: Vec<_> = free.map(|node| (preference(node), node)).collect();
+                free.sort_unstable();
+                // The largest side keeps at least one node.
+                free.pop();
+                free.truncate(scaled_size(members.len(), group.len(), peers.len()));
+                for (_, node) in free {
+                    scaled.sides[node] = side;
+                }
+            }
+        }
+        scaled
+    }
+
+    fn members(&self, side: usize, among: &Range<usize>) -> impl Iterator<Item = usize> {
+        among.clone().filter(move |node| self.sides[*node] == side)
+    }
+
+    fn largest_side(&self, among: &Range<usize>) -> usize {
+        let largest = (0..=self.listed).max_by_key(|side| self.members(*side, among).count());
+        largest.unwrap_or_default()
+    }
+
+    /// Where a new node goes.
+    fn default_side(&self) -> usize {
+        if self.sides.contains(&self.listed) {
+            return self.listed;
+        }
+        self.largest_side(&(0..self.sides.len()))
+    }
+}
+
+/// An isolated node stays alone, and a minority stays a minority.
+fn scaled_size(size: usize, old_total: usize, new_total: usize) -> usize {
+    if size == 1 {
+        return 1;
+    }
+    let share = (size * new_total + old_total / 2) / old_total;
+    let is_minority = 2 * size < old_total;
+    share
+        .min(new_total.saturating_sub(usize::from(is_minority)) / 2)
+        .max(1)
+}

@@ -1,6 +1,6 @@
 //! Why a run cannot be opened or changed.
 
-use faultline_runtime::text::readable;
+use faultline_runtime::text::in_seconds;
 use faultline_runtime::{CommandError, ParamError};
 use faultline_sim::Time;
 
@@ -79,7 +79,7 @@ pub enum RunError {
 }
 
 fn at_and_pane(at: &Time, pane: &Option<String>) -> String {
-    let at = readable(*at);
+    let at = in_seconds(*at);
     match pane {
         Some(pane) => format!("at {at}, in {pane}:"),
         None => format!("at {at}:"),

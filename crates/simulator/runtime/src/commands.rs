@@ -601,7 +601,9 @@ fn delay(words: &Words, names: Names) -> Result<Fault, CommandError> {
     Ok(Fault::Message { id, action })
 }
 
-fn number(
+/// Reads a command's number, which must be within the bounds.
+#[doc(hidden)]
+pub fn number(
     text: &str,
     what: &str,
     (low, high): (f64, f64),

@@ -17,6 +17,8 @@ mod info;
 #[doc(hidden)]
 pub mod journal;
 pub mod lab;
+#[doc(hidden)]
+pub mod leader_faults;
 pub mod number;
 pub mod panels;
 pub mod param;

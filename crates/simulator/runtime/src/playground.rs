@@ -6,9 +6,9 @@ pub struct Playground {
     /// Runs to start from. The playground opens with the first, which should keep running by
     /// itself; without any, it opens with the defaults.
     pub scenarios: &'static [Scenario],
-    /// The three or four parameters that matter most, which get a slider or a switch in plain sight.
+    /// The four or five parameters that matter most, which head the settings.
     pub params: &'static [&'static str],
-    /// One or two buttons, each a label and a command, such as "Send a write".
+    /// A few buttons, each a label and a command, such as "Send a write".
     pub actions: &'static [(&'static str, &'static str)],
     /// Virtual seconds per real second.
     pub speed: f64,

@@ -79,6 +79,16 @@ pub fn readable(time: Time) -> String {
     }
 }
 
+/// A moment in seconds, such as "0.833s", rounded up to the millisecond as in [`readable`].
+#[doc(hidden)]
+pub fn in_seconds(time: Time) -> String {
+    // Rounding would make all of these the same moment.
+    if time < Time::from_millis(1) {
+        return readable(time);
+    }
+    format!("{}s", time.as_nanos().div_ceil(1_000_000) as f64 / 1e3)
+}
+
 /// The words with their first letter in upper case.
 pub fn capitalised(words: &str) -> String {
     let mut letters = words.chars();

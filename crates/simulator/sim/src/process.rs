@@ -41,7 +41,7 @@ use crate::{NodeId, Outbox, Payload};
 /// assert_eq!(world.node(NodeId(1)).catches, 5);
 /// ```
 pub trait Process: Clone + 'static {
-    /// Settings shared by all nodes, fixed for the run.
+    /// Settings shared by all nodes, which no node can change.
     type Config: Clone;
     /// What nodes send each other.
     type Message: Clone + Payload;

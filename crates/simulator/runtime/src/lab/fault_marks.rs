@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use faultline_sim::{Fault, Kernel, MessageAction, NodeId, Status, Time};
+use faultline_sim::{Fault, Kernel, MessageAction, NodeId, Process, Status, Time};
 use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Stretch, number};
 
@@ -150,6 +150,17 @@ impl<S: System> Scene<S> {
         let end = self.now().as_secs_f64().max(*seconds.start());
         let time = Axis::time((end - seconds.end()).max(0.0), end);
         self.mark_faults(Chart::new(time, y))
+    }
+
+    /// The settings, to change from now on. Charts mark the moment with the label, unless the run
+    /// is still being set up. Unlike a node's memory, the change survives a crash.
+    #[doc(hidden)]
+    pub fn reconfigure(&mut self, label: &str) -> &mut <S::Process as Process>::Config {
+        let now = self.now();
+        if now > Time::ZERO {
+            self.fault_marks.add(label.into(), now, Some(now));
+        }
+        self.world.config_mut()
     }
 
     /// Marks the faults so far on a chart whose horizontal axis is the run's time in seconds.

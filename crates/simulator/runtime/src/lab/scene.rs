@@ -77,6 +77,12 @@ impl<S: System> Scene<S> {
         Err(CommandError(format!("node {name} is down")))
     }
 
+    /// Derives the titles again, after a command has changed what they describe.
+    #[doc(hidden)]
+    pub fn retitle(&mut self) {
+        self.titles = self.system.titles(&self.world).map(Label::from);
+    }
+
     /// The log of all nodes, a line each, with what nodes are called there.
     pub fn log_text(&self, name: impl Fn(NodeId) -> Label) -> String {
         let mut out = String::new();

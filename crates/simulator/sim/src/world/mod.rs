@@ -154,6 +154,12 @@ impl<P: Process> World<P> {
         id
     }
 
+    /// The settings, to change from now on. Earlier checkpoints keep theirs.
+    #[doc(hidden)]
+    pub fn config_mut(&mut self) -> &mut P::Config {
+        Arc::make_mut(&mut self.core.config)
+    }
+
     /// Runs the next event; false if nothing is pending.
     pub fn step(&mut self) -> bool {
         self.run_until(Time::MAX, 1).events == 1

@@ -120,6 +120,14 @@ impl Pen<'_> {
         }
     }
 
+    /// Withdraws the free label of the node at a point, for a diagram that labels it in a fixed place.
+    #[doc(hidden)]
+    pub fn withdraw_callout(&mut self, center: Point) {
+        self.callouts.retain(|callout| {
+            callout.action.is_some() || callout.around.center().distance(center) > 0.5
+        });
+    }
+
     /// Places the free labels, the required ones first.
     pub(super) fn finish(mut self) {
         let mut callouts = std::mem::take(&mut self.callouts);

@@ -85,6 +85,8 @@ const PLAYGROUND: Playground = Playground {
         "canary_extra_errors_percent",
         "error_rate_max_percent",
         "roll_back",
+        "vote_timeout",
+        "predict_every",
     ],
     actions: &[
         ("Roll out to 50%", "rollout 50"),

@@ -65,7 +65,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Unavailable in a partition")
         },
     ],
-    params: &["reads", "nodes", "clients", "latency"],
+    params: &["reads", "nodes", "clients", "every", "latency"],
     actions: &[
         ("Crash the leader", "crash leader"),
         ("Isolate the leader", "partition leader"),

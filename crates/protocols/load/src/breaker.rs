@@ -6,6 +6,7 @@
 #[doc(hidden)]
 pub mod circuit_breaker;
 mod client;
+mod commands;
 mod console;
 mod events;
 mod mechanism;
@@ -20,8 +21,8 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::readable;
 use faultline_runtime::{
-    CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario,
-    Scene, States, System, SystemInfo, Values, metrics,
+    Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, States, System,
+    SystemInfo, Values, metrics,
 };
 use faultline_sim::{
     Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World,
@@ -30,6 +31,7 @@ use faultline_view::{Label, View};
 
 use crate::recorders::{Count, Rates};
 use circuit_breaker::{CircuitBreaker, State};
+use commands::scripted;
 use process::{Ask, End, Line, Message, Node, Outage, SERVER, SHOWN, Settings};
 use server::Server;
 
@@ -39,18 +41,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Circuit breaker",
     summary: "After a few failures in a row, requests fail fast and the server can recover.",
     params: Settings::PARAMS,
-    commands: &[
-        CommandSpec {
-            usage: "fail",
-            label: "Fail the server",
-            help: "The server fails from now on. Also: curl -X POST http://localhost:9001/fail.",
-        },
-        CommandSpec {
-            usage: "recover",
-            label: "Recover",
-            help: "The server works again. Also: curl -X POST http://localhost:9001/recover.",
-        },
-    ],
+    commands: commands::COMMANDS,
     charts: &["spared", "ok_percent", "attempts", "queue", "clients_open"],
     guide: console::GUIDE,
     playground: PLAYGROUND,
@@ -96,7 +87,13 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Breakers end a retry storm")
         },
     ],
-    params: &["breaker", "threshold", "recovery", "retries"],
+    params: &[
+        "breaker",
+        "threshold",
+        "recovery",
+        "error_rate_percent",
+        "pause",
+    ],
     actions: &[("Fail the server", "fail"), ("Recover", "recover")],
     ..Playground::PLAIN
 };
@@ -157,6 +154,7 @@ fn role(world: &World<Node>, node: NodeId) -> Role {
         (Some(Status::Down) | None, _) => Role::Down,
         (Some(Status::Paused), _) => Role::Paused,
         (_, Node::Server(server)) if server.failing => Role::Fails,
+        (_, Node::Server(_)) if world.config().error_rate_percent == 100.0 => Role::Fails,
         (_, Node::Server(_)) => Role::Works,
         (_, Node::Client(client)) => match client.breaker {
             Some(breaker) => Role::Breaker(breaker.state()),
@@ -269,6 +267,9 @@ impl System for Breaker {
 
         /// Goodput: requests that succeeded per second, over the last ten whole seconds.
         "goodput_per_s" ["1/s"] = run.system.calls.mean(0, GOODPUT_SECONDS, run.now());
+
+        /// Requests and retries that the server answered with a 500 error.
+        "errors" = run.counter("errors");
     }
 
     fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
@@ -319,13 +320,7 @@ impl System for Breaker {
     }
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
-        let asked = match words.verb() {
-            // With a node it is the common command, which crashes that node.
-            "fail" if words.rest().is_empty() => Ok(Ask::Fail),
-            "recover" => words.arguments::<0>("recover").map(|_| Ask::Recover),
-            _ => console::read_command(words)?,
-        };
-        Some(asked.map(ask))
+        commands::read(words)
     }
 
     fn on_line(&mut self, world: &World<Node>, client: NodeId, line: &Line) {
@@ -405,6 +400,10 @@ impl System for Breaker {
             Node::Server(server) => {
                 let station = &server.station;
                 into.state("mode", &server.mode());
+                into.state(
+                    "error rate",
+                    &format!("{}%", run.config().error_rate_percent),
+                );
                 into.state("in service", &(station.active() - station.waiting() as u32));
                 into.state("queue", &station.waiting());
                 into.state("queued but timed out", &server.waiting_in_vain(run));
@@ -468,35 +467,6 @@ impl Breaker {
         let recovered = self.recovered_at?;
         Some(self.failed_at.map_or(Span::ZERO, |at| at.since(recovered)))
     }
-}
-
-/// A user asks the server to fail or to recover.
-fn ask(ask: Ask) -> OwnCommand<Breaker> {
-    let text = match ask {
-        Ask::Fail => "fail",
-        Ask::Recover => "recover",
-    };
-    OwnCommand::new(text, move |run| switch(run, ask, true))
-}
-
-fn scripted(ask: Ask) -> OwnCommand<Breaker> {
-    OwnCommand::new("outage", move |run| switch(run, ask, false))
-}
-
-fn switch(run: &mut Scene<Breaker>, ask: Ask, by_user: bool) -> Result<(), CommandError> {
-    let refused = match (ask, server(run).failing) {
-        (Ask::Fail, true) => "the server fails already",
-        (Ask::Recover, false) => "the server does not fail",
-        (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
-        _ if run.world.command(SERVER, ask) => {
-            run.system.failed_by_user = by_user && matches!(ask, Ask::Fail);
-            let sentence = events::command(ask, run.config().failing);
-            run.system.journal.tell(run.world.now(), sentence);
-            return Ok(());
-        }
-        _ => "the server is down",
-    };
-    Err(CommandError(refused.into()))
 }
 
 #[cfg(test)]

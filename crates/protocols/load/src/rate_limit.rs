@@ -3,6 +3,7 @@
 
 pub mod checkers;
 mod client;
+mod commands;
 mod console;
 mod events;
 mod history;
@@ -21,18 +22,17 @@ use std::rc::Rc;
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
-use faultline_runtime::text::{counted, excerpt, grouped, listed, readable};
+use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::traffic::{Latencies, Percentiles};
 use faultline_runtime::{
-    CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
-    Scene, System, SystemInfo, Values, metrics,
+    Interest, Lab, NodeState, Programmable, ReadCommand, Scene, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::{Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Time, World};
 use faultline_view::{Label, View};
 
 use history::History;
 use limiter::{Algorithm, Gate};
-use process::{Burst, CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};
+use process::{CLIENTS, Key, Line, Message, Node, Response, SERVER, Settings};
 use server::{ALLOW, Server};
 
 /// The registry's entry.
@@ -41,11 +41,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Rate limiting",
     summary: "A server limits each client's request rate, and rejects the excess with HTTP 429.",
     params: Settings::PARAMS,
-    commands: &[CommandSpec {
-        usage: "burst <node> [number]",
-        label: "Burst",
-        help: "Makes a client send up to 100 requests at once; by default 12.",
-    }],
+    commands: commands::COMMANDS,
     charts: &[
         "client.<name>.allowed",
         "client.<name>.rejected",
@@ -70,9 +66,6 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<RateLimit>()
 };
 
-/// Requests of the command `burst`: by default, and at most.
-const BURST: u32 = 12;
-const BURST_MAX: u32 = 100;
 /// The text has the last decisions, up to so many.
 const DECISIONS_MAX: usize = 24;
 
@@ -83,6 +76,8 @@ pub struct RateLimit {
     histories: Vec<History>,
     latencies: Latencies,
     journal: Journal,
+    /// The trace starts no earlier, because the histories may have dropped faster traffic before it.
+    traced_from: Time,
 }
 
 impl RateLimit {
@@ -130,7 +125,7 @@ fn tally(run: &Scene<RateLimit>, client: &str) -> [u64; 3] {
 /// How many requests one client can have had passed at most until now.
 fn allowance(run: &Scene<RateLimit>) -> f64 {
     let settings = run.config();
-    f64::from(settings.capacity) + f64::from(settings.refill) * run.clock_of(SERVER).as_secs_f64()
+    f64::from(settings.capacity) + settings.refill * run.clock_of(SERVER).as_secs_f64()
 }
 
 /// What a gate's level counts, and to how many decimals that is worth telling.
@@ -140,7 +135,7 @@ fn wording(algorithm: Algorithm) -> (&'static str, usize) {
         Algorithm::LeakyBucket => ("queued", 1),
         Algorithm::FixedWindow | Algorithm::SlidingLog => ("counted", 0),
         Algorithm::SlidingCounter => ("estimated", 1),
-        Algorithm::Custom => ("this second", 0),
+        Algorithm::Custom => ("passed", 0),
     }
 }
 
@@ -151,33 +146,6 @@ fn level(run: &Scene<RateLimit>, client: NodeId) -> String {
     format!("{level:.decimals$} of {} {what}", run.config().capacity)
 }
 
-/// The client and the number of requests in a `burst` command.
-fn read_burst<'a>(words: &Words<'a>) -> Result<(&'a str, u32), CommandError> {
-    let usage = INFO.commands[0].usage;
-    let Ok([node, number]) = words.arguments(usage) else {
-        return words.arguments(usage).map(|[node]| (node, BURST));
-    };
-    match number.parse() {
-        Ok(requests @ 1..=BURST_MAX) => Ok((node, requests)),
-        _ => Err(CommandError(format!(
-            "'{}' is not allowed; use a whole number from 1 to {BURST_MAX}",
-            excerpt(number)
-        ))),
-    }
-}
-
-fn send_burst(
-    run: &mut Scene<RateLimit>,
-    client: NodeId,
-    burst: Burst,
-) -> Result<(), CommandError> {
-    run.ask(client, burst)?;
-    let requests = counted(burst.requests.into(), "request", "requests");
-    let sentence = format!("{} tries a burst of {requests}.", run.title(client));
-    run.system.journal.tell(run.world.now(), sentence);
-    Ok(())
-}
-
 fn start(settings: Settings, seed: u64) -> (RateLimit, World<Node>) {
     let (quota, network) = (settings.quota, Network::around(settings.latency));
     let clients = if settings.burst > 0 { 3 } else { 2 };
@@ -186,6 +154,7 @@ fn start(settings: Settings, seed: u64) -> (RateLimit, World<Node>) {
         histories: vec![history; clients],
         latencies: Latencies::new(Span::MAX),
         journal: Journal::default(),
+        traced_from: Time::ZERO,
     };
     let nodes = clients as u32 + 1;
     (system, World::new(settings, nodes, network, seed))
@@ -271,25 +240,7 @@ impl System for RateLimit {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        (words.verb() == "burst").then(|| {
-            let (node, requests) = read_burst(words)?;
-            match names.node(node)? {
-                SERVER => Err(CommandError(format!(
-                    "the server sends no requests; use burst {}",
-                    listed(&names.0[1..], "or")
-                ))),
-                client => {
-                    let text = match requests {
-                        BURST => format!("burst {}", names.of(client)),
-                        _ => format!("burst {} {requests}", names.of(client)),
-                    };
-                    let burst = Burst { requests };
-                    Ok(OwnCommand::new(text, move |run| {
-                        send_burst(run, client, burst)
-                    }))
-                }
-            }
-        })
+        commands::read(words, names)
     }
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {

@@ -15,11 +15,12 @@ mod theory;
 use std::convert::Infallible;
 use std::fmt::Write;
 
+use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::grouped;
 use faultline_runtime::{
-    Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, Scenario, Scene, States,
-    System, SystemInfo, Values, metrics,
+    Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, ReadCommand, Scenario,
+    Scene, States, System, SystemInfo, Values, metrics,
 };
 use faultline_sim::property::LivenessState;
 use faultline_sim::{
@@ -28,9 +29,10 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
+use crate::live;
 use client::Call;
 use console::port;
-use process::{HttpStatus, Line, Message, Node, REGISTRY, Settings, name};
+use process::{Command, HttpStatus, Line, Message, Node, REGISTRY, Settings, name};
 use silence::Silence;
 
 /// The catalogue's entry.
@@ -39,6 +41,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Service discovery",
     summary: "Nodes register and send heartbeats, and the registry removes any that fall silent.",
     params: Settings::PARAMS,
+    commands: &[live::RATE, live::EVERY],
     charts: &[
         "registered",
         "dead_entries",
@@ -51,6 +54,9 @@ pub static INFO: SystemInfo = SystemInfo {
     playground: PLAYGROUND,
     ..SystemInfo::of::<Registry>()
 };
+
+/// The most requests per second of one client.
+const RATE_MAX: f64 = 100.0;
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
@@ -88,7 +94,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("The registry restarts empty")
         },
     ],
-    params: &["ttl", "heartbeat_every", "loss"],
+    params: &["ttl", "heartbeat_every", "loss", "nodes", "call_every"],
     actions: &[
         ("Crash node 1", "crash node1"),
         ("Restart node 1", "restart node1"),
@@ -191,9 +197,15 @@ impl Registry {
         let at_risk = (nodes, world.network().default_link().loss_percent);
         if at_risk != self.at_risk {
             self.at_risk = at_risk;
-            let per_s = theory::expiries_per_s(world.config(), at_risk.1 / 100.0);
-            self.expected.record(world.now(), per_s * nodes as f64);
+            self.predict(world);
         }
+    }
+
+    /// Records how often theory expects a running node's entry to expire from now on.
+    fn predict(&mut self, world: &World<Node>) {
+        let (nodes, loss_percent) = self.at_risk;
+        let per_s = theory::expiries_per_s(world.config(), loss_percent / 100.0);
+        self.expected.record(world.now(), per_s * nodes as f64);
     }
 }
 
@@ -307,6 +319,22 @@ impl System for Registry {
             _ if node == self.client => "client".into(),
             _ => name(node).into(),
         }
+    }
+
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        live::read_pace::<Self>(words, "call_every", RATE_MAX, |run, interval| {
+            let every = if interval == live::NEVER {
+                Span::ZERO
+            } else {
+                interval
+            };
+            run.reconfigure(live::RATE_MARK).call_every = every;
+            let sentence = live::clients_send(1, interval, false);
+            run.system.journal.tell(run.world.now(), sentence);
+            run.system.predict(&run.world);
+            run.world.command(run.system.client, Command::Rate);
+            Ok(())
+        })
     }
 
     fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {

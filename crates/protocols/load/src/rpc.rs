@@ -11,16 +11,19 @@ mod timeline;
 
 use std::convert::Infallible;
 
+use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::{
-    Interest, Latest, NodeState, Playground, Scenario, Scene, System, SystemInfo, Values, metrics,
+    Interest, Latest, NodeState, Playground, ReadCommand, Scenario, Scene, System, SystemInfo,
+    Values, metrics,
 };
 use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
+use crate::live;
 use crate::recorders::Count;
 use fates::Fates;
-use process::{Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
+use process::{Command, Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -28,6 +31,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Remote calls on a lossy network",
     summary: "Requests and replies get lost, so a request may be executed twice, or never.",
     params: Settings::PARAMS,
+    commands: &[live::RATE, live::EVERY],
     charts: &["duplicates_applied", "lost", "wrong", "cache_size"],
     duration: faultline_sim::Span::from_secs(120),
     playground: PLAYGROUND,
@@ -43,6 +47,9 @@ macro_rules! slow {
 
 const ONE_CLIENT: (&str, &str) = ("clients", "1");
 const LOSSY: (&str, &str) = ("loss_percent", "25");
+
+/// The most requests per second of one client.
+const RATE_MAX: f64 = 10.0;
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
@@ -72,7 +79,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Two clients with the same numbers")
         },
     ],
-    params: &["semantics", "loss_percent", "timeout", "clients"],
+    params: &["semantics", "loss_percent", "timeout", "clients", "every"],
     actions: &[("Drop the replies", "cut server>Ann"), ("Heal", "heal")],
     ..Playground::PLAIN
 };
@@ -169,6 +176,18 @@ impl System for Rpc {
 
     fn node_name(&self, node: NodeId) -> Label {
         process::name(node).into()
+    }
+
+    fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        live::read_pace::<Self>(words, "every", RATE_MAX, |run, interval| {
+            run.reconfigure(live::RATE_MARK).every = interval;
+            let sentence = live::clients_send(run.config().clients, interval, true);
+            run.system.journal.tell(run.world.now(), sentence);
+            for client in (1..run.node_count()).map(NodeId) {
+                run.world.command(client, Command::Rate);
+            }
+            Ok(())
+        })
     }
 
     fn on_line(&mut self, world: &World<Node>, _: NodeId, line: &Line) {

@@ -40,7 +40,7 @@ use faultline_runtime::{
 };
 use faultline_sim::property::LivenessState;
 use faultline_sim::{
-    FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World,
+    Fault, FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Summary, Time, World,
 };
 use faultline_view::{Label, View};
 use litemap::LiteMap;
@@ -48,6 +48,8 @@ use litemap::LiteMap;
 use crate::recorders::{Count, Rates};
 use balancer::Balancer;
 use client::Client;
+#[doc(hidden)]
+pub use commands::SIZES;
 use commands::{COMMANDS, SERVERS_MAX};
 use console::url;
 use load::Load;
@@ -116,6 +118,7 @@ pub fn expected_latency(values: &Values) -> Option<Span> {
 /// What the run shows of its past.
 #[derive(Clone)]
 pub struct Service {
+    /// As they were at the start.
     settings: Rc<Settings>,
     /// Without refusals; what was given up counts as its time-out.
     latencies: Latencies,
@@ -193,13 +196,21 @@ fn members(run: &Scene<Service>) -> Vec<Member<'_>> {
         .counts(run.now(), (run.node_count() - first) as usize);
     let all: f64 = counts.iter().map(|count| f64::from(*count)).sum();
     let weight = |node| match settings.policy {
-        Policy::Weighted => 1.0 / settings.slowness_of(node),
+        Policy::Weighted => settings.weight_of(node),
         _ => 1.0,
+    };
+    let is_standard = |id| match run.node(id) {
+        Node::Server(server) => {
+            settings.weight_of(id) == 1.0 && !figures::is_misweighted(run, id, server)
+        }
+        _ => true,
     };
     let has_theory = match settings.policy {
         Policy::Random | Policy::RoundRobin | Policy::Weighted => true,
         // Of equals, each gets the same.
-        Policy::LeastConnections | Policy::PowerOfTwo | Policy::Adaptive => settings.slow_node == 0,
+        Policy::LeastConnections | Policy::PowerOfTwo | Policy::Adaptive => {
+            run.ids().all(is_standard)
+        }
         Policy::Custom | Policy::None => false,
     };
     let workers = balancer.into_iter().flat_map(|balancer| &balancer.workers);
@@ -400,13 +411,21 @@ impl System for Service {
     /// E.g. "Round robin" and "each in turn".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
-        let nodes = match settings.nodes {
+        let servers = world.node_count() - settings.first_server().0;
+        let nodes = match servers {
             1 => "One server".to_owned(),
             many => format!("{} servers", grouped(many.into())),
         };
-        let workers = pluralise(settings.workers, "worker");
-        let each = if settings.nodes == 1 { "" } else { " each" };
-        let rest = format!("{workers}{each}, {}", settings.traffic());
+        let mut pools = world.nodes().iter().filter_map(|node| match node {
+            Node::Server(server) => Some(server.station.plan().workers),
+            _ => None,
+        });
+        let workers = pools.next().unwrap_or_default();
+        let mut rest = client(world).traffic(settings);
+        if pools.all(|pool| pool == workers) {
+            let each = if servers == 1 { "" } else { " each" };
+            rest = format!("{}{each}, {rest}", pluralise(workers, "worker"));
+        }
         // What tells runs side by side apart stands first.
         let [title, term] = match settings.policy {
             Policy::None => return [nodes, rest],
@@ -414,7 +433,7 @@ impl System for Service {
             Policy::Random => ["Random", "equal odds"],
             Policy::LeastConnections => ["Least connections", "the least busy"],
             Policy::PowerOfTwo => ["Power of two choices", "the less busy of two"],
-            Policy::Weighted => ["Weighted", "faster servers get more"],
+            Policy::Weighted => ["Weighted", "by configured capacity"],
             Policy::Adaptive => ["Adaptive", "by latency and load"],
             Policy::Custom => ["Your program", "pick(request, workers)"],
         };
@@ -437,6 +456,11 @@ impl System for Service {
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         commands::read(&self.settings, words, names).transpose()
+    }
+
+    /// A node that restarts forgets the options that commands gave it.
+    fn on_fault(run: &mut Scene<Self>, _: &Fault) {
+        run.retitle();
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {
@@ -572,7 +596,7 @@ impl System for Service {
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         match run.node(id) {
             Node::Client(client) => {
-                into.state("sends", &run.config().traffic());
+                into.state("sends", &client.traffic(run.config()));
                 into.state("awaiting a response", &client.calls.open());
                 into.state("sent", &client.calls.sent());
                 into.state("answered in time", &client.calls.answered());
@@ -595,6 +619,7 @@ impl System for Service {
             Node::Server(server) => {
                 let (station, workers) = (&server.station, server.station.plan().workers);
                 into.state("load factor", &server.load_factor(id, run.config()));
+                into.state("size", &run.config().size_of(id));
                 into.state("workers busy", &format!("{} of {workers}", station.busy()));
                 into.state("in progress", &station.active());
                 into.state("queued", &station.waiting());
@@ -618,7 +643,7 @@ impl System for Service {
     /// What the guide's programs print: the client's lines, and the bars of the load balancing
     /// view.
     fn text(run: &Scene<Self>) -> String {
-        let (settings, members) = (run.config(), members(run));
+        let (settings, members) = (&run.system.settings, members(run));
         let mut out = match settings.arrivals {
             Pace::None => String::new(),
             Pace::Closed => {

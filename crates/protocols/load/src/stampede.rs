@@ -31,6 +31,7 @@ use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
+use crate::live;
 use crate::recorders::Count;
 use app::App;
 use clients::Clients;
@@ -62,6 +63,8 @@ pub static INFO: SystemInfo = SystemInfo {
             label: "Empty the cache",
             help: "Deletes every cached value, so that not even a stale one can be served.",
         },
+        live::RATE,
+        live::EVERY,
     ],
     charts: &["db_queries", "db_queue", "latency_ms_p99", "stale_served"],
     duration: Span::from_secs(10),
@@ -78,6 +81,9 @@ const HOT_KEY: &[(&str, &str)] = &[
     ("ttl", "5s"),
     ("latency", "100ms"),
 ];
+
+/// The most requests per second of one client.
+const RATE_MAX: f64 = 100.0;
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
@@ -109,7 +115,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("The shared query is lost")
         },
     ],
-    params: &["protection", "clients", "ttl", "query_time"],
+    params: &["protection", "clients", "ttl", "query_time", "gap"],
     actions: &[("Expire the cache", "expire"), ("Send a burst", "ask")],
     ..Playground::PLAIN
 };
@@ -159,6 +165,19 @@ fn at_database(world: &World<Node>) -> (u32, u32) {
 fn latency_ms(world: &World<Node>, share: f64) -> f64 {
     let all = world.samples().get("latency_ms");
     all.and_then(|all| all.quantile(share)).unwrap_or(0.0)
+}
+
+fn set_interval(run: &mut Scene<Stampede>, interval: Span) -> Result<(), CommandError> {
+    if run.config().asks == Asks::Once {
+        let why = "one burst has no rate; choose steady traffic first";
+        return Err(CommandError(why.into()));
+    }
+    run.reconfigure(live::RATE_MARK).gap = interval;
+    run.retitle();
+    let sentence = events::command(Command::Rate, run.config());
+    run.system.journal.tell(run.world.now(), sentence);
+    run.world.command(CLIENTS, Command::Rate);
+    Ok(())
 }
 
 impl System for Stampede {
@@ -258,7 +277,8 @@ impl System for Stampede {
         };
         let when = match settings.asks {
             Asks::Once => "at once".to_owned(),
-            Asks::Again => format!("every {}", settings.gap),
+            Asks::Again if settings.gap == live::NEVER => "only on command".to_owned(),
+            Asks::Again => format!("every {}", readable(Time::ZERO + settings.gap)),
         };
         [title.into(), format!("{clients} for {what} {when}")]
     }
@@ -276,13 +296,14 @@ impl System for Stampede {
             "ask" => (CLIENTS, "the clients are down", Command::Ask),
             "expire" => (APP, "the application is down", Command::Expire),
             "flush" => (APP, "the application is down", Command::Flush),
-            _ => return None,
+            _ => return live::read_pace(words, "gap", RATE_MAX, set_interval),
         };
         let ask = move |run: &mut Scene<Self>| match run.world.command(node, command) {
             true => {
-                run.system
-                    .journal
-                    .tell(run.world.now(), events::command(command));
+                run.system.journal.tell(
+                    run.world.now(),
+                    events::command(command, run.world.config()),
+                );
                 Ok(())
             }
             false => Err(CommandError(down.into())),

@@ -10,10 +10,11 @@ mod process;
 
 use std::fmt::Write;
 
+use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::readable;
 use faultline_runtime::{
-    Curve, Interest, NodeState, Playground, Scenario, Scene, States, Stopwatch, System, SystemInfo,
-    Values, metrics,
+    Curve, Interest, NodeState, Playground, ReadCommand, Scenario, Scene, States, Stopwatch,
+    System, SystemInfo, Values, leader_faults, metrics,
 };
 use faultline_sim::property::LivenessState;
 use faultline_sim::{
@@ -66,10 +67,11 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("A slow leader is taken for dead")
         },
     ],
-    // Not the number of nodes, because the scenarios aim their faults at node 5.
-    params: &["timeout", "poll_every", "latency"],
-    // A node holds an election whenever it starts.
-    actions: &[("Restart node 1", "restart 1 --empty")],
+    params: &["nodes", "timeout", "poll_every", "latency"],
+    actions: &[
+        ("Crash the leader", "crash leader"),
+        ("Isolate the leader", "partition leader"),
+    ],
     speed: 1.0,
 };
 
@@ -197,6 +199,13 @@ impl System for Bully {
         self.leaders.record(now, leaders as f64);
         self.leaderless.record(now, leaders == 0);
         self.several.record(now, leaders > 1);
+    }
+
+    /// Of several leaders, `leader` means the highest.
+    fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
+        leader_faults::read(words, names, |world| {
+            leaders(world).max().ok_or_else(leader_faults::no_leader)
+        })
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {

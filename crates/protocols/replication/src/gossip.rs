@@ -88,7 +88,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Version vectors")
         },
     ],
-    params: &["nodes", "mode", "fanout"],
+    params: &["nodes", "mode", "fanout", "period"],
     actions: &[("Update node 1", "update 1")],
     speed: 1.0,
 };
@@ -261,7 +261,7 @@ impl System for Gossip {
             Mode::Pull => "pull from",
             Mode::PushPull => "push-pull with",
         };
-        let others = match world.config().fanout {
+        let others = match world.config().fanout.min(nodes - 1) {
             1 => "one random peer".into(),
             many => format!("{many} random peers"),
         };

@@ -61,7 +61,7 @@ pub static INFO: SystemInfo = SystemInfo {
         CommandSpec {
             usage: "remove <node>",
             label: "Remove a node",
-            help: "A node hands its keys over and leaves.",
+            help: "A node hands its keys over and leaves. The name newest means the last to join.",
         },
         CommandSpec {
             usage: "lookup <key>",
@@ -78,6 +78,11 @@ pub static INFO: SystemInfo = SystemInfo {
             usage: "locate <key>",
             label: "Locate a key",
             help: "Shows where a key hashes to, without sending a request, until the next lookup.",
+        },
+        CommandSpec {
+            usage: "rate <per-second>",
+            label: "Set the lookup rate",
+            help: "The client looks up this many keys per second from now on; 0 stops.",
         },
     ],
     charts: &[
@@ -350,8 +355,12 @@ impl System for Sharding {
             "add" if words.rest().is_empty() => Ok(OwnCommand::new("add", add_any)),
             "add" => read_node(words, "add [node]", nodes + 1)
                 .map(|node| change_command(node, Edit::Join)),
+            "remove" if words.rest() == "newest" => {
+                Ok(OwnCommand::new("remove newest", remove_newest))
+            }
             "remove" => read_node(words, "remove <node>", nodes)
                 .map(|node| change_command(node, Edit::Leave)),
+            "rate" => read_rate(words),
             "weight" => read_weight(words, nodes),
             "locate" => read_key(words).map(|key| {
                 OwnCommand::new(format!("locate {key}"), move |run: &mut Scene<Self>| {
@@ -547,6 +556,20 @@ fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
     change(run, free.ok_or_else(full)?, Edit::Join)
 }
 
+fn remove_newest(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
+    let nodes = nodes_at_client(run)?;
+    change(run, nodes.members[nodes.members.len() - 1], Edit::Leave)
+}
+
+/// Whether `remove` would be accepted for the node of this name now.
+#[doc(hidden)]
+pub fn can_remove(run: &Scene<Sharding>, name: &str) -> bool {
+    match (nodes_at_client(run), node_named(name, run.names.len() - 1)) {
+        (Ok(nodes), Ok(node)) => nodes.changed(node, Edit::Leave).is_ok(),
+        _ => false,
+    }
+}
+
 /// Reads one of so many storage nodes.
 fn read_node(words: &Words, usage: &str, nodes: usize) -> Result<StoreId, CommandError> {
     let [given] = words.arguments(usage)?;
@@ -563,6 +586,25 @@ fn read_weight(words: &Words, nodes: usize) -> Result<OwnCommand<Sharding>, Comm
             excerpt(factor)
         ))),
     }
+}
+
+fn read_rate(words: &Words) -> Result<OwnCommand<Sharding>, CommandError> {
+    let [text] = words.arguments("rate <per-second>")?;
+    let values = Values::parse(Settings::PARAMS, &[("lookups_per_s", text)]);
+    let values = values.map_err(|error| CommandError(error.to_string()))?;
+    let rate = Settings::read(&values).lookups_per_s;
+    let text = format!("rate {rate}");
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Sharding>| {
+        run.reconfigure("Rate changed").settings.lookups_per_s = rate;
+        run.world.command(CLIENT, Command::Rate);
+        let sentence = match rate {
+            0 => "The client stops looking up keys.".to_owned(),
+            1 => "The client now looks up one key a second.".to_owned(),
+            _ => format!("The client now looks up {rate} keys a second."),
+        };
+        run.system.narrator.journal.tell(run.world.now(), sentence);
+        Ok(())
+    }))
 }
 
 fn node_named(given: &str, nodes: usize) -> Result<StoreId, CommandError> {

@@ -25,6 +25,8 @@ mod checkers;
 #[doc(hidden)]
 pub mod designs;
 mod first_sweeps;
+#[doc(hidden)]
+pub mod live;
 pub mod theory;
 
 pub use catalogue::{find, module_name, registry};

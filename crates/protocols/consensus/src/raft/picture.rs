@@ -12,7 +12,7 @@ use super::chat::Request;
 use super::client::{IDLE, Test};
 use super::log::{EntryId, Log, Update};
 use super::members::Members;
-use super::process::{CLIENT, Node};
+use super::process::{CLIENT, Node, Rule};
 use super::server::{Role, Server};
 use super::{Raft, leader, leaders, mechanism, nodes, servers};
 
@@ -28,6 +28,7 @@ pub(super) fn view(run: &Scene<Raft>) -> View {
     for (is_on, name) in [
         (settings.pre_vote, ", pre-vote"),
         (settings.check_quorum, ", check quorum"),
+        (settings.left_out != Rule::None, ", a rule left out"),
     ] {
         variant.push_str(if is_on { name } else { "" });
     }

@@ -62,6 +62,7 @@ pub const PLAYGROUND: Playground = Playground {
         "election_timeout",
         "timeout_randomness",
         "pre_vote",
+        "write_every",
     ],
     actions: &[
         ("Send a write", "write hello"),

@@ -1,11 +1,12 @@
 //! A client: it makes calls, through its breaker if it has one, and tries again what failed.
 
-use faultline_runtime::traffic::{Answer, Calls, Demand, Source};
+use faultline_runtime::traffic::{Answer, Calls, Demand};
 use faultline_sim::{Outbox, Purpose, Span, Stream, TimerId};
 
 use super::circuit_breaker::{CircuitBreaker, Permit, State};
-use super::process::{End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
+use super::process::{Calling, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
 use super::process::{Timer, Try};
+use crate::live::NEVER;
 
 /// A program that sleeps between calls wakes a little late.
 const LATE_WAKING: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));
@@ -31,7 +32,10 @@ impl Attempt {
 /// A client.
 #[derive(Clone, Debug)]
 pub struct Client {
-    source: Source,
+    /// The timer of its next call.
+    next: Option<TimerId>,
+    /// How many of its calls are not over, including those that wait to be retried.
+    unfinished: u32,
     /// Draws when calls are made and how much work they are, and nothing else: so a retry moves
     /// no later call.
     workload: Stream,
@@ -46,7 +50,8 @@ pub struct Client {
 impl Client {
     pub fn new(settings: &Settings) -> Self {
         Self {
-            source: Source::new(settings.arrivals()),
+            next: None,
+            unfinished: 0,
             workload: Stream::derive(0, Purpose::Workload, 0),
             calls: Calls::new(settings.timeout),
             begun: 0,
@@ -61,10 +66,29 @@ impl Client {
         let index = u64::from(out.life()) << 32 | u64::from(out.me().0);
         self.workload = out.stream(Purpose::Workload, index);
         self.calls = Calls::new(out.config().timeout).numbered_after(out.first_number());
-        let first = self.source.first(&mut self.workload);
         // Clients are not started at one moment; the first is the one that begins.
+        self.schedule_first(out.me() == SHOWN, out);
+    }
+
+    /// Makes calls at the interval that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next.take() {
+            out.cancel_timer(timer);
+        }
+        // Otherwise the end of the present call schedules the next.
+        if out.config().arrivals == Calling::Poisson || self.unfinished == 0 {
+            self.schedule_first(false, out);
+        }
+    }
+
+    fn schedule_first(&mut self, leads: bool, out: &mut Outbox<'_, Node>) {
+        if out.config().pause == NEVER {
+            return;
+        }
+        let gap = out.config().arrivals().gap(&mut self.workload);
+        let first = gap.unwrap_or_default();
         let offset = self.workload.span(Span::ZERO, out.config().pause);
-        let after = if out.me() == SHOWN || first > Span::ZERO {
+        let after = if leads || first > Span::ZERO {
             first
         } else {
             offset
@@ -72,27 +96,28 @@ impl Client {
         if after == Span::ZERO {
             self.next(out);
         } else {
-            out.set_timer(Timer::Next, after);
+            self.next = Some(out.set_timer(Timer::Next, after));
         }
     }
 
     /// The time for a call has come.
     pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
-        let due = self.source.due(&mut self.workload);
-        if let Some(next) = due.next {
-            out.set_timer(Timer::Next, next);
+        // A client that was paused can get its old timer before it hears of the new rate.
+        if out.config().pause == NEVER {
+            return;
         }
-        for _ in 0..due.requests {
-            self.begun = self.begun.wrapping_add(1);
-            out.count("calls", 1);
-            let one = Try {
-                call: self.begun,
-                r#try: 1,
-                began: out.now(),
-                work: Demand::Constant(out.config().work).draw(&mut self.workload),
-            };
-            self.attempt(one, out);
-        }
+        let gap = out.config().arrivals().gap(&mut self.workload);
+        self.next = gap.map(|gap| out.set_timer(Timer::Next, gap));
+        self.begun = self.begun.wrapping_add(1);
+        self.unfinished += 1;
+        out.count("calls", 1);
+        let first = Try {
+            call: self.begun,
+            r#try: 1,
+            began: out.now(),
+            work: Demand::Constant(out.config().work).draw(&mut self.workload),
+        };
+        self.attempt(first, out);
     }
 
     /// Asks the server, if the breaker lets it.
@@ -183,8 +208,10 @@ impl Client {
         out.log(Line::Over { end, tries, took });
         let (least, most) = LATE_WAKING;
         let late = out.random().span(least, most);
-        if let Some(pause) = self.source.over() {
-            out.set_timer(Timer::Next, pause + late);
+        self.unfinished -= 1;
+        let pause = out.config().pause;
+        if out.config().arrivals == Calling::InTurn && pause != NEVER {
+            self.next = Some(out.set_timer(Timer::Next, pause + late));
         }
     }
 

@@ -6,6 +6,7 @@ mod machine;
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
+use faultline_view::chart::number;
 use faultline_view::display::{Dash, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
@@ -93,8 +94,10 @@ fn node(run: &Scene<Breaker>, id: NodeId) -> TopologyNode {
     let (settings, is_down) = (run.config(), run.is_down(id));
     let Node::Client(client) = run.node(id) else {
         let server = server(run);
+        let errors = format!("{}% errors", number(settings.error_rate_percent));
         let (health, tone) = match (server.failing, settings.failing) {
             _ if is_down => ("", Tone::Bad),
+            (false, _) if settings.error_rate_percent > 0.0 => (&*errors, Tone::Bad),
             (false, _) => ("Up", Tone::Ink),
             (true, Failing::Error) => ("Failing", Tone::Bad),
             (true, Failing::Hang) => ("Hung", Tone::Bad),
@@ -104,7 +107,7 @@ fn node(run: &Scene<Breaker>, id: NodeId) -> TopologyNode {
         return TopologyNode {
             role: health.into(),
             tone,
-            filled: tone == Tone::Bad,
+            filled: is_down || server.failing,
             queue: (queues || waiting > 0).then_some(waiting as u32),
             ..TopologyNode::default()
         };
@@ -249,7 +252,13 @@ fn decorate_server(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     let (unit, node, spot) = (pen.unit, &cluster.nodes[0], layout.spots[0]);
     if node.status == NodeStatus::Up {
         let style = pen.scaled(spot.half.0 * 0.48 / unit, node.tone);
-        pen.text(&node.role, spot.center, style.bold().centered());
+        let lines = node.role.split(' ');
+        let rise = (lines.clone().count() - 1) as f32 * style.line_height() / 2.0;
+        let mut at = spot.center.moved(0.0, -rise);
+        for line in lines {
+            pen.text(line, at, style.bold().centered());
+            at.y += style.line_height();
+        }
     }
     let (words, command) = match node.status {
         NodeStatus::Down => ("Restart", "restart server"),

@@ -4,7 +4,7 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::{stretch, table};
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
-use faultline_view::chart::{Axis, Chart, Line, Stretch};
+use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, chart, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
@@ -41,7 +41,11 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
         1 => format!(", one retry {when}"),
         many => format!(", {many} retries {when}"),
     };
-    [title.into(), format!("{term}{retries}")]
+    let errors = match settings.error_rate_percent {
+        0.0 => String::new(),
+        percent => format!(", {}% errors", number(percent)),
+    };
+    [title.into(), format!("{term}{retries}{errors}")]
 }
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
@@ -198,10 +202,16 @@ fn load(run: &Scene<Breaker>) -> Chart {
         true => chart.line(line("Rejected", Tone::Bad, 2)),
         false => chart,
     };
-    let capacity = f64::from(settings.workers) / settings.work.as_secs_f64();
+    let slowness = run.network().slowness(SERVER);
+    let label = if slowness == 1.0 {
+        "Capacity"
+    } else {
+        "Capacity now"
+    };
+    let capacity = f64::from(settings.workers) / settings.work.as_secs_f64() / slowness;
     let most = f64::from(settings.clients * (settings.retries + 1)) / settings.pause.as_secs_f64();
     match capacity <= most * CAPACITY_IN_SIGHT {
-        true => chart.level("Capacity", capacity),
+        true => chart.level(label, capacity),
         false => chart,
     }
 }

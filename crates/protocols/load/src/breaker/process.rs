@@ -72,6 +72,10 @@ pub struct Settings {
     /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "5ms", range = "1ms"..="1s")]
     pub latency: Span,
+    /// The share of requests, chosen at random, that the server answers at once with a 500 error
+    /// even when there is no outage.
+    #[param("Error rate", unit = "%", default = 0.0, range = 0.0..=100.0)]
+    pub error_rate_percent: f64,
     #[param(from = Rules { threshold, recovery, probes })]
     pub rules: Rules,
 }
@@ -169,8 +173,17 @@ pub struct Try {
     pub work: Span,
 }
 
+/// What a user asks of a node.
+#[derive(Clone, Copy, Debug, Payload)]
+pub enum Command {
+    Fail,
+    Recover,
+    /// A client follows the interval that the settings now have.
+    Rate,
+}
+
 /// What a user asks of the server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Payload)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
     Fail,
     Recover,
@@ -255,7 +268,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = ();
-    type Command = Ask;
+    type Command = Command;
     type Line = Line;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
@@ -297,9 +310,13 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, ask: Ask, out: &mut Outbox<'_, Self>) {
-        if let Self::Server(server) = self {
-            server.on_command(ask, out);
+    fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
+        match (self, command) {
+            (Self::Server(server), Command::Fail) => server.on_command(Ask::Fail, out),
+            (Self::Server(server), Command::Recover) => server.on_command(Ask::Recover, out),
+            (Self::Client(client), Command::Rate) => client.follow_rate(out),
+            // Each is asked only for what it can do.
+            _ => {}
         }
     }
 

@@ -54,7 +54,14 @@ impl Server {
     }
 
     pub fn on_call(&mut self, from: NodeId, number: u32, work: Span, out: &mut Outbox<'_, Node>) {
-        let refused = if self.failing && out.config().failing == Failing::Error {
+        let error_rate = out.config().error_rate_percent;
+        let is_error = if self.failing {
+            out.config().failing == Failing::Error
+        } else {
+            out.random().percent(error_rate)
+        };
+        let refused = if is_error {
+            out.count("errors", 1);
             Some(Outcome::Failing)
         } else {
             let taken = self.station.arrive(out.own_time(), work, (from, number));

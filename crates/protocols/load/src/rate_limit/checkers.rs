@@ -81,7 +81,7 @@ fn earliest(lab: &Lab, check: impl Fn(&User) -> Option<Violation>) -> Result<(),
 fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let allowed = |from: Time, to: Time| {
-        let earned = f64::from(quota.per_s) * to.since(from).as_secs_f64();
+        let earned = quota.per_s * to.since(from).as_secs_f64();
         (f64::from(quota.capacity) + earned + slack) as usize
     };
     earliest(lab, |user| {
@@ -177,7 +177,7 @@ fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Violation> {
         let passed = requests.iter().filter(|one| one.has_passed).count();
         // The last window may be incomplete.
         let is_starved = (passed as f64) < least_per_s * (span - window);
-        (is_steady && sent as f64 > f64::from(quota.per_s) * span && is_starved).then(|| {
+        (is_steady && sent as f64 > quota.per_s * span && is_starved).then(|| {
             let rate = passed as f64 / span;
             Violation::new(format!(
                 "The user {name} sent {sent} requests in {span:.1} s, and only {passed} passed, \

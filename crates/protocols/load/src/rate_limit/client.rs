@@ -1,10 +1,11 @@
 //! A client: it makes requests at its own pace, and is answered 200 or 429.
 
 use faultline_runtime::traffic::{Answer, Arrivals, Calls, Source};
-use faultline_sim::{NodeId, Outbox, Span, Time};
+use faultline_sim::{Outbox, Span, Time, TimerId};
 
 use super::process::{BurstTiming, CLIENTS, Line, Message, Node, Pace, Response, SERVER};
-use super::process::{Settings, Timer};
+use super::process::{GOOD, GREEDY, Settings, Timer};
+use crate::live::NEVER;
 
 /// How long a client waits for an answer.
 const TIMEOUT: Span = Span::from_secs(5);
@@ -20,6 +21,8 @@ const SWEEP_AHEAD: f64 = 0.9;
 pub struct Client {
     /// When it makes a request by itself, if it does.
     source: Option<Source>,
+    /// The timer of that request.
+    next: Option<TimerId>,
     /// Its requests without an answer so far.
     pub calls: Calls<()>,
     /// Until when it makes no requests, because it was told so.
@@ -29,20 +32,10 @@ pub struct Client {
 }
 
 impl Client {
-    pub fn new(settings: &Settings, id: NodeId) -> Self {
-        let gap = match CLIENTS[id.index() - 1].0 {
-            "good" => Some(settings.good_every),
-            "bad" => Some(settings.bad_every),
-            _ => None,
-        };
-        let source = |gap| {
-            Source::new(match settings.arrivals {
-                Pace::Even => Arrivals::Every(gap),
-                Pace::Poisson => Arrivals::Poisson(gap),
-            })
-        };
+    pub fn new() -> Self {
         Self {
-            source: gap.map(source),
+            source: None,
+            next: None,
             calls: Calls::new(TIMEOUT),
             held_until: None,
             response: None,
@@ -57,15 +50,8 @@ impl Client {
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.calls = Calls::new(TIMEOUT).numbered_after(out.first_number());
-        if let Some(source) = &self.source {
-            // Users begin at random moments, or all would meet a window at the same place for ever.
-            let share = out.random().unit();
-            let first = source.first(out.random());
-            let first = match out.config().arrivals {
-                Pace::Even => first.scaled(share),
-                Pace::Poisson => first,
-            };
-            out.set_timer(Timer::Next, first);
+        if matches!(out.me(), GOOD | GREEDY) {
+            self.follow_rate(out);
         } else if out.life() == 0 {
             for (after, requests) in bursts(out.config()) {
                 out.set_timer(Timer::Burst { requests }, after);
@@ -73,11 +59,38 @@ impl Client {
         }
     }
 
+    /// Sends at the interval that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next.take() {
+            out.cancel_timer(timer);
+        }
+        let gap = match out.me() {
+            GOOD => out.config().good_every,
+            _ => out.config().bad_every,
+        };
+        if gap == NEVER {
+            return;
+        }
+        // Users begin at random moments, or all would meet a window at the same place for ever.
+        let share = out.random().unit();
+        let pace = out.config().arrivals;
+        let source = self.source.insert(Source::new(match pace {
+            Pace::Even => Arrivals::Every(gap),
+            Pace::Poisson => Arrivals::Poisson(gap),
+        }));
+        let first = source.first(out.random());
+        let first = match pace {
+            Pace::Even => first.scaled(share),
+            Pace::Poisson => first,
+        };
+        self.next = Some(out.set_timer(Timer::Next, first));
+    }
+
     /// The time for a request has come.
     pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
         let due = self.source.as_mut().map(|source| source.due(out.random()));
         if let Some(next) = due.and_then(|due| due.next) {
-            out.set_timer(Timer::Next, next);
+            self.next = Some(out.set_timer(Timer::Next, next));
         }
         self.burst(1, out);
     }

@@ -11,6 +11,8 @@ use crate::recorders::Rates;
 /// The most corners of the level and the most decisions that are kept, the latest.
 const CORNERS_MAX: usize = 400;
 const DECISIONS_MAX: usize = 250;
+/// The trace never spans more steady requests than this, which a history is sure to hold.
+pub const REQUESTS_MAX: f64 = 150.0;
 /// What passes within this share of a window passes at once.
 const AT_ONCE: f64 = 0.1;
 

@@ -1,8 +1,8 @@
 //! Who may pass, and when: five ways to hold requests to a quota, all in whole numbers.
 //!
-//! A [`Gate`] counts in *ticks*: a quota of `r` requests a second gains `r` ticks every
+//! A [`Gate`] counts in *ticks*: a quota of `r` requests a second gains `r` million ticks every
 //! nanosecond, and a request is worth `TOKEN` of them. So levels, windows and waiting times are
-//! exact for every rate, and the same on every platform.
+//! exact for every rate of up to six decimals, and the same on every platform.
 
 use faultline_derive::Choice;
 use faultline_sim::{Span, Time};
@@ -17,9 +17,10 @@ use fixed_window::FixedWindow;
 use sliding_counter::SlidingCounter;
 use sliding_log::SlidingLog;
 
-/// Ticks that a request is worth: the nanoseconds of a second, so that a quota of one request a
-/// second gains one tick every nanosecond.
-const TOKEN: u128 = 1_000_000_000;
+/// Ticks that a quota of one request a second gains every nanosecond.
+const RESOLUTION: u128 = 1_000_000;
+/// Ticks that a request is worth.
+const TOKEN: u128 = 1_000_000_000 * RESOLUTION;
 
 /// Which of the ways.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -49,13 +50,17 @@ pub enum Algorithm {
 pub struct Quota {
     /// How many requests may pass at once: a full bucket, or the limit of a window. At least 1.
     pub capacity: u32,
-    /// How many may pass a second in the long run. At least 1.
-    pub per_s: u32,
+    /// How many may pass a second in the long run. Above 0.
+    pub per_s: f64,
 }
 
 impl Quota {
+    fn ticks_per_nanosecond(&self) -> u128 {
+        u128::from(libm::round(self.per_s * RESOLUTION as f64) as u64)
+    }
+
     fn ticks(&self, at: Time) -> u128 {
-        u128::from(at.as_nanos()) * u128::from(self.per_s)
+        u128::from(at.as_nanos()) * self.ticks_per_nanosecond()
     }
 
     /// The capacity in ticks, which is a window's length too: in a window as many may pass as
@@ -66,7 +71,7 @@ impl Quota {
 
     /// A length of time, rounded up to the nanosecond.
     fn span(&self, ticks: u128) -> Span {
-        let nanos = ticks.div_ceil(u128::from(self.per_s));
+        let nanos = ticks.div_ceil(self.ticks_per_nanosecond());
         Span(u64::try_from(nanos).unwrap_or(u64::MAX))
     }
 
@@ -164,7 +169,8 @@ impl Gate {
     /// left in a token bucket, requests that wait in a leaky one or count in a window.
     pub fn level(&self, at: Time) -> f64 {
         let ticks = self.limit().level(self.quota.full(), self.quota.ticks(at));
-        ticks as f64 / TOKEN as f64
+        // Billionths of a request fit a float exactly, so a whole level stays whole.
+        (ticks / RESOLUTION) as f64 / (TOKEN / RESOLUTION) as f64
     }
 
     /// When the level turns or jumps from one moment up to another, if no request comes.

@@ -15,6 +15,7 @@ use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 use super::limiter::Algorithm;
 use super::process::{Key, Message, Node, SERVER, Settings};
 use super::{RateLimit, client_title, clients};
+use crate::live::NEVER;
 use gauge::Gauge;
 use trace::{Axis, Trace};
 
@@ -78,9 +79,12 @@ pub(super) fn interest(run: &Scene<RateLimit>, flight: &Flight<'_, Message>) -> 
 
 /// E.g. "sends 10/s".
 fn pace(every: Span) -> String {
-    match every <= Span::from_secs(1) {
-        true => format!("sends {}/s", number(1.0 / every.as_secs_f64())),
-        false => String::new(),
+    if every == NEVER {
+        "stopped".into()
+    } else if every <= Span::from_secs(10) {
+        format!("sends {}/s", number(1.0 / every.as_secs_f64()))
+    } else {
+        String::new()
     }
 }
 

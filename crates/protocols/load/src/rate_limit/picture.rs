@@ -3,7 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::grouped;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Span};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::display::Dash;
 use faultline_view::mechanism::Mechanism;
@@ -63,13 +63,16 @@ fn headline(run: &Scene<RateLimit>) -> Block {
             _ => "passed",
         };
         let period = period(settings.quota.window());
-        let limit = f64::from(settings.refill) * period as f64;
+        // The limit is per window, so it says nothing about a period of another length.
+        let limit = if settings.quota.window() == Span::from_secs(period) {
+            format!(", limit\u{a0}{}", settings.capacity)
+        } else {
+            String::new()
+        };
         let who = client_title(client);
         let brief = figure(peak.to_string()).and(format!("{passed} in {period}\u{a0}s"));
         return either([
-            brief
-                .clone()
-                .and(format!(", limit\u{a0}{limit}\n({who}'s peak)")),
+            brief.clone().and(format!("{limit}\n({who}'s peak)")),
             brief.and(format!("\n({who})")),
         ]);
     }
@@ -185,10 +188,6 @@ fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
         1 => "requests per second".into(),
         _ => format!("requests per {period} s"),
     };
-    let limit = match settings.key {
-        Key::User => "Limit",
-        Key::Address => "Shared limit",
-    };
     let passed = match settings.algorithm {
         Algorithm::LeakyBucket => "Accepted",
         _ => "Passed",
@@ -206,5 +205,5 @@ fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
     run.time_chart(Axis::new(client_title(client), &unit).whole(), shown)
         .line(Line::new(passed, PASSED, line(1)).area())
         .line(Line::new("Sent", SENT, line(0)).dashed(Dash::Dashed))
-        .level(limit, f64::from(settings.refill) * period)
+        .level("Sustained rate", settings.refill * period)
 }

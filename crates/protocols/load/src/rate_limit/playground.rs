@@ -38,7 +38,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Clients honour Retry-After")
         },
     ],
-    params: &["algorithm", "capacity", "refill", "key"],
+    params: &["algorithm", "capacity", "refill", "bad_every", "key"],
     actions: &[("Send a burst", "burst good")],
     speed: 1.0,
 };

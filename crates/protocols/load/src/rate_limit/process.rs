@@ -13,6 +13,8 @@ use super::server::Server;
 
 /// The server's number in the kernel; the clients follow.
 pub const SERVER: NodeId = NodeId(0);
+pub const GOOD: NodeId = NodeId(1);
+pub const GREEDY: NodeId = NodeId(2);
 /// The clients as commands name them, and as the workshop's visualiser does.
 pub const CLIENTS: [(&str, &str); 3] = [
     ("good", "😇 Good User"),
@@ -31,8 +33,8 @@ pub struct Settings {
     #[param("Capacity", unit = "requests", default = 5, range = 1..=1_000, log)]
     pub capacity: u32,
     /// The sustained rate: how many requests may pass per second in the long run.
-    #[param("Refill", unit = "requests/s", default = 5, range = 1..=1_000, log)]
-    pub refill: u32,
+    #[param("Refill", unit = "requests/s", default = 5.0, range = 0.01..=1_000.0, log)]
+    pub refill: f64,
     /// Whether each user has a separate limit, or all share one, as users behind one IP address do.
     #[param("Limit per", default = Key::User)]
     pub key: Key,
@@ -136,10 +138,13 @@ pub enum Timer {
     Serve { client: NodeId, number: u32 },
 }
 
-/// A user asks a client for so many requests at once.
+/// What a user asks of a client.
 #[derive(Clone, Copy, Debug, Payload)]
-pub struct Burst {
-    pub requests: u32,
+pub enum Command {
+    /// It sends so many requests at once.
+    Burst { requests: u32 },
+    /// It follows the interval that the settings now have.
+    Rate,
 }
 
 /// What became of a client's request.
@@ -199,13 +204,13 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = ();
-    type Command = Burst;
+    type Command = Command;
     type Line = Line;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
         match id {
             SERVER => Self::Server(Server::new(settings)),
-            client => Self::Client(Client::new(settings, client)),
+            _ => Self::Client(Client::new()),
         }
     }
 
@@ -249,9 +254,11 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, Burst { requests }: Burst, out: &mut Outbox<'_, Self>) {
-        if let Self::Client(client) = self {
-            client.burst(requests, out);
+    fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
+        match (self, command) {
+            (Self::Client(client), Command::Burst { requests }) => client.burst(requests, out),
+            (Self::Client(client), Command::Rate) => client.follow_rate(out),
+            (Self::Server(_), _) => {}
         }
     }
 

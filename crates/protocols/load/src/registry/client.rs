@@ -48,6 +48,8 @@ impl Display for Call {
 #[derive(Clone, Debug, Default)]
 pub struct Client {
     requests: u32,
+    /// The timer of the next call.
+    next: Option<TimerId>,
     /// Calls under way: which, the node once one is chosen, and the time-out.
     pub open: Vec<(u32, Option<NodeId>, TimerId)>,
     pub last_call: Call,
@@ -59,10 +61,18 @@ impl Client {
         self.wait(out);
     }
 
-    fn wait(&self, out: &mut Outbox<'_, Node>) {
+    /// Makes requests at the interval that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next.take() {
+            out.cancel_timer(timer);
+        }
+        self.wait(out);
+    }
+
+    fn wait(&mut self, out: &mut Outbox<'_, Node>) {
         let every = out.config().call_every;
         if every > Span::ZERO {
-            out.set_timer(Timer::Next, every);
+            self.next = Some(out.set_timer(Timer::Next, every));
         }
     }
 

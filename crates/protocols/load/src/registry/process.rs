@@ -5,7 +5,6 @@
 //! anew from who registers, as Eureka and Consul agents do; so a node must notice that it is not
 //! listed any more. Here the answer to its heartbeat says so.
 
-use std::convert::Infallible;
 use std::fmt::{self, Display};
 use std::rc::Rc;
 
@@ -201,12 +200,19 @@ pub enum Node {
     Client(Client),
 }
 
+/// What a user asks of a client.
+#[derive(Clone, Copy, Debug, Payload)]
+pub enum Command {
+    /// It follows the interval that the settings now have.
+    Rate,
+}
+
 impl Process for Node {
     type Config = Settings;
     type Message = Message;
     type Timer = Timer;
     type Disk = ();
-    type Command = Infallible;
+    type Command = Command;
     type Line = Line;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
@@ -256,6 +262,12 @@ impl Process for Node {
             }
             // Nobody sends the rest.
             _ => {}
+        }
+    }
+
+    fn on_command(&mut self, _: Command, out: &mut Outbox<'_, Self>) {
+        if let Self::Client(client) = self {
+            client.follow_rate(out);
         }
     }
 

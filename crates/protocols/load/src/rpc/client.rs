@@ -4,6 +4,7 @@
 use faultline_sim::{Outbox, Span, TimerId};
 
 use super::process::{Line, Message, Node, Order, Receipt, SERVER, Semantics, Timer};
+use crate::live::NEVER;
 
 /// A client. What it has ordered is on its disk, so a crash makes it forget nothing.
 #[derive(Clone, Debug, Default)]
@@ -34,7 +35,25 @@ impl Client {
             out.write_disk(|disk| disk.last = first);
         }
         let before = f64::from(out.me().0 - 1) / f64::from(out.config().clients);
-        self.wait(Timer::Next, out.config().every.scaled(before), out);
+        self.rest(before, out);
+    }
+
+    /// Makes requests at the interval that the settings now have, once the present one is over.
+    pub fn follow_rate(&mut self, out: &mut Out) {
+        if out.disk().waits {
+            return;
+        }
+        if let Some(timer) = self.timer.take() {
+            out.cancel_timer(timer);
+        }
+        self.rest(f64::from(out.me().0) / f64::from(out.config().clients), out);
+    }
+
+    /// Makes the next request after a share of the interval.
+    fn rest(&mut self, share: f64, out: &mut Out) {
+        if out.config().every != NEVER {
+            self.wait(Timer::Next, out.config().every.scaled(share), out);
+        }
     }
 
     fn wait(&mut self, what: Timer, how_long: Span, out: &mut Out) {
@@ -79,6 +98,6 @@ impl Client {
         }
         out.write_disk(|disk| disk.waits = false);
         out.log(Line::Over(last_order(out), receipt));
-        self.wait(Timer::Next, out.config().every, out);
+        self.rest(1.0, out);
     }
 }

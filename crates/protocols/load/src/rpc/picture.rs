@@ -13,6 +13,7 @@ use faultline_view::{Label, Tone, View};
 use super::process::{Keep, Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
 use crate::charts::{failure_tone, heaps, if_tall, over_time, stacked};
+use crate::live::NEVER;
 use crate::recorders::Count;
 
 /// A lone client's requests are followed one by one if they are at least this far apart.
@@ -27,7 +28,7 @@ pub(super) fn view(run: &Scene<Rpc>) -> View {
     };
     let columns = [("time (s)", true), ("node", false), ("event", false)];
     let earlier = run.log().len().saturating_sub(LOG_ROWS);
-    let is_followed = run.config().clients == 1 && run.config().every >= RARE;
+    let is_followed = run.config().clients == 1 && (RARE..NEVER).contains(&run.config().every);
     View {
         headline: headline(run),
         legend: match is_followed {

@@ -185,12 +185,19 @@ pub enum Node {
     Client(Client),
 }
 
+/// What a user asks of a client.
+#[derive(Clone, Copy, Debug, Payload)]
+pub enum Command {
+    /// It follows the interval that the settings now have.
+    Rate,
+}
+
 impl Process for Node {
     type Config = Settings;
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = std::convert::Infallible;
+    type Command = Command;
     type Line = Line;
 
     fn boot(_: &Settings, id: NodeId) -> Self {
@@ -215,6 +222,12 @@ impl Process for Node {
                 client.on_answer(number, receipt, out);
             }
             _ => {}
+        }
+    }
+
+    fn on_command(&mut self, _: Command, out: &mut Outbox<'_, Self>) {
+        if let Self::Client(client) = self {
+            client.follow_rate(out);
         }
     }
 

@@ -96,9 +96,16 @@ impl Balancer {
             let under_way = self.calls.iter().filter(|(.., call)| call.node == node);
             let worker = Worker {
                 active: under_way.count() as u32,
-                ..Worker::new(node, 1.0 / settings.slowness_of(node))
+                ..Worker::new(node, settings.weight_of(node))
             };
             self.workers.insert(place, worker);
+        }
+    }
+
+    /// A server has a new size.
+    pub fn reweigh(&mut self, settings: &Settings) {
+        for worker in &mut self.workers {
+            worker.weight = settings.weight_of(worker.node);
         }
     }
 

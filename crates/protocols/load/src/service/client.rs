@@ -73,8 +73,33 @@ impl Client {
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.calls = Calls::new(out.config().timeout).numbered_after(out.first_number());
-        let after = self.source.first(out.random());
-        self.next = Some(out.set_timer(Timer::Send, after));
+        self.schedule_first(out);
+    }
+
+    fn schedule_first(&mut self, out: &mut Outbox<'_, Node>) {
+        if out.config().rate > 0.0 {
+            let after = self.source.first(out.random());
+            self.next = Some(out.set_timer(Timer::Send, after));
+        }
+    }
+
+    /// Sends at the rate that the settings now have, instead of whatever it did before.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next.take() {
+            out.cancel_timer(timer);
+        }
+        self.source = Source::new(out.config().arrivals());
+        self.to = To::First;
+        self.schedule_first(out);
+    }
+
+    /// What it sends by itself, such as "5 at a time" or "60 requests/s".
+    pub fn traffic(&self, settings: &Settings) -> String {
+        match self.told() {
+            Some((0, _)) => "stopped".into(),
+            Some((at_once, _)) => format!("{at_once} at a time"),
+            None => settings.traffic(),
+        }
     }
 
     /// Makes so many requests at a time from now on, and the next when all of them are over.

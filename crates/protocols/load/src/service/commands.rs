@@ -1,21 +1,27 @@
 //! What a user can ask of the service.
 
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
-use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::commands::{self, Names, Words};
 use faultline_runtime::text::excerpt;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, Scene};
 use faultline_sim::{Fault, NodeId, Status};
 use faultline_view::Label;
 
 use super::process::{BALANCER, CLIENT, Command, Rpc};
-use super::settings::Settings;
+use super::settings::{Pace, Settings};
 use super::{Service, console, events};
+use crate::live;
 
 /// The most servers there can be, those that are added included.
 pub const SERVERS_MAX: u32 = 1_000;
 /// The longest key and the longest value, characters.
 pub const TEXT_CHARS_MAX: usize = 40;
+const SIZE_USAGE: &str = "size <node> <factor>";
+/// The sizes that a server can have.
+pub const SIZES: RangeInclusive<f64> = 0.25..=8.0;
+const RATE_MAX: f64 = 10_000.0;
 
 pub const COMMANDS: &[CommandSpec] = &[
     CommandSpec {
@@ -66,6 +72,18 @@ pub const COMMANDS: &[CommandSpec] = &[
         help: "Makes a server answer every put and get at once with a 503, until it crashes. It \
                still passes health checks.",
     },
+    CommandSpec {
+        usage: SIZE_USAGE,
+        label: "Resize a server",
+        help: "Makes a server work this many times as fast as a standard one, from 0.25 to 8, and \
+               scales its weight at the load balancer to match. The size survives a restart.",
+    },
+    CommandSpec {
+        usage: live::RATE_USAGE,
+        label: "Set the request rate",
+        help: "Makes the client send this many requests per second from now on; 0 stops. It needs \
+               random or even arrivals.",
+    },
 ];
 
 /// Reads a command; none if it is not one of the service's own.
@@ -95,6 +113,8 @@ pub fn read(
         "launch" => return launch(settings, words, names).map(Some),
         "route" => return route(settings, words, names).map(Some),
         "reject" => return reject(settings, words, names).map(Some),
+        "size" => return resize(settings, words, names).map(Some),
+        "rate" => return rate(words).map(Some),
         "add" => {
             words.arguments::<0>("add")?;
             return Ok(Some(OwnCommand::new("add", add)));
@@ -118,7 +138,16 @@ fn ask(run: &mut Scene<Service>, node: NodeId, command: Command) -> Result<(), C
     let sentence = events::command(run.config(), node, &command);
     run.ask(node, command)?;
     run.system.journal.tell(run.world.now(), sentence);
+    run.retitle();
     Ok(())
+}
+
+/// The same for a change of the settings, which a node that is down reads when it restarts.
+fn notify(run: &mut Scene<Service>, node: NodeId, command: Command) {
+    let sentence = events::command(run.config(), node, &command);
+    run.world.command(node, command);
+    run.system.journal.tell(run.world.now(), sentence);
+    run.retitle();
 }
 
 fn server(settings: &Settings, names: Names, name: &str) -> Result<NodeId, CommandError> {
@@ -232,6 +261,47 @@ fn reject(
     }))
 }
 
+fn resize(
+    settings: &Settings,
+    words: &Words,
+    names: Names,
+) -> Result<OwnCommand<Service>, CommandError> {
+    let [name, size] = words.arguments(SIZE_USAGE)?;
+    let node = server(settings, names, name)?;
+    let size = commands::number(size, "size", SIZES.into_inner(), "")?;
+    let text = format!("size {} {size}", names.of(node));
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
+        expect_added(run, node)?;
+        let mark = format!("{} resized", run.title(node));
+        let sizes = &mut Rc::make_mut(run.reconfigure(&mark)).sizes;
+        if size == 1.0 {
+            sizes.remove(&node);
+        } else {
+            sizes.insert(node, size);
+        }
+        notify(run, node, Command::Resize { size });
+        if run.config().is_balanced() {
+            run.world.command(BALANCER, Command::Resize { size });
+        }
+        Ok(())
+    }))
+}
+
+fn rate(words: &Words) -> Result<OwnCommand<Service>, CommandError> {
+    let per_second = live::read_rate(words, RATE_MAX)?;
+    let text = format!("rate {per_second}");
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Service>| {
+        if matches!(run.config().arrivals, Pace::Closed | Pace::None) {
+            let why =
+                "this client does not send at a fixed rate; choose random or even arrivals first";
+            return Err(CommandError(why.into()));
+        }
+        Rc::make_mut(run.reconfigure(live::RATE_MARK)).rate = per_second;
+        notify(run, CLIENT, Command::Rate { per_second });
+        Ok(())
+    }))
+}
+
 /// The normal form of a request by hand.
 fn text(settings: &Settings, to: Option<NodeId>, rpc: &Rpc) -> String {
     let number = settings.number(to.unwrap_or(BALANCER));
@@ -266,6 +336,7 @@ fn add(run: &mut Scene<Service>) -> Result<(), CommandError> {
         )));
     }
     let node = run.world.spawn();
+    run.retitle();
     let sentence = format!("{} starts.", run.title(node));
     run.system.journal.tell(run.world.now(), sentence);
     if run.config().is_balanced() && run.status(BALANCER) != Some(Status::Down) {

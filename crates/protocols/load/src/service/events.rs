@@ -9,6 +9,7 @@ use super::balancer;
 use super::process::{BALANCER, Body, CLIENT, Command, Ended, Node, Reply, Rpc};
 use super::questions::request;
 use super::settings::Settings;
+use crate::live;
 
 /// A server has a backlog when it has this many more requests than workers.
 const BACKLOG: u32 = 4;
@@ -49,6 +50,9 @@ pub fn command(settings: &Settings, node: NodeId, command: &Command) -> String {
             format!("is told to pick server {} next", settings.number(*node))
         }
         Command::Reject => "starts to reject every request".into(),
+        Command::Rate { per_second } => live::sends(live::interval(*per_second)),
+        Command::Resize { size: 1.0 } => "is back to the standard size".into(),
+        Command::Resize { size } => format!("is now {size} times the standard size"),
     };
     format!("{} {what}.", title(settings, node))
 }

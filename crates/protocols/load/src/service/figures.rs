@@ -5,8 +5,9 @@ use faultline_runtime::Scene;
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::Percentiles;
-use faultline_sim::Span;
+use faultline_sim::{NodeId, Span};
 
+use super::server::Server;
 use super::{Member, Service};
 
 /// Slow batches can leave the window empty, and then the whole run stands in for it.
@@ -36,7 +37,15 @@ pub(super) fn work(run: &Scene<Service>, member: &Member) -> Span {
     let own = settings.slowness(member.server.load_factor(member.id, settings));
     settings
         .work
-        .scaled(own * run.network().slowness(member.id))
+        .scaled(own * run.network().slowness(member.id) / settings.size_of(member.id))
+}
+
+/// Whether `slow` or `launch` has changed a server's capacity, which its weight does not reflect.
+pub(super) fn is_misweighted(run: &Scene<Service>, id: NodeId, server: &Server) -> bool {
+    let settings = run.config();
+    run.network().slowness(id) != 1.0
+        || server.load_factor(id, settings) != settings.load_factor_of(id)
+        || server.station.plan().workers != settings.workers
 }
 
 /// The counts as percentages. Each is rounded to the nearest, except that the smallest remainders

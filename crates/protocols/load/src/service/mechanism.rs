@@ -14,6 +14,7 @@ use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::traffic::Discipline;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
+use faultline_view::chart::number;
 use faultline_view::display::Point;
 use faultline_view::mechanism::{Diagram, Pen, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
@@ -40,6 +41,7 @@ const HEALTH: [&str; 2] = ["health check", "healthy"];
 struct Lane {
     name: Label,
     tone: Tone,
+    size: f64,
     /// The requests in its queue. Under processor sharing, that is every request that it has.
     queued: u32,
     /// Those of them whose caller has timed out.
@@ -56,6 +58,13 @@ struct Lane {
     /// None where the queue tells the whole story.
     workers: Option<Workers>,
     exchange: Option<Exchange>,
+}
+
+impl Lane {
+    /// None for a server of the standard size.
+    fn size_label(&self) -> Option<String> {
+        (self.size != 1.0).then(|| format!("{}× size", number(self.size)))
+    }
 }
 
 /// The mechanism at one moment.
@@ -104,6 +113,7 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
                 true => Tone::Bad,
                 false => Tone::Series(if is_few { index as u8 % 6 } else { 0 }),
             },
+            size: settings.size_of(one.id),
             queued,
             abandoned,
             active: one.active(),
@@ -192,7 +202,7 @@ fn client_node(run: &Scene<Service>) -> TopologyNode {
     let state = match (settings.arrivals, left) {
         (_, Some(left)) => format!("timeout in {:.1} s", left.as_secs_f64()),
         (Pace::None, None) => format!("timeout: {}", seconds(settings.timeout)),
-        _ => settings.traffic().replace("requests/", "req/"),
+        _ => client(run).traffic(settings).replace("requests/", "req/"),
     };
     let caption = match run.counter("timeouts") {
         0 => String::new(),
@@ -233,6 +243,7 @@ fn server_node(run: &Scene<Service>, member: &Member, lane: &Lane) -> TopologyNo
         // A number would only raise the question of where the others are.
         label: if is_only { "Server" } else { "" }.into(),
         tone: lane.tone,
+        role: lane.size_label().unwrap_or_default().into(),
         state: state.into(),
         filled: member.active() > 0,
         timer: first.map(|(_, done)| 1.0 - done as f32),
@@ -270,6 +281,9 @@ impl Diagram for Flow {
                 .iter()
                 .map(|write| format!("{write} timed out.")),
         );
+        for Lane { name, size, .. } in self.lanes.iter().filter(|lane| lane.size != 1.0) {
+            said.push(format!("Server {name} is {size} times the standard size."));
+        }
         if self.servers > LANES_MAX {
             let (drawn, longest) = (self.lanes.len(), self.most_active());
             said.push(format!(

@@ -5,7 +5,13 @@ use faultline_runtime::{Playground, Scenario};
 /// Parameters, after those that make the traffic watchable.
 macro_rules! watchable {
     ($($more:expr),*) => {
-        &[("latency", "200ms"), ("load_factor", "34"), ("discipline", "fifo"), $($more),*]
+        &[
+            ("latency", "200ms"),
+            ("load_factor", "34"),
+            ("slow_load_factor", "37"),
+            ("discipline", "fifo"),
+            $($more),*
+        ]
     };
 }
 
@@ -20,12 +26,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Three equal servers")
         },
         Scenario {
-            params: watchable![
-                ("policy", "round-robin"),
-                ("rate", "3"),
-                ("slow_node", "3"),
-                ("slow_load_factor", "37")
-            ],
+            params: watchable![("policy", "round-robin"), ("rate", "3"), ("slow_node", "3")],
             ..Scenario::titled("One slow server")
         },
         Scenario {
@@ -43,7 +44,11 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Power of two choices, 40 servers")
         },
         Scenario {
-            params: &[("phase", "3"), ("latency", "200ms")],
+            params: &[
+                ("phase", "3"),
+                ("latency", "200ms"),
+                ("slow_load_factor", "37"),
+            ],
             ..Scenario::titled("More workers than cores")
         },
     ],

@@ -23,7 +23,7 @@ pub enum Policy {
     #[choice("Power of two choices")]
     PowerOfTwo,
     /// Any, each with a chance by its weight.
-    #[choice("Weighted by speed")]
+    #[choice("Weighted")]
     Weighted,
     /// The one with the lowest cost: its average latency, and 100 ms for each request under way.
     #[choice("Adaptive")]

@@ -173,6 +173,10 @@ pub enum Command {
     Route { node: NodeId },
     /// A server rejects every put and get from now on.
     Reject,
+    /// The client learns that the settings have a new rate.
+    Rate { per_second: f64 },
+    /// A server or the balancer learns that the settings have a new size for a server.
+    Resize { size: f64 },
 }
 
 impl Payload for Command {
@@ -184,6 +188,8 @@ impl Payload for Command {
             Self::Join { .. } => "Join".into(),
             Self::Route { .. } => "Route".into(),
             Self::Reject => "Reject".into(),
+            Self::Rate { .. } => "Rate".into(),
+            Self::Resize { .. } => "Resize".into(),
         }
     }
 
@@ -200,6 +206,8 @@ impl Payload for Command {
             }
             Self::Join { node } | Self::Route { node } => field("node", node),
             Self::Reject => {}
+            Self::Rate { per_second } => field("per second", per_second),
+            Self::Resize { size } => field("size", size),
         }
     }
 }
@@ -318,6 +326,9 @@ impl Process for Node {
             (Self::Balancer(balancer), Command::Join { node }) => balancer.join(node, out.config()),
             (Self::Balancer(balancer), Command::Route { node }) => balancer.routed = Some(node),
             (Self::Server(server), Command::Reject) => server.is_rejecting = true,
+            (Self::Client(client), Command::Rate { .. }) => client.follow_rate(out),
+            (Self::Server(server), Command::Resize { .. }) => server.on_pace(out),
+            (Self::Balancer(balancer), Command::Resize { .. }) => balancer.reweigh(out.config()),
             // Each is asked for what it can do.
             _ => {}
         }

@@ -156,7 +156,7 @@ impl Server {
     fn keep_pace(&mut self, out: &Outbox<'_, Node>) {
         let settings = out.config();
         let own = settings.slowness(self.load_factor(out.me(), settings));
-        let slowness = out.slowness() * own;
+        let slowness = out.slowness() * own / settings.size_of(out.me());
         self.station.set_slowness(out.own_time(), slowness);
     }
 

@@ -8,9 +8,11 @@ use faultline_runtime::text::grouped;
 use faultline_runtime::traffic::{Arrivals, Demand, Discipline, Plan};
 use faultline_runtime::{Preset, Value};
 use faultline_sim::{NodeId, Span};
+use litemap::LiteMap;
 
 use super::policy::Policy;
 use super::process::BALANCER;
+use crate::live;
 
 /// What a request without any load takes.
 const HANDLING: Span = Span::from_millis(1);
@@ -31,7 +33,8 @@ pub struct Settings {
     #[param("Servers", default = 3, range = 1..=1_000, log)]
     pub nodes: u32,
     /// How the load balancer picks a server. Without a load balancer, all requests go to the first
-    /// server.
+    /// server. A server's weight comes from its size and its initial load factor, not from how fast
+    /// it responds.
     #[param("Policy", default = Policy::Random)]
     pub policy: Policy,
     /// When the client sends requests: at random, at even intervals, in a closed loop (a new batch
@@ -70,10 +73,11 @@ pub struct Settings {
     #[param("Limit per server", unit = "requests", default = 2_048, range = 1..=10_000, log)]
     pub queue_limit: u32,
     /// The server that has its own load factor; 0 means none.
-    #[param("Slow server", default = 0, range = 0..=1_000)]
+    #[param("Slow or fast server", default = 0, range = 0..=1_000)]
     pub slow_node: u32,
-    /// The load factor of the slow server.
-    #[param("Slow load factor", default = 32, range = 0..=40)]
+    /// The load factor of the slow or fast server. It is slower than the others if this is above
+    /// theirs, and faster if it is below.
+    #[param("Slow or fast load factor", default = 32, range = 0..=40)]
     pub slow_load_factor: u32,
     /// Whether the client keeps writing values, or writes one and then keeps reading it.
     #[param("Requests", default = Requests::Puts)]
@@ -105,6 +109,9 @@ pub struct Settings {
     /// What a server's workers are like.
     #[param(from = Plan { discipline, workers, cores, limit: Some(queue_limit) })]
     pub plan: Plan,
+    /// The servers whose size is not 1.
+    #[param(from = LiteMap::new())]
+    pub sizes: LiteMap<NodeId, f64>,
     /// What is asked if the policy is a learner's own.
     #[param(from = None)]
     pub program: Option<Rc<dyn Program>>,
@@ -201,8 +208,8 @@ impl Settings {
     pub fn arrivals(&self) -> Arrivals {
         let (size, pause) = (self.concurrency, self.pause);
         match self.arrivals {
-            Pace::Poisson => Arrivals::poisson(self.rate),
-            Pace::Even => Arrivals::Every(Span::from_secs(1).scaled(1.0 / self.rate)),
+            Pace::Poisson => Arrivals::Poisson(live::interval(self.rate)),
+            Pace::Even => Arrivals::Every(live::interval(self.rate)),
             Pace::Closed => Arrivals::Batches { size, pause },
             // Batches of nobody: the client only does what it is asked.
             Pace::None => Arrivals::Batches { size: 0, pause },
@@ -257,9 +264,14 @@ impl Settings {
         }
     }
 
-    /// How many times as long a server takes as the usual one, whatever a user does to it.
-    pub fn slowness_of(&self, server: NodeId) -> f64 {
-        self.slowness(self.load_factor_of(server))
+    /// How many times as fast as a standard machine a server works.
+    pub fn size_of(&self, server: NodeId) -> f64 {
+        self.sizes.get(&server).copied().unwrap_or(1.0)
+    }
+
+    /// The capacity that the balancer is configured to expect of a server; 1 is usual.
+    pub fn weight_of(&self, server: NodeId) -> f64 {
+        self.size_of(server) / self.slowness(self.load_factor_of(server))
     }
 
     /// How many times as long a request takes where it is this heavy.

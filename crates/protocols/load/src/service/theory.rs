@@ -23,7 +23,8 @@ pub fn latency(settings: &Settings) -> Option<(&'static str, Span)> {
     let rate = 1.0 / gap.as_secs_f64() / f64::from(servers);
     let (workers, cores) = (settings.workers, settings.cores);
     let load = rate * work / f64::from(workers.min(cores));
-    if !is_random || settings.slow_node > 0 || load >= 1.0 {
+    let is_uneven = settings.slow_node > 0 || !settings.sizes.is_empty();
+    if !is_random || is_uneven || load >= 1.0 {
         return None;
     }
     let (name, seconds) = match (settings.discipline, settings.demand) {

@@ -1,9 +1,10 @@
 //! All clients together: they ask at the same moment, or each again and again.
 
 use faultline_runtime::traffic::{Answer, Calls, Latencies};
-use faultline_sim::{Outbox, Purpose, Span, Stream, Time};
+use faultline_sim::{Outbox, Purpose, Span, Stream, Time, TimerId};
 
 use super::process::{APP, Asks, Key, Message, Node, Request, Source, Timer};
+use crate::live::NEVER;
 
 /// When they ask that ask once.
 const HERD_AT: Span = Span::from_millis(1_500);
@@ -15,6 +16,8 @@ pub struct Clients {
     /// Draws when they ask, who asks and for what, and nothing else: so every protection gets
     /// the same requests.
     workload: Stream,
+    /// With steady traffic, the timer of the next request.
+    next: Option<TimerId>,
     /// The requests without an answer so far. Nobody gives up.
     pub calls: Calls<()>,
     pub latencies: Latencies,
@@ -26,6 +29,7 @@ impl Clients {
     pub fn new() -> Self {
         Self {
             workload: Stream::derive(0, Purpose::Workload, 0),
+            next: None,
             calls: Calls::new(Span::MAX),
             latencies: Latencies::new(WINDOW),
             longest: Span::ZERO,
@@ -42,11 +46,22 @@ impl Clients {
         }
     }
 
+    /// Makes requests at the interval that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next.take() {
+            out.cancel_timer(timer);
+        }
+        self.set_next(out);
+    }
+
     /// Many Poisson processes together are one that is as much denser.
     fn set_next(&mut self, out: &mut Outbox<'_, Node>) {
+        if out.config().gap == NEVER {
+            return;
+        }
         let clients = f64::from(out.config().clients);
         let mean = out.config().gap.scaled(1.0 / clients);
-        out.set_timer(Timer::Next, mean.scaled(self.workload.exp(1.0)));
+        self.next = Some(out.set_timer(Timer::Next, mean.scaled(self.workload.exp(1.0))));
     }
 
     pub fn on_next(&mut self, out: &mut Outbox<'_, Node>) {

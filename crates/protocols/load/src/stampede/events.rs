@@ -4,14 +4,16 @@ use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_sim::World;
 
-use super::process::{Command, DATABASE, Line, Node};
+use super::process::{Command, DATABASE, Line, Node, Settings};
 use super::{Stampede, at_database};
+use crate::live;
 
-pub fn command(command: Command) -> &'static str {
+pub fn command(command: Command, settings: &Settings) -> String {
     match command {
-        Command::Ask => "Every client asks for the same key at once.",
-        Command::Expire => "Every cached value expires.",
-        Command::Flush => "The cache is emptied.",
+        Command::Ask => "Every client asks for the same key at once.".into(),
+        Command::Expire => "Every cached value expires.".into(),
+        Command::Flush => "The cache is emptied.".into(),
+        Command::Rate => live::clients_send(settings.clients, settings.gap, false),
     }
 }
 

@@ -162,6 +162,8 @@ pub enum Command {
     Expire,
     /// The application forgets every value.
     Flush,
+    /// The clients follow the interval that the settings now have.
+    Rate,
 }
 
 /// A line of the application's log.
@@ -285,6 +287,7 @@ impl Process for Node {
     fn on_command(&mut self, command: Command, out: &mut Outbox<'_, Self>) {
         match (self, command) {
             (Self::Clients(clients), Command::Ask) => clients.ask_all(out),
+            (Self::Clients(clients), Command::Rate) => clients.follow_rate(out),
             (Self::App(app), Command::Expire) => app.expire(out),
             (Self::App(app), Command::Flush) => app.flush(out),
             _ => {}

@@ -25,7 +25,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Replicas never return")
         },
     ],
-    params: &["period", "after", "returns"],
+    params: &["period", "after", "returns", "timeout"],
     actions: &[
         ("Stop the monkey", "monkey off"),
         ("Start the monkey", "monkey on"),

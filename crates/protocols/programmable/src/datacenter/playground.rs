@@ -34,7 +34,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Replicated databases, with failures")
         },
     ],
-    params: &["rate", "busiest", "fails_every"],
+    params: &["rate", "busiest", "fails_every", "back_after"],
     actions: &[("Crash DB1", "crash DB1"), ("Restart DB1", "restart DB1")],
     speed: 0.1,
 };

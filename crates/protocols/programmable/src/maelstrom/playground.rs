@@ -28,7 +28,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("A PN-counter in a partition")
         },
     ],
-    params: &["nodes", "rate", "latency"],
+    params: &["nodes", "rate", "latency", "trouble"],
     actions: &[("Isolate n1", "isolate n1"), ("Heal", "heal")],
     speed: 1.0,
 };

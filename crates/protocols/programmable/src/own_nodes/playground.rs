@@ -38,7 +38,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Ping with a timeout and retries")
         },
     ],
-    params: &["nodes", "cables", "latency"],
+    params: &["nodes", "rate", "cables", "latency"],
     actions: &[
         ("Drop 30% of messages", "loss 30"),
         ("Stop dropping", "loss 0"),

@@ -71,10 +71,14 @@ fn verdict(run: &Scene<Bully>, leaders: &[NodeId]) -> [String; 2] {
         }
         [leader] => {
             let short = format!("Node {} is the leader", id(leader));
-            match followers(run, leader) == run.running().count() {
-                true => [format!("{short}: it has the highest live ID"), short],
-                false => [format!("{short}, but not every node knows"), short],
-            }
+            let detail = if followers(run, leader) < run.running().count() {
+                ", but not every node knows"
+            } else if run.running().all(|node| node <= leader) {
+                ": it has the highest live ID"
+            } else {
+                ", although a higher node is up"
+            };
+            [format!("{short}{detail}"), short]
         }
         _ => {
             let names = listed(leaders.iter().copied().map(id), "and");

@@ -61,7 +61,7 @@ fn headline(run: &Scene<Bully>) -> Block {
     match several > nobody {
         true => figure(seconds(several))
             .tone(Tone::Bad)
-            .and("with two\nleaders"),
+            .and("with several\nleaders"),
         false if nobody.as_nanos() == 0 && leaders(run).count() == 1 => {
             figure("1").and("leader at all\ntimes so far")
         }

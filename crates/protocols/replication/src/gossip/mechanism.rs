@@ -100,7 +100,7 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
         now: run.now(),
         period: settings.period,
         rounds: branches::rounds(run),
-        rule: format!("{mode}, fanout {}", settings.fanout),
+        rule: format!("{mode}, fanout {}", settings.fanout.min(settings.nodes - 1)),
         is_rumour: settings.is_rumour(),
         can_overwrite: settings.can_forget(),
         repaired: repaired(run),

@@ -121,7 +121,12 @@ fn headline(run: &Scene<Gossip>) -> Block {
     }
     let rounds = run.system.spread_rounds(run);
     let unit = noun_for(rounds, "round");
-    figure(rounds.to_string()).and(format!("{unit} to reach\nall {live} nodes"))
+    let nodes = if census.live < run.node_count() {
+        "live nodes"
+    } else {
+        "nodes"
+    };
+    figure(rounds.to_string()).and(format!("{unit} to reach\nall {live} {nodes}"))
 }
 
 /// Who has the last update, as a share, so that clusters of different sizes compare.
@@ -171,7 +176,7 @@ fn spread(run: &Scene<Gossip>) -> Chart {
             .take_while(|at| *at < now);
         let expected = |at| (at, percent(system.epidemic.informed(at - start)));
         let points = times.chain([now]).map(expected).collect();
-        chart = chart.line(Line::new("Theory", Tone::Ink, points).theory());
+        chart = chart.line(Line::new(theory_label(run), Tone::Ink, points).theory());
     }
     if let Some((at, count)) = finish {
         chart = chart.note(
@@ -181,4 +186,15 @@ fn spread(run: &Scene<Gossip>) -> Chart {
         );
     }
     chart.line(Line::new("This run", UPDATE, measured).steps().area())
+}
+
+/// Names what the curve leaves out.
+fn theory_label(run: &Scene<Gossip>) -> &'static str {
+    let network = run.network();
+    let is_impaired = |id| !run.is_up(id) || network.slowness(id) != 1.0;
+    if network.is_partitioned() || network.has_cuts() || run.ids().any(is_impaired) {
+        "Theory, without faults"
+    } else {
+        "Theory, without loss"
+    }
 }

@@ -304,7 +304,7 @@ fn events_tell_how_an_update_fails() {
 #[test]
 fn the_headline_does_not_count_a_node_that_restarts_without_the_update() {
     let mut lab = play::<Gossip>("", "0s crash 4; 30s restart 4", "29s", 1);
-    expect_said(&lab, &["to reach all 3 nodes"]);
+    expect_said(&lab, &["to reach all 3 live nodes"]);
     seek(&mut lab, "30s");
     expect_said(&lab, &["3 of 4 have the update"]);
 }

@@ -45,7 +45,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Replicas fail at random")
         },
     ],
-    params: &["n", "r", "w", "scenario"],
+    params: &["n", "r", "w", "read_repair", "scenario"],
     actions: &[("Write", "write hello"), ("Read", "read")],
     speed: 0.5,
 };

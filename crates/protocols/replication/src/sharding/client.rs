@@ -29,6 +29,7 @@ pub struct Client {
     pub told: Vec<NodeId>,
     /// For the next announcement.
     timer: Option<TimerId>,
+    next_look_up: Option<TimerId>,
     /// The look-ups without an answer so far, and whether a user asked for them.
     pub calls: Calls<bool>,
     /// The last one that a user asked for.
@@ -45,6 +46,7 @@ impl Client {
         Self {
             told: Vec::new(),
             timer: None,
+            next_look_up: None,
             calls: Calls::new(ANSWER_TIMEOUT),
             asked: None,
             followed: None,
@@ -57,7 +59,7 @@ impl Client {
         self.calls = Calls::new(ANSWER_TIMEOUT).numbered_after(out.first_number());
         ask(out);
         self.announce(out);
-        set_look_up(out);
+        self.set_look_up(out);
     }
 
     /// Announces the list to every node that has not acknowledged it, and again later.
@@ -129,7 +131,22 @@ impl Client {
         let last = u64::from(out.config().count()) - 1;
         let key = KeyId(out.random().range(0, last) as usize);
         self.get(Key::Own(key), false, out);
-        set_look_up(out);
+        self.set_look_up(out);
+    }
+
+    /// Looks keys up at the rate that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        if let Some(timer) = self.next_look_up.take() {
+            out.cancel_timer(timer);
+        }
+        self.set_look_up(out);
+    }
+
+    /// Sets the timer for the next look-up, if the client makes any by itself.
+    fn set_look_up(&mut self, out: &mut Outbox<'_, Node>) {
+        let (second, count) = (Span::from_secs(1), out.config().settings.lookups_per_s);
+        let gap = second.as_nanos().checked_div(count.into());
+        self.next_look_up = gap.map(|gap| out.set_timer(Timer::LookUp, Span::from_nanos(gap)));
     }
 
     /// A user looks a key up.
@@ -188,13 +205,5 @@ impl Client {
             };
             out.count(counter, 1);
         }
-    }
-}
-
-/// Sets the timer for the next look-up, if the client makes any by itself.
-fn set_look_up(out: &mut Outbox<'_, Node>) {
-    let (second, count) = (Span::from_secs(1), out.config().settings.lookups_per_s);
-    if let Some(gap) = second.as_nanos().checked_div(count.into()) {
-        out.set_timer(Timer::LookUp, Span::from_nanos(gap));
     }
 }

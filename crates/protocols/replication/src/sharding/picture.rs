@@ -13,7 +13,7 @@ use super::hash_quality::chi_square_limit;
 use super::hasher::Hasher;
 use super::mechanism;
 use super::moves::{Change, Sharding, holders};
-use super::placement::{KeySet, Keyspace, Placement, StoreId};
+use super::placement::{EQUAL_WEIGHTS, KeySet, Keyspace, Placement, StoreId};
 use super::{asked, expected, max_over_mean, moved, unevenness};
 
 /// Two keys that differ in one letter, and the most bits of their hashes that are shown.
@@ -172,6 +172,7 @@ impl Moment<'_> {
             Bar::category(index, self.load(*node) as f64, tone).label(label)
         };
         let fair = self.nodes.copy_count() as f64 / self.nodes.members.len() as f64;
+        let is_weighted = self.nodes.weights != EQUAL_WEIGHTS;
         let plot = |has_counts: bool| {
             let name = |node: &StoreId| match has_counts {
                 true => format!("{node}: {}", grouped(self.load(*node))),
@@ -182,7 +183,7 @@ impl Moment<'_> {
                 Axis::new("Keys on each node", "").whole(),
             )
             .bars(self.shown.iter().enumerate().map(bar))
-            .level("Fair share", fair)
+            .level(if is_weighted { "Average" } else { "Fair share" }, fair)
         };
         chart(plot(self.shown.len() <= COUNTS_MAX)).says(plot(false).describe().join(" "))
     }
@@ -247,7 +248,12 @@ impl Moment<'_> {
         });
         if self.run.status(node.node()) != Some(Status::Up) {
             keys = keys.outlined(Tone::Bad);
-            said = format!("{node}: down");
+            let state = if self.run.is_down(node.node()) {
+                "down"
+            } else {
+                "paused"
+            };
+            said = format!("{node}: {state}");
             name = text(said.clone()).tone(Tone::Bad);
         }
         let is_new = self.change().is_some_and(|change| !change.before.has(node));

@@ -46,7 +46,17 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Three replicas survive a lost disk")
         },
     ],
-    params: &["strategy", "nodes", "virtual_nodes", "replicas"],
-    actions: &[("Add a node", "add"), ("Look up key_42", "lookup key_42")],
+    params: &[
+        "strategy",
+        "nodes",
+        "virtual_nodes",
+        "replicas",
+        "lookups_per_s",
+    ],
+    actions: &[
+        ("Add a node", "add"),
+        ("Remove a node", "remove newest"),
+        ("Look up key_42", "lookup key_42"),
+    ],
     speed: 0.5,
 };

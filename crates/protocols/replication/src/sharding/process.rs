@@ -150,6 +150,7 @@ pub enum Command {
     Remove { node: StoreId },
     LookUp { key: Key },
     Weigh { node: StoreId, weight: u8 },
+    Rate,
 }
 
 /// What survives a crash.
@@ -286,6 +287,7 @@ impl Process for Node {
                 client.change(node, Edit::Weigh(weight), out);
             }
             (Self::Client(client), Command::LookUp { key }) => client.look_up(key, out),
+            (Self::Client(client), Command::Rate) => client.follow_rate(out),
             (Self::Store(_), _) => {}
         }
     }

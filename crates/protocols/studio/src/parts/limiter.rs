@@ -21,7 +21,7 @@ impl Limiter {
         let settings = settings::Limiter::read(values);
         let quota = Quota {
             capacity: settings.burst,
-            per_s: settings.rate,
+            per_s: settings.rate.into(),
         };
         let count = if settings.per_group {
             plan.count(Kind::Clients)

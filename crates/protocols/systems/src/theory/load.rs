@@ -192,6 +192,7 @@ fn goodput(run: &Conditions) -> Option<f64> {
     let holds = [fail, recover] == ["fail", "recover"]
         && choices == ["poisson", "hang", "none", "none"]
         && !values.bool("breaker")
+        && values.float("error_rate_percent") == 0.0
         && queue >= 20.0
         && round_trip <= timeout / 4.0
         && settling >= timeout;

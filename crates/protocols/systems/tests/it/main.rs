@@ -9,6 +9,8 @@ mod consensus_theory;
 mod fault_composition;
 mod inspect;
 mod judge;
+mod labels;
+mod live;
 mod load_curves;
 mod long_runs;
 mod mechanisms;

@@ -11,6 +11,7 @@ use super::{REQUEST, decorate_server, switch, tone, unlabelled};
 use crate::breaker::circuit_breaker::State;
 use crate::breaker::process::SERVER;
 use crate::breaker::{Breaker, breaker, server};
+use crate::live::NEVER;
 
 /// In a longer queue, a dot stands for several requests.
 const DOTS_MAX: usize = 200;
@@ -24,6 +25,8 @@ pub(super) struct Crowd {
     queue: Vec<bool>,
     capacity: usize,
     is_server_well: bool,
+    has_errors: bool,
+    has_stopped: bool,
 }
 
 impl Crowd {
@@ -34,6 +37,8 @@ impl Crowd {
             states: run.ids().skip(1).map(state).collect(),
             queue: queue.collect(),
             capacity: run.config().queue as usize,
+            has_stopped: run.config().pause == NEVER,
+            has_errors: run.config().error_rate_percent > 0.0,
             is_server_well: run.is_up(SERVER) && !server(run).failing,
         }
     }
@@ -48,6 +53,9 @@ impl Crowd {
             (true, _) if self.queue.first() == Some(&false) => {
                 "The server is up, but serves timed-out requests."
             }
+            _ if self.has_stopped => "The clients have stopped making requests.",
+            (true, true) if self.has_errors => "The server returns errors, and breakers are open.",
+            (true, false) if self.has_errors => "The server is up, but returns errors.",
             (true, true) => "The server is up, but open breakers reject requests.",
             (true, false) => "The server is up and serves requests in order.",
             (false, true) => "Open breakers keep requests off the failed server.",

@@ -21,7 +21,7 @@ fn a_fixed_window_passes_twice_its_limit_around_a_boundary_and_no_other() {
     // The workshop's quota: a window of a second.
     let quota = Quota {
         capacity: 5,
-        per_s: 5,
+        per_s: 5.0,
     };
     let boundary = Time::from_secs(7);
     for algorithm in ALL {
@@ -40,7 +40,7 @@ fn a_fixed_window_passes_twice_its_limit_around_a_boundary_and_no_other() {
 /// Whether a request may pass after those that did, by the book.
 fn may_pass(algorithm: Algorithm, quota: Quota, passed: &[Time], now: Time) -> bool {
     // In units of a request's nanosecond: a window is as long as the capacity is large.
-    let moment = |at: Time| u128::from(at.0) * u128::from(quota.per_s);
+    let moment = |at: Time| u128::from(at.0) * quota.ticks_per_nanosecond();
     let (now, full) = (moment(now), u128::from(quota.capacity) * TOKEN);
     let those = |which: &dyn Fn(u128) -> bool| {
         let count = passed.iter().filter(|at| which(moment(**at))).count();
@@ -63,7 +63,11 @@ fn may_pass(algorithm: Algorithm, quota: Quota, passed: &[Time], now: Time) -> b
 }
 
 fn quotas() -> impl Strategy<Value = Quota> {
-    (1_u32..8, 1_u32..20).prop_map(|(capacity, per_s)| Quota { capacity, per_s })
+    let rates = prop_oneof![
+        (1_u32..20).prop_map(f64::from),
+        (1_u32..300).prop_map(|hundredths| f64::from(hundredths) / 100.0),
+    ];
+    (1_u32..8, rates).prop_map(|(capacity, per_s)| Quota { capacity, per_s })
 }
 
 /// Times in order, with gaps from none to a few windows, many of them at round moments.
@@ -100,7 +104,7 @@ proptest! {
                             && algorithm == Algorithm::LeakyBucket
                         {
                             let apart = (at + wait).since(last).0 + 1;
-                            prop_assert!(u128::from(apart) * u128::from(quota.per_s) >= TOKEN);
+                            prop_assert!(u128::from(apart) * quota.ticks_per_nanosecond() >= TOKEN);
                         }
                     }
                     Decision::Refuse { retry_after } => {

@@ -37,7 +37,7 @@ impl Gauge {
         let (settings, now) = (run.config(), run.clock_of(SERVER));
         let (capacity, gate) = (settings.capacity, server(run).gate(client));
         let (level, window) = (gate.level(now), settings.quota.window());
-        let (length, interval) = (window.as_secs_f64(), 1.0 / f64::from(settings.refill));
+        let (length, interval) = (window.as_secs_f64(), 1.0 / settings.refill);
         let to_boundary = Span(window.0 - now.0 % window.0);
         let latest = run.system.history(client).decisions.back();
         let mut gauge = Self {

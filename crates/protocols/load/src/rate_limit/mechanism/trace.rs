@@ -8,6 +8,7 @@ use faultline_view::mechanism::{Badge, Pen};
 use faultline_view::number::next_round;
 
 use super::{PASSED, TOKEN, row};
+use crate::rate_limit::history::REQUESTS_MAX;
 use crate::rate_limit::limiter::{Algorithm, Decision};
 use crate::rate_limit::process::SERVER;
 use crate::rate_limit::{RateLimit, client_title};
@@ -15,8 +16,6 @@ use crate::rate_limit::{RateLimit, client_title};
 /// The axis spans this many windows, within these bounds in seconds.
 const WINDOWS: f64 = 2.4;
 const SPAN: (f64, f64) = (0.5, 30.0);
-/// It never spans more steady requests than this, which the history is sure to hold.
-const REQUESTS_MAX: f64 = 150.0;
 /// The share of the axis that lies ahead of the present.
 const AHEAD: f64 = 0.12;
 
@@ -40,7 +39,7 @@ impl Axis {
         let span = (window.as_secs_f64() * WINDOWS).clamp(SPAN.0, SPAN.1);
         let span = span.min(gap * REQUESTS_MAX);
         Self {
-            from: (now - span * (1.0 - AHEAD)).max(0.0),
+            from: (now - span * (1.0 - AHEAD)).max(run.system.traced_from.as_secs_f64()),
             span,
             now,
             gap,

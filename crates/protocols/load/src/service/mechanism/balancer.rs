@@ -8,7 +8,7 @@ use faultline_view::mechanism::Pen;
 use super::Lane;
 use crate::service::policy::{Policy, Worker};
 use crate::service::process::BALANCER;
-use crate::service::{Member, Service, balancer};
+use crate::service::{Member, Service, balancer, figures};
 
 /// This many picks of one server in a row are ringed when a lesson points to the picks.
 const CLUMP_MIN: usize = 3;
@@ -26,6 +26,8 @@ pub struct Entry {
 
 pub struct Routing {
     policy: Policy,
+    /// Whom the weighted policy picks, with the weights as they are.
+    weighting: &'static str,
     /// The user picks, so the policy's own choice stays hidden.
     is_by_hand: bool,
     /// One for each lane; none while the balancer is down.
@@ -36,6 +38,23 @@ pub struct Routing {
     is_next: bool,
     /// The lanes of the latest requests, oldest first.
     picks: Vec<usize>,
+}
+
+fn weighting(run: &Scene<Service>, members: &[Member], workers: &[Worker]) -> &'static str {
+    let is_misweighted = |member: &Member| figures::is_misweighted(run, member.id, member.server);
+    let goes_by_size = |worker: &Worker| worker.weight == run.config().size_of(worker.node);
+    if members.iter().any(is_misweighted) {
+        "by fixed weights, not by actual speed"
+    } else if workers
+        .iter()
+        .all(|worker| worker.weight == workers[0].weight)
+    {
+        "equal servers equally often"
+    } else if workers.iter().all(goes_by_size) {
+        "bigger servers more often"
+    } else {
+        "faster servers more often"
+    }
 }
 
 impl Routing {
@@ -67,7 +86,9 @@ impl Routing {
                     later => format!("{later}th"),
                 },
                 Policy::Random => format!("1 in {}", workers.len()),
-                Policy::Weighted => format!("{:.0}%", worker.weight / weights * 100.0),
+                Policy::Weighted => {
+                    format!("{}%", libm::round(worker.weight / weights * 1e3) / 10.0)
+                }
                 Policy::Adaptive if worker.cost_ms() < 1e3 => format!("{:.0} ms", worker.cost_ms()),
                 Policy::Adaptive => format!("{:.1} s", worker.cost_ms() / 1e3),
                 _ => open(worker),
@@ -87,6 +108,7 @@ impl Routing {
         let known = if run.is_down(BALANCER) { &[] } else { members };
         Some(Self {
             policy,
+            weighting: weighting(run, members, workers),
             is_by_hand,
             entries: known.iter().enumerate().map(entry).collect(),
             chosen: chosen.filter(|lane| *lane < known.len()),
@@ -105,7 +127,7 @@ impl Routing {
             ],
             Policy::RoundRobin | Policy::None => ["Round robin", "each server in turn", "order"],
             Policy::Random => ["Random", "any server, with equal odds", "odds"],
-            Policy::Weighted => ["Weighted", "faster servers more often", "odds"],
+            Policy::Weighted => ["Weighted", self.weighting, "odds"],
             Policy::LeastConnections => {
                 ["Least connections", "the least busy server", "connections"]
             }

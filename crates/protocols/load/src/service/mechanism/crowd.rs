@@ -9,6 +9,8 @@ use super::Flow;
 
 /// The columns have room for this many requests, or for the next power of two that is needed.
 const SCALE_MIN: u32 = 16;
+/// Ties a size to its server, where the servers stand too close for a label alone to do so.
+const RESIZED: Tone = Tone::Series(3);
 
 pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     let (unit, count) = (pen.unit, flow.lanes.len());
@@ -35,6 +37,12 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
     for (node, spot) in cluster.nodes.iter_mut().zip(&mut layout.spots).skip(first) {
         spot.half = (radius, radius);
         (node.timer, node.state) = (None, Label::default());
+        let size = std::mem::take(&mut node.role);
+        if !size.is_empty() {
+            node.tone = RESIZED;
+            let label = Callout::new(spot.rect(), Side::Below).optional(true);
+            pen.callout(label.line(size, pen.small(RESIZED).bold()));
+        }
         if radius < unit * 0.66 {
             node.label = Label::default();
         }

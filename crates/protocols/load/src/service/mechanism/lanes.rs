@@ -1,5 +1,6 @@
 //! A small cluster: the client and the balancer on the left, and a lane for each server.
 
+use faultline_view::chart::number;
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
@@ -43,6 +44,7 @@ impl Columns {
         // The status stands beneath the server, or beside it in a low lane.
         let beside = match pitch >= CAPTIONED * unit {
             true => (radius * 1.2 + unit * 0.8).max(unit * 2.9),
+            false if flow.lanes.iter().any(|lane| lane.size != 1.0) => radius + unit * 6.6,
             false => radius + unit * if is_stacked { 4.9 } else { 6.0 },
         };
         let free = area.width - client - balancer - radius - beside;
@@ -182,7 +184,19 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
             *state = state.trim_end_matches("er").into();
         }
         let node = &mut cluster.nodes[first + index];
-        if flow.by_hand && count > 1.0 && pitch >= SPACIOUS * unit && node.state.is_empty() {
+        if !node.role.is_empty() && pitch < SPACIOUS * unit {
+            // There is only one line for the size and the speed.
+            let size = std::mem::take(&mut node.role);
+            node.state = match node.state.rsplit(' ').next() {
+                _ if node.status != NodeStatus::Up => Label::default(),
+                Some("") | None => size,
+                Some(speed) => {
+                    format!("{}×, {}", number(lane.size), speed.trim_end_matches("er")).into()
+                }
+            };
+        }
+        let is_plain = node.state.is_empty() && node.role.is_empty();
+        if flow.by_hand && count > 1.0 && pitch >= SPACIOUS * unit && is_plain {
             node.role = "Server".into();
         }
         if radius < unit {

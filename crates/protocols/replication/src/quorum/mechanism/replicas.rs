@@ -2,7 +2,7 @@
 
 use faultline_sim::NodeId;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
-use faultline_view::mechanism::{Badge, ClusterLayout, Pen, Side};
+use faultline_view::mechanism::{Badge, ClusterLayout, Pen};
 use faultline_view::{NodeStatus, Tone, Topology, TopologyNode};
 
 use super::{Operations, Quorums};
@@ -88,24 +88,13 @@ impl Seats {
         }
     }
 
-    /// Takes the words that `label` writes out of a node.
-    fn strip(&self, node: &mut TopologyNode) {
-        let state = std::mem::take(&mut node.state);
-        if !self.is_large {
-            node.label = node.name.clone();
-        } else if node.status != NodeStatus::Up {
-            // The cluster writes "Crashed" or "Paused", with these lines beneath it.
-            (node.state, node.caption) = (format!("Node {}", node.name).into(), state);
-        }
-    }
-
     /// Writes beside a replica which it is, or its version where that does not fit inside.
     fn label(&self, id: NodeId, node: &TopologyNode, note: Option<(&str, Tone)>, pen: &mut Pen) {
         let (unit, at) = (pen.unit, self.places[id.index()]);
-        let heading = match (self.is_large, node.status) {
-            (false, _) => node.label.to_string(),
-            (true, NodeStatus::Up) => format!("Node {id}"),
-            (true, _) => return,
+        let heading = if self.is_large {
+            format!("Node {id}")
+        } else {
+            node.label.to_string()
         };
         let note = note.map(|(words, tone)| (words, pen.small(tone).bold()));
         let lines = [
@@ -150,30 +139,30 @@ pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
             seats.radius
         };
         pen.reserve(Rect::around(at, seats.reach(), half_height));
-        seats.strip(node);
+        if !seats.is_large {
+            node.label = node.name.clone();
+        }
     }
     let mut layout = ClusterLayout::at(&bare, pen, area, &seats.places, seats.radius);
     let size = seats.radius.max(unit * 1.3);
     layout.spots[0].half = (size, size * 0.75);
-    for spot in &mut layout.spots[1..] {
-        spot.side = if seats.is_large {
-            Side::Right
-        } else {
-            Side::Left
-        };
-    }
     layout.paint(&bare, pen);
+    // In so tight a column, a free label could end up beside another replica.
+    for place in &seats.places[1..] {
+        pen.withdraw_callout(*place);
+    }
 
     seats.tag(&quorums.write, -1.0, pen);
     seats.tag(&quorums.read, 1.0, pen);
-    let is_up = |node: &TopologyNode| node.status == NodeStatus::Up;
+    let is_client_up = cluster.nodes[0].status == NodeStatus::Up;
     for (id, node) in (1..).map(NodeId).zip(&cluster.nodes[1..]) {
-        let note =
-            match is_up(node) && is_up(&cluster.nodes[0]) && !quorums.write.reachable.contains(&id)
-            {
-                true => Some(("cut off", Tone::Bad)),
-                false => (is_up(node) && quorums.is_in_both(id)).then_some(("in both", Tone::Ink)),
-            };
+        let is_cut_off = is_client_up && !quorums.write.reachable.contains(&id);
+        let note = match node.status {
+            NodeStatus::Down => Some(("Crashed", Tone::Bad)),
+            NodeStatus::Paused => Some(("Paused", Tone::Muted)),
+            NodeStatus::Up if is_cut_off => Some(("cut off", Tone::Bad)),
+            NodeStatus::Up => quorums.is_in_both(id).then_some(("in both", Tone::Ink)),
+        };
         seats.label(id, node, note, pen);
     }
     let (replied, tone) = &quorums.replied;

@@ -1,0 +1,108 @@
+//! What a user can ask of the flaky server and its clients.
+
+use faultline_runtime::commands::{Words, number};
+use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+use faultline_sim::{NodeId, Span};
+
+use super::process::{Ask, Calling, Command, SERVER};
+use super::{Breaker, console, events, server};
+use crate::live;
+
+const ERRORS_USAGE: &str = "errors <percent>";
+/// The most requests per second of one client.
+const RATE_MAX: f64 = 100.0;
+
+pub const COMMANDS: &[CommandSpec] = &[
+    CommandSpec {
+        usage: "fail",
+        label: "Fail the server",
+        help: "The server fails from now on. Also: curl -X POST http://localhost:9001/fail.",
+    },
+    CommandSpec {
+        usage: "recover",
+        label: "Recover",
+        help: "The server works again. Also: curl -X POST http://localhost:9001/recover.",
+    },
+    CommandSpec {
+        usage: ERRORS_USAGE,
+        label: "Set the error rate",
+        help: "The server answers this percentage of requests with an error from now on.",
+    },
+    live::RATE,
+    live::EVERY,
+];
+
+pub fn read(words: &Words) -> ReadCommand<Breaker> {
+    Some(match words.verb() {
+        // With a node it is the common command, which crashes that node.
+        "fail" if words.rest().is_empty() => Ok(ask(Ask::Fail)),
+        "recover" => words.arguments::<0>("recover").map(|_| ask(Ask::Recover)),
+        "errors" => errors(words),
+        "rate" | "every" => live::read_pace(words, "pause", RATE_MAX, set_interval)?,
+        _ => console::read_command(words)?.map(ask),
+    })
+}
+
+fn errors(words: &Words) -> Result<OwnCommand<Breaker>, CommandError> {
+    let [text] = words.arguments(ERRORS_USAGE)?;
+    let percent = number(
+        text.trim_end_matches('%'),
+        "errors",
+        (0.0, 100.0),
+        " percent",
+    )?;
+    let text = format!("errors {percent}");
+    Ok(OwnCommand::new(text, move |run: &mut Scene<Breaker>| {
+        run.reconfigure(&format!("{percent}% errors"))
+            .error_rate_percent = percent;
+        run.retitle();
+        let sentence = format!("The server's error rate is now {percent}%.");
+        run.system.journal.tell(run.world.now(), sentence);
+        Ok(())
+    }))
+}
+
+fn set_interval(run: &mut Scene<Breaker>, interval: Span) -> Result<(), CommandError> {
+    let settings = run.reconfigure(live::RATE_MARK);
+    settings.pause = interval;
+    let waits = settings.arrivals == Calling::InTurn;
+    let sentence = live::clients_send(settings.clients, interval, waits);
+    run.system.journal.tell(run.world.now(), sentence);
+    for client in (1..run.node_count()).map(NodeId) {
+        run.world.command(client, Command::Rate);
+    }
+    Ok(())
+}
+
+/// A user asks the server to fail or to recover.
+fn ask(ask: Ask) -> OwnCommand<Breaker> {
+    let text = match ask {
+        Ask::Fail => "fail",
+        Ask::Recover => "recover",
+    };
+    OwnCommand::new(text, move |run| switch(run, ask, true))
+}
+
+pub fn scripted(ask: Ask) -> OwnCommand<Breaker> {
+    OwnCommand::new("outage", move |run| switch(run, ask, false))
+}
+
+fn switch(run: &mut Scene<Breaker>, ask: Ask, by_user: bool) -> Result<(), CommandError> {
+    let command = match ask {
+        Ask::Fail => Command::Fail,
+        Ask::Recover => Command::Recover,
+    };
+    let refused = match (ask, server(run).failing) {
+        (Ask::Fail, true) => "the server fails already",
+        (Ask::Recover, false) => "the server does not fail",
+        (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
+        _ if run.world.command(SERVER, command) => {
+            run.system.failed_by_user = by_user && matches!(ask, Ask::Fail);
+            let sentence = events::command(ask, run.config().failing);
+            run.system.journal.tell(run.world.now(), sentence);
+            return Ok(());
+        }
+        _ => "the server is down",
+    };
+    Err(CommandError(refused.into()))
+}

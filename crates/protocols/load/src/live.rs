@@ -1,0 +1,110 @@
+//! What the commands that change the traffic in mid-run have in common.
+
+use faultline_runtime::commands::{Words, number};
+use faultline_runtime::text::excerpt;
+use faultline_runtime::{
+    CommandError, CommandSpec, OwnCommand, ParamSpec, ReadCommand, Scene, System, Values,
+};
+use faultline_sim::Span;
+use faultline_view::chart;
+
+pub const RATE_USAGE: &str = "rate <per-second>";
+/// The mark that a new rate leaves on charts.
+pub const RATE_MARK: &str = "Rate changed";
+/// The interval of a client whose rate is zero.
+pub const NEVER: Span = Span::MAX;
+/// The lowest rate apart from zero, in requests per second.
+const RATE_MIN: f64 = 0.01;
+
+/// The commands of a system whose clients share one interval.
+pub const RATE: CommandSpec = CommandSpec {
+    usage: RATE_USAGE,
+    label: "Set the request rate",
+    help: "Each client makes this many requests per second from now on, or fewer if it waits for \
+           each response; 0 stops.",
+};
+pub const EVERY: CommandSpec = CommandSpec {
+    usage: "every <time>",
+    label: "Set the request interval",
+    help: "Sets the time between each client's requests from now on.",
+};
+
+/// Reads [`RATE`] or [`EVERY`], either of which gives `apply` a new value of the parameter `name`,
+/// or [`NEVER`].
+pub fn read_pace<S: System>(
+    words: &Words,
+    name: &str,
+    rate_max: f64,
+    apply: fn(&mut Scene<S>, Span) -> Result<(), CommandError>,
+) -> ReadCommand<S> {
+    let read = match words.verb() {
+        "rate" => read_rate(words, rate_max).map(|rate| (format!("rate {rate}"), interval(rate))),
+        "every" => read_interval(words, S::info().params, name).map(|gap| {
+            (
+                format!("every {gap}"),
+                if gap == Span::ZERO { NEVER } else { gap },
+            )
+        }),
+        _ => return None,
+    };
+    Some(read.map(|(text, gap)| OwnCommand::new(text, move |run| apply(run, gap))))
+}
+
+/// Reads the argument of `rate`.
+pub fn read_rate(words: &Words, most: f64) -> Result<f64, CommandError> {
+    let [text] = words.arguments(RATE_USAGE)?;
+    match number(text, "rate", (0.0, most), "") {
+        Ok(rate) if rate == 0.0 || rate >= RATE_MIN => Ok(rate),
+        _ => Err(CommandError(format!(
+            "rate '{}' is not allowed; use {RATE_MIN} to {most} requests per second, or 0 to stop",
+            excerpt(text)
+        ))),
+    }
+}
+
+/// Reads a command's only argument as a value of the parameter `name`.
+pub fn read_interval(
+    words: &Words,
+    params: &'static [ParamSpec],
+    name: &str,
+) -> Result<Span, CommandError> {
+    let [text] = words.arguments(&format!("{} <time>", words.verb()))?;
+    let values = Values::parse(params, &[(name, text)]);
+    let values = values.map_err(|error| CommandError(error.to_string()))?;
+    Ok(values.span(name))
+}
+
+/// The time between requests at a rate.
+pub fn interval(rate: f64) -> Span {
+    if rate == 0.0 {
+        NEVER
+    } else {
+        Span::from_secs(1).scaled(1.0 / rate)
+    }
+}
+
+/// What a client does after a change of its interval, such as "now sends 5 requests a second".
+pub fn sends(interval: Span) -> String {
+    let seconds = interval.as_secs_f64();
+    if interval == NEVER {
+        "stops sending requests".into()
+    } else if seconds < 1.0 {
+        format!(
+            "now sends {} requests a second",
+            chart::number(1.0 / seconds)
+        )
+    } else {
+        format!("now sends a request every {} s", chart::number(seconds))
+    }
+}
+
+/// The same as a sentence about all clients, which may each wait for a response before they pause.
+pub fn clients_send(clients: u32, interval: Span, waits: bool) -> String {
+    let who = if clients == 1 { "The" } else { "Each" };
+    let bound = if waits && interval != NEVER {
+        " at most"
+    } else {
+        ""
+    };
+    format!("{who} client {}{bound}.", sends(interval))
+}

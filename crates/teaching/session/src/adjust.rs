@@ -86,11 +86,12 @@ impl Session {
                     adjusted.add(Change::Dropped(run.commands.remove(refusal.index)));
                 }
                 Err(error) => return Err(error.into()),
+                Ok(_) if adjusted.is_authored => return Ok(adjusted),
                 Ok((_, placed)) => {
                     let is_partial = |ids: &[Option<u64>]| ids.contains(&None);
-                    for command in placed.iter().filter(|_| !adjusted.is_authored) {
+                    for command in &placed {
                         if command.panes == Panes::All && is_partial(&command.in_panes) {
-                            adjusted.changes.push(Change::Partial(command.command()));
+                            adjusted.add(Change::Partial(command.command()));
                         }
                     }
                     return Ok(adjusted);

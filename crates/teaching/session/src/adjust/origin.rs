@@ -256,7 +256,7 @@ pub(super) fn by_name(text: &str, old: &Cluster, new: &Cluster) -> Option<String
         return Some(text.to_owned());
     }
     if let Some(partition) = Partition::read(text, old) {
-        return partition.by_name(old, new).write(new);
+        return partition.by_name(old, new).rewrite(text, new);
     }
     if let Some(name) = old.joining(text)
         && (new.find(&name).is_some() || old.next_name() == Some(name))

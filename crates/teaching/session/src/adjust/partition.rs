@@ -35,10 +35,13 @@ impl Partition {
         Some(Self { sides, listed })
     }
 
-    /// The command; none if all nodes are on one side.
-    pub fn write(&self, cluster: &Cluster) -> Option<String> {
+    /// The command, which is `text` if that still describes it; none if all nodes are on one side.
+    pub fn rewrite(&self, text: &str, cluster: &Cluster) -> Option<String> {
         if self.sides.iter().all(|side| *side == self.sides[0]) {
             return None;
+        }
+        if Self::read(text, cluster).as_ref() == Some(self) {
+            return Some(text.to_owned());
         }
         let unlisted = (self.sides.len() > MAX_LISTED).then(|| self.default_side());
         let mut groups = vec![Vec::new(); self.listed];
@@ -66,8 +69,9 @@ impl Partition {
     }
 
     /// Every side keeps its share of each kind of node. `pairs` has old nodes with the new ones
-    /// that should be on their sides, the most important first.
-    pub fn by_share(&self, old: &Cluster, new: &Cluster, pairs: &[(usize, usize)]) -> Self {
+    /// that should be on their sides, the most important first. None if only one node is left of
+    /// a kind that it splits.
+    pub fn by_share(&self, old: &Cluster, new: &Cluster, pairs: &[(usize, usize)]) -> Option<Self> {
         let mut scaled = self.by_name(old, new);
         for group in old.groups().into_iter().filter(|group| group.len() > 1) {
             let peers = new.peers(old, group.start);
@@ -78,7 +82,11 @@ impl Partition {
                 let Some(first) = members.first() else {
                     continue;
                 };
+                if peers.len() == 1 {
+                    return None;
+                }
                 let is_at_end = members.len() > 1 && first + members.len() == group.end;
+                // Nodes with a part on this side come first, then those nearest to its old place.
                 let preference = |node: usize| {
                     let paired = pairs.iter().position(|(_, paired)| *paired == node);
                     let place = node - peers.start + group.start;
@@ -102,7 +110,7 @@ impl Partition {
                 }
             }
         }
-        scaled
+        Some(scaled)
     }
 
     fn members(&self, side: usize, among: &Range<usize>) -> impl Iterator<Item = usize> {

@@ -43,6 +43,10 @@ pub(super) fn names_message(text: &str) -> bool {
     )
 }
 
+fn is_recovery(text: &str) -> bool {
+    matches!(verb(text), "restart" | "resume")
+}
+
 /// A node of the authored run, and the one that plays its part.
 #[derive(Clone, Copy)]
 struct Pair {
@@ -50,6 +54,8 @@ struct Pair {
     new: usize,
     /// It was named as the leader, so later commands mean the same node even once it is deposed.
     has_led: bool,
+    /// A fault has struck it, and it has not been restarted or resumed since.
+    has_fault: bool,
 }
 
 #[derive(Default)]
@@ -76,68 +82,80 @@ impl Roles {
         {
             self.pair(old_leader, new_leader, true);
         }
-        // These replace an earlier fault, so they belong to the node that has it.
-        let may_repair = matches!(verb(text), "slow" | "clock" | "offset");
         old.rename(text, &mut |node| {
-            let counterpart = self.counterpart(node, may_repair, old, new)?;
+            let counterpart = self.counterpart(node, text, old, new)?;
             new.names.get(counterpart).cloned()
         })
     }
 
     fn pair(&mut self, old: usize, new: usize, has_led: bool) {
+        let has_fault = self.pair_of(new).is_some_and(|pair| pair.has_fault);
         self.pairs.retain(|pair| pair.old != old && pair.new != new);
-        self.pairs.push(Pair { old, new, has_led });
+        self.pairs.push(Pair {
+            old,
+            new,
+            has_led,
+            has_fault,
+        });
     }
 
+    fn pair_of(&self, new: usize) -> Option<&Pair> {
+        self.pairs.iter().find(|pair| pair.new == new)
+    }
+
+    /// The node that takes the part of one that a command names.
     fn counterpart(
         &mut self,
         node: usize,
-        may_repair: bool,
+        text: &str,
         old: &Cluster,
         new: &Cluster,
     ) -> Option<usize> {
-        let leads = old.leader == Some(node);
+        let is_fault = TimedCommand::new(0, text).is_fault();
+        // These replace an earlier fault, so they belong to the node that has it.
+        let may_repair = matches!(verb(text), "slow" | "clock" | "offset") || !old.is_up(node);
+        let paired = self.pairs.iter().find(|pair| pair.old == node).copied();
+        let has_led = old.leader == Some(node) || paired.is_some_and(|pair| pair.has_led);
         // During an election in either run, no node has the leader's role.
         let leader = old.leader.and(new.leader);
-        let paired = self.pairs.iter().find(|pair| pair.old == node).copied();
         let counterpart = match (paired, leader) {
-            (Some(pair), _) if may_repair || pair.has_led || !old.is_up(node) => {
-                return Some(pair.new);
+            (Some(pair), _) if may_repair || pair.has_led => pair.new,
+            (None, _) if !old.is_up(node) => {
+                new.namesake(old, node).filter(|node| !new.is_up(*node))?
             }
-            (_, Some(leader)) if leads => leader,
+            (_, Some(leader)) if has_led => leader,
             (Some(pair), _) if Some(pair.new) != leader => pair.new,
-            _ => self.free_peer(node, leader, old, new)?,
+            _ => self.free_peer(node, is_fault && !is_recovery(text), old, new)?,
         };
-        self.pair(node, counterpart, leads);
+        self.pair(node, counterpart, has_led);
+        if is_fault {
+            self.pairs.last_mut()?.has_fault = !is_recovery(text);
+        }
         Some(counterpart)
     }
 
-    /// The most similar node that has no part yet and does not lead.
+    /// The most similar node that does not lead and has no part yet. In a small cluster, a fault
+    /// may strike one that has a part but is healthy.
     fn free_peer(
         &self,
         node: usize,
-        leader: Option<usize>,
+        is_fault: bool,
         old: &Cluster,
         new: &Cluster,
     ) -> Option<usize> {
         let namesake = new.namesake(old, node);
-        // In a small cluster, a node that has recovered can take a second part.
-        let is_taken = |peer| self.pairs.iter().any(|pair| pair.new == peer);
-        let has_recovered = |peer: usize| {
-            let life = new
-                .lab
-                .kernel()
-                .ids()
-                .nth(peer)
-                .map(|id| new.lab.kernel().life(id));
-            new.is_up(peer) && life > Some(0)
+        let leader = old.leader.and(new.leader);
+        let is_taken = |peer| self.pair_of(peer).is_some();
+        let is_free = |peer| {
+            self.pair_of(peer)
+                .is_none_or(|pair| is_fault && !pair.has_fault && new.is_up(peer))
         };
         let changes_side = |peer| {
             let partitions = self.partitions.as_ref();
             partitions.is_some_and(|(old, new)| old.sides.get(node) != new.sides.get(peer))
         };
         (new.peers(old, node).rev())
-            .filter(|&peer| Some(peer) != leader && (!is_taken(peer) || has_recovered(peer)))
+            .filter(|&peer| Some(peer) != leader && is_free(peer))
             .min_by_key(|&peer| (is_taken(peer), changes_side(peer), Some(peer) != namesake))
     }
 
@@ -151,18 +169,13 @@ impl Roles {
         if let Some((old_leader, new_leader)) = old.leader.zip(new.leader) {
             self.pair(old_leader, new_leader, true);
         }
-        let pairs: Vec<_> = self
-            .pairs
-            .iter()
-            .rev()
+        // Without roles to go by, positions matter more: they keep a client with its server.
+        let pairs: Vec<_> = (self.pairs.iter().rev())
+            .filter(|pair| new.is_simulated || pair.has_fault)
             .map(|pair| (pair.old, pair.new))
             .collect();
-        let scaled = partition.by_share(old, new, &pairs);
-        let text = if scaled == partition && old.names == new.names {
-            text.to_owned()
-        } else {
-            scaled.write(new)?
-        };
+        let scaled = partition.by_share(old, new, &pairs)?;
+        let text = scaled.rewrite(text, new)?;
         self.partitions = Some((partition, scaled));
         Some(text)
     }
@@ -174,8 +187,8 @@ impl Roles {
         let Some(original) = old.lab.message(id).filter(|_| is_known) else {
             return Some(text.to_owned());
         };
-        let from = self.counterpart(old.find(&original.from)?, false, old, new)?;
-        let to = self.counterpart(old.find(&original.to)?, false, old, new)?;
+        let from = self.counterpart(old.find(&original.from)?, text, old, new)?;
+        let to = self.counterpart(old.find(&original.to)?, text, old, new)?;
         let message = (new.lab.kernel().message_ids())
             .filter(|id| id.from.index() == from)
             .filter_map(|id| new.lab.message(&Names(&new.names).message(id)))

@@ -182,7 +182,7 @@ impl Running {
             value: value.map(str::to_owned),
             session,
             pacer: Pacer::default(),
-            link: figure.playground(value).unwrap_or_default(),
+            link: figure.playground_in(system, value).unwrap_or_default(),
         })
     }
 }

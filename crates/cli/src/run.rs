@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use faultline_course::suite::{Suite, Verdict};
-use faultline_course::{Address, Course, Run, SavedRun, TimedCommand};
+use faultline_course::{Address, Course, Run, SavedRun, TimedCommand, fit_to_cluster};
 use faultline_sim::{Span, Time};
 use faultline_systems::find;
 
 use crate::course::{LessonsFolder, run_named, suite_of};
 use crate::design::{DesignFile, refuse_as_system};
 use crate::execute::{execute, note_what_did_nothing, warn_if_different};
-use crate::failure::Failure;
+use crate::failure::{Failure, say};
 use crate::output::{self, Format, Plain, Sampling};
 use crate::program;
 use crate::seeds::{self, Seeds};
@@ -210,6 +210,7 @@ fn saved_run(file: &str, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
 
 /// What was asked for, as the value that a link holds. A file's run is where it starts from.
 fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failure> {
+    let is_lesson = file.is_none() && course.lesson(&args.of).is_some();
     let mut run = match file {
         Some(run) => run,
         None => {
@@ -225,9 +226,16 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
         // Steps into the instant are the file's own, as long as the instant is.
         (run.at, run.steps) = (until.as_nanos(), 0);
     }
-    schedule(&mut run, &args.at)?;
+    let authored = run.clone();
     args.design.apply(&mut run, &args.set)?;
     run.seed = args.seed.unwrap_or(run.seed);
+    if is_lesson
+        && let Some(system) = find(&run.system)
+        && let Some(notice) = fit_to_cluster(system, &authored, &mut run).notice()
+    {
+        say(&format!("note: {notice}"));
+    }
+    schedule(&mut run, &args.at)?;
     Ok(run)
 }
 

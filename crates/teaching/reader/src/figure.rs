@@ -5,7 +5,7 @@
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_run::{Panes, Run, RunError};
-use faultline_session::Session;
+use faultline_session::{Session, fitted_to_cluster};
 use faultline_sharing::Address;
 use faultline_sim::Time;
 use faultline_systems::SystemInfo;
@@ -84,6 +84,11 @@ impl Figure {
         run
     }
 
+    /// The same with its commands fitted to the cluster's size.
+    fn fitted_run(&self, system: &'static SystemInfo, value: Option<&str>) -> Run {
+        fitted_to_cluster(system, &self.run, self.run_with(value))
+    }
+
     /// Opens that run. It has yet to be recorded, if it has a program, and to settle.
     ///
     /// # Errors
@@ -98,15 +103,33 @@ impl Figure {
             duration: self.duration.clone(),
             ..Lesson::default()
         };
-        Session::open_among(&[system], &Course::of(frame), self.run_with(value))
+        Session::open_among(
+            &[system],
+            &Course::of(frame),
+            self.fitted_run(system, value),
+        )
     }
 
     /// The fragment that opens that run in the playground; none if it would have to hold a program.
     pub fn playground(&self, value: Option<&str>) -> Option<String> {
+        Self::address(self.run_with(value))
+    }
+
+    /// The same for the very run that [`Figure::open`] gives, whose cluster the value may resize.
+    #[doc(hidden)]
+    pub fn playground_in(
+        &self,
+        system: &'static SystemInfo,
+        value: Option<&str>,
+    ) -> Option<String> {
+        Self::address(self.fitted_run(system, value))
+    }
+
+    fn address(run: Run) -> Option<String> {
         let run = Run {
             lesson: String::new(),
             step: String::new(),
-            ..self.run_with(value)
+            ..run
         };
         let address = run.code.is_empty().then(|| Address::of_run(&run, false));
         Some(address?.ok()?.to_string())

@@ -1,9 +1,12 @@
 //! A sweep's list of runs, and the results that have arrived so far.
 
+use std::sync::OnceLock;
+
 use faultline_curriculum::fragment;
 use faultline_curriculum::theory::prediction;
 use faultline_run::outcome::{early_end, is_metric};
 use faultline_run::{LinkError, RecordingPane, RecordingRequest, Run};
+use faultline_session::fitted_to_cluster;
 use faultline_systems::theory::Prediction;
 use faultline_systems::{ParamSpec, SystemInfo};
 
@@ -24,6 +27,8 @@ pub struct Curves {
     stops: Vec<Stop>,
     /// By line, then by stop.
     theory: Vec<Vec<Option<Prediction>>>,
+    /// By line, then by stop. Fitting a run may simulate it, so the seeds share the result.
+    fitted: Vec<Vec<OnceLock<Run>>>,
     /// By run.
     results: Vec<Option<Result<Numbers, String>>>,
 }
@@ -47,6 +52,7 @@ impl Curves {
             theory: (0..lines)
                 .map(|line| (0..stops).map(|stop| theory(line, stop)).collect())
                 .collect(),
+            fitted: vec![vec![OnceLock::new(); stops]; lines],
             results: vec![None; lines * stops * plan.seeds as usize],
             plan,
             system,
@@ -94,12 +100,26 @@ impl Curves {
         (run % lines, run / lines % stops, seed)
     }
 
+    /// A point's run. A lesson's or a playground's scenario follows the cluster's size, while
+    /// commands that were written for the sweep itself are taken literally.
+    fn run_at(&self, line: usize, stop: usize) -> Run {
+        let run = self.plan.run_at(line, stop);
+        if self.plan.run.lesson.is_empty() {
+            return run;
+        }
+        let fitted = self.fitted[line][stop].get_or_init(|| {
+            let authored = self.plan.pane_run(self.plan.lines[line].pane);
+            fitted_to_cluster(self.system, &authored, run)
+        });
+        fitted.clone()
+    }
+
     /// The run with a number below [`Curves::run_count`].
     pub fn run(&self, run: usize) -> Run {
         let (line, stop, seed) = self.place_of(run);
         Run {
             seed,
-            ..self.plan.run_at(line, stop)
+            ..self.run_at(line, stop)
         }
     }
 
@@ -242,7 +262,7 @@ impl Curves {
     /// # Errors
     /// A run that does not fit in a link.
     pub fn run_address(&self, line: usize, stop: usize) -> Result<String, LinkError> {
-        let mut run = self.plan.run_at(line, stop).with_all_params(self.system);
+        let mut run = self.run_at(line, stop).with_all_params(self.system);
         run.seed = match self.unfinished(line, stop).first() {
             Some(unfinished) => unfinished.seed,
             None => self.typical(line, stop).map_or(run.seed, |(seed, _)| seed),

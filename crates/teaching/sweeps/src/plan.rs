@@ -164,7 +164,7 @@ impl Plan {
     }
 
     /// One pane of the base run by itself, in the playground.
-    fn pane_run(&self, pane: u8) -> Run {
+    pub(crate) fn pane_run(&self, pane: u8) -> Run {
         let (base, pane) = (&self.run, usize::from(pane));
         let commands = base.commands.iter().filter(|one| one.panes.contain(pane));
         Run {

@@ -5,7 +5,7 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_input::nearest::did_you_mean;
 use faultline_reader::figure::Figure;
 use faultline_run::{Panes, Run};
-use faultline_session::Session;
+use faultline_session::{Session, fitted_to_cluster};
 use faultline_systems::text::capitalised;
 use faultline_systems::{ParamKind, ParamSpec, Value};
 use faultline_view::chart::number;
@@ -46,9 +46,9 @@ impl Slider {
         }
         let accepted = |text: String| {
             let value = spec.parse(&text).map_err(|why| why.to_string())?;
-            let mut run = run.clone();
-            run.set(Panes::All, &[(param.to_owned(), text)]);
-            open(run).map(|_| value)
+            let mut changed = run.clone();
+            changed.set(Panes::All, &[(param.to_owned(), text)]);
+            open(fitted_to_cluster(session.system(), run, changed)).map(|_| value)
         };
         let mut stops: Vec<Value> = match &plan.values[..] {
             [] => around(spec, own).into_iter().flat_map(accepted).collect(),
@@ -85,6 +85,7 @@ impl Slider {
             let (value, _) = slider.stops[usize::from(slider.own == 0)].clone();
             let mut run = figure.run.clone();
             run.set(Panes::All, &[(slider.param.to_owned(), value)]);
+            let run = fitted_to_cluster(session.system(), &figure.run, run);
             let other = Session::open(&Course::default(), run);
             other.is_ok_and(|other| other.is_settled() && figure.describe(&views(&other)) != shown)
         })

@@ -3,6 +3,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod adjust;
 mod brief_lint;
 mod designs;
 mod early_ends;

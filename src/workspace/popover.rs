@@ -136,11 +136,16 @@ fn move_focus(event: KeyboardEvent) {
 
 fn for_node(workspace: &Workspace, node: &NodeReport) -> Vec<Fault> {
     let [crash, restart, restart_empty, pause, resume] = faults::to_node(node);
-    match node.status {
+    let mut items = match node.status {
         NodeStatus::Up => vec![crash, pause, isolate(workspace, node)],
         NodeStatus::Paused => vec![resume, crash],
         NodeStatus::Down => vec![restart, restart_empty],
-    }
+    };
+    let own = workspace
+        .player
+        .read(|session| faults::of_system(session.lab(workspace.selected.pane), node));
+    items.extend(own);
+    items
 }
 
 /// Cuts a node off from all others, keeping any partition among them; or heals the network if it

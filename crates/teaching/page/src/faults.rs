@@ -2,7 +2,7 @@
 
 use faultline_session::Session;
 use faultline_systems::commands::Names;
-use faultline_systems::{MessageEnd, MessageReport, NodeReport, SystemInfo};
+use faultline_systems::{Lab, MessageEnd, MessageReport, NodeReport, SystemInfo, live, sharding};
 use faultline_view::{NodeStatus, Selection};
 
 use crate::intent::Selected;
@@ -99,6 +99,25 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
     ]
 }
 
+/// What the node's own system adds to its menu: removing a shard, or resizing a server.
+pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
+    let name = &node.name;
+    if lab.info().name == sharding::INFO.name && sharding::can_remove(lab.scene(), name) {
+        return vec![Fault::new("Remove", "", Ok(()), format!("remove {name}"))];
+    }
+    let Some(size) = live::size(lab, name) else {
+        return Vec::new();
+    };
+    [
+        ("Double its size", size * 2.0),
+        ("Halve its size", size / 2.0),
+    ]
+    .into_iter()
+    .filter(|(_, size)| live::SIZES.contains(size))
+    .map(|(label, size)| Fault::new(label, "", Ok(()), format!("size {name} {size}")))
+    .collect()
+}
+
 /// Drop, duplicate.
 pub fn to_message(message: &MessageReport) -> [Fault; 2] {
     let id = &message.id;
@@ -182,4 +201,34 @@ pub(crate) fn command_for(
     fault
         .command
         .map_err(|why| format!("{}: {}", fault.label, why))
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_systems::service::Service;
+    use faultline_systems::sharding::Sharding;
+    use faultline_systems::testing::play;
+
+    use super::*;
+
+    fn offered(lab: &Lab, node: &str) -> Vec<String> {
+        let faults = of_system(lab, &lab.inspect(node).unwrap());
+        faults.into_iter().flat_map(|fault| fault.command).collect()
+    }
+
+    #[test]
+    fn only_a_member_that_is_not_the_last_can_be_removed() {
+        let lab = play::<Sharding>("change=none", "1s remove C", "2s", 1);
+        assert_eq!(offered(&lab, "B"), ["remove B"]);
+        assert!(offered(&lab, "C").is_empty() && offered(&lab, "client").is_empty());
+        assert!(offered(&play::<Sharding>("nodes=1", "", "0s", 1), "A").is_empty());
+    }
+
+    #[test]
+    fn a_server_doubles_and_halves_within_the_range_of_sizes() {
+        let lab = play::<Service>("", "0s size 2 8", "1s", 1);
+        assert_eq!(offered(&lab, "1"), ["size 1 2", "size 1 0.5"]);
+        assert_eq!(offered(&lab, "2"), ["size 2 4"]);
+        assert!(offered(&lab, "balancer").is_empty());
+    }
 }

@@ -5,6 +5,9 @@ pub fn of(command: &str) -> String {
     let words: Vec<&str> = command.splitn(4, ' ').collect();
     match words[..] {
         ["slow" | "slow-part", node, "1"] => format!("{node} back to speed"),
+        ["slow" | "slow-part", node, factor] if factor.starts_with("0.") => {
+            format!("speed {node} up")
+        }
         ["slow" | "slow-part", node, factor] => format!("slow {node} down {factor}\u{d7}"),
         ["lose-zone", zone] => format!("lose zone {zone}"),
         ["isolate-zone", zone] => format!("cut off zone {zone}"),
@@ -13,6 +16,14 @@ pub fn of(command: &str) -> String {
         ["power-cut" | "power-on", ..] => command.replacen('-', " ", 1),
         ["loss", "0"] => "loss ends".to_owned(),
         ["loss", percent] => format!("{}% loss", percent.trim_end_matches('%')),
+        ["errors", "0"] => "errors end".to_owned(),
+        ["errors", percent] => format!("{percent}% errors"),
+        ["rate", "0"] | ["every", "0s"] => "requests stop".to_owned(),
+        ["rate", rate] => format!("rate set to {rate}/s"),
+        ["every", time] => format!("requests every {time}"),
+        ["good-every", time] => format!("good user every {time}"),
+        ["bad-every", time] => format!("greedy user every {time}"),
+        ["size", node, size] => format!("server {node} at {size}\u{d7} size"),
         ["latency", range] => match range.split_once('-') {
             Some((low, high)) if high.strip_prefix(low) == Some("ms") => format!("latency {high}"),
             _ => command.to_owned(),
@@ -33,6 +44,8 @@ pub fn short(command: &str) -> String {
     let verb = command.split(' ').next().unwrap_or_default();
     match verb {
         "slow" | "slow-part" if command.ends_with(" 1") => "back to speed",
+        "slow" | "slow-part" if command.contains(" 0.") => "speed up",
+        "every" | "good-every" | "bad-every" => "rate",
         "slow-part" => "slow",
         "lose-zone" => "lost",
         "power-cut" => "off",
@@ -59,6 +72,8 @@ mod tests {
             ("restore-zone b", "restore"),
             ("lose-replies Shop A", "loss"),
             ("power-cut zone a", "off"),
+            ("slow 1 0.5", "speed up"),
+            ("bad-every 2s", "rate"),
             ("crash 1", "crash"),
         ] {
             assert_eq!(short(command), label);
@@ -73,6 +88,12 @@ mod tests {
             ("slow-part Shop 40", "slow Shop down 40×"),
             ("isolate-zone b", "cut off zone b"),
             ("power-cut zone a", "power cut zone a"),
+            ("slow 1 0.5", "speed 1 up"),
+            ("size 1 2", "server 1 at 2× size"),
+            ("rate 10", "rate set to 10/s"),
+            ("rate 0", "requests stop"),
+            ("bad-every 2s", "greedy user every 2s"),
+            ("errors 30", "30% errors"),
             ("loss 1", "1% loss"),
             ("loss 0", "loss ends"),
             ("latency 300-300ms", "latency 300ms"),

@@ -18,7 +18,12 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
         writeln!(out, "── {title} ({id})")?;
         for command in session.commands() {
             if session.panes_of(command.id) == Some(Panes::Only(pane)) {
-                writeln!(out, "   only here, at {}: {}", command.at, command.text)?;
+                writeln!(
+                    out,
+                    "   only here, at {}: {}",
+                    readable(command.at),
+                    command.text
+                )?;
             }
         }
         for line in only_in(session.lab(pane).values(), session.lab(1 - pane).values()) {

@@ -28,6 +28,7 @@ use faultline_session::Session;
 use faultline_session::samples::Table;
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
+use faultline_systems::text::in_seconds;
 use serde::Serialize;
 
 pub use faultline_input::records::{HistoryLine, TransactionRecord, TransactionsLine};
@@ -121,8 +122,9 @@ pub enum ExportError {
     },
     /// Too often, for how long the run is.
     #[error(
-        "sampling every {given} until {until} would produce more than {MAX_ROWS} rows; sample \
-         every {least} or less often"
+        "sampling every {given} until {} would produce more than {MAX_ROWS} rows; sample \
+         every {least} or less often",
+        in_seconds(*.until)
     )]
     Interval {
         /// The interval given.
@@ -141,7 +143,8 @@ pub enum ExportError {
     /// More than ShiViz can draw.
     #[error(
         "the trace has more than {MAX_LOG_ENTRIES} entries, or its vector clocks have more than \
-         {MAX_CLOCK_CELLS} numbers, which is too many for ShiViz; end the run before {until}"
+         {MAX_CLOCK_CELLS} numbers, which is too many for ShiViz; end the run before {}",
+        in_seconds(*.until)
     )]
     Log {
         /// Where the run ends.

@@ -73,6 +73,10 @@ impl Columns {
             (_, false) => (unit * 10.5 - widths[2]).max(0.0),
         };
         (widths[0], widths[2]) = (widths[0] - lack, widths[2] + lack);
+        if has_share && has_tray {
+            let lack = (pen.small(Tone::Muted).width("Share") - widths[3]).max(0.0);
+            (widths[1], widths[3]) = (widths[1] - lack, widths[3] + lack);
+        }
         let [links, tray, inside, share] = widths;
         let first_hop = links * (hops - 1.0) / hops;
         let server = area.x + client + balancer + links + tray + radius;

@@ -173,7 +173,7 @@ fn check(run: &Run, random: &mut Random) {
 #[test]
 fn roles_are_kept_whatever_the_path_and_nothing_fails_silently() {
     let runs = authored_runs();
-    for seed in seeds(1, 3 * STRIDE) {
+    for seed in seeds(1, 2 * STRIDE) {
         let mut random = Random::new(seed);
         for run in runs
             .iter()

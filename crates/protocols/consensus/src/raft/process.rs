@@ -376,7 +376,8 @@ impl Process for Node {
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox<'_, Self>) {
-        match (self, message) {
+        let prior = self.prior_state(out);
+        match (&mut *self, message) {
             (Self::Client(client), Message::Reply { number, answer }) => {
                 client.on_reply(number, &answer, out);
             }
@@ -384,10 +385,12 @@ impl Process for Node {
             // Only servers are asked.
             (Self::Client(_), _) => {}
         }
+        self.assert_invariants(prior, out);
     }
 
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<'_, Self>) {
-        match (self, timer) {
+        let prior = self.prior_state(out);
+        match (&mut *self, timer) {
             (Self::Server(server), Timer::Election) => server.on_election_timeout(out),
             (Self::Server(server), Timer::Heartbeat) => server.on_heartbeat(out),
             (Self::Client(client), Timer::Next) => client.next(out),
@@ -395,10 +398,12 @@ impl Process for Node {
             (Self::Client(client), Timer::TestOver) => client.end_test(false, out),
             _ => {}
         }
+        self.assert_invariants(prior, out);
     }
 
     fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
-        match (self, order) {
+        let prior = self.prior_state(out);
+        match (&mut *self, order) {
             (Self::Server(server), Order::Timeout) => server.start_election(false, false, out),
             (Self::Server(server), Order::Transfer { to }) => server.transfer_leadership(to, out),
             (Self::Server(server), Order::Snapshot) => server.take_snapshot(out),
@@ -414,6 +419,7 @@ impl Process for Node {
             (Self::Client(_), Order::Show { line }) => out.log(line),
             _ => {}
         }
+        self.assert_invariants(prior, out);
     }
 
     fn size_bytes(&self) -> usize {

@@ -5,6 +5,7 @@
 
 mod clients;
 pub(super) mod elections;
+mod invariants;
 mod membership;
 mod replication;
 mod transfer;

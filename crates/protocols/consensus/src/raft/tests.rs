@@ -1,6 +1,8 @@
 //! Schedules with the right outcome, many seeds of random faults, and what happens without each of
 //! the rules that keep Raft safe.
 
+#[cfg(debug_assertions)]
+mod invariants;
 mod mechanism;
 mod membership;
 mod randomness;

@@ -1,8 +1,36 @@
-//! Reads recorded histories, checks them and explains the verdict, for `faultline history` and for
-//! the page.
+//! Reads a recorded history of a real system, checks it and explains the verdict.
 //!
-//! [`read`] tells the format from the content: Faultline's own JSON, or Jepsen's events as EDN, JSON
-//! or log lines. docs/histories.md describes them.
+//! [`read`] detects the format: Faultline's own JSON, or Jepsen's events as EDN, JSON or log lines
+//! (see `docs/histories.md`). It returns [`Operations`] to check for linearizability, or
+//! [`Transactions`] to check for isolation anomalies. This is the library behind `faultline history`.
+//!
+//! # Example
+//!
+//! This Jepsen history has a stale read, which begins after the write of 2 was acknowledged.
+//!
+//! ```
+//! use faultline_history::{Options, Recording, read};
+//!
+//! let file = b"
+//!     {:process 0, :type :invoke, :f :write, :value 1}
+//!     {:process 0, :type :ok,     :f :write, :value 1}
+//!     {:process 0, :type :invoke, :f :write, :value 2}
+//!     {:process 0, :type :ok,     :f :write, :value 2}
+//!     {:process 1, :type :invoke, :f :read,  :value nil}
+//!     {:process 1, :type :ok,     :f :read,  :value 1}";
+//! let Recording::Operations(history) = read(file, &Options::default())? else {
+//!     panic!("expected a register's history");
+//! };
+//!
+//! // The closure can end a long search by returning false.
+//! let report = history.check(&mut || true);
+//! assert_eq!(report.linearizable, Some(false));
+//! assert!(report.violation().unwrap().contains("client 1"));
+//! # Ok::<(), faultline_history::ReadError>(())
+//! ```
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod jepsen;
 mod operations;
@@ -30,7 +58,7 @@ pub const MAX_BYTES: usize = 256 << 20;
 const BINARY: &str = "this is a binary file, not UTF-8 or UTF-16 text; unpack it if it is an \
                       archive, and use a run's history.edn, history.txt or jepsen.log";
 
-/// What the clients of a history worked on.
+/// The workload of a history, which determines its checker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// Independent keys, one per operation.
@@ -39,12 +67,12 @@ pub enum Kind {
     Transactions,
 }
 
-/// What a file does not say itself.
+/// Settings for [`read`], for facts that a file does not record.
 #[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// Detected from the operations if it is none.
+    /// The workload; `None` detects it from the operations.
     pub kind: Option<Kind>,
-    /// What every register holds at the start.
+    /// The initial value of every register.
     pub initial: Option<Initial>,
 }
 
@@ -76,7 +104,7 @@ pub enum Recording {
 /// Why a file was refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadError {
-    /// Counted from 1; none if the fault is with the whole file.
+    /// The line of the error, from 1; `None` if it concerns the whole file.
     pub line: Option<usize>,
     /// What was found, and what is allowed.
     pub cause: String,

@@ -34,10 +34,10 @@ pub struct Operations {
     pub(crate) failed: Vec<(Operation, Source)>,
 }
 
-/// Whether a history is linearizable, as JSON shows it.
+/// The result of [`Operations::check`]. It serialises to the JSON report.
 #[derive(Serialize)]
 pub struct OperationsReport {
-    /// None if the budget was too small.
+    /// Whether the history is linearizable; `None` if the search gave up.
     pub linearizable: Option<bool>,
     breaks_at: Option<Value>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -71,7 +71,8 @@ impl Operations {
         self.sources.push(source);
     }
 
-    /// How a file of Jepsen's was understood, so that a misreading shows.
+    /// The format, model and counts detected in a Jepsen file, so that a user can spot a
+    /// misreading. `None` for Faultline's own format.
     pub fn summary(&self) -> Option<String> {
         let keys: BTreeSet<&String> = self.all.iter().map(|operation| &operation.key).collect();
         (self.format != OWN_FORMAT).then(|| {
@@ -125,7 +126,7 @@ impl Operations {
         }
     }
 
-    /// Checks the history for as long as `go_on` allows.
+    /// Checks the history for linearizability, giving up when `go_on` returns `false`.
     pub fn check(&self, go_on: &mut dyn FnMut() -> bool) -> OperationsReport {
         let verdict = match self.with_initial_writes() {
             Some(history) => check(self.model, &history, go_on),

@@ -19,9 +19,9 @@ use crate::{Operations, Source, Transactions};
 pub struct Timeline {
     /// The format of the file.
     pub format: &'static str,
-    /// What the clients worked on.
+    /// The name of the data model.
     pub model: &'static str,
-    /// What its bars are, in the singular.
+    /// The singular noun for a bar, which is an operation or a transaction.
     pub noun: &'static str,
     /// The names of the clients.
     pub clients: Vec<String>,
@@ -34,20 +34,20 @@ pub struct Timeline {
 /// An operation or a transaction.
 #[derive(Debug, Serialize)]
 pub struct Bar {
-    /// A place in [`Timeline::clients`]; none if the file names no client.
+    /// An index into [`Timeline::clients`]; `None` if the file names no client.
     pub client: Option<usize>,
-    /// Places in [`Timeline::keys`].
+    /// Indices into [`Timeline::keys`].
     pub keys: Vec<usize>,
     /// The rank of its start among all starts and ends. JavaScript's numbers could not hold the
     /// times themselves.
     pub start: u64,
-    /// Likewise of its response, or of the moment when the client gave up.
+    /// The rank of its response, or of the moment when the client gave up.
     pub end: Option<u64>,
     /// `ok`, `failed` or `unknown`.
     pub outcome: &'static str,
-    /// What was asked and answered.
+    /// The request and its result, in words.
     pub label: String,
-    /// Where it stands in the file.
+    /// Its location in the file, in words.
     pub place: String,
 }
 

@@ -26,7 +26,7 @@ pub struct Transactions {
     pub(crate) format: &'static str,
     pub(crate) id: Value,
     pub(crate) initial: Option<Initial>,
-    /// What was taken for granted in reading it.
+    /// An assumption that was needed to interpret the file, if any.
     pub assumption: Option<&'static str>,
     pub(crate) all: Vec<Transaction>,
     pub(crate) names: Vec<String>,
@@ -35,7 +35,7 @@ pub struct Transactions {
     pub(crate) lists: BTreeMap<String, bool>,
 }
 
-/// The isolation levels that a history satisfies, as JSON shows them.
+/// The result of [`Transactions::check`]. It serialises to the JSON report.
 #[derive(Serialize)]
 pub struct TransactionsReport {
     id: Value,
@@ -125,7 +125,7 @@ impl Transactions {
             && reads.any(|(start, found)| start < written && *found == [value])
     }
 
-    /// Checks the history for as long as `go_on` allows.
+    /// Checks the history at every isolation level, giving up when `go_on` returns `false`.
     pub fn check(&self, go_on: &mut dyn FnMut() -> bool) -> TransactionsReport {
         let verdict = match self.with_initial_writes() {
             Some(history) => check(&history, go_on),

@@ -1,67 +1,68 @@
 //! What a history can break, by its name in the literature and in a sentence.
 
-/// What a history breaks.
+/// An isolation anomaly: the evidence that a history violates a level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Anomaly {
-    /// A transaction read what no committed one had left there.
+    /// A read that is invalid whatever the version order, such as a dirty read.
     Read {
-        /// Who read it.
+        /// Index of the reading transaction in the history.
         reader: usize,
-        /// Of which key.
+        /// The key that it read.
         key: String,
-        /// What is wrong with it.
+        /// The reason that the read is invalid.
         fault: ReadFault,
     },
-    /// Each of these transactions must come before the next one, and the last before the first. If
-    /// several orders of the writes are possible, each has such a cycle, and this is one.
+    /// A cycle in the dependency graph: each transaction must precede the next, and the last must
+    /// precede the first. If several version orders are possible, each has a cycle, and this is one
+    /// of them.
     Cycle(Vec<Dependency>),
 }
 
-/// What is wrong with what was read.
+/// The ways in which a read can be invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReadFault {
-    /// Nobody wrote it.
+    /// Garbage read: no transaction wrote the value.
     Unwritten,
-    /// It was written by a transaction that did not take effect (G1a).
+    /// Aborted read (G1a): the value was written by a transaction that did not commit.
     Aborted,
-    /// Its writer changed it once more before it committed (G1b).
+    /// Intermediate read (G1b): the writer changed the value again before it committed.
     Intermediate,
-    /// The reader itself wrote it later.
+    /// Future read: the reader itself wrote the value, but only later.
     Future,
-    /// Another answer had the elements of the list in another order.
+    /// Incompatible order: another read returned the list's elements in a different order.
     OtherOrder,
-    /// An element is there twice, or others stand between those of one transaction.
+    /// A list has a duplicate element, or one transaction's appends are interleaved with another's.
     Torn,
-    /// The reader itself had read or written something else there before.
+    /// Internal inconsistency: the read contradicts the same transaction's earlier read or write.
     Internal,
 }
 
-/// Why a transaction must come before the next one.
+/// An edge of a dependency cycle, which leads to the `first` of the next edge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dependency {
-    /// The first, as a place in the history.
+    /// Index in the history of the transaction that must come first.
     pub first: usize,
-    /// Why.
+    /// The kind of dependency.
     pub kind: DependencyKind,
-    /// Which key they have in common.
+    /// The key on which the two conflict; `None` for a real-time dependency.
     pub key: Option<String>,
 }
 
 /// The kinds of dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DependencyKind {
-    /// The second overwrote what the first had written.
+    /// Write dependency (*ww*): the second transaction overwrote a version that the first wrote.
     WriteWrite,
-    /// The second read what the first had written.
+    /// Read dependency (*wr*): the second transaction read a version that the first wrote.
     WriteRead,
-    /// The second overwrote what the first had read.
+    /// Anti-dependency (*rw*): the second transaction overwrote a version that the first read.
     ReadWrite,
-    /// The second was asked for when the first had been answered.
+    /// Real-time dependency: the second transaction began after the first had completed.
     Time,
 }
 
 impl Anomaly {
-    /// Its name in the literature, as far as it has one.
+    /// Its name in the literature, such as `G1c` or `G-single`.
     pub fn name(&self) -> &'static str {
         let cycle = match self {
             Self::Read { fault, .. } => return fault.name(),
@@ -108,7 +109,7 @@ impl Anomaly {
         })
     }
 
-    /// What happened, with the transactions called by these names.
+    /// Describes the anomaly in words. `name` gives the name of the transaction at an index.
     pub fn text(&self, name: impl Fn(usize) -> String) -> String {
         let cycle = match self {
             Self::Read { reader, key, fault } => {

@@ -1,16 +1,45 @@
-//! Decides which isolation levels a recorded history of transactions keeps.
+//! Checks which isolation levels a history of transactions satisfies.
 //!
-//! A level allows a history if there is an order of the writes of each key by which no forbidden
-//! cycle of dependencies arises (Adya, Liskov and O'Neil, "Generalized isolation level
-//! definitions", 2000). One transaction depends on another if it must come later:
-//! - it wrote a key after the other (*ww*);
-//! - it read what the other wrote (*wr*);
-//! - it wrote a key after the other had read it (*rw*);
-//! - it was asked when the other had been answered. Only strict serialisability minds that.
+//! [`check`] takes the [`Transaction`]s that a database's clients observed. It gives a verdict for
+//! each [`Level`], from read committed to strict serializability, with an [`Anomaly`] as evidence.
 //!
-//! What a list held tells in which order it was appended to (Kingsbury and Alvaro, "Elle: inferring
-//! isolation anomalies from experimental observations", 2020). What a register held does not, and
-//! nobody may have read the last appends: then [`check`] searches for an order that fits.
+//! # Example
+//!
+//! Each of two concurrent transactions finds one key empty and writes the other. This is *write
+//! skew*, which snapshot isolation allows but no serial order could produce.
+//!
+//! ```
+//! use faultline_isolation::{Action, Level, Operation, Outcome, Transaction, check};
+//!
+//! let transaction = |read: &str, written: &str| Transaction {
+//!     outcome: Outcome::Committed,
+//!     operations: vec![
+//!         Operation { key: read.into(), action: Action::Read(Some(vec![])) },
+//!         Operation { key: written.into(), action: Action::Write("1".into()) },
+//!     ],
+//!     start: 0,
+//!     end: Some(10),
+//! };
+//!
+//! // The closure can end a long search by returning false.
+//! let verdict = check(&[transaction("x", "y"), transaction("y", "x")], &mut || true);
+//! assert_eq!(verdict.allows(Level::SnapshotIsolation), Some(true));
+//! assert_eq!(verdict.allows(Level::Serializable), Some(false));
+//! assert_eq!(verdict.anomaly.unwrap().common_name(), Some("write skew"));
+//! ```
+//!
+//! # Algorithm
+//!
+//! A level allows a history if each key has a version order under which the dependency graph has no
+//! forbidden cycle (Adya, Liskov and O'Neil, "Generalized isolation level definitions", 2000).
+//! [`DependencyKind`] lists the graph's edges; only strict serializability uses the real-time ones.
+//!
+//! Reading a list reveals the order of its appends (Kingsbury and Alvaro, "Elle: inferring
+//! isolation anomalies from experimental observations", 2020). For registers, and for appends that
+//! were never read, [`check`] searches for a version order.
+
+// Its tests are native, and must not hold up those for wasm32.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod anomaly;
 mod graph;
@@ -29,62 +58,65 @@ use versions::{History, Reading};
 /// A number or text that a transaction wrote or read.
 pub type Value = String;
 
-/// What a client asked for as one, and what came of it.
+/// A transaction as its client observed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// Whether it took effect.
+    /// Whether it committed.
     pub outcome: Outcome,
-    /// In this order.
+    /// Its reads and writes, in program order.
     pub operations: Vec<Operation>,
-    /// When it was asked for, in any unit.
+    /// The time at which it began, in any unit.
     pub start: u64,
-    /// When it was answered, if it was. One that ends when another starts is at the same time.
+    /// The time at which it completed, if known. A transaction that ends exactly when another
+    /// starts is concurrent with it.
     pub end: Option<u64>,
 }
 
-/// Whether a transaction took effect.
+/// Whether a transaction committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It did.
+    /// All its writes took effect.
     Committed,
-    /// It did not: nobody may see what it wrote.
+    /// It was rolled back, so no other transaction may see its writes.
     Aborted,
-    /// Nobody knows: all of it did, at any time after its start, or nothing.
+    /// Indeterminate, as after a timeout: it may have committed at any time after its start, or
+    /// never.
     Unknown,
 }
 
-/// What a transaction did to a key.
+/// One read, write or append within a transaction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
     /// A key is a register, which is written, or a list, which is appended to.
     pub key: String,
-    /// What was done.
+    /// The access to that key.
     pub action: Action,
 }
 
-/// What was done to a key.
+/// An access to a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Read it. The answer has what the key held: nothing at first, then one value of a register
-    /// or all of a list. It is none if it is not known.
+    /// A read and its result: empty for an unwritten key, one value for a register, or the whole of
+    /// a list. `None` if the result is unknown.
     Read(Option<Vec<Value>>),
-    /// Replaced what a register held.
+    /// A write to a register.
     Write(Value),
-    /// Added to the end of a list.
+    /// An append to a list.
     Append(Value),
 }
 
-/// How much transactions that run at the same time may notice of each other.
+/// An isolation level. Weaker levels compare as less than stronger ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// Each sees only what others have committed.
+    /// Transactions see only committed writes. This forbids G0 and G1.
     ReadCommitted,
-    /// Each sees the keys as they all were at one moment, and no two that run at the same time
-    /// write the same key.
+    /// Each transaction reads from one consistent snapshot, and no two concurrent transactions both
+    /// commit a write to the same key.
     SnapshotIsolation,
-    /// All is as if they had run one after another.
+    /// The history is equivalent to running its transactions one at a time.
     Serializable,
-    /// Likewise, and whoever asked later ran later.
+    /// Strict serializability: the serial order also respects real time, so a transaction follows
+    /// all those that completed before it began.
     Strict,
 }
 
@@ -98,12 +130,12 @@ impl Level {
     ];
 }
 
-/// What [`check`] found.
+/// The result of [`check`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
     /// Whether each of [`Level::ALL`] allows the history; none if the search gave up.
     pub allowed: [Option<bool>; 4],
-    /// What the weakest level that does not allow the history minds.
+    /// An anomaly that violates the weakest of the levels that the history fails.
     pub anomaly: Option<Anomaly>,
 }
 
@@ -135,10 +167,10 @@ const MORE_WORK: usize = 1 << 5;
 /// The work of making a reading, per transaction.
 const READING_WORK: usize = 64;
 
-/// Decides which levels allow a history. Its transactions may stand in any order.
+/// Checks which levels allow a history. Its transactions may be listed in any order.
 ///
-/// Deciding can take time that grows exponentially with the writes whose order nobody has read.
-/// `go_on` is asked every few milliseconds, and the search gives up when it answers `false`.
+/// The time needed can grow exponentially with the number of writes whose order no read reveals.
+/// `go_on` is polled every few milliseconds, and the search gives up when it returns `false`.
 pub fn check(transactions: &[Transaction], go_on: &mut dyn FnMut() -> bool) -> Verdict {
     let history = History::new(transactions);
     let mut budget = Budget::new(go_on);

@@ -14,12 +14,12 @@ use crate::{Action, Model, Verdict};
 use effect::{Effect, Unanswered};
 use sweep::Sweep;
 
-/// A linearizability checker that is told of each start and each answer, in the order in which
+/// An online linearizability checker, which takes invocations and responses in the order in which
 /// they happen.
 ///
-/// An answer costs work in proportion to the events of its key since its operation began. Memory
+/// A response costs work in proportion to the events of its key since its operation began. Memory
 /// levels off, provided that operations which time out are [abandoned](Self::abandon); only those
-/// that may still take effect are kept. A clone goes on exactly as the original does.
+/// that may still take effect are kept. A clone continues exactly as the original does.
 ///
 /// ```
 /// use faultline_linearizability::{Action, Incremental, Model};
@@ -108,8 +108,8 @@ impl Incremental {
         }
     }
 
-    /// An operation begins; the answer in `action` does not count. Returns its place in the
-    /// history, counting from 0.
+    /// Records an invocation, ignoring any result in `action`. Returns the operation's index in the
+    /// history, from 0.
     pub fn begin(&mut self, key: &str, action: &Action) -> usize {
         let place = self.begun;
         self.begun += 1;
@@ -131,8 +131,8 @@ impl Incremental {
         place
     }
 
-    /// The operation at this place is answered, as `action` says. Nothing happens unless it is in
-    /// flight.
+    /// Records the response in `action` for the operation at index `place`. Does nothing unless
+    /// that operation is pending.
     pub fn end(&mut self, place: usize, action: &Action) {
         let Some(operation) = self.take(place) else {
             return;
@@ -148,7 +148,8 @@ impl Incremental {
         }
     }
 
-    /// The operation at this place will never be answered. It may still take effect at any time.
+    /// Marks the operation at index `place` as indeterminate, as after a timeout: it will get no
+    /// response, but may still take effect at any time.
     pub fn abandon(&mut self, place: usize) {
         if let Some(operation) = self.take(place) {
             let key = &mut self.keys[operation.key];
@@ -157,7 +158,7 @@ impl Incremental {
         }
     }
 
-    /// The verdict on the history so far, without the `possible` answers.
+    /// The verdict on the history so far. The `possible` list of a violation is always empty.
     ///
     /// The work for one event is limited, so with very many concurrent operations on one key, not
     /// every order is followed. If those that were followed fail, the verdict is undecided, and

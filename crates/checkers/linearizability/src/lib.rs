@@ -1,23 +1,53 @@
-//! Decides whether a recorded history of clients' operations is linearizable.
+//! Checks whether a history of concurrent operations is linearizable.
 //!
-//! A history is linearizable if each operation can be given one moment between its start and its
-//! end at which it takes effect, so that all answers are right (Herlihy and Wing, "Linearizability:
-//! a correctness condition for concurrent objects", 1990).
+//! A history is *linearizable* if every operation appears to take effect atomically at some point
+//! between its invocation and its response (Herlihy and Wing, "Linearizability: a correctness
+//! condition for concurrent objects", 1990). Use [`check`] on a complete history of a register or a
+//! key-value store, and [`Incremental`] on one that is still growing.
 //!
-//! [`check`] is Wing and Gong's search for such an order of the operations, with what others have
-//! added since:
-//! - each key is searched by itself (Horn and Kroening, "Faster linearizability checking via
+//! # Example
+//!
+//! Both reads overlap the write, so either could return the old or the new value. But once one has
+//! returned the new value, a later one must not return the old.
+//!
+//! ```text
+//! time      0    10        20   30           40   50
+//! client 0  |------------- write 1 ---------------|
+//! client 1       |- read 1 |
+//! client 2                      |- read None |
+//! ```
+//!
+//! ```
+//! use faultline_linearizability::{Action, Model, Operation, Verdict, check};
+//!
+//! let operation = |client, action, start, end| {
+//!     Operation { client, key: "x".into(), action, start, end: Some(end) }
+//! };
+//! let history = [
+//!     operation(0, Action::Write { value: Some("1".into()) }, 0, 50),
+//!     operation(1, Action::Read { result: Some("1".into()) }, 10, 20),
+//!     operation(2, Action::Read { result: None }, 30, 40),
+//! ];
+//!
+//! // The closure can end a long search by returning false.
+//! assert_eq!(check(Model::Register, &history[..2], &mut || true), Verdict::Linearizable);
+//! let verdict = check(Model::Register, &history, &mut || true);
+//! assert!(matches!(verdict, Verdict::NotLinearizable { operation: 2, .. }));
+//! ```
+//!
+//! # Algorithm
+//!
+//! [`check`] is Wing and Gong's search for a linearization, with later improvements:
+//! - each key is checked separately (Horn and Kroening, "Faster linearizability checking via
 //!   P-compositionality", 2015; the checker Porcupine);
-//! - an operation takes effect only when an answer asks for it, and what several orders lead to is
-//!   followed once (Lowe, "Testing for linearizability", 2017: the just-in-time graph search);
-//! - an order that can do no more than another one is dropped (`search.rs` says which);
-//! - where timeouts leave too many orders, a single one is looked for depth first
-//!   (`search/shortcut.rs`).
+//! - an operation is linearized only when a response requires it, and each configuration is visited
+//!   once (Lowe, "Testing for linearizability", 2017: the just-in-time graph search);
+//! - a configuration that another subsumes is pruned (`search.rs`);
+//! - if timeouts leave too many configurations, a depth-first search looks for a single
+//!   linearization (`search/shortcut.rs`).
 //!
-//! The search goes through a history once, from answer to answer. So it knows the first answer
-//! that no order explains, and needs memory for the operations that are open at one time only.
-//!
-//! [`Incremental`] gives the verdict after every answer of a history that is still growing.
+//! The search takes the responses in order. It therefore finds the first that cannot be linearized,
+//! and its configurations cover only the operations that are pending at one time.
 
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
@@ -33,80 +63,81 @@ pub use incremental::Incremental;
 use key::{Event, Key};
 use search::{Budget, Search, WIDTHS};
 
-/// What a key holds; `None` if it was never written.
+/// A key's value; `None` if it was never written.
 pub type Value = Option<String>;
 
-/// What a key is, and holds at the start.
+/// The sequential specification of each key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Model {
-    /// A register, never written at the start.
+    /// A register, initially `None`.
     Register,
-    /// A text of a key-value store, empty at the start. Its `get` is a read, its `put` a write.
+    /// A string in a key-value store, initially empty. Its `get` is a read, and its `put` a write.
     Kv,
 }
 
-/// What a client asked of one key, and what was answered.
+/// An operation on one key, from its invocation to its response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who asked. The verdict does not depend on it: a client's operations may overlap.
+    /// The invoking client. The verdict does not depend on it, so a client's operations may
+    /// overlap.
     pub client: u64,
     /// Keys are independent of each other.
     pub key: String,
-    /// What was asked and answered.
+    /// The request and its result.
     pub action: Action,
-    /// When it was asked, in any unit.
+    /// The time of the invocation, in any unit.
     pub start: u64,
-    /// When it was answered. An operation that was never answered may have taken effect at any
-    /// time after its start, or never.
-    /// One that ends when another starts is at the same time: either may be first.
+    /// The time of the response. With `None` the operation is indeterminate: it may have taken
+    /// effect at any time after `start`, or never. An operation that ends exactly when another
+    /// starts is concurrent with it.
     pub end: Option<u64>,
 }
 
-/// A request with its answer. The answer counts only if the operation has an end.
+/// A request with its result. The result is ignored unless the operation has an `end`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Asks what the key holds.
+    /// Reads the key's value.
     Read {
-        /// The answer.
+        /// The value returned.
         result: Value,
     },
-    /// Replaces what the key holds.
+    /// Overwrites the key's value.
     Write {
-        /// What it holds from then on.
+        /// The value written.
         value: Value,
     },
-    /// Adds to the end of the text that the key holds.
+    /// Appends to the key's value.
     Append {
-        /// What is added.
+        /// The suffix appended.
         text: String,
     },
-    /// Compare and set: replaces what the key holds if it is what was expected.
+    /// Compare-and-set: overwrites the key's value if it equals `expected`.
     Cas {
-        /// What the key must hold.
+        /// The value to compare with.
         expected: Value,
-        /// What it holds from then on.
+        /// The value written if the comparison succeeds.
         new: Value,
-        /// The answer: whether it was replaced.
+        /// The result: whether the comparison succeeded.
         changed: bool,
     },
 }
 
-/// What [`check`] found.
+/// The result of [`check`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// An order explains all answers.
+    /// The history has a valid linearization.
     Linearizable,
-    /// No order explains all answers.
+    /// The history has no valid linearization.
     NotLinearizable {
-        /// Whose answer is the first that no order explains, as a place in the history: up to
-        /// this answer the history is not linearizable, up to just before it is.
+        /// Index of the first operation that cannot be linearized: the history is linearizable
+        /// until just before its response, but not with it.
         operation: usize,
-        /// False if the search gave up before it was certain that no earlier answer is the first.
+        /// False if the search gave up before it could rule out an earlier violation.
         is_first: bool,
-        /// For a read: answers that could have been explained, as far as they are known.
+        /// For a read, values that it could legally have returned. The list may be incomplete.
         possible: Vec<Value>,
     },
-    /// The search gave up.
+    /// The search reached its limit of time or memory.
     Undecided,
 }
 
@@ -131,11 +162,11 @@ impl Verdict {
     }
 }
 
-/// Decides whether a history is linearizable. Its operations may stand in any order.
+/// Checks whether a history is linearizable. Its operations may be listed in any order.
 ///
-/// Deciding can take time that grows exponentially with the operations that are open at one time.
-/// `go_on` is asked every few milliseconds, and the search gives up when it answers `false`.
-/// It also gives up where it would need more than about a hundred megabytes.
+/// The time needed can grow exponentially with the number of concurrent operations. `go_on` is
+/// polled every few milliseconds, and the search gives up when it returns `false`. It also gives up
+/// if it would need more than about a hundred megabytes.
 pub fn check(model: Model, history: &[Operation], go_on: &mut dyn FnMut() -> bool) -> Verdict {
     check_borrowed(model, &history.iter().collect::<Vec<_>>(), go_on)
 }

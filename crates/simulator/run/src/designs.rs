@@ -1,4 +1,4 @@
-//! What a learner has built, beside what they have built before.
+//! A learner's recent programs and their scores, kept for comparison.
 
 use faultline_runtime::{Lab, MetricValue};
 use serde::{Deserialize, Serialize};
@@ -8,7 +8,7 @@ use crate::format::storage;
 /// So many designs are kept: the last ones, and the best.
 const KEPT_MAX: usize = 6;
 
-/// A program with what it came to.
+/// A program and its results.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Design {
     /// The program.
@@ -21,7 +21,8 @@ pub struct Design {
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Designs(pub Vec<Design>);
 
-/// What a run has come to, by the metrics that its system [compares](faultline_runtime::SystemInfo::compares).
+/// A run's values of the metrics that its system
+/// [compares](faultline_runtime::SystemInfo::compares).
 pub fn figures(lab: &Lab) -> Vec<f64> {
     let metrics = lab.metrics();
     let value = |name: &&str| {
@@ -57,7 +58,7 @@ impl Designs {
         Some(Self(storage::read(text)?.into_iter().map(design).collect()))
     }
 
-    /// As the device keeps it.
+    /// Serialises the designs for browser storage.
     pub fn to_text(&self) -> String {
         storage::write(self.0.iter().map(|design| storage::Design {
             version: storage::Version,
@@ -66,8 +67,8 @@ impl Designs {
         }))
     }
 
-    /// The place of the best one: the highest first figure, if it is above 0; of equals the lowest
-    /// second one, and then the first design.
+    /// Index of the best design: the one with the highest first metric, which must be above 0. Ties
+    /// go to the lowest second metric, and then to the oldest design.
     pub fn best(&self) -> Option<usize> {
         let places = (0..self.0.len()).filter(|place| self.0[*place].rank().0 > 0.0);
         places.reduce(|best, place| {
@@ -79,8 +80,8 @@ impl Designs {
         })
     }
 
-    /// Adds a design. One of the same program goes unless it was better, and then the oldest that is
-    /// not the best.
+    /// Adds a design, replacing any with the same code unless that scored better. If the list is
+    /// full, the oldest design other than the best is evicted.
     pub fn add(&mut self, design: Design) {
         self.0
             .retain(|one| one.code.trim() != design.code.trim() || one.rank() > design.rank());

@@ -1,12 +1,11 @@
-//! Looks for faults that break what must always hold.
+//! Searches for a fault schedule that violates a property, and then shrinks it.
 //!
-//! First faults at random over many seeds, as fuzzers do: at any time, right after a node has
-//! done something, or to single messages. Later, every fourth time, one more fault
-//! in each state that no run has been in yet, as model checkers do. What breaks the property is then
-//! made small: the fewest faults, as early as can be.
+//! The search begins like a fuzzer, with random faults over many seeds: at any time, just after a
+//! node has acted, or on single messages. Later, every fourth batch adds one fault in each newly
+//! seen state, as a model checker would. A counterexample is shrunk to fewer and earlier faults.
 //!
-//! An [`Exploration`] runs nothing: it gives [trials](Exploration::trials), and takes what came of
-//! them. Whoever has it may run them side by side, and finds the same.
+//! An [`Exploration`] runs nothing itself: it hands out [trials](Exploration::trials) and takes
+//! their outcomes. The caller may run a batch in parallel without changing the result.
 
 mod messages;
 mod nemesis;
@@ -49,18 +48,18 @@ const RANDOM_FIRST: u64 = 128;
 /// The most plans that are kept to be tried.
 const NEXT_MAX: usize = 100_000;
 
-/// What is to be searched.
+/// The input to a fault search.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct ExploreRequest {
-    /// A run of one pane, whose commands stay.
+    /// The base run, with one pane. Every trial keeps its commands.
     pub run: RecordingRequest,
     /// The property to be broken; empty: any invariant, or a Python protocol's liveness.
     pub property: String,
-    /// What may happen; none: for each property what it claims to survive.
+    /// The kinds of fault to inject; `None` uses those that each property claims to tolerate.
     pub faults: Option<Vec<FaultKind>>,
 }
 
-/// How far a search has come.
+/// The progress of a fault search.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Explored {
     /// Runs that were tried.
@@ -68,15 +67,15 @@ pub struct Explored {
     /// The number of the first run that violated a property, from 1. Later runs only shrink it.
     #[serde(default)]
     pub found_in: Option<u64>,
-    /// States in which one fault more was tried.
+    /// The number of distinct states in which a further fault was tried.
     pub states: u64,
-    /// What was found, as small as it is by now.
+    /// The smallest counterexample so far.
     pub found: Option<Counterexample>,
-    /// It gets no smaller: the search is over.
+    /// Whether shrinking has finished, which ends the search.
     pub is_over: bool,
 }
 
-/// A search for faults that break what must always hold.
+/// A search for a fault schedule that violates a property.
 pub struct Exploration {
     run: RecordingRequest,
     names: Vec<Label>,
@@ -124,12 +123,12 @@ struct Claim {
     recovery: Option<Span>,
 }
 
-/// Faults that break a property.
+/// A fault schedule that violates a property.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Counterexample {
     /// The property.
     pub property: String,
-    /// When it is broken, nanoseconds.
+    /// The time of the violation, in nanoseconds.
     pub at: u64,
     /// The run's seed.
     pub seed: u64,
@@ -157,7 +156,7 @@ fn what_is_missing(given: &str, allowed: &[&str]) -> String {
 }
 
 impl Exploration {
-    /// Begins; `lab` is the run without faults.
+    /// Starts a search; `lab` is the run without faults.
     ///
     /// # Errors
     /// No such property.
@@ -227,7 +226,7 @@ impl Exploration {
         })
     }
 
-    /// What to try next; nothing once something is found and as small as it gets.
+    /// The next batch of trials. It is empty once a counterexample has been fully shrunk.
     pub fn trials(&mut self) -> Vec<Trial> {
         self.batches += 1;
         self.trying = match &mut self.found {
@@ -257,7 +256,7 @@ impl Exploration {
         self.trying.iter().map(|plan| self.trial(plan)).collect()
     }
 
-    /// Takes what came of the last trials, in their order.
+    /// Records the outcomes of the last batch, in the order of its trials.
     pub fn take(&mut self, outcomes: Vec<Outcome>) {
         let mut plans = std::mem::take(&mut self.trying);
         for (plan, outcome) in plans.iter_mut().zip(&outcomes) {
@@ -294,7 +293,7 @@ impl Exploration {
         }
     }
 
-    /// How far it has come.
+    /// The progress so far.
     pub fn explored(&self) -> Explored {
         let found = self.found.as_ref();
         Explored {
@@ -317,7 +316,7 @@ impl Exploration {
         self.is_idle
     }
 
-    /// What must hold, with what may happen.
+    /// The properties under test, each with the kinds of fault to inject.
     pub fn promises(&self) -> Vec<Promise> {
         let promises = self.claims.iter().flat_map(|claim| {
             let promise = |name: &&'static str| Promise {

@@ -1,13 +1,38 @@
-//! A run as a value, independent of lessons and of the catalogue of systems.
+//! Describes a simulation run as a value that can be stored, shared and replayed.
 //!
-//! - [`run`] is the value itself; [`link`] and [`mod@format`] store it and read it back.
-//! - [`placing`] puts its commands on the timelines of its panes.
-//! - [`recording`] carries a run with a learner's program to the script engine and back.
+//! A [`Run`] names a system, its parameters, a seed and a list of timed commands, which together
+//! determine every event. It may have several *panes*: variants that are compared side by side.
+//!
+//! - [`link`] and [`mod@format`] store a run as a link or a file, and read those of every release.
+//! - [`placing`] inserts its commands into the running simulations of its panes.
+//! - [`recording`] sends a run with a learner's program to an interpreter.
 //! - [`outcome`] and [`designs`] hold its results.
 //! - [`explore`] searches for a fault schedule that violates an invariant, then shrinks it.
+//!
+//! This crate contains no protocols; `faultline-systems` has the catalogue.
+//!
+//! # Example
+//!
+//! Describe a Raft cluster in which a node crashes, and store it in both forms that
+//! `faultline replay` accepts.
+//!
+//! ```
+//! use faultline_run::{Panes, Run, TimedCommand};
+//! use faultline_sim::Time;
+//!
+//! let mut run = Run::of_system("raft", 42);
+//! run.set(Panes::All, &[("nodes".into(), "3".into())]);
+//! run.place(TimedCommand::new(Time::from_secs(5).as_nanos(), "crash 2"));
+//! run.at = Time::from_secs(10).as_nanos();
+//! assert_eq!(run.fault_count(), 1);
+//!
+//! assert_eq!(Run::from_link(&run.to_link()?)?, run);
+//! assert_eq!(Run::from_file(&run.to_file()?)?, run);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 // Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", test)))]
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 pub mod designs;
 pub mod error;
@@ -27,6 +52,5 @@ pub use link::*;
 pub use recording::*;
 pub use run::*;
 
-/// The most events that are computed in one go to bring a cursor back to where it was, after a
-/// change of the run.
+/// The maximum number of events replayed at once to restore the cursor after a run is edited.
 pub const SETTLE_EVENTS: u64 = 5_000_000;

@@ -1,12 +1,11 @@
-//! A run as text that fits in an address, and back.
+//! Encodes a run as a URL-safe string, called its *code*, and decodes it again.
 //!
 //! A code is its version, a dot, and then the run in postcard's encoding
 //! (<https://postcard.jamesmunns.com/wire-format>), zlib-compressed, in base64url without padding
 //! (RFC 1950 and RFC 4648 section 5). The version names the form, so that links made today stay
-//! readable when the form changes. zlib's checksum tells a link that was cut off.
-//! A run holds all that it needs: a lesson that was changed since does not change it.
-//! What comes in is untrusted: every part has a limit, and every error is one line that says
-//! what is wrong and what is allowed.
+//! readable when the form changes. zlib's checksum detects a truncated link. A run holds all that
+//! it needs: a lesson that was changed since does not change it. What comes in is untrusted: every
+//! part has a limit, and every error is one line that says what is wrong and what is allowed.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -25,41 +24,41 @@ use crate::run::{Panes, Run};
 
 /// The form of link that this Faultline writes. It reads all earlier ones too.
 pub const LINK_VERSION: u64 = 3;
-/// Characters a run's code may have. Browsers and chat programs carry this much.
+/// The maximum length of an encoded run, which browsers and chat programs can still carry.
 pub const MAX_LINK_CHARS: usize = 32 * 1024;
 /// How hard the bytes are compressed, of 10: runs are small.
 const COMPRESSION: u8 = 9;
-/// Bytes a code may unpack to.
+/// The maximum size of a decompressed run, in bytes.
 pub const MAX_RUN_BYTES: usize = 256 * 1024;
-/// Commands a run may have.
+/// The maximum number of commands in a run.
 pub const MAX_COMMANDS: usize = 1_000;
-/// Bytes of one command's text.
+/// The maximum length of a command, in bytes.
 pub const MAX_COMMAND_BYTES: usize = 1_024;
-/// Runs side by side.
+/// The maximum number of panes in a run.
 pub const MAX_PANES: usize = 3;
-/// Bytes of a pane's title.
+/// The maximum length of a pane's title, in bytes.
 pub const MAX_TITLE_BYTES: usize = 100;
-/// Parameters a run may set, and each of its panes besides.
+/// The maximum number of parameters set by a run, and by each of its panes.
 pub const MAX_PARAMS: usize = 64;
-/// Bytes of a name: of a lesson, system, step or parameter.
+/// The maximum length of a lesson's, system's, step's or parameter's name, in bytes.
 pub const MAX_NAME_BYTES: usize = 64;
-/// Bytes of a parameter's value.
+/// The maximum length of a parameter's value, in bytes.
 pub const MAX_VALUE_BYTES: usize = 200;
-/// Steps into one instant.
+/// The maximum value of [`Run::steps`].
 pub const MAX_STEPS: u64 = 1_000_000;
-/// Bytes of the learner's program.
+/// The maximum size of a learner's program, in bytes.
 pub const MAX_CODE_BYTES: usize = 64 * 1024;
 /// The latest virtual time in a run, nanoseconds: a million seconds. Whole numbers up to here
 /// are exact in a browser's numbers too.
 pub const MAX_TIME_NS: u64 = 1_000_000_000_000_000;
 
-/// Why a text is no run, or a run does not fit in a link.
+/// An error from encoding or decoding a link.
 #[derive(Clone, Debug, Eq, PartialEq, thiserror::Error)]
 pub enum LinkError {
     /// An address without a run.
     #[error("the address contains no run; a shared link has ?run=3.… after the lesson's name")]
     NoRun,
-    /// No version in front.
+    /// The version prefix is missing.
     #[error(
         "a run's code must start with its version, such as \"3.\"; this one starts with \
          \"{start}\""
@@ -80,23 +79,23 @@ pub enum LinkError {
     /// More characters than a link may have.
     #[error("the link's code has {given} characters; at most {MAX_LINK_CHARS} are allowed")]
     TooLong {
-        /// How many.
+        /// The number of characters.
         given: usize,
     },
-    /// A character that no code has.
+    /// A character outside the base64url alphabet.
     #[error("character {position} of the link's code is {character:?}; allowed: A-Z a-z 0-9 - _")]
     Character {
         /// Counted from 1, after the version.
         position: usize,
-        /// Which one.
+        /// The invalid character.
         character: char,
     },
-    /// Cut off or changed on its way.
+    /// The link is truncated or corrupted.
     #[error(
         "the link is cut off or damaged (its checksum does not match); copy the whole link again"
     )]
     Damaged,
-    /// Unpacks to more than a run may have.
+    /// The uncompressed run exceeds [`MAX_RUN_BYTES`].
     #[error("the link unpacks to more than {MAX_RUN_BYTES} bytes, the limit for a run")]
     TooLarge,
     /// Intact, but what it holds is not a run.
@@ -110,15 +109,15 @@ pub enum LinkError {
         /// What is wrong and what is allowed, e.g. "has 300 bytes; at most 200 are allowed".
         problem: String,
     },
-    /// A story that cannot be told: what is wrong and what is allowed.
+    /// An invalid story, with the reason.
     #[error("the story's {0}")]
     Story(String),
     /// An address that names one lesson and holds a run of another.
     #[error("the address is for {address}, but the run in it is for {run}")]
     OtherLesson {
-        /// As the address says.
+        /// The lesson in the address.
         address: String,
-        /// As the run says.
+        /// The lesson in the run.
         run: String,
     },
 }
@@ -186,13 +185,13 @@ impl Run {
     /// marks around it are ignored, since people copy links out of sentences.
     ///
     /// # Errors
-    /// Everything that is not a run within the limits, by what is wrong with it. No text makes
-    /// it panic, and none makes it take more memory than 16 times [`MAX_RUN_BYTES`].
+    /// The text is malformed, or the run exceeds a limit. No text makes it panic, and none makes it
+    /// take more memory than 16 times [`MAX_RUN_BYTES`].
     pub fn from_link(text: &str) -> Result<Run, LinkError> {
         Ok(SavedRun::from_link(text, &|_| None)?.run)
     }
 
-    /// Whether every part keeps the limits that links have.
+    /// Checks that every part of the run is within the limits of a link.
     ///
     /// # Errors
     /// [`LinkError::Limit`] for the first part that does not.
@@ -239,7 +238,7 @@ impl Run {
     }
 }
 
-/// The code of a run or a story.
+/// Serialises and compresses a run or a story into a versioned, URL-safe code.
 pub fn encode(value: &impl Serialize) -> Result<String, LinkError> {
     // Plain data, which postcard can always write.
     let bytes = postcard::to_allocvec(value).unwrap_or_default();
@@ -280,7 +279,7 @@ pub fn from_bytes<T: DeserializeOwned + Serialize>(bytes: &[u8]) -> Result<T, Li
     Ok(value)
 }
 
-/// A link without what a sentence has around it.
+/// Trims the whitespace and punctuation around a link.
 pub fn without_sentence(text: &str) -> &str {
     text.trim_matches(|c: char| c.is_whitespace() || "<>()\"'`“”‘’.,;:!".contains(c))
 }
@@ -455,7 +454,7 @@ pub(crate) fn check_params(what: &str, params: &[(String, String)]) -> Result<()
     Ok(())
 }
 
-/// Whether a text is made of the characters that names have.
+/// Whether `text` has only lower-case ASCII letters, digits, hyphens and underscores.
 pub fn is_name(text: &str) -> bool {
     text.bytes()
         .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || matches!(b, b'-' | b'_'))

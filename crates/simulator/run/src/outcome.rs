@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 pub enum Number {
     /// A count.
     Int(i64),
-    /// A measure.
+    /// A measurement.
     Float(f64),
 }
 
@@ -23,7 +23,7 @@ impl Number {
         }
     }
 
-    /// As a measure.
+    /// The value as a float.
     pub fn value(self) -> f64 {
         match self {
             Self::Int(count) => count as f64,
@@ -32,7 +32,7 @@ impl Number {
     }
 }
 
-/// The numbers that a run came to, apart from its labs.
+/// The numeric metrics of a run with one seed.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct SeedResult {
     /// The run's seed.
@@ -48,8 +48,9 @@ pub type Numbers = Vec<(String, Number)>;
 /// by the cause, and its value is the time in nanoseconds. No metric has such a name.
 const EARLY_END: &str = "ended early: ";
 
-/// What a run has come to at its cursor. If it ended early, the metrics that were cut short are left
-/// out, so that nothing can average them with those of complete runs, and [`early_end`] says why.
+/// A run's numeric metrics at its cursor. If it ended early, the metrics that were cut short are
+/// left out, so that nothing can average them with those of complete runs, and [`early_end`] says
+/// why.
 pub fn numbers(lab: &Lab) -> Numbers {
     let end = lab.early_end();
     let metrics = lab.metrics().into_iter();
@@ -78,12 +79,12 @@ pub fn early_end(numbers: &[(String, Number)]) -> Option<EarlyEnd> {
 }
 
 impl SeedResult {
-    /// Of a session's runs, as they are at its cursor.
+    /// Measures a session's panes at its cursor.
     pub fn of(session: &dyn Measured) -> Self {
         session.measure()
     }
 
-    /// Of the panes of one run, as they are at their cursors.
+    /// Measures the panes of one run at their cursors.
     pub fn at<'a>(seed: u64, labs: impl Iterator<Item = &'a Lab>) -> Self {
         Self {
             seed,
@@ -96,7 +97,7 @@ impl SeedResult {
         early_end(self.panes.get(pane)?)
     }
 
-    /// A number of a pane.
+    /// The value of a metric in a pane, if it has one.
     pub fn number(&self, pane: usize, metric: &str) -> Option<Number> {
         let metrics = self.panes.get(pane)?;
         let found = metrics.iter().find(|(name, _)| name == metric);

@@ -12,7 +12,7 @@ const MAX_PASSES: u32 = 32;
 
 /// One pane of a session.
 pub struct SessionPane {
-    /// What sets it apart from the other panes.
+    /// The pane's name and parameter overrides.
     pub pane: Pane,
     /// Its run.
     pub lab: Lab,
@@ -34,7 +34,7 @@ pub struct Placed {
 }
 
 impl Placed {
-    /// As it would be placed again.
+    /// Converts it back to the form that a run stores.
     pub fn command(&self) -> TimedCommand {
         TimedCommand {
             at: self.at.as_nanos(),
@@ -44,18 +44,18 @@ impl Placed {
     }
 }
 
-/// A command that cannot be placed whatever else is.
+/// A command that is refused even after the others have been placed.
 pub struct Refusal {
-    /// Which one.
+    /// Index of the command.
     pub index: usize,
     /// The pane that refuses it.
     pub pane: usize,
-    /// Why.
+    /// The reason for the refusal.
     pub error: RunError,
 }
 
-/// Places a command in those of its panes that take it, for runs side by side may have different
-/// nodes; at least in one. Those cursors that stood after it may have moved.
+/// Inserts a command into each of its panes that accepts it, since panes may have different nodes.
+/// Cursors after the command's time may move.
 ///
 /// # Errors
 /// The first pane that refuses it, and why, if all do.

@@ -1,4 +1,4 @@
-//! A run with a learner's program, as it goes to whoever has the engine, and what comes back.
+//! The requests and replies with which an engine runs a learner's program and records its results.
 
 use std::rc::Rc;
 
@@ -11,8 +11,7 @@ use crate::explore::{ExploreRequest, Explored};
 use crate::outcome::SeedResult;
 use crate::placing::place_on;
 
-/// What is to be run so that its program is asked all that it will be asked: plain data, without
-/// a lesson.
+/// A self-contained description of a run, for an engine to execute and record.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct RecordingRequest {
@@ -22,9 +21,9 @@ pub struct RecordingRequest {
     pub code: String,
     /// The seed of all panes.
     pub seed: u64,
-    /// Up to which time, nanoseconds.
+    /// The end time, in nanoseconds.
     pub until: u64,
-    /// The panes, in order. Each has the program for itself.
+    /// The panes, in order. Each runs its own instance of the program.
     pub panes: Vec<RecordingPane>,
     /// The lesson's `protocol.py`, for a system that is written in Python.
     #[serde(default)]
@@ -41,31 +40,31 @@ pub struct RecordingPane {
     pub commands: Vec<(u64, String)>,
 }
 
-/// What came of a recording.
+/// The result of recording a run.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Recorded {
-    /// Up to which time, nanoseconds.
+    /// The end time, in nanoseconds.
     pub until: u64,
     /// The panes' tapes, in their order.
     pub panes: Vec<RecordedPane>,
 }
 
-/// What is wrong with a program, and where.
+/// An error in a learner's program, with its source location.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize, thiserror::Error)]
 #[error("{line}:{column}: {message}")]
 pub struct ProgramError {
-    /// Where it begins: the line, from 1.
+    /// The first line, from 1.
     pub line: u32,
     /// The character in the line, from 1.
     pub column: u32,
-    /// Where it ends: the line, from 1.
+    /// The last line, from 1.
     pub end_line: u32,
     /// The character after the last one, from 1.
     pub end_column: u32,
     /// In words for a beginner: one or two sentences, without a full stop at the end.
     pub message: String,
-    /// What the program printed before.
+    /// The program's output before the error.
     pub printed: Vec<String>,
     /// The program's own stack frames at the error, outermost first. Empty for a syntax error.
     #[serde(default)]
@@ -117,12 +116,12 @@ pub struct StackFrame {
     pub line: u32,
 }
 
-/// Whoever can run learner code.
+/// An interpreter for learner code.
 pub trait Engine {
-    /// Runs all panes and writes down what their programs answer.
+    /// Runs all panes, and records their programs' return values.
     ///
     /// # Errors
-    /// What is wrong with the program.
+    /// The program failed to compile or run.
     fn record(&self, recording: &RecordingRequest) -> Result<Recorded, ProgramError>;
 
     /// The same engine for test suites, if it can run them.
@@ -137,7 +136,7 @@ pub trait Runner {
     /// Starts the first pane, whose program may take `steps` steps, and hands it to `work`.
     ///
     /// # Errors
-    /// What is wrong with the program.
+    /// The program failed to compile or run.
     fn run(
         &self,
         recording: &RecordingRequest,
@@ -168,38 +167,37 @@ pub trait Runner {
     }
 }
 
-/// What a pane's program answered.
+/// The recording of one pane.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct RecordedPane {
-    /// Its answers.
+    /// The program's recorded return values.
     pub tape: Tape,
-    /// The fingerprint of the run at its end: the one that plays the tape has the same there.
+    /// The run's final fingerprint, which a replay of the tape reproduces.
     pub fingerprint: u64,
     /// Steps that the program took.
     pub steps: u64,
-    /// What it printed, line by line.
+    /// The program's output, line by line.
     pub printed: Vec<String>,
-    /// What the run came to, where [designs](crate::designs) are compared.
+    /// The metrics by which [designs](crate::designs) are compared.
     pub figures: Vec<f64>,
 }
 
-/// What the page asks of the worker that has the engine.
+/// A request from the page to the engine's worker.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum EngineRequest {
-    /// To run all panes.
+    /// Record all panes.
     Record(RecordingRequest),
-    /// To run all panes with seed after seed, from the recording's on, for what they come to.
+    /// Measure all panes on consecutive seeds, starting with the recording's.
     Outcomes {
         /// The run with its first seed.
         recording: RecordingRequest,
         /// The last seed.
         to: u64,
     },
-    /// To go on for a while with a search for faults that break a property; to begin it if that is
-    /// another than the last.
+    /// Continue a fault search for a while, or start one if the request differs from the last.
     Explore(ExploreRequest),
-    /// To read a program without running it.
+    /// Check a program without running it.
     Check {
         /// The name of the system that it is for.
         system: String,
@@ -208,23 +206,23 @@ pub enum EngineRequest {
     },
 }
 
-/// What the worker says to it.
+/// The worker's reply to an [`EngineRequest`].
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub enum EngineReply {
-    /// What came of a recording.
+    /// The recording, or the program's error.
     Recorded(Result<Recorded, ProgramError>),
-    /// What runs came to, one for each seed, as far as the engine has come by now.
+    /// The results for the seeds completed so far.
     Outcomes {
         /// In the order of their seeds; the page asks for what is missing.
         outcomes: Vec<SeedResult>,
-        /// What is wrong with the program, which showed under the seed after them.
+        /// The program's error on the next seed, if it failed there.
         fault: Option<ProgramError>,
     },
-    /// How far a search has come, or why it cannot go on.
+    /// The search's progress, or the reason that it cannot continue.
     Explored(Result<Explored, String>),
-    /// What is wrong with a text; none if it is a program.
+    /// The program's error; `None` if it passed the check.
     Checked(Option<ProgramError>),
-    /// The order was none: the page and its worker are of two versions.
+    /// The request was not understood, because the page and the worker have different versions.
     Unknown,
 }
 
@@ -235,11 +233,11 @@ impl RecordingRequest {
         protocol::find_exact(&self.system, &self.protocol).or_else(built_in)
     }
 
-    /// Starts a pane's run, with its commands placed; a system that asks a program is given this one.
-    /// `systems` are those there are.
+    /// Starts a pane's run with its commands in place. The system is looked up in `systems`, and
+    /// receives `program` if it runs learner code.
     ///
     /// # Errors
-    /// A system, parameter or command that is not there: nothing that a session asks for.
+    /// The system, pane, a parameter or a command is invalid.
     pub fn start(
         &self,
         systems: &[&'static SystemInfo],

@@ -6,7 +6,7 @@ use faultline_runtime::design::{DESIGN, owner};
 use faultline_sim::Fault;
 use serde::{Deserialize, Serialize};
 
-/// Everything that makes a run what it is. State at any time is a function of this value.
+/// The complete input of a simulation. The state at any time is a function of this value.
 ///
 /// It is stored through the frozen types in [`mod@crate::format`], never directly.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -23,12 +23,11 @@ pub struct Run {
     pub panes: Vec<Pane>,
     /// The learner's program; empty for none.
     pub code: String,
-    /// What the user did, in the order it applies.
+    /// The injected faults and other commands, in the order in which they apply.
     pub commands: Vec<TimedCommand>,
-    /// Where the cursor stands, nanoseconds.
+    /// The cursor's time, in nanoseconds.
     pub at: u64,
-    /// When the cursor stands in the middle of the instant `at`: how many steps into it. 0: all
-    /// of the instant has happened.
+    /// How many of the events and commands at time `at` have run; 0 means all of them.
     pub steps: u64,
     /// The step that the learner is at.
     pub step: String,
@@ -39,11 +38,11 @@ pub struct Run {
 pub struct Pane {
     /// Stable name that checks and exports refer to, e.g. "modulo".
     pub id: String,
-    /// What it shows in plain words, e.g. "Remainder rule"; empty: as the system says.
+    /// Its title, such as "Modulo hashing"; empty to use the system's.
     pub title: String,
-    /// The same in the field's term, e.g. "hash mod n"; may be empty.
+    /// A technical subtitle, such as "hash mod N"; may be empty.
     pub term: String,
-    /// What it sets over the parameters of all panes, as text, by name.
+    /// Its overrides of the shared parameters, as names and values.
     pub set: Vec<(String, String)>,
 }
 
@@ -52,7 +51,7 @@ pub struct Pane {
 pub struct TimedCommand {
     /// When it applies, nanoseconds.
     pub at: u64,
-    /// As one would type it.
+    /// The command as typed, such as "crash 2".
     pub text: String,
     /// The panes that it is for.
     pub panes: Panes,
@@ -68,16 +67,16 @@ pub enum Panes {
     Only(usize),
 }
 
-/// A button: what it does, in this order.
+/// The effect of a lesson's button on a run. The fields apply in order.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Action {
-    /// Its text, e.g. "Add machine D".
+    /// The button's text, such as "Add node D".
     pub label: String,
-    /// Another run, which takes the place of the one there is; the program stays.
+    /// A run that replaces the current one, keeping the learner's program.
     pub run: Option<Run>,
     /// Parameters to set (this starts the run again), as text.
     pub set: Vec<(String, String)>,
-    /// A program to run instead of the one there is, as text; empty: none.
+    /// Source code that replaces the current program; empty to keep it.
     pub code: String,
     /// Where the cursor goes then, e.g. "9500ms"; empty: it stays.
     pub from: String,
@@ -98,7 +97,7 @@ impl Panes {
         }
     }
 
-    /// Those that are in both; none when there are none.
+    /// The intersection of two selections; `None` if it is empty.
     pub fn and(self, other: Panes) -> Option<Panes> {
         match (self, other) {
             (Panes::All, panes) | (panes, Panes::All) => Some(panes),
@@ -117,12 +116,13 @@ impl TimedCommand {
         }
     }
 
-    /// The fault that it is, if it is a command that every system knows; or what is wrong with it.
+    /// Parses the command as a fault; `None` if it is not one of the fault commands that all
+    /// systems share.
     pub fn fault(&self, names: Names) -> Option<Result<Fault, CommandError>> {
         read_fault(&Words::new(&self.text).ok()?, names)
     }
 
-    /// Whether it is a command that every system knows.
+    /// Whether it injects or repairs a fault.
     pub fn is_fault(&self) -> bool {
         self.fault(Names(&[])).is_some()
     }
@@ -138,7 +138,7 @@ impl Run {
         }
     }
 
-    /// What it is of: the lesson or, outside lessons, the system.
+    /// The lesson's slug or, outside a lesson, the system's name.
     pub fn name(&self) -> &str {
         match self.lesson.as_str() {
             "" => &self.system,
@@ -159,8 +159,8 @@ impl Run {
         self.commands.insert(index, command);
     }
 
-    /// Sets parameters in some panes. What is set in all of them holds in each, whatever it had
-    /// set for itself.
+    /// Sets parameters in the selected panes. Setting one for all panes removes each pane's
+    /// override of it.
     pub fn set(&mut self, panes: Panes, params: &[(String, String)]) {
         let pane = match panes {
             Panes::All => None,
@@ -178,7 +178,7 @@ impl Run {
         }
     }
 
-    /// The run with what a button does to it, before anything of that plays.
+    /// The run after applying an action, before any playback.
     #[must_use]
     pub fn after(&self, panes: Panes, action: &Action) -> Run {
         let mut run = match &action.run {
@@ -216,7 +216,7 @@ fn drop_replaced_settings(params: &mut Vec<(String, String)>, set: &[(String, St
     }
 }
 
-/// `set` over `params`: each name once, in the order first met.
+/// Merges `set` into `params`, overriding values of the same name and appending the rest.
 pub fn over(params: &[(String, String)], set: &[(String, String)]) -> Vec<(String, String)> {
     let mut all = params.to_vec();
     drop_replaced_settings(&mut all, set);

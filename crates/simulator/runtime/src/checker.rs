@@ -7,7 +7,7 @@ use faultline_sim::{Entry, Time};
 
 use crate::Lab;
 
-/// One question about a run.
+/// A named check of a finished run.
 pub struct Checker {
     /// How `tests.toml` names it, e.g. "unique-ids".
     pub name: &'static str,

@@ -1,16 +1,15 @@
-//! The door for learner code: what a system may ask of a program that a learner wrote.
+//! The interface between a system and a learner's program.
 //!
-//! A system asks, and knows no language. What answers is an engine, where there is one, or a
-//! [`Tape`]: the answers that an engine gave when the same run was recorded. A run that plays a
-//! tape can go back, fork and be played again like any other, on a page that carries no engine.
+//! A system calls a [`Program`] without knowing its language. Behind it is either an interpreter
+//! (the *engine*) or a [`Tape`]: the return values recorded from an earlier execution of the same
+//! run. A run that replays a tape can be rewound and forked like any other, without an engine.
 //!
-//! A program is asked in two ways. [`Program::each`] is for pure functions, and takes many
-//! arguments at once: what it answers depends on nothing else. [`Program::ask`] is for functions
-//! that may remember: its answers depend on all that was asked before, so each question has a
-//! [`Turn`], which names it within the run.
+//! [`Program::each`] calls a pure function on a batch of arguments. [`Program::ask`] calls a
+//! stateful function, whose result depends on earlier calls, so a [`Turn`] identifies each call
+//! within the run.
 //!
-//! A program can also drive a run ([`Program::drive`]): built-ins of its system place commands and
-//! let virtual time pass until there is an answer. What came of that is a list of timed commands.
+//! A program can also drive a run ([`Program::drive`]), through built-ins that insert commands and
+//! advance virtual time. That is recorded as a list of timed commands.
 
 use std::cell::{Cell, RefCell};
 use std::fmt;
@@ -29,31 +28,31 @@ mod changes;
 pub use builtin::*;
 pub use changes::*;
 
-/// A function that a system may ask a program for.
+/// A function of a learner's program that a system may call.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct FunctionSpec {
-    /// How it is written, e.g. `hash(key)`.
+    /// The function's signature, such as `hash(key)`.
     pub usage: &'static str,
-    /// What it is given and has to return, one or two sentences.
+    /// Its arguments and return value, in one or two sentences.
     pub help: &'static str,
 }
 
 /// Builds a run from parameters, a seed and a program.
 pub type StartWith = fn(&Values, u64, Rc<dyn Program>) -> Lab;
 
-/// What a system asks of programs.
+/// A system's interface to learner code.
 pub struct CodeSpec {
-    /// The functions that it may ask for, in the order shown. A program has one of them at least.
+    /// The functions that it may call, in display order. A program must define at least one.
     pub functions: &'static [FunctionSpec],
-    /// What they find beside the language.
+    /// The built-ins that it provides to programs.
     pub builtins: &'static [Builtin],
     /// The name of the function that a run with these parameters cannot do without; none if it
     /// needs no program.
     pub needs: fn(values: &Values) -> Option<&'static str>,
-    /// By which metric programs are ranked beside what is built in, the lowest first; none if
-    /// they are not.
+    /// The metric that ranks programs against the built-in algorithms, lowest first; `None` if
+    /// there is no ranking.
     pub rank_by: Option<&'static str>,
-    /// Builds a run at time 0 that asks a program.
+    /// Builds a run at time 0 with a program.
     pub start: StartWith,
 }
 
@@ -71,12 +70,12 @@ impl FunctionSpec {
     }
 }
 
-/// Plain data that goes through the door, either way.
+/// A value passed between a system and a program.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Datum {
     /// Nothing.
     None,
-    /// Yes or no.
+    /// A Boolean.
     Bool(bool),
     /// A whole number.
     Int(i64),
@@ -84,30 +83,30 @@ pub enum Datum {
     Large([u8; 32]),
     /// A number.
     Float(f64),
-    /// A text.
+    /// A string.
     Text(String),
-    /// Several.
+    /// A list.
     List(Vec<Datum>),
     /// Named fields, e.g. a worker; a program reads them as `worker.active`.
     Record(Vec<(String, Datum)>),
-    /// A dictionary: texts or numbers, each with its value, in the order in which they were set.
+    /// A dictionary with string or numeric keys, in insertion order.
     Dict(Entries),
-    /// What cannot go through: the type's name, e.g. "function".
+    /// The type name of a value that cannot be passed, such as "function".
     Other(String),
-    /// What a built-in made. It goes to built-ins alone, as does the next.
+    /// An object created by a built-in. It can be passed only to built-ins.
     #[serde(skip)]
     Object(ObjectRef),
-    /// A function of the program's.
+    /// A function defined by the program. It can be passed only to built-ins.
     #[serde(skip)]
     Function(Function),
     /// The built-in function of this name, as a field of a record: `node.send`.
     #[serde(skip)]
     Builtin(Name),
-    /// A dictionary that the program keeps from one question to the next, under this name. The
-    /// first question of a life says what it holds then.
+    /// A named dictionary that the program keeps between calls. The first call of each incarnation
+    /// supplies its contents.
     ///
-    /// What a function answers that is given some of these is a list: what it returned, the list
-    /// of what it [told](Caller::tell), and for each of them, in order, its [`changes`].
+    /// A call with such arguments returns a list: the function's return value, the list of its
+    /// [reported effects](Caller::tell), and then each dictionary's [`changes`], in order.
     #[serde(skip)]
     Kept(Name, Rc<Entries>),
     /// Like [`Datum::Kept`], but empty at first and never read back, so it may hold any value:
@@ -119,11 +118,11 @@ pub enum Datum {
 /// A name that a system gives. (Serde takes a reference that it sees for one to be read.)
 type Name = &'static str;
 
-/// What a dictionary holds.
+/// A dictionary's keys and values.
 pub type Entries = Vec<(Datum, Datum)>;
 
 impl Datum {
-    /// What it is, for a message: `None`, `-5`, `"abc"`, `a list`.
+    /// A short description for an error message: `None`, `-5`, `"abc"`, `a list`.
     pub fn describe(&self) -> String {
         match self {
             Datum::None => "None".into(),
@@ -189,9 +188,8 @@ impl<const N: usize> From<[&str; N]> for Datum {
     }
 }
 
-/// Names a question within a run: the node that asks, when the life of it began that it is in,
-/// and how many questions it asked before in this life. A program forgets what it knows when its
-/// node begins a new life.
+/// Identifies a stateful call within a run, by its node, incarnation and sequence number.
+/// A program loses its state when its node restarts.
 #[derive(
     Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
 )]
@@ -200,29 +198,29 @@ pub struct Turn {
     pub node: u32,
     /// When it started, or restarted last.
     pub life: Time,
-    /// Questions before this one.
+    /// The number of earlier calls in this incarnation.
     pub number: u64,
 }
 
-/// What a pure function answered to many arguments.
+/// The results of calling a pure function on a batch of arguments.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Answers {
     /// One for each argument.
     pub values: Vec<Datum>,
-    /// Steps that the program took for all of them: calls and rounds of loops. The same on every
-    /// machine, which seconds are not.
+    /// The total cost in interpreter steps (calls and loop iterations), which is the same on every
+    /// machine.
     pub steps: u64,
 }
 
 /// A learner's program, as a system sees it.
 ///
-/// Where an answer is none the program has failed, or the tape has ended: the run ends here, and
-/// what the system does with it is never shown.
+/// A call returns `None` if the program has failed or its tape has ended. The run ends there, and
+/// whatever the system does next is never shown.
 pub trait Program {
     /// Whether the program has a function of this name.
     fn defines(&self, function: &str) -> bool;
 
-    /// Asks a pure function for each of the arguments. The answers are as many.
+    /// Calls a pure function once for each argument.
     ///
     /// `context` are global names that the program reads, each a list of texts, such as `nodes`;
     /// the program is loaded afresh with them.
@@ -233,7 +231,7 @@ pub trait Program {
         arguments: &[String],
     ) -> Option<Rc<Answers>>;
 
-    /// Asks a function that may remember. The arguments are made only if they are needed.
+    /// Calls a stateful function. `arguments` is evaluated only if needed.
     fn ask(
         &self,
         function: &'static str,
@@ -251,24 +249,25 @@ pub trait Program {
         let _ = nanos;
     }
 
-    /// Tells a protocol's program about its run, before the first question.
+    /// Tells a protocol's program about its run, before the first call.
     fn prepare(&self, run: &dyn Fn() -> ProtocolRun) {
         let _ = run;
     }
 
-    /// An answer is of no use: the program fails with this message, at the function. `what` is
-    /// a whole sentence without its full stop, and says what would be of use.
+    /// Rejects a return value, failing the program at `function`. The message `what` is a sentence
+    /// without its full stop, and should say which values are valid.
     fn refuse(&self, function: &'static str, what: &str);
 
-    /// Like [`refuse`](Program::refuse), for an answer that would be of use if the run turned this
-    /// parameter on.
+    /// Like [`refuse`](Program::refuse), for a return value that would be valid if the run turned
+    /// this parameter on.
     #[doc(hidden)]
     fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {
         let _ = parameter;
         self.refuse(function, what);
     }
 
-    /// Whether it has failed, or its tape has ended: it answers nothing any more.
+    /// Whether the program has failed or its tape has ended, so that all further calls return
+    /// `None`.
     fn ended(&self) -> bool;
 
     /// Plays a longer tape of the same run from now on. False if it cannot: it plays none, or has
@@ -278,8 +277,8 @@ pub trait Program {
         false
     }
 
-    /// Lets the program do what it does to a run by itself, up to a time. The run stands at its
-    /// start with all that users placed, and afterwards where the program is done with it.
+    /// Lets the program drive the run up to `until`. `lab` must be at its start, with the user's
+    /// commands in place, and is left where the program finished.
     fn drive(&self, lab: &mut Lab, until: Time) {
         let _ = (lab, until);
     }
@@ -301,10 +300,10 @@ impl ProtocolRun {
     pub const OBSERVER: u32 = u32::MAX;
 }
 
-/// Something that a program did to its run: a command that it placed there.
+/// A command that a program inserted into its run.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ProgramCommand {
-    /// When.
+    /// The time at which it applies.
     pub at: Time,
     /// The command.
     pub text: String,
@@ -312,20 +311,20 @@ pub struct ProgramCommand {
     pub line: u32,
 }
 
-/// A program's answers in one run.
+/// A program's recorded results in one run, for replay without an engine.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Tape {
     /// Names of the functions that systems asked for and the program has.
     pub functions: Vec<String>,
-    /// Answers of pure functions, by [`question`].
+    /// The results of pure functions, keyed by [`question`].
     pub each: LiteMap<u64, Rc<Answers>>,
-    /// Answers of functions that may remember.
+    /// The results of stateful functions.
     pub turns: LiteMap<Turn, Datum>,
-    /// What the program did to the run by itself, in the order it applies.
+    /// The commands that the program inserted, in the order in which they apply.
     pub commands: Vec<ProgramCommand>,
 }
 
-/// Names a question to a pure function: a hash of all that its answer depends on.
+/// The key of a batch of pure calls on a tape: a hash of the function's name and all its inputs.
 pub fn question(
     function: &str,
     context: &[(&'static str, Vec<String>)],
@@ -344,7 +343,7 @@ pub fn question(
 /// The former name of [`TapePlayer`].
 pub use TapePlayer as Player;
 
-/// Plays a tape.
+/// A [`Program`] that replays a tape.
 pub struct TapePlayer {
     tape: RefCell<Rc<Tape>>,
     ended: Cell<bool>,

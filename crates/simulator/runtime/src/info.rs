@@ -9,7 +9,7 @@ use crate::code::CodeSpec;
 use crate::typed::Guide;
 use crate::{Lab, ParamSpec, System, Values};
 
-/// What a system is: the registry's entry. All of it is plain data but `start` and `guide`.
+/// A system's entry in the catalogue: its name, parameters, commands, metrics and constructor.
 pub struct SystemInfo {
     /// The public, stable name used by the command line and links, e.g. "sharding".
     pub name: &'static str,
@@ -26,18 +26,17 @@ pub struct SystemInfo {
     pub metrics: &'static [MetricSpec],
     /// Names in `metrics` of those that are worth a chart over time, best first.
     pub charts: &'static [&'static str],
-    /// Metrics by which learners compare what their programs build, the one to beat first; empty
-    /// where they build nothing.
+    /// The metrics by which learners' designs are compared, the main score first; empty if the
+    /// system has no designs.
     pub compares: &'static [&'static str],
-    /// Parameters with which its clients keep it busy, where they do not by default: a search for
-    /// faults begins with these.
+    /// Parameters that give an otherwise idle system a workload. A fault search starts with these.
     pub busy: &'static [(&'static str, &'static str)],
-    /// How long a run lasts when nobody says otherwise.
+    /// The default length of a run.
     pub duration: Span,
-    /// What it asks of a learner's program; none if it takes none.
+    /// Its interface to learner code; `None` if it runs none.
     pub code: Option<CodeSpec>,
-    /// What the keys are that its clients read and write, if they record that: so their answers
-    /// can be judged. See [`Lab::judge`].
+    /// The model against which its client history is checked for linearizability; `None` if it
+    /// records no history. See [`Lab::judge`].
     pub store: Option<Model>,
     /// The scripts and ports of the guide that it follows, for the terminal.
     pub guide: Guide,
@@ -50,8 +49,7 @@ pub struct SystemInfo {
 }
 
 impl SystemInfo {
-    /// The entry of a system as far as it can be told from its type: with this, an entry names
-    /// only what it cares about.
+    /// A default entry for `S`, to be completed with struct update syntax.
     pub const fn of<S: System>() -> Self {
         Self {
             name: "",
@@ -82,7 +80,7 @@ impl SystemInfo {
 /// A command: something a user does to a run, typed or by a button.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct CommandSpec {
-    /// Words and places, e.g. `crash <node>` or `lookup <key>`.
+    /// Its syntax, such as `crash <node>` or `lookup <key>`.
     pub usage: &'static str,
     /// A button's text, e.g. "Look up a key".
     pub label: &'static str,
@@ -108,15 +106,14 @@ impl MetricSpec {
         Self { name, unit, help }
     }
 
-    /// The name of one of several metrics: `node.A.keys` of `node.<name>.keys`.
+    /// Fills in a pattern's placeholder: `node.<name>.keys` with "A" gives `node.A.keys`.
     pub fn name_of(pattern: &str, place: &str) -> Label {
         let (before, after) = pattern.split_once('<').unwrap_or((pattern, ""));
         let after = after.split_once('>').map_or("", |(_, after)| after);
         [before, place, after].concat().into()
     }
 
-    /// Whether a metric of this name is one of these: `node.A.keys` is one of
-    /// `node.<name>.keys`.
+    /// Whether a name matches this metric's pattern, as `node.A.keys` matches `node.<name>.keys`.
     pub fn describes(&self, name: &str) -> bool {
         let (mut names, mut parts) = (name.split('.'), self.name.split('.'));
         loop {
@@ -140,7 +137,7 @@ impl MetricSpec {
 pub enum MetricValue {
     /// A count.
     Int(i64),
-    /// A measure; finite.
+    /// A finite measurement.
     Float(f64),
     /// A name or state.
     Text(Label),
@@ -186,9 +183,9 @@ impl From<&str> for MetricValue {
     }
 }
 
-/// Declares the metrics of a [`System`], within its implementation: each with its meaning, and
-/// with how it is read. Those of each node stand within a `for`, whose name takes the place in
-/// brackets.
+/// Declares the metrics of a [`System`], inside its `impl` block. Each has a doc comment, which
+/// becomes its help text, and an expression for its value. Per-node metrics go in a `for` block,
+/// whose first variable fills the placeholder in angle brackets.
 ///
 /// ```text
 /// metrics! { |run|

@@ -1,4 +1,4 @@
-//! What the page, the worker and the command line hold: a run with a cursor.
+//! The [`System`] trait, and [`Lab`], the type-erased interface to a running system.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -79,7 +79,7 @@ pub struct LogEntry {
     pub id: u64,
     /// The entry that caused it.
     pub cause: Option<u64>,
-    /// When.
+    /// The virtual time.
     pub at: Time,
     /// The node it happened at, as the lesson shows it.
     pub node: Option<Label>,
@@ -97,7 +97,7 @@ pub struct LogEntry {
     pub fields: Vec<Field>,
 }
 
-/// How a property stands.
+/// A property's status.
 #[derive(Clone, Copy, Debug, Eq, PartialEq, Serialize)]
 #[serde(rename_all = "kebab-case", tag = "state")]
 pub enum PropertyState {
@@ -105,12 +105,12 @@ pub enum PropertyState {
     Open,
     /// Eventually: met since this time. Sometimes: seen at this time.
     Held {
-        /// When first.
+        /// The time at which it came to hold.
         at: Time,
     },
     /// Always: violated at this time. Eventually: overdue since this time.
     Violated {
-        /// When first.
+        /// The time of the violation.
         at: Time,
     },
 }
@@ -141,25 +141,25 @@ pub struct PropertyReport {
     /// Eventually: how long it may go without progress.
     #[serde(skip)]
     pub within: Option<Span>,
-    /// How it stands.
+    /// Its status at the cursor.
     #[serde(flatten)]
     pub state: PropertyState,
 }
 
-/// How far a bounded call came.
+/// The result of a seek, which may have run out of its event budget.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Progress {
     /// Events processed by this call.
     pub events: u64,
-    /// The asked-for place was reached; otherwise call again.
+    /// Whether the target time was reached. If not, call again.
     pub reached: bool,
 }
 
-/// A run: a system with its parameters and seed, a cursor in virtual time, and the commands on
-/// its timeline. The same calls give the same state on every platform.
+/// A running system of any type, with its parameters, seed, timeline of commands and cursor in
+/// virtual time. The same calls give the same state on every platform.
 ///
-/// It is one type for all systems: all that depends on the system is behind its scene. A clone
-/// has the same past, and its cursor at the same place.
+/// Use [`scene`](Self::scene) for the system's own state. A clone is an independent fork with the
+/// same history and cursor.
 #[derive(Clone)]
 pub struct Lab {
     timeline: Timeline<LabModel>,
@@ -180,8 +180,8 @@ impl Lab {
         Self::of::<S>(S::build(values, seed), values, seed)
     }
 
-    /// A run that asks a program: what [`CodeSpec::start`](crate::code::CodeSpec::start) is for a
-    /// system.
+    /// Starts a run with a learner's program. Use it as a system's
+    /// [`CodeSpec::start`](crate::code::CodeSpec::start).
     pub fn start_with<S: Programmable>(
         values: &Values,
         seed: u64,
@@ -222,7 +222,7 @@ impl Lab {
         }
     }
 
-    /// The run at the cursor as its own system knows it.
+    /// The state at the cursor, downcast to its system.
     ///
     /// # Panics
     /// If the run is of another system.
@@ -231,7 +231,7 @@ impl Lab {
         scene.expect("a run is asked for the scene of its own system")
     }
 
-    /// The registry's entry.
+    /// The system's entry in the catalogue.
     pub fn info(&self) -> &'static SystemInfo {
         self.running().info()
     }
@@ -246,7 +246,7 @@ impl Lab {
         self.seed
     }
 
-    /// Whether it has a program that answers no more, as after an exception.
+    /// Whether its program has stopped, as after an exception.
     pub fn has_program_ended(&self) -> bool {
         self.program.as_ref().is_some_and(|program| program.ended())
     }
@@ -256,7 +256,7 @@ impl Lab {
         self.program.as_ref().is_some_and(|one| one.extend(tape))
     }
 
-    /// Where the cursor stands.
+    /// The cursor's virtual time.
     pub fn now(&self) -> Time {
         self.timeline.now()
     }
@@ -329,13 +329,13 @@ impl Lab {
         self.placed_by(|id| self.is_users(id))
     }
 
-    /// One of them.
+    /// The user's command with this ID.
     pub fn command(&self, id: u64) -> Option<PlacedCommand> {
         self.placed_by(|one| one == id && self.is_users(id)).pop()
     }
 
-    /// What the learner's program did to the run by itself, in the order it applies. It is what it
-    /// is: nobody moves or removes it.
+    /// The commands that the learner's program inserted, in the order in which they apply. They
+    /// cannot be moved or removed.
     pub fn program_commands(&self) -> Vec<PlacedCommand> {
         self.placed_by(|id| self.is_programs(id))
     }
@@ -354,23 +354,23 @@ impl Lab {
             .collect()
     }
 
-    /// Whether a command can be placed.
+    /// Whether `text` parses as a command of this run.
     pub fn can_read(&self, text: &str) -> bool {
         self.read(text).is_ok()
     }
 
-    /// A command as the timeline would spell it.
+    /// A command's canonical spelling.
     ///
     /// # Errors
-    /// What is not allowed, with what is.
+    /// The command is invalid. The message says what is allowed.
     pub fn normal_form(&self, text: &str) -> Result<String, CommandError> {
         Ok(self.write(&self.read(text)?, Names(&self.possible_names())))
     }
 
-    /// Places a command. The cursor stays; the future recomputes.
+    /// Inserts a command and returns its ID. The cursor stays, and the run is recomputed from `at`.
     ///
     /// # Errors
-    /// What is not allowed, with what is; nothing is placed then.
+    /// The command is invalid, or the timeline is full. Nothing is then inserted.
     pub fn insert(&mut self, at: Time, text: &str) -> Result<u64, CommandError> {
         let others = self.programs.len() + self.script as usize;
         let users = self.timeline.commands().len() - others;
@@ -445,7 +445,7 @@ impl Lab {
         Ok(())
     }
 
-    /// What there is to see at the cursor.
+    /// A description of the state at the cursor, for drawing.
     pub fn view(&self) -> View {
         self.running().view()
     }
@@ -470,7 +470,7 @@ impl Lab {
         self.running().text()
     }
 
-    /// What a line of a hand-out does to this run; none if it is nothing of the kind.
+    /// Interprets a line typed in the terminal; `None` if the system does not recognise it.
     pub fn typed(&self, line: &CommandLine) -> ReadTyped {
         match self.script_for(line) {
             Some(script) => Some((script.action)(self, line)),
@@ -483,25 +483,24 @@ impl Lab {
         self.running().kernel()
     }
 
-    /// Whether somebody who has typed a command still waits for its answer.
+    /// Whether a typed command is still waiting for its response.
     pub fn is_awaited(&self) -> bool {
         self.running().is_awaited()
     }
 
-    /// What clients asked of a store and were answered up to the cursor; of a long run the
-    /// beginning.
+    /// The client history up to the cursor. A long run keeps only a prefix.
     pub fn operations(&self) -> Vec<Operation> {
         let operations = self.shared_operations().iter();
         operations.map(|one| Operation::clone(one)).collect()
     }
 
-    /// The same, not copied.
+    /// Like [`operations`](Self::operations), without copying.
     pub fn shared_operations(&self) -> &[Arc<Operation>] {
         self.running().kernel().operations()
     }
 
-    /// The transactions of clients up to the cursor, if the system has any; of a long run the
-    /// beginning.
+    /// The transaction history up to the cursor, if the system has one. A long run keeps only a
+    /// prefix.
     pub fn transactions(&self) -> Vec<Transaction> {
         self.running().transactions()
     }
@@ -535,22 +534,23 @@ impl Lab {
         texts.collect()
     }
 
-    /// The same as the kernel has them. A busy run has a hundred thousand a second: writing them
-    /// out would take longer than the run.
+    /// Like [`trace`](Self::trace), but returns the raw entries. Formatting all those of a busy run
+    /// would take longer than simulating it.
     pub fn entries(&self, from: u64, limit: usize) -> impl Iterator<Item = &Entry> {
         let after = EntryId(from.saturating_sub(1));
         self.timeline.entries_since(after, limit)
     }
 
-    /// The first entry after the one of id `after`, up to the cursor, that is worth a stop: a
-    /// note, a fault, a command, a node that started.
+    /// The first notable entry after ID `after`, up to the cursor: a note, a fault, a command or a
+    /// node's start.
     pub fn notable_after(&self, after: u64) -> Option<LogEntry> {
         let mut entries = self.timeline.entries_since(EntryId(after), usize::MAX);
         let found = entries.find(|entry| log::is_notable(&entry.kind))?;
         Some(log::entry(found, Names(self.running().names())))
     }
 
-    /// The last such entry earlier than a time, of those up to the cursor that are kept.
+    /// The last [notable](Self::notable_after) entry before a time, among those kept up to the
+    /// cursor.
     pub fn notable_before(&self, before: Time) -> Option<LogEntry> {
         let next = self.timeline.model().next_entry();
         let entries = self.timeline.entries_between(Time::ZERO, before);
@@ -560,7 +560,7 @@ impl Lab {
         Some(log::entry(found, Names(self.running().names())))
     }
 
-    /// The last few such entries up to the cursor, the latest first. Only recent entries are
+    /// The last `count` notable entries up to the cursor, the latest first. Only recent entries are
     /// searched, so that a busy run without notes costs little.
     pub fn latest_notable(&self, count: usize) -> Vec<LogEntry> {
         const SEARCHED: u64 = 20_000;
@@ -584,7 +584,7 @@ impl Lab {
         self.timeline.model().next_entry().0 - 1
     }
 
-    /// A node from close by, by its name; none if there is no such node.
+    /// The detailed state of the named node; `None` if there is no such node.
     pub fn inspect(&self, node: &str) -> Option<NodeReport> {
         let names = self.running().names();
         let index = names.iter().position(|name| &**name == node)?;
@@ -592,8 +592,7 @@ impl Lab {
         Some(inspect::node(self.running(), Names(names), id))
     }
 
-    /// A message from close by, by its id; none if it was not sent yet, or so long ago that
-    /// nothing of it is kept.
+    /// The details of a message; `None` if it has not been sent yet, or is no longer in the trace.
     pub fn message(&self, id: &str) -> Option<MessageReport> {
         let names = self.running().names();
         let id = Names(names).read_message(id).ok()?;
@@ -605,7 +604,7 @@ impl Lab {
         Some(report)
     }
 
-    /// What is in force for all links.
+    /// The current partition and the network-wide link settings.
     pub fn network(&self) -> NetworkReport {
         inspect::network(self.running().kernel().network(), self.running().names())
     }

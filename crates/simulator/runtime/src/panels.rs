@@ -1,4 +1,4 @@
-//! Panels in few words: what most systems show beside their stage.
+//! Shorthand constructors for tables and charts.
 
 use std::cmp::Reverse;
 
@@ -49,7 +49,7 @@ pub fn stretch(from: Time, to: Time, label: &str, tone: Tone) -> Stretch {
     Stretch::new(from.as_secs_f64(), to.as_secs_f64(), label, tone)
 }
 
-/// Rows under columns, each of which says whether it holds numbers.
+/// A table. Each column has a heading, and a flag that says whether it is numeric.
 pub fn table<const N: usize>(
     title: &str,
     columns: [(&str, bool); N],
@@ -116,7 +116,7 @@ pub fn line(label: &str, tone: Tone, points: Vec<(f64, f64)>) -> SeriesLine {
     }
 }
 
-/// What theory expects, or a limit.
+/// A reference line, such as a theoretical prediction or a limit.
 pub fn expected(label: &str, points: Vec<(f64, f64)>) -> SeriesLine {
     SeriesLine {
         label: label.into(),

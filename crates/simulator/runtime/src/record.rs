@@ -1,7 +1,6 @@
-//! What a run shows of its past: recorders that a system feeds after every event.
+//! Recorders: time series and totals that a system updates after every event.
 //!
-//! Each is bounded, and a part of the system's value: going back in time brings back what it held
-//! then.
+//! Each has bounded memory and is part of the system's state, so rewinding restores it.
 
 use std::collections::VecDeque;
 
@@ -16,7 +15,7 @@ const SAMPLES_MAX: usize = 600;
 /// The most buckets that are kept, the latest.
 const BUCKETS_MAX: usize = 600;
 
-/// What each node was when.
+/// Each node's state over time.
 #[derive(Clone, Debug)]
 pub struct States<T> {
     /// What each node is, and since when.
@@ -35,7 +34,7 @@ impl<T> Default for States<T> {
 }
 
 impl<T: Copy + PartialEq> States<T> {
-    /// Takes down what the nodes are now, in the order of ids.
+    /// Records the nodes' current states, in the order of their IDs.
     pub fn record(&mut self, now: Time, states: impl IntoIterator<Item = T>) {
         for (index, new) in states.into_iter().enumerate() {
             let Some((state, since)) = self.current.get_mut(index) else {
@@ -57,7 +56,7 @@ impl<T: Copy + PartialEq> States<T> {
         }
     }
 
-    /// What a node was up to now: each state with its beginning and its end.
+    /// A node's states up to `now`, each with its start and end times.
     pub fn of(&self, node: NodeId, now: Time) -> impl Iterator<Item = (T, Time, Time)> {
         let past = self.past.iter().filter(move |(one, ..)| *one == node);
         let past = past.map(|(_, state, from, to)| (*state, *from, *to));
@@ -65,7 +64,7 @@ impl<T: Copy + PartialEq> States<T> {
         past.chain(last.map(|(state, since)| (state, since, now)))
     }
 
-    /// What each node is, and since when.
+    /// Each node's current state, and the time at which it entered it.
     pub fn current(&self) -> &[(T, Time)] {
         &self.current
     }
@@ -82,7 +81,7 @@ impl<T: Copy + PartialEq> States<T> {
     }
 }
 
-/// What happened when, the latest.
+/// A bounded log of the most recent events, with their times.
 #[derive(Clone, Debug)]
 pub struct Latest<T>(VecDeque<(Time, T)>);
 
@@ -93,7 +92,7 @@ impl<T> Default for Latest<T> {
 }
 
 impl<T> Latest<T> {
-    /// Takes down what has just happened.
+    /// Records an event, evicting the oldest if the log is full.
     pub fn record(&mut self, now: Time, what: T) {
         if self.0.len() == CHANGES_MAX {
             self.0.pop_front();
@@ -106,12 +105,12 @@ impl<T> Latest<T> {
         self.0.iter()
     }
 
-    /// The same, the latest first, to add what came of it.
+    /// Mutable access to the events, the newest first.
     pub fn latest_mut(&mut self) -> impl Iterator<Item = &mut T> {
         self.0.iter_mut().rev().map(|(_, what)| what)
     }
 
-    /// What had happened last at a time.
+    /// The last event at or before `time`.
     pub fn at(&self, time: Time) -> Option<&T> {
         let last = self.0.iter().rev().find(|(at, _)| *at <= time);
         last.map(|(_, what)| what)
@@ -126,7 +125,7 @@ pub struct Curve {
 }
 
 impl Curve {
-    /// Takes down what the number is now.
+    /// Records the current value.
     pub fn record(&mut self, now: Time, value: f64) {
         if self.points.last().is_some_and(|(_, last)| *last == value) {
             return;
@@ -138,7 +137,7 @@ impl Curve {
         self.points.push((now, value));
     }
 
-    /// The most that it was; at least 0.
+    /// The maximum so far, which is at least 0.
     pub fn max(&self) -> f64 {
         self.max
     }
@@ -148,7 +147,7 @@ impl Curve {
         &self.points
     }
 
-    /// The corners of a line up to now: seconds and value.
+    /// The points of a chart up to `now`, as seconds and value.
     pub fn line(&self, now: Time) -> Vec<(f64, f64)> {
         let last = self.points.last().map(|(_, value)| (now, *value));
         let points = self.points.iter().copied().chain(last);
@@ -172,7 +171,7 @@ fn thin<T>(points: &mut Vec<T>) {
     });
 }
 
-/// What takes time to measure, measured now and then.
+/// A time series that is sampled periodically, for values that are expensive to measure.
 #[derive(Clone, Debug)]
 pub struct Sampled<T> {
     /// From one sample to the next.
@@ -182,7 +181,7 @@ pub struct Sampled<T> {
 }
 
 impl<T> Sampled<T> {
-    /// A sample in every stretch of this length; longer ones when there are many samples.
+    /// Samples once per interval `every`, which doubles whenever the buffer fills.
     pub fn new(every: Span) -> Self {
         Self {
             every,
@@ -205,7 +204,8 @@ impl<T> Sampled<T> {
         self.next = Time((now.as_nanos() / every + 1) * every);
     }
 
-    /// The corners of a line: seconds and value, where a sample has one.
+    /// The points of a chart, as seconds and value, skipping samples for which `value` returns
+    /// `None`.
     pub fn line(&self, value: impl Fn(&T) -> Option<f64>) -> Vec<(f64, f64)> {
         let samples = self.samples.iter();
         let point = |(at, sample): &(Time, T)| Some((at.as_secs_f64(), value(sample)?));
@@ -213,7 +213,7 @@ impl<T> Sampled<T> {
     }
 }
 
-/// What a rate adds up to over time.
+/// The integral of a rate over time.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Integral {
     /// Up to `since`.
@@ -224,7 +224,7 @@ pub struct Integral {
 }
 
 impl Integral {
-    /// Takes down what the rate is from now on, per second.
+    /// Sets the rate per second from `now` on.
     pub fn record(&mut self, now: Time, rate: f64) {
         *self = Self {
             total: self.total(now),
@@ -233,13 +233,13 @@ impl Integral {
         };
     }
 
-    /// What it has added up to.
+    /// The integral up to `now`.
     pub fn total(&self, now: Time) -> f64 {
         self.total + self.rate * now.since(self.since).as_secs_f64()
     }
 }
 
-/// For how long something holds: in all, and at a stretch.
+/// Measures how long a condition holds, in total and without interruption.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Stopwatch {
     /// How long the stretches that are over took, together.
@@ -251,7 +251,7 @@ pub struct Stopwatch {
 }
 
 impl Stopwatch {
-    /// Takes down whether it holds now.
+    /// Records whether the condition holds now.
     pub fn record(&mut self, now: Time, holds: bool) {
         if holds == self.since.is_some() {
             return;
@@ -283,7 +283,7 @@ pub struct Elapsed {
 }
 
 impl Elapsed {
-    /// It begins now; an earlier one is forgotten.
+    /// Starts a measurement, discarding any earlier one.
     pub fn begin(&mut self, now: Time) {
         *self = Self {
             from: Some(now),
@@ -291,7 +291,7 @@ impl Elapsed {
         };
     }
 
-    /// It has ended, unless it had before.
+    /// Stops the measurement, if it is running.
     pub fn end(&mut self, now: Time) {
         self.to = self.to.or(self.from.and(Some(now)));
     }
@@ -307,7 +307,7 @@ impl Elapsed {
     }
 }
 
-/// How much some counters grew in each stretch of time.
+/// The increase of `N` counters in each fixed interval of time.
 #[derive(Clone, Debug)]
 pub struct Buckets<const N: usize> {
     width: Span,
@@ -320,7 +320,7 @@ pub struct Buckets<const N: usize> {
 }
 
 impl<const N: usize> Buckets<N> {
-    /// Buckets of so much time each.
+    /// Buckets that each last for `width`.
     pub fn new(width: Span) -> Self {
         Self {
             width,
@@ -331,7 +331,7 @@ impl<const N: usize> Buckets<N> {
         }
     }
 
-    /// Takes down what the counters are now.
+    /// Records the counters' current totals.
     pub fn record(&mut self, now: Time, counters: [u64; N]) {
         while self.end + self.width <= now {
             self.end += self.width;
@@ -345,8 +345,8 @@ impl<const N: usize> Buckets<N> {
         self.seen = counters;
     }
 
-    /// The corners of a line: when each bucket began, in seconds, and how much a counter grew in
-    /// it for each second.
+    /// The points of a chart: each bucket's start in seconds, and the counter's rate per second
+    /// within it.
     pub fn line(&self, counter: usize) -> Vec<(f64, f64)> {
         let per_second = 1.0 / self.width.as_secs_f64();
         let point = |(end, grown): &(Time, [u64; N])| {

@@ -1,4 +1,4 @@
-//! What the systems' tests ask of a run.
+//! Helpers for testing systems. They panic on invalid input.
 
 use faultline_linearizability::{Action, Operation};
 use faultline_sim::{Purpose, Span, Stream, Time};
@@ -32,7 +32,8 @@ pub fn run<S: System>(set: Pairs, commands: Pairs, until: &str, seed: u64) -> La
     lab
 }
 
-/// The same in few words: "nodes=5 latency=1ms" and "5s crash 2; 8s restart 2".
+/// Like [`run`], with parameters as in "nodes=5 latency=1ms" and commands as in "5s crash 2; 8s
+/// restart 2".
 pub fn play<S: System>(set: &str, commands: &str, until: &str, seed: u64) -> Lab {
     let set: Vec<_> = set
         .split(' ')
@@ -48,8 +49,8 @@ pub fn seek(lab: &mut Lab, to: &str) {
     assert!(lab.seek(to, 10_000_000).reached, "{}", replay(lab));
 }
 
-/// Commands that do harm to these nodes and their network at random for so many seconds, and repair all
-/// at last.
+/// A random fault schedule for these nodes and their network, with every fault repaired after
+/// `seconds`.
 pub fn troubles(seed: u64, nodes: &[&str], seconds: u64) -> Vec<(Time, String)> {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
     let mut commands = Vec::new();
@@ -79,7 +80,7 @@ pub fn troubles(seed: u64, nodes: &[&str], seconds: u64) -> Vec<(Time, String)> 
     commands
 }
 
-/// Expects each of these words among what is said of the moment that the run shows.
+/// Asserts that the view's text alternative contains each of these phrases.
 #[track_caller]
 pub fn expect_said(lab: &Lab, expected: &[&str]) {
     let said = sentences::view(&lab.view()).join("\n");
@@ -125,12 +126,12 @@ pub fn number(lab: &Lab, name: &str) -> f64 {
     }
 }
 
-/// Several of them.
+/// The values of several numeric metrics.
 pub fn numbers<const N: usize>(lab: &Lab, names: [&str; N]) -> [f64; N] {
     names.map(|name| number(lab, name))
 }
 
-/// How a property stands.
+/// The status of the named property.
 pub fn property(lab: &Lab, name: &str) -> PropertyState {
     let reports = lab.properties();
     let found = reports.iter().find(|one| one.name == name);

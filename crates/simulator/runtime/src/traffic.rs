@@ -6,9 +6,9 @@
 //! server of a [`station`] (which of its workers serves what, and when that is done). A run is
 //! measured by [`latencies`] (percentiles) and [`window`] (counts in a moving window).
 //!
-//! Who draws what decides whether two runs can be compared: gaps and demands are drawn by the
-//! client from its own stream, and a demand travels in its request; what a policy chooses is
-//! drawn by whoever chooses. So two policies get the same requests.
+//! A client draws arrival times and service demands from its own random stream, and each request
+//! carries its demand. A policy draws from another stream, so two policies can be compared on
+//! exactly the same requests.
 
 pub mod arrivals;
 pub mod calls;

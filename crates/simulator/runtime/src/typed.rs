@@ -1,5 +1,5 @@
-//! Command lines as hand-outs have them: a program with its options, or a request by `curl`. What
-//! each does to a run is up to the system's [`Guide`].
+//! Shell commands in the simulated terminal: a program with its options, or a `curl` request. The
+//! system's [`Guide`] defines their effects.
 
 mod guide;
 mod http;
@@ -48,26 +48,26 @@ pub struct Typed {
     pub prints: Prints,
 }
 
-/// Reads what is to be printed off a run.
+/// Computes terminal output from a run.
 pub type Read = Rc<dyn Fn(&Lab) -> String>;
 
 /// What a command line prints.
 #[derive(Clone)]
 pub enum Prints {
-    /// What the run notes because of its commands.
+    /// The trace notes that its commands cause.
     Notes,
-    /// This.
+    /// Fixed text.
     Text(String),
-    /// This, once its commands are answered.
+    /// Text that is computed once its commands have completed.
     Answer(Read),
-    /// This, read again and again until the program is stopped, which places a command.
+    /// Text that is refreshed until the program is stopped, and an optional command to insert then.
     Live(Read, Option<String>),
     /// The text of a new run that replaces the one on the stage. It has a pane for each of these
     /// values of this parameter.
     Experiment(&'static str, &'static [&'static str]),
 }
 
-/// What a system makes of a command line; none if it does not know it.
+/// The result of interpreting a command line; `None` if the system does not recognise it.
 pub type ReadTyped = Option<Result<Typed, CommandError>>;
 
 impl Typed {
@@ -130,8 +130,8 @@ impl Typed {
         }
     }
 
-    /// What a run of its own prints that begins with these parameters. The stage does not show
-    /// that run, so prefer [`Typed::experiment`].
+    /// The text output of a separate run with these parameters. The stage does not show that run,
+    /// so prefer [`Typed::experiment`].
     pub fn of_new_run<S: System>(set: &[(&str, &str)]) -> String {
         let info = S::info();
         let values = Values::parse(info.params, set).expect("a system knows its parameters");
@@ -142,7 +142,7 @@ impl Typed {
 }
 
 impl CommandLine {
-    /// What follows an option: `5001` of `--port 5001` or `--port=5001`. The last one wins.
+    /// An option's value: `5001` of `--port 5001` or `--port=5001`. The last one wins.
     pub fn option(&self, name: &str) -> Option<&str> {
         let mut arguments = self.arguments.iter().enumerate().rev();
         arguments.find_map(|(at, one)| match one.strip_prefix(name)? {
@@ -197,7 +197,7 @@ impl CommandLine {
         Names(&run.names).node(given)
     }
 
-    /// What `curl` is to ask; none if the line has no address.
+    /// Parses the arguments as a `curl` request; `None` if they have no URL with a port.
     pub fn request(&self) -> Option<HttpRequest> {
         HttpRequest::read(&self.arguments)
     }

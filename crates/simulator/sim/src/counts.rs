@@ -2,7 +2,7 @@
 
 use litemap::LiteMap;
 
-/// What became of the messages.
+/// Message counts for a run.
 ///
 /// At every moment `sent + duplicated = delivered + dropped + in_flight`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub struct Summary {
 const BUCKET_SHIFT: u32 = 46;
 
 impl Summary {
-    /// Takes in a value; what is negative or no number counts as 0.
+    /// Records a value. Negative values and NaN count as 0.
     pub fn add(&mut self, value: f64) {
         let value = if value > 0.0 { value } else { 0.0 };
         self.min = if self.count == 0 {
@@ -78,7 +78,7 @@ impl Summary {
         (self.count > 0).then_some(self.max)
     }
 
-    /// The value below which this share (0 to 1) of the values lies, to 1.6%.
+    /// The quantile at `share` (0 to 1), accurate to 1.6%; `None` if there are no values.
     pub fn quantile(&self, share: f64) -> Option<f64> {
         let rank = libm::ceil(share.clamp(0.0, 1.0) * self.count as f64) as u64;
         let mut seen = 0;

@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Described, MessageId, NodeId, Payload, Rule, Span, Time};
 
-/// Something done to the cluster from outside.
+/// A fault to inject into the cluster, or the repair of one.
 ///
 /// Where a fault for every link meets a link's own setting, the worse of the two applies.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "fault", rename_all = "snake_case")]
 pub enum Fault {
-    /// The node stops at once: its state and timers are gone, its disk stays.
-    /// What it sent before is on the wire and still arrives; what arrives for it is lost.
+    /// The node stops at once, losing its volatile state and timers but keeping its disk. Messages
+    /// that it has already sent still arrive, and those that reach it are dropped.
     Crash {
         /// The node.
         node: NodeId,
@@ -29,16 +29,17 @@ pub enum Fault {
     Restart {
         /// The node.
         node: NodeId,
-        /// Whether the disk is emptied before.
+        /// Whether the disk is wiped first.
         #[serde(default)]
         empty_disk: bool,
     },
-    /// The node stands still: what arrives and falls due waits until it resumes.
+    /// The node freezes, as in a long garbage collection. Its messages and timers wait until it
+    /// resumes.
     Pause {
         /// The node.
         node: NodeId,
     },
-    /// A paused node goes on, first with all that waited, in order.
+    /// A paused node continues, first handling the waiting events in order.
     Resume {
         /// The node.
         node: NodeId,
@@ -49,7 +50,7 @@ pub enum Fault {
         /// The groups.
         groups: Vec<Vec<NodeId>>,
     },
-    /// Ends the partition and joins every cut link.
+    /// Heals the partition and restores every cut link.
     Heal,
     /// Messages from and to the node take `factor` times as long, and
     /// [`Outbox::slowness`](crate::Outbox::slowness) tells the node to work as slowly.
@@ -59,13 +60,13 @@ pub enum Fault {
         /// From 0.001 to 1000; 1 is the normal speed.
         factor: f64,
     },
-    /// The node's clock runs `factor` times as fast as time from now on, and with it all that
-    /// the node measures by it: its timers, those too that are set already, and
-    /// [`Outbox::clock`](crate::Outbox::clock). It stays so when the node restarts.
+    /// Clock drift: from now on, the node's [clock](crate::Outbox::clock) runs at `factor` times
+    /// the true rate. This affects all its timers, including those already set, and survives a
+    /// restart.
     Clock {
         /// The node.
         node: NodeId,
-        /// From 0.001 to 1000; 1 is right.
+        /// From 0.001 to 1000; 1 means no drift.
         factor: f64,
     },
     /// Every link loses this share of messages.
@@ -73,7 +74,7 @@ pub enum Fault {
         /// From 0 to 100.
         percent: f64,
     },
-    /// Every link takes this long, evenly distributed.
+    /// Sets every link's latency to a uniform distribution.
     Latency {
         /// The least latency.
         min: Span,
@@ -85,11 +86,11 @@ pub enum Fault {
         /// From 0 to 100.
         percent: f64,
     },
-    /// On every link, this share of messages is held back.
+    /// Every link delays this share of messages, so that later ones can overtake them.
     Reorder {
         /// From 0 to 100.
         percent: f64,
-        /// Held back for up to this long, evenly distributed.
+        /// The maximum extra delay, which is uniformly distributed.
         by: Span,
     },
     /// Changes one direction of one link; what is left out stays as it is.
@@ -109,7 +110,7 @@ pub enum Fault {
         /// What happens to it.
         action: MessageAction,
     },
-    /// Adds a rule after those there are; the first rule that matches a message decides.
+    /// Appends a rule. The first rule that matches a message applies.
     AddRule {
         /// The rule.
         rule: Rule,
@@ -130,7 +131,7 @@ pub enum Fault {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct LinkChange {
-    /// The least and the greatest latency, evenly distributed.
+    /// The minimum and maximum of a uniformly distributed latency.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latency: Option<(Span, Span)>,
     /// Share of messages lost, 0 to 100.

@@ -17,7 +17,7 @@ const PRIME: u64 = 0x0000_0100_0000_01B3;
 /// 2^64 divided by the golden ratio, made odd.
 const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
 
-/// A running fingerprint.
+/// An incremental 64-bit hash that is the same on every platform. It is not cryptographic.
 ///
 /// ```
 /// use faultline_sim::Fingerprint;
@@ -39,24 +39,24 @@ impl Default for Fingerprint {
 }
 
 impl Fingerprint {
-    /// The fingerprint of nothing.
+    /// A fingerprint with no input yet.
     pub const fn new() -> Self {
         Self { state: BASIS }
     }
 
-    /// Folds one number.
+    /// Hashes one number.
     pub const fn word(&mut self, word: u64) {
         self.state = (self.state ^ word).wrapping_mul(GOLDEN);
         self.state ^= self.state >> 32;
     }
 
-    /// Folds a text and its length.
+    /// Hashes a string and its length.
     pub fn text(&mut self, text: &str) {
         self.bytes(text.as_bytes());
         self.word(text.len() as u64);
     }
 
-    /// Folds what a value displays as, without building the text.
+    /// Hashes a value's `Display` output, without allocating.
     pub fn display(&mut self, value: &dyn fmt::Display) {
         let mut writer = Folding {
             into: self,

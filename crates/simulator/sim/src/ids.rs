@@ -8,7 +8,7 @@ use thiserror::Error;
 
 /// A node of the simulated cluster, numbered from 0 in the order of creation.
 ///
-/// What a lesson calls its nodes is the lesson's affair.
+/// A system may show its nodes under other names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct NodeId(pub u32);
@@ -26,12 +26,12 @@ impl fmt::Display for NodeId {
     }
 }
 
-/// A message: the sender, and which of the sender's messages it is, counted from 1.
+/// A message's ID: its sender and a per-sender sequence number, from 1.
 ///
-/// Such an id says the same message after an edit elsewhere in the past, as long as the sender
-/// has sent as many messages before it.
-/// Copies that the network makes are counted apart, so that switching duplication on renames
-/// no other message: the text form of the second copy of a message from node 2 is `2.c2`.
+/// Such an ID names the same message after an edit elsewhere in the past, as long as the sender has
+/// sent as many messages before it. Copies that the network makes are counted apart, so that
+/// switching duplication on renames no other message: the text form of the second copy of a message
+/// from node 2 is `2.c2`.
 ///
 /// ```
 /// use faultline_sim::{MessageId, NodeId};
@@ -42,7 +42,7 @@ impl fmt::Display for NodeId {
 pub struct MessageId {
     /// The sender.
     pub from: NodeId,
-    /// Which of the sender's messages, from 1; network-made copies from 2^31 + 1.
+    /// The sequence number, from 1. Duplicates made by the network count from 2^31 + 1.
     pub number: u32,
 }
 

@@ -36,7 +36,7 @@ pub(crate) enum Fate {
     Lost,
 }
 
-/// The network between the nodes.
+/// The simulated network: its links' latency and loss, partitions and message rules.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Network {
     link: Link,
@@ -89,12 +89,12 @@ impl Network {
         Self::new(Link::new(Latency::Constant(latency)))
     }
 
-    /// Every message takes half as long as this to half as long again.
+    /// A network whose latency is uniformly distributed from 50% to 150% of `latency`.
     pub fn around(latency: Span) -> Self {
         Self::uniform(latency.scaled(0.5), latency.scaled(1.5))
     }
 
-    /// A network with evenly distributed latency, which lets messages overtake each other.
+    /// A network with uniformly distributed latency, which can reorder messages.
     pub fn uniform(min: Span, max: Span) -> Self {
         Self::new(Link::new(Latency::Uniform { min, max }))
     }
@@ -141,7 +141,7 @@ impl Network {
         self.refresh();
     }
 
-    /// Confines partitions, loss and duplication to the links among the first so many nodes. The
+    /// Confines partitions, loss and duplication to the links among the first `nodes` nodes. The
     /// others, such as a test's clients, reach every side.
     pub fn confine_faults(&mut self, nodes: u32) {
         self.spared_from = NodeId(nodes);
@@ -153,7 +153,7 @@ impl Network {
     }
 
     /// Changes one direction of a link, which has its own settings from then on, unless it is only
-    /// cut or joined.
+    /// cut or restored.
     pub fn change_link(&mut self, from: NodeId, to: NodeId, change: &LinkChange) {
         if let Some(cut) = change.cut {
             self.cuts.retain(|one| *one != (from, to));
@@ -190,7 +190,7 @@ impl Network {
         self.refresh();
     }
 
-    /// Ends the partition and joins every cut link.
+    /// Heals the partition and restores every cut link.
     pub fn heal(&mut self) {
         self.groups.clear();
         self.cuts.clear();
@@ -231,7 +231,7 @@ impl Network {
                 || self.link(from, to).cut)
     }
 
-    /// The rules in force, each with the number of messages it has met.
+    /// The rules in force, each with the number of messages that it has matched.
     pub fn rules(&self) -> impl Iterator<Item = (&Rule, u32)> {
         self.rules.iter().map(|(rule, met)| (rule, *met))
     }
@@ -260,7 +260,7 @@ impl Network {
         self.refresh();
     }
 
-    /// How many times as long as usual a node takes; 1 if it was not slowed down.
+    /// A node's slowdown factor; 1 is normal speed.
     pub fn slowness(&self, node: NodeId) -> f64 {
         self.slowness.get(&node).copied().unwrap_or(1.0)
     }

@@ -11,7 +11,7 @@ use crate::{MessageId, NodeId, OperationId, Process, Purpose, Span, Stream, Time
 /// The most requests that a node is expected to make between two restarts.
 const NUMBERS_PER_LIFE: u32 = 1 << 24;
 
-/// What a handler may do, besides changing its own state.
+/// A handler's interface to the simulation: messages, timers, disk, clock, log and randomness.
 pub struct Outbox<'a, P: Process> {
     core: &'a mut Core<P>,
     me: NodeId,
@@ -23,16 +23,15 @@ impl<'a, P: Process> Outbox<'a, P> {
         Self { core, me }
     }
 
-    /// The true time, which no real node knows: for what is measured of the run, never for what
-    /// the node decides.
+    /// The true virtual time, which no real node could know. Use it for measurements, and
+    /// [`clock`](Self::clock) for the protocol's decisions.
     #[inline]
     pub fn now(&self) -> Time {
         self.core.kernel.now
     }
 
-    /// What the node's own clock shows: for all that it decides by time. It is the true time
-    /// until a [`Fault::Clock`](crate::Fault::Clock) makes it run too fast or too slowly, and
-    /// never goes back. Timers go by it: after a span, it shows that much more.
+    /// The node's monotonic clock, which also drives its timers. It equals the true time until a
+    /// [`Fault::Clock`](crate::Fault::Clock) makes it drift.
     #[inline]
     pub fn clock(&self) -> Time {
         self.core.kernel.clock_of(self.me)
@@ -43,15 +42,15 @@ impl<'a, P: Process> Outbox<'a, P> {
         self.core.kernel.clock_offset_of(self.me)
     }
 
-    /// For how long the node has run, which does not grow while it is paused: work that takes so
-    /// long is done when this says so, whatever the node's clock shows.
+    /// The true time minus the time that this node has spent paused. Use it to model work, which
+    /// stops during a pause but is unaffected by clock drift.
     #[inline]
     pub fn own_time(&self) -> Time {
         self.core.kernel.own_time(self.me)
     }
 
-    /// How far the node's clock goes until it has run for so long: the span for a timer that ends
-    /// work.
+    /// The timer delay, on the node's clock, after which [`own_time`](Self::own_time) reaches
+    /// `done`.
     pub fn until_own_time(&self, done: Time) -> Span {
         let kernel = &self.core.kernel;
         let later = kernel.now + done.since(self.own_time());
@@ -64,14 +63,14 @@ impl<'a, P: Process> Outbox<'a, P> {
         self.me
     }
 
-    /// How often the node has restarted, whatever became of its disk: an incarnation number. In a
-    /// real system the time at which a process starts serves as one.
+    /// The node's incarnation number: how often it has restarted, with or without its disk. A real
+    /// system could use the process's start time.
     pub fn life(&self) -> u32 {
         self.core.kernel.hosts[self.me.index()].life
     }
 
-    /// Where the node counts its requests from, so that no answer to a former life is taken for
-    /// one to this: 0 before its first restart.
+    /// The base for this incarnation's request numbers, so that a response to an earlier
+    /// incarnation is not mistaken for a current one. It is 0 before the first restart.
     pub fn first_number(&self) -> u32 {
         self.life().wrapping_mul(NUMBERS_PER_LIFE)
     }
@@ -96,13 +95,13 @@ impl<'a, P: Process> Outbox<'a, P> {
         &self.core.config
     }
 
-    /// How many times as slowly as usual this node works, for service times; 1 is normal. When
-    /// that changes, [`Process::on_pace`] is called.
+    /// This node's slowdown factor, by which to multiply service times; 1 is normal.
+    /// [`Process::on_pace`] is called when it changes.
     pub fn slowness(&self) -> f64 {
         self.core.kernel.network.slowness(self.me)
     }
 
-    /// Sends a message. Whether and when it arrives is the network's affair.
+    /// Sends a message, which the network may delay, drop or duplicate.
     #[inline]
     pub fn send(&mut self, to: NodeId, message: P::Message) -> MessageId {
         self.core.send(self.me, to, message, None)
@@ -127,8 +126,8 @@ impl<'a, P: Process> Outbox<'a, P> {
         self.core.kernel.cancel_timer(self.me, id)
     }
 
-    /// Makes a timer that has not fired yet due after a span from now; the id stays.
-    /// False, and nothing happens, if it has fired or was cancelled.
+    /// Reschedules a pending timer to fire `after` from now, keeping its ID. Returns false, and
+    /// does nothing, if it has fired or was cancelled.
     ///
     /// Much cheaper than cancelling it and setting another.
     #[inline]
@@ -136,7 +135,7 @@ impl<'a, P: Process> Outbox<'a, P> {
         self.core.kernel.reset_timer(self.me, id, after)
     }
 
-    /// What is on the node's disk.
+    /// The node's durable state.
     #[inline]
     pub fn disk(&self) -> &P::Disk {
         &self.core.disks[self.me.index()]
@@ -151,22 +150,20 @@ impl<'a, P: Process> Outbox<'a, P> {
         result
     }
 
-    /// Adds a line to the log of the run, which keeps the latest as they are; the trace notes its
-    /// text.
+    /// Appends a line to the run's bounded log, and records its text in the trace.
     pub fn log(&mut self, line: impl Into<P::Line>) {
         let line = line.into();
         self.note(|| line.to_string());
         self.core.log(self.me, line);
     }
 
-    /// Adds a line to the log of the run alone: what is of use to whoever measures the run, and
-    /// too much for the trace.
+    /// Appends a line to the run's log but not to the trace, for frequent measurements.
     pub fn report(&mut self, line: impl Into<P::Line>) {
         self.core.log(self.me, line.into());
     }
 
-    /// Notes something in the trace alone. `text` is only called when entries are recorded, so it must
-    /// only read; the fingerprint knows that something was noted, not what.
+    /// Adds a note to the trace but not to the log. `text` is called only when entries are kept, so
+    /// it must have no side effects. The fingerprint covers the note's existence, but not its text.
     pub fn note<T: Into<String>>(&mut self, text: impl FnOnce() -> T) {
         let kernel = &mut self.core.kernel;
         let text = if kernel.trace.keeps() {
@@ -182,21 +179,20 @@ impl<'a, P: Process> Outbox<'a, P> {
         *self.core.kernel.counters.entry(name.into()).or_default() += by;
     }
 
-    /// Takes a value into a summary of the run.
+    /// Records a value in the run's [`Summary`](crate::Summary) of this name.
     pub fn sample(&mut self, name: impl Into<Cow<'static, str>>, value: f64) {
         let samples = &mut self.core.kernel.samples;
         samples.entry(name.into()).or_default().add(value);
     }
 
-    /// Records that this client asks something of a key in a store, for whoever checks the
-    /// answers.
+    /// Records an operation's invocation in the client history, for the linearizability checker.
     pub fn begin_operation(&mut self, key: &str, action: Action) -> OperationId {
         let kernel = &mut self.core.kernel;
         kernel.operations.begin(kernel.now, self.me, key, action)
     }
 
-    /// Records that it was answered; the action holds the answer. An operation that never ends
-    /// may have taken effect or not.
+    /// Records an operation's response, whose result is in `action`. An operation that never ends
+    /// is indeterminate: it may or may not have taken effect.
     pub fn end_operation(&mut self, id: OperationId, action: Action) {
         let kernel = &mut self.core.kernel;
         kernel.operations.end(kernel.now, id, action);
@@ -208,12 +204,13 @@ impl<'a, P: Process> Outbox<'a, P> {
         !self.core.kernel.operations.is_full()
     }
 
-    /// A random stream of this run for a purpose of the node's, which no other draw moves.
+    /// Derives an independent random stream from the run's seed. The same arguments give the same
+    /// stream on every node.
     pub fn stream(&self, purpose: Purpose, index: u64) -> Stream {
         Stream::derive(self.core.kernel.seed, purpose, index)
     }
 
-    /// The node's own random numbers; they go on over a crash.
+    /// The node's own random stream, which continues across restarts.
     #[inline]
     pub fn random(&mut self) -> &mut Stream {
         &mut self.core.kernel.hosts[self.me.index()].random

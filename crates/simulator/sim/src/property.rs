@@ -18,18 +18,18 @@ pub use liveness::LivenessState as Goal;
 /// When a predicate must hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantifier {
-    /// In every state.
+    /// Safety: it is an invariant, which must hold in every state.
     Always,
-    /// Again and again: whenever it is false, it must come true in time.
+    /// Liveness: whenever it is false, it must become true before a deadline.
     Eventually,
-    /// In some state, if an example can be found; a run without one proves nothing.
+    /// Reachability: it should hold in some state. A run without such a state proves nothing.
     Sometimes,
 }
 
 /// A moment of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When.
+    /// The virtual time.
     pub time: Time,
     /// How many events had run.
     pub event: u64,
@@ -37,10 +37,11 @@ pub struct Moment {
     pub entry: Option<EntryId>,
 }
 
-/// What is known of a property so far.
+/// A property's status so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// *Always* has held so far; *eventually* does not hold now; *sometimes* has not yet.
+    /// Undecided: *always* has held so far, *eventually* is pending, or *sometimes* has not held
+    /// yet.
     Open,
     /// *Eventually* has held since this moment, *sometimes* first did; *always* held to the end.
     Holds(Moment),
@@ -84,7 +85,7 @@ impl<W> Property<W> {
         self.name
     }
 
-    /// It as a sentence.
+    /// Its description, as a sentence.
     pub fn text(&self) -> &'static str {
         self.text
     }
@@ -94,7 +95,7 @@ impl<W> Property<W> {
         self.quantifier
     }
 
-    /// The faults that it claims to hold in spite of.
+    /// The kinds of fault that it claims to tolerate.
     pub fn survives(&self) -> &'static [FaultKind] {
         self.survives
     }
@@ -142,8 +143,8 @@ impl<W> Clone for Monitor<W> {
 }
 
 impl<W> Monitor<W> {
-    /// What must hold in every state, whatever happens of these kinds; of others it claims
-    /// nothing.
+    /// Adds an invariant, which must hold in every state. It claims to tolerate only the kinds of
+    /// fault in `survives`.
     pub fn always(
         &mut self,
         name: &'static str,
@@ -161,8 +162,9 @@ impl<W> Monitor<W> {
         );
     }
 
-    /// A goal that must be met, or come closer, `within` a span that follows from the run's
-    /// settings. It claims to survive these kinds of faults even if they are never repaired.
+    /// Adds a liveness property, which must be met or make progress before the deadline that
+    /// `within` computes. It claims to tolerate the faults in `survives` even if they are never
+    /// repaired.
     pub fn eventually_within(
         &mut self,
         name: &'static str,
@@ -196,8 +198,8 @@ impl<W> Monitor<W> {
         }
     }
 
-    /// What must hold when the run is [finished](Self::finish). A run that can always go on needs
-    /// [`eventually_within`](Self::eventually_within).
+    /// Adds a liveness property that must hold when the run is [finished](Self::finish). A run that
+    /// can always go on needs [`eventually_within`](Self::eventually_within).
     pub fn eventually(
         &mut self,
         name: &'static str,
@@ -214,7 +216,7 @@ impl<W> Monitor<W> {
         );
     }
 
-    /// An example to look for.
+    /// Adds a reachability property, which holds once any state satisfies it.
     pub fn sometimes(
         &mut self,
         name: &'static str,
@@ -252,7 +254,7 @@ impl<W> Monitor<W> {
         self.watched.push((property, Verdict::Open, None));
     }
 
-    /// Looks at a state and its kernel. Later states must come later in the run.
+    /// Evaluates the properties in a state. States must be observed in the order of the run.
     pub fn observe(&mut self, state: &W, kernel: &Kernel) {
         for (property, verdict, liveness) in &mut self.watched {
             if property.quantifier == Quantifier::Eventually {
@@ -297,7 +299,7 @@ impl<W> Monitor<W> {
         }
     }
 
-    /// The properties with what is known of each, in the order given.
+    /// The properties and their verdicts, in the order in which they were added.
     pub fn verdicts(&self) -> impl Iterator<Item = (&Property<W>, Verdict)> {
         self.watched
             .iter()
@@ -314,7 +316,7 @@ impl<W> Monitor<W> {
         )
     }
 
-    /// What is known of a property.
+    /// The verdict on the property with this name, if there is one.
     pub fn verdict(&self, name: &str) -> Option<Verdict> {
         self.watched
             .iter()
@@ -332,7 +334,7 @@ impl<W> Monitor<W> {
 }
 
 impl<P: Process> Monitor<World<P>> {
-    /// Runs a world like [`World::run_until`], looking at it after every event.
+    /// Runs a world like [`World::run_until`], evaluating the properties after every event.
     pub fn run(&mut self, world: &mut World<P>, until: Time, max_events: u64) -> Outcome {
         self.observe(world, world);
         let mut events = 0;

@@ -24,7 +24,7 @@ pub enum Purpose {
     Workload = 3,
     /// Faults chosen at random.
     Chaos = 4,
-    /// Learner code's own draws; the index is the node that asks, with its life.
+    /// Learner code's draws; the index combines the node and its incarnation number.
     Code = 5,
 }
 
@@ -87,7 +87,7 @@ impl Stream {
         product >> 32
     }
 
-    /// A position in a list of `length` elements, 0 for an empty list.
+    /// A random index below `length`, or 0 if that is 0.
     ///
     /// The draw is of 32 bits on every platform; lists are shorter than 2^32.
     pub fn index(&mut self, length: usize) -> usize {
@@ -126,7 +126,7 @@ impl Stream {
         Span(self.range(min.0, max.0))
     }
 
-    /// Brings a list into random order (Fisher and Yates).
+    /// Shuffles a slice (Fisher–Yates).
     pub fn shuffle<T>(&mut self, list: &mut [T]) {
         for last in (1..list.len()).rev() {
             let other = self.index(last + 1);

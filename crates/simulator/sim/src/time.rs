@@ -25,10 +25,10 @@ const UNITS: [(&str, u64); 5] = [
     ("m", NANOS_PER_MINUTE),
 ];
 
-/// A text that is no length of time.
+/// An error from parsing a time or a duration.
 #[derive(Clone, Debug, PartialEq, Eq, Error)]
 pub enum TimeError {
-    /// There is no number, or something that is no digit is in it.
+    /// The number is missing or malformed.
     #[error("\"{given}\" is not a time: expected a number and a unit, such as 250ms or 1.5s")]
     NoNumber {
         /// The text as given.

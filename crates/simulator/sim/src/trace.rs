@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use crate::{Described, EntryId, Fault, MessageId, NodeId, Payload, Time, TimerId};
 
-/// What is recorded while a world runs.
+/// The level of tracing in a world.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Recording {
     /// Nothing: the fastest. There is no fingerprint, and entries have no ids.
@@ -31,29 +31,28 @@ impl Recording {
     pub const FULL: Self = Self::Full { limit: 1 << 16 };
 }
 
-/// Something that happened.
+/// An entry in the trace.
 ///
 /// It is of one type for all processes, so that whatever keeps and shows entries need not be
 /// compiled for each of them.
 #[derive(Clone)]
 pub struct Entry {
-    /// Which entry, from 1; equal in every replay of the run.
+    /// Its sequence number, from 1, which is the same in every replay.
     pub id: EntryId,
     /// The entry that led to this one: for a delivery its sending, for a sending the delivery,
     /// timer, command or start that the node was handling; `None` for faults.
     pub cause: Option<EntryId>,
-    /// When.
+    /// The virtual time.
     pub time: Time,
-    /// Where; `None` for what concerns the network.
+    /// The node at which it happened; `None` for a network-wide entry.
     pub node: Option<NodeId>,
-    /// What.
+    /// The kind of event, with its details.
     pub kind: Kind,
-    /// The message that was sent or delivered, what the timer carries (none when it is set
-    /// again), or what the user asked.
+    /// The message, timer payload or command involved. A timer that is reset has none.
     pub payload: Option<Rc<dyn Payload>>,
 }
 
-/// What happened.
+/// The kinds of trace entry.
 #[derive(Clone)]
 pub enum Kind {
     /// The node started for the first time.
@@ -62,7 +61,7 @@ pub enum Kind {
     Sent {
         /// The message.
         id: MessageId,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
         /// When it will arrive; `None` if the network lost it.
         arrives: Option<Time>,
@@ -71,16 +70,16 @@ pub enum Kind {
     Delivered {
         /// The message.
         id: MessageId,
-        /// From whom.
+        /// The sender.
         from: NodeId,
     },
     /// A message was lost: at the sender if the network lost it, else at the receiver.
     Dropped {
         /// The message.
         id: MessageId,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
-        /// Why.
+        /// The reason for the loss.
         why: DropReason,
     },
     /// The network made a copy of a message.
@@ -89,7 +88,7 @@ pub enum Kind {
         id: MessageId,
         /// The message it is a copy of.
         original: MessageId,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
         /// When the copy will arrive.
         arrives: Time,
@@ -98,7 +97,7 @@ pub enum Kind {
     Delayed {
         /// The message.
         id: MessageId,
-        /// To whom.
+        /// The receiver.
         to: NodeId,
         /// When it will arrive now.
         arrives: Time,
@@ -120,20 +119,20 @@ pub enum Kind {
         /// The timer.
         id: TimerId,
     },
-    /// A user asked the node to do something.
+    /// The node received a command.
     Commanded,
-    /// A user asked something of a node that is down.
+    /// A command was ignored because its node is down.
     Unheard,
     /// The node wrote to its disk.
     DiskWritten,
-    /// The node noted something.
+    /// The node added a note to the trace.
     Noted {
-        /// What.
+        /// The note's text.
         text: String,
     },
     /// A fault happened: a crash, restart, pause, resume, partition or any other.
     Faulted {
-        /// Which.
+        /// The fault.
         fault: Fault,
     },
 }
@@ -146,7 +145,7 @@ pub enum DropReason {
     Loss,
     /// A partition or a cut link was in its way.
     Partition,
-    /// A rule said so.
+    /// A network rule dropped it.
     Rule,
     /// The receiver is down.
     NodeDown,

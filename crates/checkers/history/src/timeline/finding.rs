@@ -28,18 +28,18 @@ pub struct Finding {
     pub text: String,
     /// For transactions: each isolation level, and whether it is satisfied.
     pub levels: Vec<(&'static str, Option<bool>)>,
-    /// In the order in which to read them.
+    /// The operations involved, in reading order.
     pub marks: Vec<Mark>,
 }
 
 /// An operation that has a part in a violation.
 #[derive(Debug, Serialize)]
 pub struct Mark {
-    /// A place in the timeline's bars.
+    /// An index into the timeline's bars.
     pub bar: usize,
     /// False if it only helps to explain the violation.
     pub is_offence: bool,
-    /// Its part, as a sentence.
+    /// Its role in the violation, as a sentence.
     pub note: String,
 }
 

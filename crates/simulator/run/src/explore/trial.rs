@@ -25,7 +25,7 @@ pub struct Trial {
     pub(super) events_max: u64,
 }
 
-/// What came of a trial.
+/// The result of a trial.
 pub struct Outcome {
     /// The property that was broken first, and when.
     pub(super) broken: Option<(&'static str, Time)>,
@@ -35,7 +35,7 @@ pub struct Outcome {
 }
 
 impl Trial {
-    /// Tries it; `lab` is [its run](Trial::run), started.
+    /// Runs the trial on `lab`, which must have been started from [its run](Trial::run).
     pub fn outcome(&self, lab: &mut Lab) -> Outcome {
         let struck = self.nemesis.map(|seed| self.disturb(lab, seed));
         let events = self.events_max.saturating_sub(lab.events());

@@ -9,7 +9,7 @@ use faultline_sim::Span;
 use super::Datum;
 use crate::Lab;
 
-/// A name that a system's programs find beside the language.
+/// A constant or function that a system provides to learner code.
 ///
 /// ```
 /// use faultline_runtime::code::{Builtin, Datum};
@@ -32,20 +32,20 @@ use crate::Lab;
 /// ```
 #[derive(Clone, Copy, Debug)]
 pub struct Builtin {
-    /// How it is written: a name, whose value is what the call gives when a program is loaded; or
-    /// a function with its parameters, `Ring(nodes=nodes, points=100)`. What a parameter is unless
-    /// a call says otherwise is None, True, False, a whole number, or another name's value.
+    /// A constant's name, or a function's signature such as `Ring(nodes=nodes, points=100)`. A
+    /// constant is evaluated when the program is loaded. A parameter's default may be None, True,
+    /// False, an integer or a constant's name.
     pub usage: &'static str,
     /// What it is or does, one or two sentences.
     pub help: &'static str,
-    /// Gives its value. There are as many arguments as parameters.
+    /// The implementation, which receives one argument for each parameter.
     pub call: fn(program: &mut dyn Caller, arguments: &[Datum]) -> Given,
 }
 
-/// What a built-in gives a program.
+/// The result of calling a built-in.
 pub type Given = Result<Datum, Refusal>;
 
-/// Why a built-in gives nothing.
+/// An error from a built-in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
     /// It is used wrongly: what is wrong and what to write instead, without a full stop.
@@ -74,13 +74,13 @@ pub trait Caller {
     /// The function has failed, and the program with it.
     fn call(&mut self, function: &Function, arguments: &[Datum]) -> Given;
 
-    /// Counts work that takes as long as this many steps of a program, before it is done.
+    /// Charges `steps` to the program's budget. Call it before doing the work.
     ///
     /// # Errors
     /// The program has no steps left.
     fn spend(&mut self, steps: u64) -> Result<(), Refusal>;
 
-    /// Adds to what the answer says that the program did, beside what it returns; see
+    /// Reports a side effect, which is returned with the current call's result; see
     /// [`Datum::Kept`].
     fn tell(&mut self, what: Datum);
 
@@ -103,8 +103,8 @@ pub trait Caller {
         "this engine cannot restart a program".into()
     }
 
-    /// Lets virtual time pass until `look` finds something in the run, and gives that; none if
-    /// there was nothing for so long.
+    /// Advances virtual time until `look` returns a value, or returns `None` after waiting for
+    /// `most`.
     ///
     /// # Errors
     /// The program drives no run, or the run is over.
@@ -128,10 +128,10 @@ pub fn look<T>(program: &mut dyn Caller, read: impl Fn(&Lab) -> T) -> Result<T, 
     found.ok_or(Refusal::Ended)
 }
 
-/// A function of a program's, which a built-in may keep and call.
+/// A handle to a program's function, which a built-in may keep and call.
 #[derive(Clone, Debug)]
 pub struct Function(
-    /// Its number among those that built-ins keep. The engine takes it back when nobody holds it.
+    /// Its index in the engine's table, which is freed when the last handle is dropped.
     pub Rc<usize>,
 );
 
@@ -141,22 +141,22 @@ impl PartialEq for Function {
     }
 }
 
-/// A value that a built-in made and that has methods. It may remember, in cells.
+/// An object with methods, created by a built-in. It may keep state through interior mutability.
 pub trait Object: Any + fmt::Debug {
     /// What it is called in messages, e.g. "strategy".
     fn kind(&self) -> &'static str;
 
-    /// How its methods are written, as in [`Builtin::usage`].
+    /// Its methods' signatures, as in [`Builtin::usage`].
     fn methods(&self) -> &'static [&'static str];
 
-    /// Calls one of them, by its name. There are as many arguments as parameters.
+    /// Calls a method by name, with one argument for each parameter.
     ///
     /// # Errors
     /// As a built-in function.
     fn call(&self, method: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given;
 }
 
-/// An object as programs hand it around.
+/// A shared reference to an [`Object`].
 #[derive(Clone, Debug)]
 pub struct ObjectRef(pub Rc<dyn Object>);
 
@@ -174,13 +174,13 @@ impl PartialEq for ObjectRef {
     }
 }
 
-/// A usage's name: "Ring" of `Ring(nodes=nodes, points=100)`.
+/// The name in a signature: "Ring" for `Ring(nodes=nodes, points=100)`.
 pub fn name_of(usage: &str) -> &str {
     usage.split('(').next().unwrap_or_default()
 }
 
-/// A usage's parameters, each with what it is by itself: `("points", Some("100"))`. None for a
-/// name that is no function.
+/// A signature's parameters and their defaults, such as `("points", Some("100"))`; `None` for a
+/// constant.
 pub fn parameters(usage: &str) -> Option<impl Iterator<Item = (&str, Option<&str>)>> {
     let (_, inside) = usage.strip_suffix(')')?.split_once('(')?;
     let parameters = inside.split(',').map(str::trim);

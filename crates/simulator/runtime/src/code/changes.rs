@@ -2,9 +2,9 @@
 
 use super::{Datum, Entries};
 
-/// What makes `after` of `before`, as plain data: for each key that has changed a list of the key,
-/// how many items at its beginning stay (none for what is no list), and what follows them. A key
-/// alone is gone.
+/// The diff from `before` to `after`. Each changed key gives a list of the key, the length of its
+/// value's unchanged prefix (0 unless that is a list), and the rest of the value. A list of the key
+/// alone marks a deletion.
 pub fn changes(before: &Entries, after: &Entries) -> Datum {
     fn of<'a>(entries: &'a Entries, index: usize, key: &Datum) -> Option<&'a Datum> {
         let here = entries.get(index).filter(|(other, _)| other == key);
@@ -40,7 +40,7 @@ pub fn changes(before: &Entries, after: &Entries) -> Datum {
     Datum::List(gone.chain(new).collect())
 }
 
-/// Does to a dictionary what [`changes`] found.
+/// Applies a diff from [`changes`] to a dictionary.
 pub fn apply_changes(entries: &mut Entries, changes: &Datum) {
     let Datum::List(changes) = changes else {
         return;

@@ -28,9 +28,8 @@ impl Lab {
             && (may_be_held || entries.any(|entry| matches!(entry.kind, Kind::Commanded)))
     }
 
-    /// What the run has noted because of a command up to the cursor, the first 20 lines: what
-    /// the command did itself, and what its messages and timers led to. Empty if it was refused
-    /// or has not applied yet.
+    /// The first 20 notes that a command has caused up to the cursor, directly or through its
+    /// messages and timers. Empty if it was refused or has not applied yet.
     pub fn answer(&self, id: u64) -> Vec<LogEntry> {
         let mut commands = self.timeline.commands().iter();
         let Some(placed) = commands.find(|placed| placed.id.0 == id) else {

@@ -36,13 +36,13 @@ impl MessageStyle {
         }
     }
 
-    /// The same in another colour than blue.
+    /// Sets the colour, which is blue by default.
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
         Self { tone, ..self }
     }
 
-    /// The same with a second line, such as "term 3".
+    /// Adds a second line, such as "term 3".
     #[must_use]
     pub fn detail(self, detail: impl Into<Label>) -> Self {
         let detail = Some(detail.into());

@@ -18,18 +18,18 @@ use crate::commands::Names;
 /// A value with its name.
 pub type Field = (Label, Label);
 
-/// A node from close by.
+/// A node's detailed state, for the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeReport {
-    /// As commands name it.
+    /// The node's name, as used in commands.
     pub name: Label,
     /// Working, crashed or paused.
     pub status: NodeStatus,
-    /// How many times as long as usual it takes; 1 is normal.
+    /// Its slowdown factor; 1 is normal speed.
     pub slowness: f64,
-    /// What it knows; nothing while it is down, because its memory is gone.
+    /// Its volatile state, which is empty while it is down.
     pub state: Vec<Field>,
-    /// What its disk holds.
+    /// Its durable state.
     pub disk: Vec<Field>,
     /// The timers it has set, the next one first.
     pub timers: Vec<TimerReport>,
@@ -40,20 +40,20 @@ pub struct NodeReport {
 pub struct TimerReport {
     /// Its kind, e.g. "PollTimeout".
     pub name: Label,
-    /// What it carries.
+    /// The fields of its payload.
     pub fields: Vec<Field>,
     /// When it is due; in the past if it waits for its node to resume.
     pub due: Time,
 }
 
-/// A message from close by.
+/// A message's details, for the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageReport {
-    /// As commands name it.
+    /// The message's ID, as used in commands.
     pub id: Label,
     /// Its kind, e.g. "Transfer".
     pub kind: Label,
-    /// What it says.
+    /// The fields of its payload.
     pub fields: Vec<Field>,
     /// The sender's name.
     pub from: Label,
@@ -61,9 +61,9 @@ pub struct MessageReport {
     pub to: Label,
     /// When it was sent.
     pub sent: Time,
-    /// When it arrives, or was to; none if the network lost it at once.
+    /// Its scheduled arrival; `None` if the network dropped it on sending.
     pub arrives: Option<Time>,
-    /// The network, or a user, has made it of another.
+    /// Whether it is a duplicate of another message.
     pub copy: bool,
     /// How it ended; none while it is on its way or waits for a paused receiver.
     pub end: Option<MessageEnd>,
@@ -76,19 +76,19 @@ pub struct MessageReport {
 pub enum MessageEnd {
     /// Its receiver handled it.
     Delivered {
-        /// When.
+        /// The time of delivery.
         at: Time,
     },
     /// It was lost.
     Lost {
-        /// When.
+        /// The time of the loss.
         at: Time,
         /// Why, e.g. "receiver is down".
         why: Label,
     },
 }
 
-/// What is in force for all links.
+/// The current partition and the network-wide link settings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NetworkReport {
     /// The parts of a partition, with their nodes; empty if there is none.
@@ -101,7 +101,7 @@ pub struct NetworkReport {
     pub latency: (Span, Option<Span>),
 }
 
-/// What a system says of a node: see [`System::inspect`](super::System::inspect).
+/// Collects a node's fields in [`System::inspect`](super::System::inspect).
 #[derive(Debug, Default)]
 pub struct NodeState {
     state: Vec<Field>,
@@ -109,12 +109,12 @@ pub struct NodeState {
 }
 
 impl NodeState {
-    /// Something that the node knows.
+    /// Adds a field of volatile state.
     pub fn state(&mut self, name: &str, value: &dyn Display) {
         self.state.push((name.into(), value.to_string().into()));
     }
 
-    /// Something that its disk holds.
+    /// Adds a field of durable state.
     pub fn disk(&mut self, name: &str, value: &dyn Display) {
         self.disk.push((name.into(), value.to_string().into()));
     }

@@ -8,7 +8,7 @@ use super::Lab;
 /// so that everybody sees the same.
 const QUESTIONS_MAX: u32 = 8;
 
-/// Whether some order of all operations explains their answers.
+/// Checks a history for linearizability, within a fixed budget of work.
 pub fn judge(model: Model, operations: &[Operation]) -> Verdict {
     judge_borrowed(model, &operations.iter().collect::<Vec<_>>())
 }
@@ -22,13 +22,13 @@ fn judge_borrowed(model: Model, operations: &[&Operation]) -> Verdict {
 }
 
 impl Lab {
-    /// Whether some order of all requests explains what the clients of a store were answered, of
-    /// its [`operations`](Self::operations). None for a system whose clients record none.
+    /// Checks a history, usually from [`operations`](Self::operations), for linearizability against
+    /// this system's model. `None` if the system records no history.
     pub fn judge(&self, operations: &[Operation]) -> Option<Verdict> {
         Some(judge(self.info().store?, operations))
     }
 
-    /// The same for all of them, without the copy that [`operations`](Self::operations) makes.
+    /// Like [`judge`](Self::judge) for the whole recorded history, without copying it.
     pub fn judge_all(&self) -> Option<Verdict> {
         let operations: Vec<_> = self.shared_operations().iter().map(|one| &**one).collect();
         Some(judge_borrowed(self.info().store?, &operations))

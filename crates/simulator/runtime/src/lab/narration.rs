@@ -15,12 +15,12 @@ const SEARCHED: u64 = 20_000;
 const LISTED: usize = 3;
 
 impl<S: System> Scene<S> {
-    /// What a sentence that starts with a node calls it; see [`System::node_title`].
+    /// A node's name at the start of a sentence; see [`System::node_title`].
     pub fn title(&self, node: NodeId) -> String {
         S::node_title(self, node)
     }
 
-    /// The same later in a sentence: "server 2", "the client", but "Alice" and "DB1".
+    /// A node's name within a sentence: "server 2", "the client", but "Alice" and "DB1".
     pub fn mention(&self, node: NodeId) -> String {
         mid_sentence(self.title(node))
     }

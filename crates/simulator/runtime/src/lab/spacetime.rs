@@ -20,12 +20,12 @@ pub use edit::{MessageEdit, message_command};
 use history::History;
 use window::Drawn;
 
-/// What is to be seen of a run.
+/// The part of a run that a space-time diagram shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Window {
-    /// Where it begins.
+    /// The start time.
     pub from: Time,
-    /// Where it ends, after `from`.
+    /// The end time, which is after `from`.
     pub to: Time,
     /// The most nodes that have a lane of their own; ask
     /// [`lanes_that_fit`](faultline_view::paint::lanes_that_fit).
@@ -33,7 +33,7 @@ pub struct Window {
     /// The most messages drawn; beyond, every second is left out, or three of four, and so on.
     /// A pane reads well with about one for three of its pixels across.
     pub messages: usize,
-    /// What the reader looks at; it is drawn however many there are.
+    /// The selected item, which is drawn even when others are left out.
     pub selected: Selection,
 }
 
@@ -45,7 +45,7 @@ struct RunKey {
     seed: u64,
 }
 
-/// Follows a run and draws windows of it.
+/// Builds space-time diagrams incrementally from a run's trace.
 #[derive(Clone, Debug, Default)]
 pub struct SpaceTimeModel {
     run: Option<RunKey>,
@@ -64,8 +64,8 @@ impl SpaceTimeModel {
         Self::default()
     }
 
-    /// Takes in what is new in a lab, at most so many trace entries; false if there are more,
-    /// and another call goes on.
+    /// Reads up to `max_entries` new trace entries. Returns false if there may be more, in which
+    /// case call it again.
     ///
     /// What lies after the cursor stays known when the cursor goes back, until a command
     /// changes it.
@@ -94,7 +94,7 @@ impl SpaceTimeModel {
         self.drawn = Drawn::default();
     }
 
-    /// How far the run is known.
+    /// The time up to which the trace has been read.
     #[must_use]
     pub fn known(&self) -> Time {
         self.history.known()
@@ -116,8 +116,8 @@ impl SpaceTimeModel {
         }
     }
 
-    /// When something is to be seen in the diagram, from its beginning to its end; none for what
-    /// is not known, or lasts as long as the run.
+    /// The start and end times of an item in the diagram; `None` if it is unknown or lasts for the
+    /// whole run.
     #[must_use]
     pub fn when(&self, what: &Selection) -> Option<(Time, Time)> {
         match what {
@@ -145,7 +145,8 @@ impl SpaceTimeModel {
         self.commands.iter().map(|command| command.at)
     }
 
-    /// How many messages were sent in each of so many equal parts of the run up to `end`.
+    /// Fills `parts` with a histogram of the messages sent, over equal intervals from time 0 to
+    /// `end`.
     pub fn traffic(&self, end: Time, parts: &mut [u32]) {
         let (count, length) = (parts.len() as u128, u128::from(end.0.max(1)));
         let begin = |part: u128| Time((length * part).div_ceil(count) as u64);

@@ -15,17 +15,15 @@ use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
 use crate::{MetricSpec, Metrics, SystemInfo, Values};
 
-/// A system that Faultline teaches: the glue between a protocol, which is a [`Process`] for the
-/// kernel, and the [`Lab`](super::Lab) that everything else holds.
+/// Connects a protocol, which is a [`Process`], to the [`Lab`](super::Lab) that runs it.
 ///
-/// The value itself is what the run as a whole keeps besides its nodes: mostly
-/// [recorders](crate::record) that [`observe`](System::observe) feeds. It is cloned into every
-/// checkpoint, so going back in time brings back what it held then; big tables belong behind an
-/// `Rc`.
+/// The value holds the run's state outside the nodes: mostly [recorders](crate::record), which
+/// [`observe`](System::observe) updates. It is cloned into every checkpoint, so rewinding restores
+/// it; put large tables behind an `Rc`.
 ///
-/// A system is complete with this trait, its [`SystemInfo`], and one line in the registry.
+/// A system needs this trait, a [`SystemInfo`] and one line in the catalogue.
 pub trait System: Clone + 'static {
-    /// The machines.
+    /// The protocol that the nodes run.
     type Process: Process + 'static;
     /// Write `Infallible`. Only the deprecated [`read`](System::read), [`write`](System::write) and
     /// [`apply`](System::apply) use it, but stable Rust cannot give an associated type a default.
@@ -40,7 +38,7 @@ pub trait System: Clone + 'static {
     #[doc(hidden)]
     const HEAVY: Option<Limits> = None;
 
-    /// The registry's entry.
+    /// The system's entry in the catalogue.
     fn info() -> &'static SystemInfo;
 
     /// This run's entry, for a type that runs several systems.
@@ -51,15 +49,14 @@ pub trait System: Clone + 'static {
     /// The run at time 0.
     fn build(values: &Values, seed: u64) -> (Self, World<Self::Process>);
 
-    /// What the run shows in plain words, and in the field's term: what tells two runs side by
-    /// side apart.
+    /// The run's title and technical subtitle, which distinguish it in a comparison.
     fn titles(&self, world: &World<Self::Process>) -> [String; 2] {
         let _ = world;
         [Self::info().title.into(), String::new()]
     }
 
-    /// What happens by itself because of the parameters. It stands on the timeline before all
-    /// that a user does.
+    /// The commands that the parameters schedule, such as an outage. Each applies before any user's
+    /// command at the same time.
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {
         let _ = values;
         Vec::new()
@@ -83,13 +80,13 @@ pub trait System: Clone + 'static {
         false
     }
 
-    /// Whether a program will still bring machines, so that a fault may name one that there is not
+    /// Whether a program may add nodes later, so that a fault may name a node that does not exist
     /// yet.
     fn buys_machines(&self) -> bool {
         false
     }
 
-    /// Reads one of the system's own commands; none if its first word is not one of theirs.
+    /// Parses one of the system's own commands; `None` if the verb is unknown.
     #[allow(deprecated)]
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         // Systems written for earlier releases implement the deprecated methods instead.
@@ -108,7 +105,7 @@ pub trait System: Clone + 'static {
         OwnCommand::new(text, move |run| Self::apply(run, &command))
     }
 
-    /// Reads one of the system's own commands; none if its first word is not one of theirs.
+    /// Parses one of the system's own commands; `None` if the verb is unknown.
     #[deprecated(
         since = "0.4.0",
         note = "implement `command`, which returns an `OwnCommand`"
@@ -128,10 +125,10 @@ pub trait System: Clone + 'static {
         String::new()
     }
 
-    /// Does what a user asked.
+    /// Applies one of the system's own commands.
     ///
     /// # Errors
-    /// Why nothing was done, and nothing has changed.
+    /// The command was refused, and the state is unchanged.
     #[deprecated(
         since = "0.4.0",
         note = "implement `command`, which returns an `OwnCommand`"
@@ -148,7 +145,7 @@ pub trait System: Clone + 'static {
         None
     }
 
-    /// Whether somebody who has typed a command still waits for its answer.
+    /// Whether a typed command is still waiting for its response.
     fn is_awaited(run: &Scene<Self>) -> bool {
         let _ = run;
         false
@@ -160,7 +157,7 @@ pub trait System: Clone + 'static {
         None
     }
 
-    /// The transactions of clients, for whoever judges them.
+    /// The transaction history, for the isolation checker.
     fn transactions(run: &Scene<Self>) -> Vec<Transaction> {
         let _ = run;
         Vec::new()
@@ -174,7 +171,7 @@ pub trait System: Clone + 'static {
         None
     }
 
-    /// Applies that input.
+    /// Applies the external input with this index; see [`input_time`](System::input_time).
     fn on_input(run: &mut Scene<Self>, index: u64) {
         let _ = (run, index);
     }
@@ -184,7 +181,7 @@ pub trait System: Clone + 'static {
         let _ = (run, fault);
     }
 
-    /// Takes in a line that a node has logged in the event or command that has just run.
+    /// Called for each line that a node logged during the last event or command.
     fn on_line(
         &mut self,
         world: &World<Self::Process>,
@@ -194,13 +191,13 @@ pub trait System: Clone + 'static {
         let _ = (world, node, line);
     }
 
-    /// Looks at the world after every event and command, and feeds the recorders. It must be
-    /// cheap when nothing of interest has changed, and depend on what it sees alone.
+    /// Updates the recorders after every event and command. It must be deterministic, and cheap
+    /// when nothing relevant has changed.
     fn observe(&mut self, world: &World<Self::Process>) {
         let _ = world;
     }
 
-    /// What is watched: names what must always, eventually or sometimes hold.
+    /// Registers the system's safety, liveness and reachability properties.
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
         let _ = monitor;
     }
@@ -210,14 +207,14 @@ pub trait System: Clone + 'static {
         Self::properties(monitor);
     }
 
-    /// What there is to see. Its title is that of the [run](System::titles) unless it has another.
-    /// Without a cluster it gets the plain one, and without a result its charted metrics. Called up to sixty times a second.
+    /// Describes the current state for drawing, up to sixty times a second. Parts left empty
+    /// default to the run's [title](System::titles), a plain cluster and the charted metrics.
     fn view(run: &Scene<Self>) -> View {
         let _ = run;
         View::default()
     }
 
-    /// What a sentence that starts with a node calls it: "Server 2", "The client" or "Alice".
+    /// A node's name at the start of a sentence: "Server 2", "The client" or "Alice".
     fn node_title(run: &Scene<Self>, node: NodeId) -> String {
         let mut title = node_name(&run.name(node));
         if title.bytes().all(|byte| byte.is_ascii_lowercase()) {
@@ -254,8 +251,8 @@ pub trait System: Clone + 'static {
         Interest::Routine
     }
 
-    /// What a node knows and what its disk holds, for who looks at it closely. Its memory is
-    /// left out while it is down, its timers are added: neither is of concern here.
+    /// Reports a node's volatile and durable state to the inspector. The runtime adds its timers,
+    /// and hides the volatile state while it is down.
     fn inspect(scene: &Scene<Self>, node: NodeId, into: &mut NodeState) {
         let _ = (scene, node, into);
     }
@@ -268,8 +265,8 @@ pub trait System: Clone + 'static {
         scene.log_text(|node| scene.name(node))
     }
 
-    /// About how many bytes the value holds, to bound the memory of checkpoints: by default what
-    /// a few recorders do.
+    /// The value's approximate size, which bounds the memory of checkpoints. The default allows for
+    /// a few recorders.
     fn size_bytes(&self) -> usize {
         size_of::<Self>() + RECORDERS_BYTES
     }
@@ -278,7 +275,7 @@ pub trait System: Clone + 'static {
 /// What the recorders of a system hold, about.
 const RECORDERS_BYTES: usize = 20_000;
 
-/// A system that can ask a learner's program.
+/// A system that can call a learner's program.
 pub trait Programmable: System {
     /// The run at time 0, with a program.
     fn build_with(
@@ -288,7 +285,7 @@ pub trait Programmable: System {
     ) -> (Self, World<Self::Process>);
 }
 
-/// A command as read, or what is wrong with it; none if it is not one of the system's own.
+/// The result of parsing a system's own command; `None` if the verb is unknown.
 pub type ReadCommand<S> = Option<Result<OwnCommand<S>, CommandError>>;
 
 /// What a command does to a run.
@@ -297,13 +294,13 @@ type Apply<S> = Rc<dyn Fn(&mut Scene<S>) -> Result<(), CommandError>>;
 /// One of a system's own commands.
 #[derive(Clone)]
 pub struct OwnCommand<S: System> {
-    /// Its normal form, which reads back as the same.
+    /// Its normal form, which parses back to the same command.
     pub text: String,
     pub(super) apply: Apply<S>,
 }
 
 impl<S: System> OwnCommand<S> {
-    /// A command of this normal form that does this, or says why it does nothing.
+    /// A command with the normal form `text`, which `apply` carries out or refuses.
     pub fn new(
         text: impl Into<String>,
         apply: impl Fn(&mut Scene<S>) -> Result<(), CommandError> + 'static,
@@ -323,7 +320,7 @@ impl<S: System> OwnCommand<S> {
         })
     }
 
-    /// Reads `<verb> <node>`, which asks the node for this.
+    /// Parses `<verb> <node>` into a command that gives `ask` to that node.
     ///
     /// # Errors
     /// The words name no node.

@@ -36,7 +36,7 @@ pub(super) fn shown_status(status: Option<Status>) -> NodeStatus {
     }
 }
 
-/// A place on the circle around the middle, so many turns clockwise from its top.
+/// A point on the circle inscribed in the unit square, `turns` revolutions clockwise from the top.
 pub fn on_circle(turns: f64) -> (f32, f32) {
     let angle = turns * 2.0 * std::f64::consts::PI;
     let (x, y) = (libm::sin(angle), -libm::cos(angle));

@@ -2,14 +2,15 @@
 
 use faultline_sim::{Span, Stream};
 
-/// When requests are made.
+/// The arrival process of requests.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Arrivals {
-    /// One every period, whatever becomes of those before it.
+    /// An open loop: one request per period, whether or not earlier ones have finished.
     Every(Span),
     /// A Poisson process: independent, exponentially distributed gaps with this mean.
     Poisson(Span),
-    /// A closed loop: so many at once; when all of them are over, a pause, then the next.
+    /// A closed loop: a batch of requests, then a pause once all have finished, then the next
+    /// batch.
     Batches {
         /// Requests in a batch.
         size: u32,
@@ -18,7 +19,7 @@ pub enum Arrivals {
     },
 }
 
-/// How much work a request is: what serving it takes alone, at full speed.
+/// The distribution of service demand: the time to serve a request alone, at full speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Demand {
     /// Always the same.
@@ -27,17 +28,16 @@ pub enum Demand {
     Exponential(Span),
 }
 
-/// What a source does at a moment of its own.
+/// The requests to send when a source's timer fires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Due {
     /// Requests to make now.
     pub requests: u32,
-    /// How long until the next such moment; none while it hangs on requests that are under way.
+    /// The delay until the next arrival; `None` if that depends on outstanding requests.
     pub next: Option<Span>,
 }
 
-/// A client's side of the arrivals: what it asks itself when a timer fires and when a request
-/// is over.
+/// A load generator. A client calls it when its timer fires and when a request finishes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Source {
     arrivals: Arrivals,
@@ -46,7 +46,7 @@ pub struct Source {
 }
 
 impl Arrivals {
-    /// A Poisson process of so many requests a second on average.
+    /// A Poisson process with this mean rate.
     pub fn poisson(per_second: f64) -> Self {
         Self::Poisson(Span::from_secs(1).scaled(1.0 / per_second))
     }
@@ -81,17 +81,17 @@ impl Source {
         Self { arrivals, open: 0 }
     }
 
-    /// When it makes requests.
+    /// Its arrival process.
     pub fn arrivals(&self) -> &Arrivals {
         &self.arrivals
     }
 
-    /// How long from its start to its first moment. A batch is made at once.
+    /// The delay until the first arrival, which is zero for batches.
     pub fn first(&self, random: &mut Stream) -> Span {
         self.arrivals.gap(random).unwrap_or(Span::ZERO)
     }
 
-    /// Its moment has come.
+    /// Generates the next arrival. Call it when the source's timer fires.
     pub fn due(&mut self, random: &mut Stream) -> Due {
         let next = self.arrivals.gap(random);
         let requests = match self.arrivals {
@@ -104,8 +104,8 @@ impl Source {
         Due { requests, next }
     }
 
-    /// One of its requests is over, with an answer or without. If that ends a batch: how long
-    /// until its next moment.
+    /// Records that a request has finished or timed out. If that completes a batch, returns the
+    /// delay until the next.
     pub fn over(&mut self) -> Option<Span> {
         let Arrivals::Batches { pause, .. } = self.arrivals else {
             return None;

@@ -8,33 +8,33 @@ use faultline_sim::{Outbox, Process, Span, Time};
 /// one that comes twice.
 const GIVEN_UP_MAX: usize = 4_096;
 
-/// A request under way.
+/// An outstanding request.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Call<T> {
-    /// Which of the client's requests; from 1, unless it was told otherwise.
+    /// Its sequence number, which starts at 1 by default.
     pub number: u32,
     /// When it was sent.
     pub sent: Time,
-    /// What the client keeps with it, e.g. whom it asked.
+    /// The client's own data, such as the server that it chose.
     pub about: T,
 }
 
-/// What an answer turned out to be.
+/// The result of matching a response to its request.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer<T> {
     /// It came in time.
     InTime {
-        /// The request, which is not under way any more.
+        /// The request, which is no longer outstanding.
         call: Call<T>,
-        /// From sending the request to this answer.
+        /// The time from the request to this response.
         latency: Span,
     },
-    /// It came after the client had given up.
+    /// It came after the request had timed out.
     Late {
-        /// From sending the request to this answer.
+        /// The time from the request to this response.
         latency: Span,
     },
-    /// Nobody waits for it: it came twice, or to a client that has forgotten the request.
+    /// It matches no request: it is a duplicate, or the client has forgotten the request.
     Unknown,
 }
 
@@ -75,10 +75,10 @@ impl<V> ByNumber<V> {
     }
 }
 
-/// A client's requests under way, in the order in which they were sent.
+/// A client's outstanding requests, in the order in which they were sent.
 ///
-/// All have the same time-out, so one timer is enough: [`watch`](Self::watch) sets it, and when
-/// it fires, [`give_up`](Self::give_up) says which requests it is too late for.
+/// All have the same timeout, so one timer is enough: [`watch`](Self::watch) sets it, and when it
+/// fires, [`give_up`](Self::give_up) returns the requests that have timed out.
 #[derive(Clone, Debug)]
 pub struct Calls<T> {
     timeout: Span,
@@ -93,7 +93,7 @@ pub struct Calls<T> {
 }
 
 impl<T> Calls<T> {
-    /// No calls, of a client that waits so long for an answer.
+    /// An empty set of requests with this timeout.
     pub fn new(timeout: Span) -> Self {
         Self {
             timeout,
@@ -106,14 +106,15 @@ impl<T> Calls<T> {
         }
     }
 
-    /// Numbers requests from the one after this, so that a client that has restarted does not
-    /// take an answer to its former self for one of its own.
+    /// Numbers requests from `last + 1`, so that a restarted client does not accept responses to an
+    /// earlier incarnation.
     pub fn numbered_after(mut self, last: u32) -> Self {
         self.last = last;
         self
     }
 
-    /// A request is sent, now and by the client's clock: its number, which the answer has to name.
+    /// Records a request and returns its number, which the response must carry. Latency is measured
+    /// from the true time `now`, and the timeout from the client's `clock`.
     pub fn send(&mut self, now: Time, clock: Time, about: T) -> u32 {
         self.last = self.last.wrapping_add(1);
         let deadline = clock + self.timeout;
@@ -121,7 +122,7 @@ impl<T> Calls<T> {
         self.last
     }
 
-    /// An answer came.
+    /// Matches a response to the request with this number.
     pub fn answer(&mut self, now: Time, number: u32) -> Answer<T> {
         if let Some((sent, _, about)) = self.open.remove(number) {
             self.answered += 1;
@@ -142,7 +143,7 @@ impl<T> Calls<T> {
         }
     }
 
-    /// Sets a timer for the oldest request, unless there is one.
+    /// Sets a timer for the oldest request's deadline, unless one is already set.
     pub fn watch<P: Process>(&mut self, timer: P::Timer, out: &mut Outbox<'_, P>) {
         if !self.watched
             && let Some(deadline) = self.deadline()
@@ -152,20 +153,21 @@ impl<T> Calls<T> {
         }
     }
 
-    /// That timer has fired: gives up the requests whose time is up by the client's clock.
+    /// Removes and returns the requests that have timed out by the client's clock. Call it when the
+    /// timer from [`watch`](Self::watch) fires.
     pub fn give_up(&mut self, clock: Time) -> Vec<Call<T>> {
         self.watched = false;
         std::iter::from_fn(|| self.expired(clock)).collect()
     }
 
-    /// When the oldest request is given up by the client's clock, unless its answer comes first.
+    /// The oldest request's deadline, on the client's clock.
     pub fn deadline(&self) -> Option<Time> {
         let (_, (_, deadline, _)) = self.open.0.front()?;
         Some(*deadline)
     }
 
-    /// Gives up the oldest request if its time is up by the client's clock. Call it until there is
-    /// none.
+    /// Removes and returns the oldest request if it has timed out by the client's clock. Call it
+    /// until it returns `None`.
     pub fn expired(&mut self, clock: Time) -> Option<Call<T>> {
         if self.deadline()? > clock {
             return None;
@@ -183,7 +185,7 @@ impl<T> Calls<T> {
         })
     }
 
-    /// A request under way.
+    /// The client's data for an outstanding request.
     pub fn get(&self, number: u32) -> Option<&T> {
         self.open.get(number).map(|(.., about)| about)
     }
@@ -216,7 +218,7 @@ impl<T> Calls<T> {
         self.answered
     }
 
-    /// How many were given up.
+    /// How many timed out.
     pub fn timed_out(&self) -> u64 {
         self.timed_out
     }

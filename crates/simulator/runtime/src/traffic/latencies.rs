@@ -25,11 +25,11 @@ pub struct Latencies {
 /// The percentiles that are shown together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Percentiles {
-    /// Half of the latencies are no longer.
+    /// The median.
     pub p50: Span,
-    /// 95 % are no longer.
+    /// The 95th percentile.
     pub p95: Span,
-    /// 99 % are no longer.
+    /// The 99th percentile.
     pub p99: Span,
 }
 
@@ -54,7 +54,7 @@ fn quantile(histogram: &Histogram<u32>, share: f64) -> Span {
 }
 
 impl Latencies {
-    /// Nothing measured, with a moving window of this length.
+    /// An empty histogram, with a sliding window of this length.
     pub fn new(window: Span) -> Self {
         Self {
             all: empty(),
@@ -63,7 +63,7 @@ impl Latencies {
         }
     }
 
-    /// Takes in a latency.
+    /// Records a latency.
     pub fn record(&mut self, now: Time, latency: Span) {
         let units = latency.as_nanos().saturating_add(UNIT_NS / 2) / UNIT_NS;
         self.all.saturating_record(units);

@@ -10,7 +10,7 @@ use faultline_derive::Choice;
 use faultline_sim::{Span, Time};
 use litemap::LiteMap;
 
-/// How a worker treats the requests it has.
+/// A queueing discipline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
 pub enum Discipline {
     /// Processor sharing: a worker serves all of its requests at once, each at an equal share of
@@ -18,24 +18,24 @@ pub enum Discipline {
     /// request goes to a worker with the fewest.
     #[choice("Processor sharing")]
     Sharing,
-    /// First in, first out: a worker serves one request, the others wait in one line in front of
-    /// all workers.
+    /// First in, first out: each worker serves one request at a time, and the rest wait in a shared
+    /// queue.
     #[choice("First in, first out")]
     Fifo,
 }
 
-/// What a station is like.
+/// The station's configuration.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Plan {
-    /// How its workers treat requests.
+    /// The queueing discipline.
     pub discipline: Discipline,
     /// How many workers there are, from 1.
     pub workers: u32,
     /// How many processors they have, from 1: when more workers than that are busy, they get
     /// equal shares of them.
     pub cores: u32,
-    /// How many requests may be in the station, served or waiting; none: any number. One that
-    /// finds so many is refused.
+    /// The maximum number of requests, in service or queued, beyond which arrivals are rejected;
+    /// `None` for no limit.
     pub limit: Option<u32>,
 }
 
@@ -46,9 +46,9 @@ pub struct Job<T> {
     pub number: u64,
     /// When it arrived.
     pub arrived: Time,
-    /// What serving it takes alone, at full speed.
+    /// Its service demand: the time to serve it alone, at full speed.
     pub work: Span,
-    /// What its owner keeps with it.
+    /// The caller's own data.
     pub about: T,
 }
 
@@ -91,7 +91,7 @@ fn parts(work: Span) -> u64 {
     work.as_nanos().saturating_mul(PARTS)
 }
 
-/// A server's workers and the line in front of them.
+/// A queueing station: a server's workers and their queue.
 #[derive(Clone, Debug)]
 pub struct Station<T> {
     plan: Plan,
@@ -131,23 +131,22 @@ impl<T> Station<T> {
         }
     }
 
-    /// What it is like.
+    /// The station's configuration.
     pub fn plan(&self) -> &Plan {
         &self.plan
     }
 
-    /// From now on everything takes so many times as long as at full speed, from 0.0001 to
-    /// 10,000.
+    /// Multiplies service times by `factor` from now on, clamped to between 0.0001 and 10,000.
     pub fn set_slowness(&mut self, now: Time, factor: f64) {
         self.advance(now);
         let millionths = libm::round(factor * SLOWNESS_UNIT as f64) as u64;
         self.slowness = millionths.clamp(SLOWNESS.0, SLOWNESS.1);
     }
 
-    /// A request arrives.
+    /// Admits a request.
     ///
     /// # Errors
-    /// The request itself, if the station holds as many as it may.
+    /// Returns `about` if the station is full.
     pub fn arrive(&mut self, now: Time, work: Span, about: T) -> Result<(), T> {
         self.advance(now);
         if self.plan.limit.is_some_and(|limit| self.active() >= limit) {
@@ -169,8 +168,7 @@ impl<T> Station<T> {
         Ok(())
     }
 
-    /// The worker that a request which arrives now is given to, or that is asked first: the one
-    /// after the last that has the fewest requests.
+    /// The worker for the next request: the least loaded, with ties broken by round robin.
     pub fn next_worker(&self) -> u32 {
         let count = self.workers.len() as u32;
         let after_last = (1..=count).map(|step| (self.last + step) % count);
@@ -195,8 +193,8 @@ impl<T> Station<T> {
         self.last = index;
     }
 
-    /// When the next request is done, if nothing changes before; never earlier than the last
-    /// call of a method that changed something.
+    /// The time of the next completion if nothing changes; `None` if the station is idle. It is
+    /// never before the last change.
     pub fn next(&self) -> Option<Time> {
         let left = |&index: &u32| {
             let worker = &self.workers[index as usize];
@@ -288,7 +286,7 @@ impl<T> Station<T> {
         self.in_service + self.waiting.len() as u32
     }
 
-    /// How many of them wait in line.
+    /// The length of the queue.
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
@@ -305,8 +303,8 @@ impl<T> Station<T> {
             .map_or(0, |worker| worker.jobs.len())
     }
 
-    /// The requests that a worker serves, the first to be done first, and how far each is, from
-    /// 0 to 1, at a moment not before the last change.
+    /// A worker's requests in order of completion, each with its progress from 0 to 1. `now` must
+    /// not be before the last change.
     pub fn serving(&self, worker: u32, now: Time) -> impl Iterator<Item = (&Job<T>, f64)> {
         let worker = self.workers.get(worker as usize);
         let count = worker.map_or(1, |worker| worker.jobs.len().max(1)) as u128;
@@ -322,7 +320,7 @@ impl<T> Station<T> {
         })
     }
 
-    /// The requests in line, the first first.
+    /// The queued requests, the oldest first.
     pub fn line(&self) -> impl Iterator<Item = &Job<T>> {
         self.waiting.iter()
     }

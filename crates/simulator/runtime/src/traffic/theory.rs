@@ -1,8 +1,8 @@
-//! What queueing theory knows of stations.
+//! Formulas from queueing theory.
 
-/// The chance that a request has to wait for one of `workers`, at a load of so many erlangs, that
-/// is, seconds of work a second (Erlang, "Solution of some problems in the theory of
-/// probabilities", 1917).
+/// The Erlang C formula: the probability that a request must queue for one of `workers`. `erlangs`
+/// is the offered load, in seconds of work per second (Erlang, "Solution of some problems in the
+/// theory of probabilities", 1917).
 pub fn erlang_c(workers: u32, erlangs: f64) -> f64 {
     let (mut term, mut sum) = (1.0, 0.0);
     for k in 0..workers {

@@ -17,13 +17,13 @@ pub struct Slices<T> {
     kept: VecDeque<(u64, T)>,
 }
 
-/// How often each of several things happened in a moving window.
+/// Event counts by category, over a sliding window.
 #[derive(Clone, Debug)]
 pub struct Shares {
     slices: Slices<Vec<u32>>,
 }
 
-/// The most times that something happened within a length of time.
+/// The peak number of events in any window of a given length.
 #[derive(Clone, Debug)]
 pub struct Peak {
     within: Span,
@@ -33,7 +33,7 @@ pub struct Peak {
 }
 
 impl Peak {
-    /// A count within this length of time.
+    /// An empty count with a window of this length.
     pub fn within(within: Span) -> Self {
         Self {
             within,
@@ -42,7 +42,7 @@ impl Peak {
         }
     }
 
-    /// It happened.
+    /// Records an event.
     pub fn record(&mut self, now: Time) {
         let is_old = |at: &Time| now.since(*at) >= self.within;
         while self.times.front().is_some_and(is_old) {
@@ -52,7 +52,7 @@ impl Peak {
         self.max = self.max.max(self.times.len() as u32);
     }
 
-    /// The most times.
+    /// The peak so far.
     pub fn max(&self) -> u32 {
         self.max
     }
@@ -111,7 +111,7 @@ impl Shares {
         }
     }
 
-    /// Something happened: things are numbered from 0.
+    /// Records an event in the category `thing`, numbered from 0.
     pub fn record(&mut self, now: Time, thing: usize) {
         let counts = self.slices.at(now, Vec::new);
         if counts.len() <= thing {
@@ -120,7 +120,7 @@ impl Shares {
         counts[thing] = counts[thing].saturating_add(1);
     }
 
-    /// How often each of so many things happened in the window.
+    /// The counts in the window for the first `things` categories.
     pub fn counts(&self, now: Time, things: usize) -> Vec<u32> {
         let mut sums = vec![0; things];
         for counts in self.slices.live(now) {

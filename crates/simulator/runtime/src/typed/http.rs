@@ -129,12 +129,13 @@ impl CommandLine {
 
 /// `curl`: the workshop's way to ask a node.
 impl Words<'_> {
-    /// What `curl` is to ask; none if its arguments have no address.
+    /// Parses the arguments as a `curl` request; `None` if they have no URL with a port.
     pub fn request(&self) -> Option<HttpRequest> {
         HttpRequest::read(&shlex::split(self.rest())?)
     }
 
-    /// The node that is sent something for a path, where node 1 has the port after this one.
+    /// The node that a `curl` POST to `path` addresses, where node 1 listens on port
+    /// `ports_after + 1`.
     ///
     /// # Errors
     /// Another path, or a port of no node.

@@ -10,7 +10,7 @@ use crate::{NodeId, Outbox, Payload, Process, Span, TimerId};
 pub struct Chat {
     /// Mean time between a node's pings.
     pub mean_gap: Span,
-    /// How long a node waits for an answer.
+    /// How long a node waits for a reply.
     pub patience: Span,
 }
 
@@ -36,19 +36,19 @@ pub struct Chatter {
     pub heard: Vec<u32>,
 }
 
-/// What chatters say.
+/// The messages of a [`Chatter`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
-    /// A question, passed on at most `hops` more times.
+    /// A request, which is forwarded at most `hops` more times.
     Ping {
-        /// The asker's count of pings.
+        /// The ping's sequence number at its origin.
         number: u32,
         /// How often it may be passed on.
         hops: u32,
     },
-    /// An answer.
+    /// The reply to a ping.
     Pong {
-        /// The number asked.
+        /// The ping's sequence number.
         number: u32,
     },
 }
@@ -77,7 +77,7 @@ impl Payload for Word {
 pub enum Bell {
     /// Time for a ping.
     Talk,
-    /// No answer came.
+    /// A ping timed out.
     GiveUp,
 }
 
@@ -90,7 +90,7 @@ impl Payload for Bell {
     }
 }
 
-/// What a user can ask of a chatter.
+/// The commands of a [`Chatter`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
     /// To ping every other node with this number.

@@ -24,7 +24,7 @@ pub struct Program {
 }
 
 impl Program {
-    /// Runs it to its end.
+    /// Runs it to its end, and returns the fingerprint computed on this platform.
     pub fn run(&self) -> u64 {
         let mut timeline = (self.build)();
         timeline.seek(END);

@@ -81,7 +81,7 @@ impl Fault {
     /// Checks numbers, node names and groups against a cluster of `nodes` nodes.
     ///
     /// # Errors
-    /// The first thing that is not allowed.
+    /// Returns the first invalid value.
     pub fn check(&self, nodes: u32) -> Result<(), FaultError> {
         let node = |given: NodeId| {
             if given.0 < nodes {

@@ -7,15 +7,15 @@ use serde::{Deserialize, Serialize};
 
 use super::{Fault, MessageAction};
 
-/// A kind of fault, with what ends it.
+/// A class of faults, together with their repairs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum FaultKind {
-    /// Nodes stop, and start again from their disks.
+    /// Nodes crash, and restart from their disks.
     Crash,
     /// Some nodes do not reach others, in one direction or in both.
     Partition,
-    /// Nodes stand still for a while.
+    /// Nodes pause for a while.
     Pause,
     /// Messages are lost.
     Loss,
@@ -48,13 +48,13 @@ impl FaultKind {
         Self::Offset,
     ];
 
-    /// All that can affect a system that reads no wall clock.
+    /// The kinds that can affect a system that reads no wall clock: all but `Offset`.
     pub const ALL: &[Self] = Self::KNOWN.split_at(Self::KNOWN.len() - 1).0;
 
-    /// All that leave disks as they are.
+    /// [`ALL`](Self::ALL) without disk loss.
     pub const BUT_EMPTY: &[Self] = Self::ALL.split_at(Self::ALL.len() - 1).0;
 
-    /// Its word.
+    /// Its stable name, such as "crash".
     pub const fn name(self) -> &'static str {
         match self {
             Self::Empty => "empty",
@@ -70,7 +70,7 @@ impl FaultKind {
         }
     }
 
-    /// What happens, in plain words.
+    /// A description, such as "node crashes".
     pub const fn text(self) -> &'static str {
         match self {
             Self::Empty => "disk loss",
@@ -106,7 +106,7 @@ impl FromStr for FaultKind {
 }
 
 impl Fault {
-    /// Its kind; none for what no command does.
+    /// Its kind; `None` for a fault that belongs to no [`FaultKind`].
     pub const fn kind(&self) -> Option<FaultKind> {
         Some(match self {
             Fault::Crash { .. }

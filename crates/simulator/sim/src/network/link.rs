@@ -4,24 +4,24 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Span, Stream};
 
-/// How long a message takes.
+/// A distribution of one-way message latency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Latency {
     /// Always this long.
     Constant(Span),
-    /// Evenly distributed between two bounds, both included.
+    /// Uniformly distributed between two inclusive bounds.
     Uniform {
-        /// The least.
+        /// The minimum.
         min: Span,
-        /// The greatest.
+        /// The maximum.
         max: Span,
     },
     /// At least `floor`, and an exponentially distributed span on top.
     Exponential {
-        /// The least.
+        /// The minimum.
         floor: Span,
-        /// The mean of what comes on top.
+        /// The mean of the exponential part.
         mean: Span,
     },
     /// Normally distributed, cut off below zero.
@@ -77,7 +77,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// A link that only takes time.
+    /// A link with this latency that neither loses nor duplicates messages. It is not FIFO.
     pub const fn new(latency: Latency) -> Self {
         Self {
             latency,

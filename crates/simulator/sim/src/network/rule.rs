@@ -10,7 +10,7 @@ use crate::{NodeId, Span};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// The message goes its way, and no later rule is asked.
+    /// The message continues to its link, and later rules are skipped.
     Pass,
     /// The message takes this much longer.
     Delay(Span),
@@ -20,7 +20,7 @@ pub enum Verdict {
     Duplicate,
 }
 
-/// Which messages meet which fate, as data.
+/// A filter that passes, delays, drops or duplicates the messages that it matches.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Rule {
     /// Only messages from this node.
@@ -35,10 +35,10 @@ pub struct Rule {
     /// Only this share of them, 0 to 100; the others are passed on to the next rule.
     #[serde(default = "all")]
     pub percent: f64,
-    /// Only the first so many that match.
+    /// The maximum number of messages to match.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u32>,
-    /// What happens.
+    /// The action for a matching message.
     pub verdict: Verdict,
 }
 

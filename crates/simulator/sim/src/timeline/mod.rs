@@ -23,26 +23,27 @@ use std::ops::Range;
 
 use crate::{Entry, EntryId, Time};
 
-/// A command on a timeline; never reused.
+/// The ID of a command on a timeline; never reused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CommandId(pub u64);
 
 /// A command with its time.
 #[derive(Clone, Debug)]
 pub struct Placed<M: Model> {
-    /// Which command.
+    /// The command's ID.
     pub id: CommandId,
     /// When it applies.
     pub at: Time,
-    /// What it does.
+    /// The command.
     pub command: M::Command,
-    /// Why it did nothing when it was last applied: the crash of a node that was down, say.
+    /// The reason that it was refused when last applied, such as crashing a node that was already
+    /// down.
     pub refused: Option<M::Refused>,
-    /// The trace entries that it left itself when it was last applied; empty if it left none.
+    /// The trace entries that it directly produced when last applied; may be empty.
     pub entries: Range<EntryId>,
 }
 
-/// How much a timeline may keep and do.
+/// Limits on a timeline's memory and work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
     /// The most bytes that checkpoints may hold, by [`Model::size_bytes`]. The first checkpoint,
@@ -70,7 +71,7 @@ impl Default for Limits {
     }
 }
 
-/// How far a seek came.
+/// The result of a seek, which may have run out of its event budget.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     /// Events that ran in this call.
@@ -79,7 +80,10 @@ pub struct Progress {
     pub done: bool,
 }
 
-/// A run with its history.
+/// A run that can be rewound, edited and forked, by replaying its commands from checkpoints.
+///
+/// The *cursor* is the current point in virtual time. A command at time t applies after all events
+/// up to and including t, and simultaneous commands apply in the order of insertion.
 pub struct Timeline<M: Model> {
     model: M,
     /// How many of the commands are applied to `model`.
@@ -122,7 +126,7 @@ impl<M: Model> Timeline<M> {
         Self::with_limits(model, Limits::default())
     }
 
-    /// Like [`new`](Self::new), with limits of the caller's.
+    /// Like [`new`](Self::new), with custom limits.
     pub fn with_limits(mut model: M, limits: Limits) -> Self {
         let mut entries = Entries::new(limits.entries);
         entries.take_from(&mut model);
@@ -149,7 +153,7 @@ impl<M: Model> Timeline<M> {
         self.model.now()
     }
 
-    /// When the next thing happens, event or command; `None` if nothing ever does.
+    /// The time of the next event or command; `None` if nothing is pending.
     pub fn next_time(&self) -> Option<Time> {
         let command = self.commands.get(self.applied).map(|placed| placed.at);
         match (self.model.next_time(), command) {
@@ -194,8 +198,8 @@ impl<M: Model> Timeline<M> {
         self.seek_within(time, self.limits.seek_events)
     }
 
-    /// Goes to a time in bites: at most `max_events` events per call, so that a page never
-    /// freezes. Call again with the same time until it is done.
+    /// Seeks towards a time, running at most `max_events` events so that the caller stays
+    /// responsive. Call it again with the same time until it is done.
     pub fn seek_within(&mut self, time: Time, max_events: u64) -> Progress {
         self.go(Destination::Time(time), max_events)
     }
@@ -206,14 +210,14 @@ impl<M: Model> Timeline<M> {
         self.go(Destination::Event(n), self.limits.seek_events)
     }
 
-    /// Lets the next thing happen, event or command; false if there is none.
+    /// Runs the next event or command; false if there is none.
     pub fn step(&mut self) -> bool {
         let next = self.step_count() + 1;
         self.go(Destination::Step(next), 1);
         self.step_count() == next
     }
 
-    /// Takes back the last thing that happened; false at the start.
+    /// Undoes the last event or command; false at the start.
     pub fn step_back(&mut self) -> bool {
         let Some(previous) = self.step_count().checked_sub(1) else {
             return false;

@@ -1,4 +1,4 @@
-//! What a timeline can hold, and a world as one.
+//! The state machine that a timeline replays, and its implementation for a world.
 
 use std::fmt::Display;
 
@@ -6,16 +6,16 @@ use thiserror::Error;
 
 use crate::{Entry, EntryId, Fault, FaultError, Kernel, NodeId, Outcome, Process, Time, World};
 
-/// A state that runs forward by events, and that commands change.
+/// A deterministic state machine that advances by events and accepts commands.
 ///
-/// A clone goes on exactly as the original does.
+/// A clone must continue exactly as the original does, because clones serve as checkpoints.
 pub trait Model: Clone {
-    /// What a user can do to it, as data.
+    /// An input from outside, such as a fault.
     type Command: Clone;
-    /// Why a command did nothing.
+    /// The error for a refused command.
     type Refused: Clone + Display;
 
-    /// The time.
+    /// The current virtual time.
     fn now(&self) -> Time;
     /// When the next event runs; `None` if nothing is pending.
     fn next_time(&self) -> Option<Time>;
@@ -28,16 +28,16 @@ pub trait Model: Clone {
     fn step(&mut self) -> bool {
         self.run_until(Time::MAX, 1).events == 1
     }
-    /// Does what a user asked, now.
+    /// Applies a command at the current time.
     ///
     /// # Errors
-    /// Why nothing was done, and nothing has changed.
+    /// The command was refused, and the state is unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<(), Self::Refused>;
     /// Moves the recorded entries to the end of a list, in the order of their ids.
     fn drain_entries(&mut self, into: &mut Vec<Entry>);
     /// The id that the next entry will get; ids count up by one.
     fn next_entry(&self) -> EntryId;
-    /// Entries before this one need not be recorded, they are known.
+    /// Allows the model to skip recording entries before `id`, which the caller does not need.
     fn keep_entries_from(&mut self, id: EntryId) {
         let _ = id;
     }
@@ -47,24 +47,24 @@ pub trait Model: Clone {
     fn size_bytes(&self) -> usize;
 }
 
-/// What a user can do to a world.
+/// An input to a world from outside: a fault or a node's command.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action<C> {
-    /// Something that happens to the cluster.
+    /// A fault to inject.
     Fault(Fault),
-    /// Something asked of a node.
+    /// A command for one node.
     Command {
         /// The node.
         node: NodeId,
-        /// What is asked.
+        /// The command.
         command: C,
     },
 }
 
-/// Why an action did nothing.
+/// The reason that an action was refused.
 #[derive(Clone, Debug, PartialEq, Error)]
 pub enum Refusal {
-    /// The fault makes no sense at that moment.
+    /// The fault is invalid in the current state.
     #[error(transparent)]
     Fault(#[from] FaultError),
     /// The node is down.

@@ -1,4 +1,4 @@
-//! Three fixed workloads that measure the kernel.
+//! Three fixed benchmarks of the kernel.
 //!
 //! They run through the real world, network, timers and outbox, with recording as asked, and are
 //! defined to the bit, so that independent programs give the same figures.
@@ -35,7 +35,7 @@ pub struct Options {
     /// Customers of `mm1`, deliveries of `pingring`, nodes of `timers`; `None` for the size of
     /// the reference values: 1,000,000, 2,000,000 and 10,000.
     pub n: Option<u32>,
-    /// Also run the bare loop, turn about with the kernel.
+    /// Also run the baseline loop, alternating with the kernel.
     pub limit: bool,
     /// How many times to run each; the quickest counts. At least 1.
     pub rounds: u32,
@@ -70,7 +70,7 @@ pub struct UnknownWorkload {
     pub given: String,
 }
 
-/// What a workload computes; equal on every platform.
+/// A workload's results, which are the same on every platform.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Check {
@@ -111,7 +111,7 @@ pub(crate) struct Measured {
     check: Check,
 }
 
-/// The bare loop's figures.
+/// The measurements of the baseline: a bare event loop that computes the same results.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Limit {
     /// Wall time of its event loop.
@@ -124,7 +124,7 @@ pub struct Limit {
     pub agrees: bool,
 }
 
-/// What is reported of a workload.
+/// The measurements of one workload.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Report {
     /// Its name.

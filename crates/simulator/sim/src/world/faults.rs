@@ -23,11 +23,12 @@ enum Rest {
 }
 
 impl<P: Process> World<P> {
-    /// Applies a fault, now.
+    /// Injects a fault at the current time.
     ///
     /// # Errors
-    /// If the fault makes no sense here: an unknown node, a number out of range, a crash of what
-    /// is down, a message that is not in flight. Nothing has changed then, nor is it recorded.
+    /// The fault is invalid: it names an unknown node, has a number out of range, crashes a node
+    /// that is down, or targets a message that is not in flight. Nothing is then changed or
+    /// recorded.
     pub fn apply(&mut self, fault: &Fault) -> Result<(), FaultError> {
         match self.core.kernel.apply(fault)? {
             Rest::Nothing => self.tell_pace(fault),

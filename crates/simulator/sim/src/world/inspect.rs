@@ -16,12 +16,12 @@ use crate::{
 };
 
 impl Kernel {
-    /// The time.
+    /// The current virtual time.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// How many events have run: deliveries, losses on arrival, timers, and what came to wait
+    /// The number of events processed: deliveries, losses on arrival, timers, and events deferred
     /// for a paused node.
     pub fn event_count(&self) -> u64 {
         self.events
@@ -37,7 +37,7 @@ impl Kernel {
         self.seed
     }
 
-    /// A random stream of this run for a purpose of the caller's, such as arrivals from outside.
+    /// Derives an independent random stream from the run's seed, such as one for request arrivals.
     pub fn stream(&self, purpose: Purpose, index: u64) -> Stream {
         Stream::derive(self.seed, purpose, index)
     }
@@ -52,7 +52,7 @@ impl Kernel {
         (0..self.node_count()).map(NodeId)
     }
 
-    /// Whether a node runs; `None` if there is no such node.
+    /// A node's status; `None` if there is no such node.
     pub fn status(&self, id: NodeId) -> Option<Status> {
         self.hosts.get(id.index()).map(|host| host.status)
     }
@@ -62,7 +62,7 @@ impl Kernel {
         self.hosts.get(id.index()).map(|host| host.first_entry)
     }
 
-    /// How often a node has started again.
+    /// A node's incarnation number: how often it has restarted.
     pub fn life(&self, id: NodeId) -> u32 {
         self.hosts[id.index()].life
     }
@@ -81,8 +81,7 @@ impl Kernel {
         self.clocks.get(&node).copied().unwrap_or(Clock::RIGHT)
     }
 
-    /// What a node's clock shows, which a [`Fault::Clock`](crate::Fault::Clock) has made wrong or
-    /// not.
+    /// A node's monotonic clock, including any drift from a [`Fault::Clock`](crate::Fault::Clock).
     pub fn clock_of(&self, node: NodeId) -> Time {
         self.clock(node).shows(self.now)
     }
@@ -93,7 +92,7 @@ impl Kernel {
         self.clock_offsets.get(&node).copied().unwrap_or(0)
     }
 
-    /// For how long a node has run, which does not grow while it is paused.
+    /// The current time minus the time that a node has spent paused.
     ///
     /// # Panics
     /// If there is no such node.
@@ -128,7 +127,7 @@ impl Kernel {
         self.losses.iter()
     }
 
-    /// What became of the messages.
+    /// The numbers of messages sent, duplicated, delivered, dropped and in flight.
     pub fn counts(&self) -> Counts {
         Counts {
             in_flight: self.packets.len() as u64,
@@ -141,7 +140,7 @@ impl Kernel {
         &self.counters
     }
 
-    /// One of them; 0 if no node has counted anything under this name.
+    /// The counter with this name; 0 if it was never incremented.
     pub fn counter(&self, name: &str) -> u64 {
         self.counters.get(name).copied().unwrap_or(0)
     }
@@ -151,15 +150,15 @@ impl Kernel {
         &self.samples
     }
 
-    /// The mean of one of them; 0 if no node has sampled anything under this name.
+    /// The mean of the samples with this name; 0 if there are none.
     pub fn mean(&self, name: &str) -> f64 {
         let mean = self.samples.get(name).and_then(Summary::mean);
         mean.unwrap_or(0.0)
     }
 
-    /// What clients asked of a store and were answered, as they recorded it through
-    /// [`Outbox::begin_operation`](crate::Outbox::begin_operation); of a long run the beginning.
-    /// `start` and `end` are nanoseconds.
+    /// The client history recorded through
+    /// [`Outbox::begin_operation`](crate::Outbox::begin_operation), with times in nanoseconds. A
+    /// long run keeps only a prefix.
     pub fn operations(&self) -> &[Arc<Operation>] {
         self.operations.all()
     }
@@ -170,7 +169,7 @@ impl Kernel {
         self.trace.fingerprint()
     }
 
-    /// What is recorded.
+    /// The level of tracing.
     pub fn recording(&self) -> Recording {
         self.trace.recording()
     }
@@ -222,7 +221,7 @@ impl<P: Process> World<P> {
         &self.core.disks[id.index()]
     }
 
-    /// A node's disk, to be written from outside; a node that runs may not look at it again.
+    /// Mutable access to a node's disk. A running node is not told of the change.
     pub fn disk_mut(&mut self, id: NodeId) -> &mut P::Disk {
         &mut self.core.disks[id.index()]
     }
@@ -238,20 +237,20 @@ impl<P: Process> World<P> {
         self.core.lines
     }
 
-    /// The lines of the log after the first so many, as far as they are kept.
+    /// The log lines after the first `count`, as far as they are still kept.
     pub fn log_after(&self, count: u64) -> vec_deque::Iter<'_, (Time, NodeId, P::Line)> {
         let kept = self.core.log.len();
         let new = kept.min((self.core.lines - count) as usize);
         self.core.log.range(kept - new..)
     }
 
-    /// The network, to set it up before the run; what changes it during a run is a
-    /// [`Fault`](crate::Fault), so that it is part of the run.
+    /// The network, for configuring before the run. During a run, use a [`Fault`](crate::Fault) so
+    /// that the change is recorded.
     pub fn network_mut(&mut self) -> &mut Network {
         &mut self.core.kernel.network
     }
 
-    /// The messages on their way, in no particular but always the same order.
+    /// The messages in flight, in an unspecified but deterministic order.
     pub fn in_flight(&self) -> impl Iterator<Item = Flight<'_, P::Message>> {
         let packets = self.core.kernel.packets.iter();
         packets.filter_map(|(slot, packet)| {

@@ -66,7 +66,7 @@ pub(crate) struct Posted {
     pub(crate) copy: Option<u32>,
 }
 
-/// All of a world that does not depend on what its nodes are: time, network, counters, the trace.
+/// The part of a world that is independent of the protocol: time, network, counters and trace.
 ///
 /// It is one type for all processes, so what reads it need not be compiled for each of them.
 #[derive(Clone)]

@@ -12,12 +12,12 @@ const LOSSES_MAX: usize = 64;
 pub struct Loss {
     /// The message.
     pub id: MessageId,
-    /// To whom it was sent.
+    /// The receiver.
     pub to: NodeId,
     /// When it was lost.
     pub at: Time,
-    /// How much of its way it had gone, from 0 to 1. One that the network lost is taken to have
-    /// gone half of it: where a link loses a message nobody knows.
+    /// The fraction of its journey completed, from 0 to 1. A message that the network dropped on
+    /// sending counts as halfway.
     pub way: f32,
 }
 

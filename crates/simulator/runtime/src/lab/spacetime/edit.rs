@@ -16,9 +16,8 @@ pub enum MessageEdit {
     Duplicate,
 }
 
-/// The command that does it, with its time: place it on the timeline, or, if it was such a
-/// command that changed the message before
-/// ([`command`](faultline_view::SpaceTimeMessage::command)), put it in that one's place.
+/// The timed command that performs an edit. Insert it into the timeline, replacing any earlier
+/// [`command`](faultline_view::SpaceTimeMessage::command) that changed the message.
 ///
 /// A message can be changed from the moment of its sending until it arrives; a moment outside
 /// becomes the nearest within.

@@ -14,7 +14,7 @@ pub enum RunError {
     UnknownName {
         /// The name given.
         given: String,
-        /// The names there are.
+        /// The valid names.
         allowed: String,
     },
     /// No system has this name.
@@ -22,10 +22,10 @@ pub enum RunError {
     UnknownSystem {
         /// The name given.
         given: String,
-        /// The names there are.
+        /// The valid names.
         allowed: String,
     },
-    /// A parameter that is not there or may not have this value.
+    /// An unknown parameter, or an invalid value.
     #[error(transparent)]
     Param(#[from] ParamError),
     /// A command that a pane refuses; it was placed in none.
@@ -33,11 +33,11 @@ pub enum RunError {
     Command {
         /// When it was to apply.
         at: Time,
-        /// As given.
+        /// The command's text.
         text: String,
         /// The pane that refuses it; none where there is only one.
         pane: Option<String>,
-        /// The pane's answer.
+        /// The reason for the refusal.
         why: CommandError,
     },
     /// No command has this id.
@@ -51,7 +51,7 @@ pub enum RunError {
     NoPane {
         /// As given.
         given: String,
-        /// The panes there are.
+        /// The valid panes.
         allowed: String,
     },
     /// A program for a system that runs none.
@@ -63,14 +63,14 @@ pub enum RunError {
     /// Parameters that need a program.
     #[error("{name}={value} needs a program that defines {usage}")]
     NeedsProgram {
-        /// The function, as it is written.
+        /// The function's signature, such as `hash(key)`.
         usage: &'static str,
         /// The parameter that asks for it.
         name: String,
         /// Its value.
         value: String,
     },
-    /// A run over other seeds where there is no engine to ask its program.
+    /// Running the program with other seeds needs an engine, and there is none.
     #[error("a run with a program must be recorded separately for each seed")]
     OtherSeeds,
     /// More than a link can hold.
@@ -86,7 +86,7 @@ fn at_and_pane(at: &Time, pane: &Option<String>) -> String {
     }
 }
 
-/// What is allowed, for a message.
+/// Joins names with commas for an error message, or returns "none".
 pub fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
     let names: Vec<_> = names.collect();
     if names.is_empty() {

@@ -1,7 +1,7 @@
-//! Commands: what a user does to a run, as text.
+//! Parses and prints commands, such as `crash 2`.
 //!
-//! The words that every system knows are read here, into the kernel's faults; a system adds its
-//! own. Each command has one normal form, which reads back as the same command.
+//! The commands that all systems share become the kernel's faults, and a system may add its own.
+//! Each command has one normal form, which parses back to the same command.
 
 use faultline_sim::{Fault, LinkChange, MessageAction, MessageId, NodeId, Span};
 use faultline_view::Label;
@@ -10,7 +10,7 @@ use faultline_view::push_message_id;
 use crate::text::{excerpt, listed};
 use crate::{CommandError, CommandSpec};
 
-/// The longest command that is read, characters.
+/// The maximum length of a command, in characters.
 pub const COMMAND_CHARS_MAX: usize = 256;
 /// The command that notes a learner's choice in a goal, so that links carry it. It does nothing.
 pub const ANSWER: &str = "answer";
@@ -129,14 +129,14 @@ pub const COMMON_COMMANDS: &[CommandSpec] = &[
     },
 ];
 
-/// A command as read: something any system knows, or the system's own.
+/// A parsed command.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command<C> {
     /// A fault of the kernel.
     Fault(Fault),
-    /// The system's own.
+    /// A command specific to the system.
     System(C),
-    /// A fault of a machine that there is not yet: its name is looked up when it applies.
+    /// A fault for a node that does not exist yet. Its name is resolved when the command applies.
     Later(String),
 }
 
@@ -148,7 +148,7 @@ pub struct Words<'a> {
 }
 
 impl<'a> Words<'a> {
-    /// Takes a command apart.
+    /// Splits a command into its verb and arguments.
     ///
     /// # Errors
     /// Text that is empty or longer than [`COMMAND_CHARS_MAX`], or has control characters.
@@ -202,7 +202,7 @@ impl<'a> Words<'a> {
     }
 }
 
-/// The names of a run's nodes as its lesson shows them, by the kernel's number.
+/// The display names of a run's nodes, indexed by node ID.
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a>(pub &'a [Label]);
 
@@ -215,7 +215,7 @@ impl Names<'_> {
         }
     }
 
-    /// The same, shared with the list of names.
+    /// Like [`of`](Self::of), but shares the string instead of copying it.
     pub fn label(&self, node: NodeId) -> Label {
         match self.0.get(node.index()) {
             Some(name) => name.clone(),
@@ -223,8 +223,8 @@ impl Names<'_> {
         }
     }
 
-    /// Reads a node's name, or `node-` and its name, as the files of hand-outs are called; case does
-    /// not matter where it decides nothing.
+    /// Looks up a node by its name, with an optional `node-` prefix. Case is ignored if there is no
+    /// exact match.
     ///
     /// # Errors
     /// No node has this name; the text lists the names.
@@ -287,10 +287,10 @@ impl Names<'_> {
     }
 }
 
-/// Reads a command that every system knows; none if its first word is not one of theirs.
+/// Parses a fault command; `None` if the verb is not one that all systems share.
 ///
 /// # Errors
-/// Names and numbers that are not allowed, with what is.
+/// An argument is invalid. The message says what is allowed.
 pub fn read_fault(words: &Words, names: Names) -> Option<Result<Fault, CommandError>> {
     let read = match words.verb() {
         "crash" | "kill" | "fail" => only_node(words, names).map(|node| Fault::Crash { node }),
@@ -367,8 +367,7 @@ pub fn fault_text(fault: &Fault, names: Names) -> String {
     }
 }
 
-/// The command that splits the nodes of these names in two: those that are on one side, and the
-/// rest.
+/// The command that partitions the nodes for which `is_aside` holds from the rest.
 ///
 /// # Errors
 /// All nodes are on one side, or the command would be longer than a command may be.
@@ -408,7 +407,7 @@ pub fn partition_command(
     Ok(text)
 }
 
-/// What a system answers when it does not know a command either.
+/// The error for an unknown command, which lists the valid verbs.
 pub fn unknown_command(words: &Words, own: &[CommandSpec]) -> CommandError {
     let verb = |spec: &CommandSpec| spec.usage.split(' ').next().unwrap_or_default();
     let verbs = COMMON_COMMANDS.iter().chain(own).map(verb);

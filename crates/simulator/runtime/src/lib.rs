@@ -1,8 +1,71 @@
-//! The framework that every protocol builds on.
+//! Adds parameters, text commands, metrics and views to a simulated protocol.
 //!
-//! A protocol implements [`System`] and describes itself in a [`SystemInfo`]. The page, the tests
-//! and the command line hold a [`Lab`], which runs any system without knowing which one it is.
-//! This crate knows no protocol: they live in `crates/protocols`, and `faultline-systems` lists them.
+//! Write the protocol as a [`Process`](faultline_sim::Process), wrap it in a [`System`], and describe
+//! it in a [`SystemInfo`]. A [`Lab`] then runs it behind the type-erased interface that the page, the
+//! command line and the tests share. [`traffic`] has load generators and queues, [`record`] has time
+//! series, and [`testing`] has helpers for tests.
+//!
+//! This crate contains no protocols: `faultline-systems` lists the built-in ones, and
+//! `docs/systems.md` is the guide to adding another.
+//!
+//! # Example
+//!
+//! Two nodes pass a token back and forth. The lab crashes one of them, and then rewinds.
+//!
+//! ```
+//! use faultline_runtime::testing::number;
+//! use faultline_runtime::{Lab, System, SystemInfo, Values, metrics};
+//! use faultline_sim::{Network, NodeId, Outbox, Process, Span, Time, World};
+//!
+//! #[derive(Clone)]
+//! struct Node;
+//!
+//! impl Process for Node {
+//!     type Config = ();
+//!     type Message = ();
+//!     type Timer = ();
+//!     type Disk = ();
+//!     type Command = ();
+//!     type Line = String;
+//!
+//!     fn boot(_: &(), _: NodeId) -> Self { Self }
+//!     fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
+//!         if out.me() == NodeId(0) { out.send(NodeId(1), ()); }
+//!     }
+//!     fn on_message(&mut self, from: NodeId, token: (), out: &mut Outbox<'_, Self>) {
+//!         out.count("passes", 1);
+//!         out.send(from, token);
+//!     }
+//!     fn on_timer(&mut self, _: (), _: &mut Outbox<'_, Self>) {}
+//! }
+//!
+//! #[derive(Clone)]
+//! struct Relay;
+//!
+//! static INFO: SystemInfo = SystemInfo { name: "relay", ..SystemInfo::of::<Relay>() };
+//!
+//! impl System for Relay {
+//!     type Process = Node;
+//!     type Command = std::convert::Infallible;
+//!
+//!     metrics! { |run|
+//!         /// How often the token has arrived.
+//!         "passes" = run.counter("passes");
+//!     }
+//!     fn info() -> &'static SystemInfo { &INFO }
+//!     fn build(_: &Values, seed: u64) -> (Self, World<Node>) {
+//!         (Self, World::new((), 2, Network::constant(Span::from_secs(1)), seed))
+//!     }
+//! }
+//!
+//! let mut lab = Lab::start::<Relay>(&INFO.default_values(), 42);
+//! lab.insert(Time::from_millis(4_500), "crash 2")?; // Commands number the nodes from 1.
+//! lab.seek(Time::from_secs(10), u64::MAX);
+//! assert_eq!(number(&lab, "passes"), 4.0);
+//! lab.seek(Time::from_secs(2), u64::MAX);
+//! assert_eq!(number(&lab, "passes"), 2.0);
+//! # Ok::<(), faultline_runtime::CommandError>(())
+//! ```
 
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]

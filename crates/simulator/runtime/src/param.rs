@@ -13,14 +13,14 @@ pub struct ParamSpec {
     pub help: &'static str,
     /// Unit shown after the value; empty for a bare number.
     pub unit: &'static str,
-    /// What its choices set besides.
+    /// The defaults that its choices give to other parameters.
     pub presets: &'static [Preset],
     /// Its type, range and default.
     pub kind: ParamKind,
 }
 
-/// What a choice sets besides itself: the values that other parameters have then, unless they
-/// are set. Those must stand after the parameter that has the choice.
+/// The defaults that one choice gives to other parameters. Explicit values override them. Those
+/// parameters must be declared after the one with the choice.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Preset {
     /// The choice.
@@ -47,7 +47,7 @@ pub enum ParamKind {
         max: i64,
         /// Used when nothing is set.
         default: i64,
-        /// The control moves by ratios rather than by steps.
+        /// Whether the control has a logarithmic scale.
         log: bool,
     },
     /// A number, both ends included.
@@ -58,7 +58,7 @@ pub enum ParamKind {
         max: f64,
         /// Used when nothing is set.
         default: f64,
-        /// The control moves by ratios rather than by steps.
+        /// Whether the control has a logarithmic scale.
         log: bool,
     },
     /// A length of time such as "250ms", both ends included.
@@ -92,7 +92,7 @@ pub enum Value {
     Bool(bool),
 }
 
-/// What a parameter's value can be read as.
+/// Conversion from a parameter's [`Value`].
 pub trait FromValue: Sized {
     /// None if the value is of another type.
     fn from_value(value: Value) -> Option<Self>;

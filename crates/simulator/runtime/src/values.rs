@@ -65,7 +65,7 @@ fn not_allowed(name: &str, given: &str, allowed: &str) -> String {
     }
 }
 
-/// A parameter that cannot be set so. The text names what was given and what is allowed.
+/// An invalid parameter name or value. The message says what was given and what is allowed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParamError {
     /// No parameter has this name.
@@ -73,7 +73,7 @@ pub enum ParamError {
     UnknownName {
         /// The name as given, shortened.
         given: String,
-        /// The names there are.
+        /// The valid names.
         allowed: String,
     },
     /// The value is of the wrong type or outside the range.
@@ -226,8 +226,8 @@ impl Values {
         }
     }
 
-    /// Defaults with the named parameters set from text; of two values for one name the later
-    /// counts. What a choice sets besides gives way to what is named, in whatever order.
+    /// Parses names and values over the defaults. The last value for a name wins, and explicit
+    /// values override presets in any order.
     ///
     /// # Errors
     /// An unknown name, or a value that its parameter does not allow.
@@ -303,8 +303,8 @@ impl Values {
         self.specs.iter().zip(self.values.iter().copied())
     }
 
-    /// What must be set in `base` (which has the same specs) to have these values, as text: a
-    /// parameter that another one's choice sets is not named again.
+    /// The names and values to set in `base`, which has the same specs, to obtain these values.
+    /// Those that a preset implies are left out.
     pub fn differences_from(&self, base: &Values) -> Vec<(String, String)> {
         if let (Some(_), Some(source)) = (&self.design, self.design_source()) {
             if base.design_source() != Some(source) {

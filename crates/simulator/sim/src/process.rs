@@ -43,18 +43,19 @@ use crate::{NodeId, Outbox, Payload};
 pub trait Process: Clone + 'static {
     /// Settings shared by all nodes, which no node can change.
     type Config: Clone;
-    /// What nodes send each other.
+    /// The messages that nodes exchange.
     type Message: Clone + Payload;
-    /// What a timer carries back to its node.
+    /// The payload of a timer.
     type Timer: Clone + Payload;
-    /// What survives a crash.
+    /// Durable state, which survives a crash.
     type Disk: Clone + Default;
-    /// What a user can ask a node to do.
+    /// The commands that a user can give a node.
     type Command: Clone + Payload;
     /// A line of a node's log: a text, or a value that says what happened.
     type Line: Clone + Display;
 
-    /// A node as it is before its first instruction; its disk is not at hand yet.
+    /// Creates a node's volatile state, at the start and on every restart. The disk is not
+    /// available yet.
     fn boot(config: &Self::Config, id: NodeId) -> Self;
 
     /// The node starts for the first time.
@@ -66,14 +67,14 @@ pub trait Process: Clone + 'static {
     /// A timer is due.
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<'_, Self>);
 
-    /// The node starts again after a crash: it was booted afresh, its disk is as it was left
-    /// (or empty, if the fault said so).
+    /// The node restarts with freshly booted state. Its disk is intact, unless the fault wiped it.
+    /// By default this calls [`on_start`](Self::on_start).
     fn on_restart(&mut self, out: &mut Outbox<'_, Self>) {
         self.on_start(out);
     }
 
-    /// The node works faster or slower from now on, goes on after it was paused, or its clock has
-    /// another speed: what it meant to be done with at some time will be done at another.
+    /// The node's speed or clock rate has changed, or it has resumed after a pause. Reschedule any
+    /// timers that model work in progress.
     fn on_pace(&mut self, out: &mut Outbox<'_, Self>) {
         let _ = out;
     }

@@ -24,7 +24,7 @@ use crate::commands::{Names, Words};
 use crate::typed::{CommandLine, ReadTyped};
 use crate::{Metrics, SystemInfo, Values, panels};
 
-/// A run at a moment. What can be read of its world can be read of it.
+/// The state of a run at one moment. It dereferences to its [`World`].
 #[derive(Clone)]
 pub struct Scene<S: System> {
     /// Nodes, network and messages.
@@ -61,7 +61,7 @@ impl<S: System> Scene<S> {
         matches!(self.status(node), Some(Status::Down) | None)
     }
 
-    /// Asks a node to do something, now.
+    /// Gives a node a command at the current time.
     ///
     /// # Errors
     /// The node is down.
@@ -83,7 +83,7 @@ impl<S: System> Scene<S> {
         self.titles = self.system.titles(&self.world).map(Label::from);
     }
 
-    /// The log of all nodes, a line each, with what nodes are called there.
+    /// The log of all nodes as text, with each line's time and the `name` of its node.
     pub fn log_text(&self, name: impl Fn(NodeId) -> Label) -> String {
         let mut out = String::new();
         for (at, node, line) in self.log() {

@@ -22,18 +22,18 @@ use crate::queue::{Key, Order, Subject};
 use crate::trace::{Cause, Kind, Recording};
 use crate::{MessageId, Network, NodeId, Outbox, Process, Time};
 
-/// Whether a node runs.
+/// A node's status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It runs.
+    /// The node is running.
     Up,
-    /// It crashed.
+    /// The node has crashed.
     Down,
-    /// It stands still.
+    /// The node is paused, and its messages and timers wait.
     Paused,
 }
 
-/// Why [`World::run_until`] came back.
+/// The reason that [`World::run_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
     /// Every event up to the given time has run, and later ones are pending.
@@ -44,7 +44,7 @@ pub enum Stop {
     Budget,
 }
 
-/// What [`World::run_until`] did.
+/// The result of [`World::run_until`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// How many events ran.
@@ -66,7 +66,7 @@ pub struct Flight<'a, M> {
     pub sent: Time,
     /// When it arrives; in the past if it waits for a paused node.
     pub arrives: Time,
-    /// What it says.
+    /// Its payload.
     pub message: &'a M,
     /// Whether it is a copy that the network made.
     pub duplicate: bool,
@@ -75,13 +75,13 @@ pub struct Flight<'a, M> {
 /// A timer that has not fired yet.
 #[derive(Clone, Copy, Debug)]
 pub struct PendingTimer<'a, T> {
-    /// Whose it is.
+    /// The node that set it.
     pub node: NodeId,
     /// When it was last set.
     pub since: Time,
     /// When it fires; in the past if it waits for a paused node.
     pub due: Time,
-    /// What it carries.
+    /// Its payload.
     pub timer: &'a T,
 }
 
@@ -93,7 +93,7 @@ impl<T> PendingTimer<'_, T> {
     }
 }
 
-/// A running system.
+/// A simulated cluster: its nodes, disks, network and event queue.
 ///
 /// A clone is a checkpoint: it goes on exactly as the original does.
 /// Recorded entries that were not drained are not cloned.
@@ -214,9 +214,8 @@ impl<P: Process> World<P> {
         true
     }
 
-    /// Asks a node to do something, now.
-    /// A paused node does it when it resumes; a node that is down, or not there, never does.
-    /// False if it was not heard.
+    /// Gives a node a command, which a paused node handles when it resumes. Returns false if the
+    /// node is down or does not exist.
     pub fn command(&mut self, node: NodeId, command: P::Command) -> bool {
         self.core.kernel.cause = Cause::NONE;
         match self.status(node) {
@@ -236,7 +235,7 @@ impl<P: Process> World<P> {
         }
     }
 
-    /// Sends a message in a node's name: one that is late, or from somewhere else.
+    /// Injects a message as if `from` had sent it.
     pub fn send(&mut self, from: NodeId, to: NodeId, message: P::Message) -> MessageId {
         self.core.kernel.cause = Cause::NONE;
         let id = self.core.send(from, to, message, None);

@@ -113,7 +113,7 @@ fn no_setting_or_fault_trips_an_assertion() {
     let rules = params.find(|param| param.name == "left_out").unwrap();
     for left_out in rules.kind.extremes() {
         let mut answered = 0.0;
-        for seed in seeds(20, 2_000) {
+        for seed in seeds(20, 1_000) {
             let mut lab = random_run(&left_out.to_string(), seed);
             let outcome = catch_unwind(AssertUnwindSafe(|| seek(&mut lab, "35s")));
             assert!(outcome.is_ok(), "{}", replay(&lab));

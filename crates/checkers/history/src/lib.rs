@@ -1,8 +1,13 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! Reads a recorded history of a real system, checks it and explains the verdict.
 //!
 //! [`read`] detects the format: Faultline's own JSON, or Jepsen's events as EDN, JSON or log lines
 //! (see `docs/histories.md`). It returns [`Operations`] to check for linearizability, or
-//! [`Transactions`] to check for isolation anomalies. This is the library behind `faultline history`.
+//! [`Transactions`] to check for isolation anomalies. This is the library behind
+//! `faultline history`.
 //!
 //! # Example
 //!
@@ -28,9 +33,6 @@
 //! assert!(report.violation().unwrap().contains("client 1"));
 //! # Ok::<(), faultline_history::ReadError>(())
 //! ```
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod jepsen;
 mod operations;

@@ -1,3 +1,7 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! Checks which isolation levels a history of transactions satisfies.
 //!
 //! [`check`] takes the [`Transaction`]s that a database's clients observed. It gives a verdict for
@@ -37,9 +41,6 @@
 //! Reading a list reveals the order of its appends (Kingsbury and Alvaro, "Elle: inferring
 //! isolation anomalies from experimental observations", 2020). For registers, and for appends that
 //! were never read, [`check`] searches for a version order.
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod anomaly;
 mod graph;

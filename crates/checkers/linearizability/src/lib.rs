@@ -1,3 +1,7 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! Checks whether a history of concurrent operations is linearizable.
 //!
 //! A history is *linearizable* if every operation appears to take effect atomically at some point
@@ -48,9 +52,6 @@
 //!
 //! The search takes the responses in order. It therefore finds the first that cannot be linearized,
 //! and its configurations cover only the operations that are pending at one time.
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod incremental;
 mod key;

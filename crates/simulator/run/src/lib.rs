@@ -1,3 +1,7 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! Describes a simulation run as a value that can be stored, shared and replayed.
 //!
 //! A [`Run`] names a system, its parameters, a seed and a list of timed commands, which together
@@ -30,9 +34,6 @@
 //! assert_eq!(Run::from_file(&run.to_file()?)?, run);
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 pub mod designs;
 pub mod error;

@@ -1,9 +1,13 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! Adds parameters, text commands, metrics and views to a simulated protocol.
 //!
-//! Write the protocol as a [`Process`](faultline_sim::Process), wrap it in a [`System`], and describe
-//! it in a [`SystemInfo`]. A [`Lab`] then runs it behind the type-erased interface that the page, the
-//! command line and the tests share. [`traffic`] has load generators and queues, [`record`] has time
-//! series, and [`testing`] has helpers for tests.
+//! Write the protocol as a [`Process`](faultline_sim::Process), wrap it in a [`System`], and
+//! describe it in a [`SystemInfo`]. A [`Lab`] then runs it behind the type-erased interface that
+//! the page, the command line and the tests share. [`traffic`] has load generators and queues,
+//! [`record`] has time series, and [`testing`] has helpers for tests.
 //!
 //! This crate contains no protocols: `faultline-systems` lists the built-in ones, and
 //! `docs/systems.md` is the guide to adding another.
@@ -66,9 +70,6 @@
 //! assert_eq!(number(&lab, "passes"), 2.0);
 //! # Ok::<(), faultline_runtime::CommandError>(())
 //! ```
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 // The derives emit paths that start with `faultline_systems`.
 extern crate self as faultline_systems;

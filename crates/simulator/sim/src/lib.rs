@@ -1,9 +1,13 @@
+// Its tests are native, and must not hold up those for wasm32. This comes before the crate's
+// documentation so that it leaves out that example too.
+#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
+
 //! A deterministic discrete-event simulator for distributed systems.
 //!
 //! Implement [`Process`] for a node, whose handlers act through an [`Outbox`]. A [`World`] runs the
-//! nodes over a simulated [`Network`] in virtual [`Time`], and accepts [`Fault`]s such as crashes and
-//! partitions. A [`Monitor`] checks safety and liveness properties, and a [`Timeline`] rewinds a run
-//! and edits its past.
+//! nodes over a simulated [`Network`] in virtual [`Time`], and accepts [`Fault`]s such as crashes
+//! and partitions. A [`Monitor`] checks safety and liveness properties, and a [`Timeline`] rewinds
+//! a run and edits its past.
 //!
 //! # Example
 //!
@@ -53,9 +57,6 @@
 //! WebAssembly. To keep it so, handlers must follow the rules that a test enforces for this crate:
 //! no `HashMap`, no system clock, no entropy, and no `f64` function whose last digit depends on the
 //! platform.
-
-// Its tests are native, and must not hold up those for wasm32.
-#![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
 mod clock;
 pub mod conformance;

@@ -153,7 +153,7 @@ pub async fn until_said(page: &Page, words: &str) -> Result<()> {
 /// A page that waited for the program could do neither until that had ended.
 async fn answers(page: &Page, running: &str) -> Result<()> {
     let script = format!(
-        "document.getElementById('help').click();
+        "document.getElementById('more-help').click();
         const dialog = () => document.querySelector('dialog[open]');
         do await new Promise(requestAnimationFrame); while (!dialog());
         dialog().close();

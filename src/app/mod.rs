@@ -255,7 +255,7 @@ impl Component for App {
             }
             Msg::Project(begins) => {
                 if begins {
-                    // Without it panels still open, beneath the stage.
+                    // Without it panels still open.
                     spawn_local(async { _ = load_style("room/panels.css").await });
                     self.before.get_or_insert(self.choice);
                     self.choice = Choice::Projector;

@@ -147,6 +147,7 @@ impl Component for LiveCluster {
                 player: player.clone(),
                 moment: 0,
                 selected: Selected::default(),
+                followed: 0,
                 cutting: false,
                 presenting: false,
                 refused: None,

@@ -73,7 +73,7 @@ pub fn Chooser(Props { workspace, to }: &Props) -> Html {
             None => {
                 let nodes = workspace
                     .player
-                    .read(|session| nodes_for(session, *to, spec));
+                    .read(|session| nodes_for(session, workspace.described_pane(*to), spec));
                 form(&Rc::new(nodes), &workspace.on_intent, spec)
             }
         };
@@ -92,9 +92,9 @@ pub fn Chooser(Props { workspace, to }: &Props) -> Html {
 }
 
 /// The nodes to which a command can be given.
-fn nodes_for(session: &Session, to: Panes, spec: &CommandSpec) -> Vec<Label> {
+fn nodes_for(session: &Session, pane: usize, spec: &CommandSpec) -> Vec<Label> {
     let system = session.system();
-    let mut nodes = session.lab(network::panes(session, to).start).node_names();
+    let mut nodes = session.lab(pane).node_names();
     let index = system
         .commands
         .iter()

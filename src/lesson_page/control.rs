@@ -34,9 +34,9 @@ pub fn stepper(
         button_of("", sign)
             .set("aria-label", format!("{verb}: {label}"))
             .state("aria-disabled", next.is_none())
-            .on_click(ignoring_result(set.filter_reform(move |_| {
-                next.map(|next| next.to_string())
-            })))
+            .on_click(ignoring_result(
+                set.filter_reform(move |_| next.map(|next| next.to_string())),
+            ))
     };
     let on_arrow = set.filter_reform(move |event: KeyboardEvent| {
         let next = match event.key().as_str() {

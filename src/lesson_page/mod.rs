@@ -535,6 +535,7 @@ impl LessonPage {
             player: lesson.player.clone(),
             moment: self.revision,
             selected: state.selection().selected().clone(),
+            followed: state.stage_view().followed(state.session()),
             cutting: state.selection().is_partitioning(),
             presenting: state.is_presenting(),
             refused: state.status().refusal().map(|why| why.to_owned().into()),

@@ -3,7 +3,8 @@
 
 use std::sync::OnceLock;
 
-use faultline_session::{Session, playground};
+use faultline_run::Panes;
+use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_sim::Time;
 use web_sys::HtmlSelectElement;
@@ -130,9 +131,10 @@ impl Component for Readout {
 }
 
 fn invariants_and_events(workspace: &Workspace) -> Html {
+    let pane = workspace.described_pane(Panes::All);
     let (properties, events) = workspace.player.read(|session| {
-        let lab = session.lab(session.pane_count() - 1);
-        (lab.properties(), playground::latest_events(session, EVENTS))
+        let lab = session.lab(pane);
+        (lab.properties(), lab.latest_events(EVENTS))
     });
     let invariants = properties.iter().filter(|one| one.kind != "sometimes");
     let invariants = invariants.map(|report| rule(report, &workspace.on_intent));

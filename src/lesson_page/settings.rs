@@ -73,6 +73,7 @@ fn SettingsTab(props: &Props) -> Html {
             .child_some(title.map(|title| el("h2").text(title)))
             .child(el("div").children(group.settings.iter().map(row)))
     };
+    let failed = workspace.player.read(failed_commands);
     let more = el("details")
         .id("more-settings")
         .child(el("summary").text("More settings"))
@@ -81,8 +82,16 @@ fn SettingsTab(props: &Props) -> Html {
     el("div")
         .class("settings")
         .id("settings")
-        .child(group(&settings.shared).child(html! { <Actions workspace={workspace.clone()} /> }))
+        .child(
+            group(&settings.shared)
+                .child(html! { <Actions workspace={workspace.clone()} target={props.target} /> }),
+        )
         .children(settings.runs.iter().map(group))
+        .children(
+            failed
+                .into_iter()
+                .map(|words| el("p").class("fault").text(words)),
+        )
         .child(more)
         .child(notes(props))
         .into()
@@ -97,24 +106,26 @@ fn server_list(count: u32, chosen: u32, choose: UseStateSetter<u32>) -> El {
 
 /// What a change does to the run, and what the last one did to its commands.
 fn notes(props: &Props) -> El {
-    let failed = props.workspace.player.read(failed_commands);
-    let failed = failed.into_iter().map(|words| el("p").class("fault").text(words));
-    let consequences = el("div")
+    let notice = el("p")
         .id("settings-notice")
         .set("role", "status")
-        .child_some(props.notice.clone().map(|words| el("p").text(words)))
-        .children(failed);
+        .text(props.notice.clone().unwrap_or_default());
     let replay = el("p")
         .class("muted")
-        .text("A change replays the run from the start, unless it is marked \u{201c}from now on\u{201d}.");
-    el("div").class("settings-notes").child(consequences).child(replay)
+        .text("Unless marked, changes replay from the start.");
+    el("div")
+        .class("settings-notes")
+        .child(notice)
+        .child(replay)
 }
 
 fn seed(workspace: &Workspace) -> El {
     let seed = workspace.player.read(Session::seed);
     let on_type = workspace.on_intent.reform(|text: String| {
         let why = || format!("A seed is a whole number from 0 to {}.", u64::MAX);
-        text.trim().parse().map_or_else(|_| Intent::Refuse(why()), Intent::Seed)
+        text.trim()
+            .parse()
+            .map_or_else(|_| Intent::Refuse(why()), Intent::Seed)
     });
     let field = el("input")
         .class("number figures")
@@ -129,7 +140,12 @@ fn seed(workspace: &Workspace) -> El {
         .on_click(next);
     el("div")
         .class("control")
-        .child(el("label").class("control-name").set("for", "seed").text("Random seed"))
+        .child(
+            el("label")
+                .class("control-name")
+                .set("for", "seed")
+                .text("Random seed"),
+        )
         .child(typed(field, "seed", seed.to_string(), &on_type))
         .child(another)
 }

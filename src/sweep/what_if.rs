@@ -164,7 +164,10 @@ impl WhatIf {
             .plan()
             .and_then(|plan| Curves::new(player.read(Session::system), plan))
         {
-            Ok(curves) => {
+            Ok(mut curves) => {
+                if player.read(Session::has_only_scripted_commands) {
+                    curves.fit_commands();
+                }
                 if let (Ok(run), Ok(code)) = (player.read(address_of), curves.plan().to_link()) {
                     dom::replace_fragment(&format!("{run}&sweep={code}"));
                 }

@@ -4,6 +4,8 @@
 use faultline_page::faults::{self, Seen};
 pub use faultline_page::intent::{Intent, Selected, Tested};
 use faultline_page::program::origin::{self, Origin};
+use faultline_run::Panes;
+use faultline_session::Session;
 use faultline_systems::MessageReport;
 use faultline_view::Selection;
 use faultline_view::theme::Theme;
@@ -26,6 +28,8 @@ pub struct Workspace {
     pub moment: u64,
     /// What the reader looks at.
     pub selected: Selected,
+    /// The run whose cluster the stage shows.
+    pub followed: usize,
     /// The reader is about to divide the network.
     pub cutting: bool,
     /// The page is in presenter mode.
@@ -42,6 +46,16 @@ impl Workspace {
     /// Says what the reader wants.
     pub fn intend(&self, intent: Intent) {
         self.on_intent.emit(intent);
+    }
+
+    /// The run to describe beside a control that changes these: the one on the stage, if it is
+    /// among them.
+    pub fn described_pane(&self, changed: Panes) -> usize {
+        let pane = match changed {
+            Panes::Only(pane) => pane,
+            Panes::All => self.followed,
+        };
+        pane.min(self.player.read(Session::pane_count) - 1)
     }
 
     /// The selected node or message, if it is there at the cursor.

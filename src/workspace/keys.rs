@@ -171,7 +171,9 @@ fn keeps(target: &Element, key: &str, press: Press) -> bool {
             "input, select, textarea, pre, [role=tab], [contenteditable]"
         }
         "PageDown" | "PageUp" | "Backspace" => "input, select, textarea",
-        "Escape" if target.matches("#console-line, .room .column input") == Ok(true) => {
+        "Escape"
+            if target.matches("#console-line, .room .column input, .settings *") == Ok(true) =>
+        {
             return false;
         }
         // A slider takes no letters, a field does.

@@ -85,7 +85,7 @@ impl Component for Content {
         let panes = workspace.player.read(Session::pane_count);
         let selected = &workspace.selected;
         let pane = match selected.what {
-            Selection::None => panes - 1,
+            Selection::None => workspace.followed.min(panes - 1),
             _ => selected.pane.min(panes - 1),
         };
         let book = Rc::new(RefCell::new(Book::default()));

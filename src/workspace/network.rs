@@ -25,11 +25,16 @@ const BOXES_MAX: usize = 64;
 const LOSS_PERCENTS: [u8; 4] = [0, 10, 20, 50];
 
 /// The indices of the panes that a command goes to.
-pub fn panes(session: &Session, to: Panes) -> Range<usize> {
+fn panes(session: &Session, to: Panes) -> Range<usize> {
     match to {
         Panes::Only(pane) if pane < session.pane_count() => pane..pane + 1,
         _ => 0..session.pane_count(),
     }
+}
+
+fn report(workspace: &Workspace, to: Panes) -> NetworkReport {
+    let pane = workspace.described_pane(to);
+    workspace.player.read(|session| session.lab(pane).network())
 }
 
 fn reports(workspace: &Workspace, to: Panes) -> Vec<NetworkReport> {
@@ -109,15 +114,15 @@ fn loss(workspace: &Workspace, reports: &[NetworkReport]) -> El {
 pub fn form_of(spec: &CommandSpec) -> Option<fn(&Workspace, Panes) -> El> {
     match spec.usage {
         "loss <percent>" => Some(|workspace, to| {
-            let percent = reports(workspace, to)[0].loss_percent;
+            let percent = report(workspace, to).loss_percent;
             share(workspace, "loss", "Message loss", percent)
         }),
         "duplication <percent>" => Some(|workspace, to| {
-            let percent = reports(workspace, to)[0].duplicate_percent;
+            let percent = report(workspace, to).duplicate_percent;
             share(workspace, "duplication", "Duplication", percent)
         }),
         "latency <a>-<b>ms" => Some(|workspace, to| {
-            let (low, high) = reports(workspace, to)[0].latency;
+            let (low, high) = report(workspace, to).latency;
             latency(workspace, &millis(low), &millis(high.unwrap_or(low)))
         }),
         _ => None,

@@ -78,8 +78,7 @@ impl Component for Content {
         let selected = workspace.selected.clone();
         let panes = workspace.player.read(Session::pane_count);
         let pane = match selected.what {
-            // As on the stage: the last is the one to look at.
-            Selection::None => panes - 1,
+            Selection::None => workspace.followed.min(panes - 1),
             _ => selected.pane.min(panes - 1),
         };
         let mut diagram = Diagram::new(workspace.player.clone(), pane, workspace.theme);

@@ -72,7 +72,7 @@ pub struct Setup {
     until: Option<Time>,
     /// Schedule a command; may be repeated. Commands at the same time run in the order given.
     #[arg(long, num_args = 2, value_names = ["TIME", "COMMAND"])]
-    at: Vec<String>,
+    pub at: Vec<String>,
     /// A program in Python syntax, for a system that accepts one. `faultline list <system>` shows
     /// the functions to define.
     #[arg(long, value_name = "FILE")]
@@ -229,7 +229,10 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
     let authored = run.clone();
     args.design.apply(&mut run, &args.set)?;
     run.seed = args.seed.unwrap_or(run.seed);
+    // Whoever names the slow server too has laid out the cluster themselves.
+    let names_node = args.set.iter().any(|(name, _)| name.ends_with("_node"));
     if is_lesson
+        && !names_node
         && let Some(system) = find(&run.system)
         && let Some(notice) = fit_to_cluster(system, &authored, &mut run).notice()
     {

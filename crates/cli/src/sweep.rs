@@ -89,7 +89,12 @@ fn perform(args: &Args, asked: Asked, out: &mut dyn Write) -> Result<ExitCode, F
     if let Some(seeds) = args.seeds {
         plan = plan.over_seeds(seeds.from, seeds.count());
     }
+    let is_scripted =
+        plan.run.lesson == args.setup.of && args.step.is_none() && args.setup.at.is_empty();
     let mut curves = Curves::new(system, plan).map_err(Failure::refused)?;
+    if is_scripted {
+        curves.fit_commands();
+    }
     if args.link {
         writeln!(
             out,

@@ -1,7 +1,7 @@
 //! The buttons for a topic's main actions, such as adding and removing a node.
 
 use faultline_page::settings::{actions, removable_nodes};
-use faultline_session::Session;
+use faultline_run::Panes;
 use faultline_view::Label;
 use yew::prelude::*;
 
@@ -14,6 +14,7 @@ const REMOVE: &str = "remove-node";
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub workspace: Workspace,
+    pub target: Panes,
 }
 
 #[component]
@@ -28,8 +29,9 @@ pub fn Actions(props: &Props) -> Html {
     };
     let mut buttons = player.read(actions).into_iter().map(action);
 
-    let view = player.view(player.read(Session::pane_count) - 1);
-    let nodes = player.read(|session| removable_nodes(session, &view));
+    let pane = props.workspace.described_pane(props.target);
+    let view = player.view(pane);
+    let nodes = player.read(|session| removable_nodes(session, pane, &view));
     let toggle = (!nodes.is_empty()).then(|| {
         let is_removing = is_removing.clone();
         button_of("btn", "Remove\u{2026}")
@@ -37,14 +39,14 @@ pub fn Actions(props: &Props) -> Html {
             .state("aria-expanded", *is_removing)
             .on_click(Callback::from(move |_| is_removing.set(!*is_removing)))
     });
-    let remove = |node: Label| {
+    let remove = |(node, command): (Label, String)| {
         let is_removing = is_removing.setter();
         button_of("btn", node.to_string())
             .set("aria-label", format!("Remove node {node}"))
             .on_click(on_intent.reform(move |_| {
                 is_removing.set(false);
                 dom::focus(REMOVE);
-                Intent::Inject(format!("remove {node}"))
+                Intent::Inject(command.clone())
             }))
     };
     let choices = is_removing.then(|| {

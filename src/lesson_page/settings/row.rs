@@ -4,6 +4,7 @@ use faultline_design::value::{number_text, value_text};
 use faultline_page::clock;
 use faultline_page::settings::Setting;
 use faultline_run::Panes;
+use faultline_systems::text::grouped;
 use faultline_systems::{ParamKind, Value};
 use yew::prelude::*;
 
@@ -44,7 +45,7 @@ impl Row {
             .set("title", spec.help)
             .child(name)
             .child(self.field())
-            .child(help.text(spec.help))
+            .child(help.text(self.description()))
             .child_some(self.since())
             .child_some(fault)
     }
@@ -57,11 +58,23 @@ impl Row {
         }
     }
 
+    /// What a screen reader says after the value.
+    fn description(&self) -> String {
+        let timing = if self.setting.is_live {
+            "Changes from now on."
+        } else {
+            "Replays from the start."
+        };
+        format!("{timing} {}", self.setting.key.spec().help)
+    }
+
     /// The unit, whether a change applies from now on, and the way back to the original value.
     fn remarks(&self) -> El {
         let (setting, spec) = (self.setting, self.setting.key.spec());
         let unit = Some(spec.unit).filter(|unit| !unit.is_empty() && symbol(unit).is_none());
-        let words = unit.into_iter().chain(setting.is_live.then_some("from now on"));
+        let words = unit
+            .into_iter()
+            .chain(setting.is_live.then_some("from now on"));
         let words = words.collect::<Vec<_>>().join(", ");
         let restore = setting.original.map(|original| {
             let text = match original {
@@ -69,11 +82,14 @@ impl Row {
                 _ => self.number(original),
             };
             self.replay_button(format!("was {text}"), original)
-                .set("aria-label", format!("{} was {text}: restore it", spec.label))
+                .set(
+                    "aria-label",
+                    format!("{} was {text}: restore it", spec.label),
+                )
                 .set("title", "Restore this value")
         });
         el("small")
-            .child(el("span").id(format!("{}-unit", self.id())).text(words))
+            .child(el("span").text(words))
             .child_some(restore)
     }
 
@@ -99,22 +115,33 @@ impl Row {
 
     fn number(&self, value: Value) -> String {
         let unit = self.setting.key.spec().unit;
-        number_text(value) + symbol(unit).unwrap_or_default()
+        let digits = match value {
+            Value::Int(count @ 0..) => grouped(count.unsigned_abs()),
+            _ => number_text(value),
+        };
+        digits + symbol(unit).unwrap_or_default()
     }
 
     fn field(&self) -> El {
         let (setting, spec, id) = (self.setting, self.setting.key.spec(), self.id());
-        let set = self.on_intent.reform(move |text: String| setting.set(&text));
+        let set = self
+            .on_intent
+            .reform(move |text: String| setting.set(&text));
         let is_invalid = self.fault.is_some();
         let field = |tag| {
             el(tag)
                 .id(id.clone())
-                .set("aria-describedby", format!("{id}-unit {id}-help"))
+                .set("aria-describedby", format!("{id}-help"))
                 .set_some("aria-invalid", is_invalid.then_some("true"))
-                .set_some("aria-errormessage", is_invalid.then(|| format!("{id}-fault")))
+                .set_some(
+                    "aria-errormessage",
+                    is_invalid.then(|| format!("{id}-fault")),
+                )
         };
         match spec.kind {
-            ParamKind::Choice { options, .. } => list(field("select"), setting.value, options, &set),
+            ParamKind::Choice { options, .. } => {
+                list(field("select"), setting.value, options, &set)
+            }
             ParamKind::Bool { .. } => {
                 let is_on = setting.value == Value::Bool(true);
                 field("input")

@@ -6,7 +6,6 @@ mod browser {
     mod around;
     mod article;
     mod backup_offer;
-    mod break_it;
     mod briefs;
     mod calm;
     mod canary;
@@ -20,6 +19,7 @@ mod browser {
     mod engine;
     mod every_lesson;
     mod explore;
+    mod faults;
     mod first_build;
     mod first_frame;
     mod first_sight;

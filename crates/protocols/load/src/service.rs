@@ -342,8 +342,10 @@ impl System for Service {
         "latency_ms_mean" ["ms"] = run.system.latencies.mean().unwrap_or_default();
 
         /// The mean latency that queueing theory predicts; 0 if no formula applies.
-        "latency_expected_ms" ["ms"] =
-            theory::latency(run.config()).map_or(Span::ZERO, |(_, latency)| latency);
+        "latency_expected_ms" ["ms"] = theory::latency(run.config())
+            // The mean that it is compared with covers the whole run.
+            .filter(|_| run.config().rate == run.system.settings.rate)
+            .map_or(Span::ZERO, |(_, latency)| latency);
 
         /// The peak number of requests in progress at any one server.
         "active_max" = {

@@ -61,7 +61,7 @@ pub static INFO: SystemInfo = SystemInfo {
         CommandSpec {
             usage: "remove <node>",
             label: "Remove a node",
-            help: "A node hands its keys over and leaves. The name newest means the last to join.",
+            help: "A node hands its keys over and leaves.",
         },
         CommandSpec {
             usage: "lookup <key>",
@@ -355,9 +355,6 @@ impl System for Sharding {
             "add" if words.rest().is_empty() => Ok(OwnCommand::new("add", add_any)),
             "add" => read_node(words, "add [node]", nodes + 1)
                 .map(|node| change_command(node, Edit::Join)),
-            "remove" if words.rest() == "newest" => {
-                Ok(OwnCommand::new("remove newest", remove_newest))
-            }
             "remove" => read_node(words, "remove <node>", nodes)
                 .map(|node| change_command(node, Edit::Leave)),
             "rate" => read_rate(words),
@@ -554,11 +551,6 @@ fn add_any(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
         ))
     };
     change(run, free.ok_or_else(full)?, Edit::Join)
-}
-
-fn remove_newest(run: &mut Scene<Sharding>) -> Result<(), CommandError> {
-    let nodes = nodes_at_client(run)?;
-    change(run, nodes.members[nodes.members.len() - 1], Edit::Leave)
 }
 
 /// Whether `remove` would be accepted for the node of this name now.

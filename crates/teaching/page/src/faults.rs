@@ -102,7 +102,7 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
 /// What the node's own system adds to its menu: removing a shard, or resizing a server.
 pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
     let name = &node.name;
-    if lab.info().name == sharding::INFO.name && sharding::can_remove(lab.scene(), name) {
+    if lab.info().name == "sharding" && sharding::can_remove(lab.scene(), name) {
         return vec![Fault::new("Remove", "", Ok(()), format!("remove {name}"))];
     }
     let Some(size) = live::size(lab, name) else {
@@ -145,8 +145,7 @@ pub fn flies(message: &MessageReport) -> Result<(), &'static str> {
     match message.end {
         None => Ok(()),
         Some(MessageEnd::Delivered { .. }) => Err(
-            "The message has already arrived. Step back first, or drag its arrow in Look \
-                 inside.",
+            "The message has already arrived. Step back first, or drag its arrow under Inspect.",
         ),
         Some(MessageEnd::Lost { .. }) => Err("The message is already lost."),
     }

@@ -71,7 +71,7 @@ pub enum Intent {
     Onward,
     /// Closes the editor of a protocol.
     CloseCode,
-    /// Something opened beneath the stage.
+    /// A panel opened.
     Show(Panel),
     /// To divide the network by hand, or not any more.
     Cut(bool),

@@ -28,7 +28,8 @@
 //! | the log's rows, filter and search | [`log`] |
 //! | the space-time diagram's window and steps | [`spacetime`] |
 //! | what charts and tables of metrics show | [`metrics`] |
-//! | a slider's scale, or a command's form | [`controls`] |
+//! | what the *Settings* tab offers | [`settings`] |
+//! | a stepper's values, or a command's form | [`controls`] |
 //! | what the editor says about a program | [`program`] |
 //! | what a lab's instructor is told | [`lab`] |
 //! | a saved image or animation | [`share`] |

@@ -16,7 +16,10 @@ pub fn title(session: &Session, pane: usize) -> Label {
     };
     let [title, term] = words(pane);
     let others = (0..session.pane_count()).filter(|other| *other != pane);
-    let namesakes: Vec<_> = others.map(words).filter(|other| other[0] == title).collect();
+    let namesakes: Vec<_> = others
+        .map(words)
+        .filter(|other| other[0] == title)
+        .collect();
     if title.is_empty() {
         "This run".into()
     } else if namesakes.iter().any(|other| other[1] == term) {

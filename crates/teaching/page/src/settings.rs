@@ -47,7 +47,9 @@ impl Settings {
         let is_compared = |key: &Key| {
             let value = |panes| setting(*key, panes).map(|setting| setting.value);
             matches!(key, Key::Param(spec) if compared.iter().any(|other| other.name == spec.name))
-                || each_pane().skip(1).any(|panes| value(panes) != value(Panes::Only(0)))
+                || each_pane()
+                    .skip(1)
+                    .any(|panes| value(panes) != value(Panes::Only(0)))
         };
 
         let (featured, others) = params(session, &compared);
@@ -121,7 +123,8 @@ fn is_loss(session: &Session, spec: &ParamSpec) -> bool {
 fn extra_keys(session: &Session, server: u32) -> impl Iterator<Item = Key> {
     let size = (1..=sized_servers(session)).contains(&server);
     let mut params = session.system().params.iter();
-    let loss = !params.any(|spec| is_loss(session, spec));
+    // The studio prepares its own faults, so there loss is only among those.
+    let loss = !session.system().takes_design() && !params.any(|spec| is_loss(session, spec));
     [size.then_some(Key::Size(server)), loss.then_some(Key::Loss)]
         .into_iter()
         .flatten()

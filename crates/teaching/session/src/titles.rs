@@ -18,11 +18,19 @@ use crate::Session;
 /// The titles of the last run that needed them, because every frame asks.
 pub(crate) type Cache = RefCell<Option<Rc<Titles>>>;
 
-pub(crate) struct Titles {
-    /// The run that they describe, without its cursor.
+/// Everything that the titles depend on.
+#[derive(PartialEq)]
+struct Inputs {
+    /// Without its cursor.
     run: Run,
-    /// Whether its program was recorded, and whether a goal was being played.
-    circumstances: (bool, bool),
+    /// A command such as `add` changes the system's own title from its moment on.
+    applied_commands: usize,
+    is_recorded: bool,
+    is_in_goal: bool,
+}
+
+pub(crate) struct Titles {
+    inputs: Inputs,
     /// Each pane's title and term; none while the run's own hold.
     derived: Option<Vec<[Label; 2]>>,
     compared: Vec<&'static ParamSpec>,
@@ -66,28 +74,32 @@ impl Session {
         if self.pane_count() == 1 || self.system().takes_design() {
             return None;
         }
-        let run = Run {
-            at: 0,
-            ..self.edits()
+        let reached = self.panes.iter().map(|pane| pane.lab.now()).min()?;
+        let inputs = Inputs {
+            run: Run {
+                at: 0,
+                ..self.edits()
+            },
+            applied_commands: self.placed.partition_point(|placed| placed.at <= reached),
+            is_recorded: self.played_code() == self.code(),
+            is_in_goal: self.window.is_some(),
         };
-        let circumstances = (self.played_code() == self.code(), self.window.is_some());
         let mut cache = self.setup.titles.borrow_mut();
-        cache.take_if(|known| known.run != run || known.circumstances != circumstances);
+        cache.take_if(|known| known.inputs != inputs);
         let titles = cache.get_or_insert_with(|| {
             let authored = self.authored_comparisons();
             let values = authored.first().map(|run| self.values_of_panes(run));
             let values = values.unwrap_or_default();
             let compared = self.differing_params(&values);
             let are_true = if self.is_compared() {
-                let mut commands = run.commands.iter();
+                let mut commands = inputs.run.commands.iter();
                 compared.is_empty() && commands.all(|command| command.panes != Panes::Only(0))
             } else {
                 authored.is_empty() || authored.iter().any(|other| self.is_as_authored(other))
             };
             Rc::new(Titles {
                 derived: (!are_true).then(|| derived::titles(self, &compared, &values)),
-                run,
-                circumstances,
+                inputs,
                 compared,
             })
         });

@@ -28,6 +28,7 @@ pub struct Curves {
     /// By line, then by stop.
     theory: Vec<Vec<Option<Prediction>>>,
     /// By line, then by stop. Fitting a run may simulate it, so the seeds share the result.
+    /// Empty if the commands are taken literally.
     fitted: Vec<Vec<OnceLock<Run>>>,
     /// By run.
     results: Vec<Option<Result<Numbers, String>>>,
@@ -52,12 +53,26 @@ impl Curves {
             theory: (0..lines)
                 .map(|line| (0..stops).map(|stop| theory(line, stop)).collect())
                 .collect(),
-            fitted: vec![vec![OnceLock::new(); stops]; lines],
+            fitted: Vec::new(),
             results: vec![None; lines * stops * plan.seeds as usize],
             plan,
             system,
             param,
         })
+    }
+
+    /// Has the commands follow the cluster's size, as those of a lesson or a scenario should. A
+    /// user's own commands mean the very nodes that they name.
+    #[doc(hidden)]
+    pub fn fit_commands(&mut self) {
+        self.fitted = vec![vec![OnceLock::new(); self.stops.len()]; self.plan.lines.len()];
+    }
+
+    /// Whether that has changed a command at any point.
+    pub(crate) fn has_fitted_commands(&self) -> bool {
+        let differs =
+            |line, stop| self.run_at(line, stop).commands != self.plan.run_at(line, stop).commands;
+        (0..self.fitted.len()).any(|line| (0..self.stops.len()).any(|stop| differs(line, stop)))
     }
 
     /// What it runs and plots.
@@ -100,11 +115,10 @@ impl Curves {
         (run % lines, run / lines % stops, seed)
     }
 
-    /// A point's run. A lesson's or a playground's scenario follows the cluster's size, while
-    /// commands that were written for the sweep itself are taken literally.
-    fn run_at(&self, line: usize, stop: usize) -> Run {
+    /// A point's run.
+    pub(crate) fn run_at(&self, line: usize, stop: usize) -> Run {
         let run = self.plan.run_at(line, stop);
-        if self.plan.run.lesson.is_empty() {
+        if self.fitted.is_empty() {
             return run;
         }
         let fitted = self.fitted[line][stop].get_or_init(|| {

@@ -236,8 +236,9 @@ impl Curves {
 
     fn point_report(&self, line: usize, stop: usize) -> PointReport {
         let (point, samples) = (self.point(line, stop), self.samples(line, stop));
+        let x = self.param.kind.read(&self.plan.values[stop]);
         PointReport {
-            x: self.param.kind.read(&self.plan.values[stop]),
+            x: x.map(|value| self.param.as_released(value)),
             runs: point.map_or(0, |point| point.runs),
             mean: point.map(|point| point.mean),
             standard_deviation: point.map(|point| point.standard_deviation),
@@ -249,10 +250,7 @@ impl Curves {
                 .map(|(seed, value)| Sample { seed, value })
                 .collect(),
             ended_early: self.unfinished(line, stop),
-            params: self
-                .system
-                .values(&self.plan.run_at(line, stop).params)
-                .ok(),
+            params: self.system.values(&self.run_at(line, stop).params).ok(),
         }
     }
 }

@@ -151,14 +151,15 @@ impl Curves {
             .panes
             .get(usize::from(line.pane))
             .filter(|_| has_panes);
-        // A title such as "100 nodes" is false of a line on which that very setting varies.
+        // A title such as "100 nodes" is false of a line on which that very setting varies,
+        // and "Node 3 crashes" of one on which the crash moves.
         let is_varied = |(name, _): &(String, String)| {
             *name == self.plan.param || line.set.iter().any(|(other, _)| other == name)
         };
         let mut compared = self.plan.run.panes.iter().flat_map(|pane| &pane.set);
         let is_outdated = compared.any(is_varied);
         let pane = pane.map(|pane| {
-            if is_outdated {
+            if is_outdated || self.has_fitted_commands() {
                 format!("Run {}", line.pane + 1)
             } else if pane.title.is_empty() {
                 pane.id.clone()

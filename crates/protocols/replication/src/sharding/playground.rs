@@ -53,10 +53,6 @@ pub const PLAYGROUND: Playground = Playground {
         "replicas",
         "lookups_per_s",
     ],
-    actions: &[
-        ("Add a node", "add"),
-        ("Remove a node", "remove newest"),
-        ("Look up key_42", "lookup key_42"),
-    ],
+    actions: &[("Add a node", "add"), ("Look up key_42", "lookup key_42")],
     speed: 0.5,
 };

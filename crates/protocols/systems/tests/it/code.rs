@@ -1,4 +1,4 @@
-//! The door for learner code, with programs that are written in Rust here.
+//! The interface for learner code, with programs that are written in Rust here.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -128,7 +128,7 @@ fn reference_lines_and_headlines_describe_the_run() {
         ),
         (play::<Sharding>("", "5s pause B", "6s", 1), "B: paused"),
         (
-            play::<Sharding>("", "5s remove newest", "9s", 1),
+            play::<Sharding>("", "5s remove D", "9s", 1),
             "after node D left",
         ),
         (

@@ -317,14 +317,33 @@ fn figures_and_sweeps_follow_the_size_of_the_cluster() {
     let shown = figure.open(session.system(), Some("3")).unwrap();
     assert_eq!(timeline(&shown, 0), "crash 3; restart 3");
 
-    for (lesson, expected) in [("bully", "crash 8"), ("", "crash 5")] {
-        let run = Run {
-            lesson: lesson.into(),
-            at: Time::from_secs(20).as_nanos(),
-            ..session.run()
-        };
-        let plan = Plan::new(session.system(), run, ("nodes", "5,8"), "elections").unwrap();
-        let curves = Curves::new(session.system(), plan).unwrap();
-        assert_eq!(curves.run(1).commands[0].text, expected);
-    }
+    let run = Run {
+        at: Time::from_secs(20).as_nanos(),
+        ..session.run()
+    };
+    let plan = Plan::new(session.system(), run, ("nodes", "5,8"), "elections").unwrap();
+    let mut curves = Curves::new(session.system(), plan).unwrap();
+    assert_eq!(curves.run(1).commands[0].text, "crash 5");
+    curves.fit_commands();
+    assert_eq!(curves.run(1).commands[0].text, "crash 8");
+}
+
+#[test]
+fn a_users_command_is_told_from_the_scripted_ones() {
+    let mut session = bully_crash();
+    assert!(session.has_only_scripted_commands());
+    session.insert(Time::from_secs(1), "pause 3").unwrap();
+    assert!(!session.has_only_scripted_commands());
+}
+
+#[test]
+fn a_range_of_whole_refills_keeps_its_whole_values() {
+    let system = faultline_systems::find("rate-limit").unwrap();
+    let values = |range| {
+        let run = Run::of_system(system.name, 1);
+        let plan = Plan::new(system, run, ("refill", range), system.metrics[0].name);
+        plan.unwrap().values.join(" ")
+    };
+    assert_eq!(values("1..10:x1.5"), "1 2 3 5 8");
+    assert_eq!(values("0.5..2:x2"), "0.5 1 2");
 }

@@ -1,7 +1,8 @@
 //! The topic's main actions, which stand among its settings.
 
 use faultline_session::Session;
-use faultline_view::{Label, NodeKind, View};
+use faultline_systems::sharding;
+use faultline_view::{Label, NodeKind, TopologyNode, View};
 
 /// The labels and commands of the actions that fit the cluster on the stage.
 pub fn actions(session: &Session) -> Vec<(&'static str, &'static str)> {
@@ -10,18 +11,22 @@ pub fn actions(session: &Session) -> Vec<(&'static str, &'static str)> {
         .collect()
 }
 
-/// The nodes in a view that can be removed from the cluster.
-pub fn removable_nodes(session: &Session, view: &View) -> Vec<Label> {
+/// The nodes in a pane's view that can leave the cluster, each with the command that removes it.
+pub fn removable_nodes(session: &Session, pane: usize, view: &View) -> Vec<(Label, String)> {
+    let lab = session.lab(pane);
     let mut commands = session.system().commands.iter();
-    if !commands.any(|command| command.usage == "remove <node>") {
-        return Vec::new();
-    }
-    let nodes = view.cluster.nodes.iter();
-    nodes
-        .filter(|node| node.kind != NodeKind::Client)
-        .filter(|node| is_possible(session, &format!("remove {}", node.name)))
-        .map(|node| node.name.clone())
-        .collect()
+    let has_members = commands.any(|command| command.usage == "remove-member <node>");
+    let removal = |node: &TopologyNode| {
+        let name = &node.name;
+        if lab.info().name == "sharding" && sharding::can_remove(lab.scene(), name) {
+            Some((name.clone(), format!("remove {name}")))
+        } else if has_members && node.kind == NodeKind::Server {
+            Some((name.clone(), format!("remove-member {name}")))
+        } else {
+            None
+        }
+    };
+    view.cluster.nodes.iter().filter_map(removal).collect()
 }
 
 fn is_possible(session: &Session, command: &str) -> bool {

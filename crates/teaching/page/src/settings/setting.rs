@@ -33,8 +33,8 @@ static SIZE: ParamSpec = ParamSpec {
     unit: "times",
     presets: &[],
     kind: ParamKind::Float {
-        min: 0.25,
-        max: 8.0,
+        min: *live::SIZES.start(),
+        max: *live::SIZES.end(),
         default: 1.0,
         log: true,
     },
@@ -135,7 +135,9 @@ impl Setting {
             panes,
             value,
             original: original.filter(|original| *original != value),
-            since: latest.map(|command| command.at).filter(|at| *at > Time::ZERO),
+            since: latest
+                .map(|command| command.at)
+                .filter(|at| *at > Time::ZERO),
             is_live: prefix.is_some() && !matches!(key, Key::Size(_)),
         })
     }

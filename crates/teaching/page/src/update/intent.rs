@@ -69,7 +69,13 @@ impl LessonState {
             }
             Intent::Show(Panel::Code) => self.show_code(),
             Intent::Show(panel) => self.panels.show(panel),
-            Intent::Exploring(is_exploring) => self.panels.set_exploring(is_exploring),
+            Intent::Exploring(is_exploring) => {
+                self.panels.set_exploring(is_exploring);
+                // A goal that began during the search allows only its own moves.
+                if self.activity.has_stage() && !self.content.is_playground() {
+                    self.panels.close_if(|panel| !panel.is_text());
+                }
+            }
             Intent::Refuse(why) => self.status.refuse(why),
             Intent::Say(words) => self.status.announce(words),
         }

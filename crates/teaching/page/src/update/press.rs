@@ -131,6 +131,7 @@ impl LessonState {
             return;
         }
         let step = self.session().step_index();
+        self.status.set_invalid_parameter(None);
         let has_changed = self.playback.change(change);
         self.walkthrough.stop();
         if self.session().step_index() != step {

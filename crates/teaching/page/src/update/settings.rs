@@ -3,6 +3,7 @@
 use faultline_run::{Panes, Run, RunError, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::Time;
+use faultline_systems::Value;
 use faultline_view::sentences;
 
 use crate::LessonState;
@@ -33,6 +34,8 @@ impl LessonState {
         let is_from_now = change.is_from_now && self.session().now() > Time::ZERO;
         let outcome = change.value.and_then(|value| {
             let text = value.to_string();
+            // The focus stays on − or +, so a screen reader would not hear the new number.
+            let spoken = format!("{} is now {text}.", key.spec().label);
             match key.command(self.session()) {
                 Some(prefix) if is_from_now => self.set_from_now(panes, &prefix, &text),
                 Some(prefix) => self.replay(|session| {
@@ -40,7 +43,11 @@ impl LessonState {
                     session.go_to(&run).map(|()| None)
                 }),
                 None => self.set_parameter(panes, key.spec().name.to_owned(), text),
+            }?;
+            if !matches!(value, Value::Choice(_) | Value::Bool(_)) {
+                self.status.announce(spoken);
             }
+            Ok(())
         });
         if let (Ok(()), Panes::Only(pane)) = (&outcome, panes) {
             self.stage_view.choose(ViewChoice::Follow(pane));
@@ -80,6 +87,7 @@ impl LessonState {
         change: impl FnOnce(&mut Session) -> Result<Option<String>, RunError>,
     ) -> Result<(), String> {
         self.walkthrough.intervene();
+        self.status.set_invalid_parameter(None);
         self.settings_notice = None;
         let before = self.appearances();
         let notice = self.playback.change(change);
@@ -128,7 +136,10 @@ impl LessonState {
             error => error.to_string(),
         })?;
         self.take_back_if_refused(id)?;
-        self.play_on_unless_held();
+        // Playing on would show a class the answer to its question.
+        if !(self.is_presenting() && self.walkthrough.awaits_answer(self.session())) {
+            self.play_on_unless_held();
+        }
         Ok(())
     }
 }
@@ -164,7 +175,7 @@ fn with_value_from_start(
     }
     match key {
         Key::Param(spec) => run.set(panes, &[(spec.name.to_owned(), value)]),
-        _ if value == key.spec().kind.default_value().to_string() => {}
+        Key::Size(_) if value == "1" => {}
         _ => run.place(TimedCommand {
             panes,
             ..TimedCommand::new(0, format!("{prefix}{value}"))

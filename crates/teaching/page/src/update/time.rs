@@ -74,7 +74,9 @@ impl LessonState {
         if to > self.session().end() && !is_fixed {
             if to > MAX_END {
                 let limit = MAX_END.as_secs_f64();
-                return self.status.refuse(format!("A run lasts at most {limit} s."));
+                return self
+                    .status
+                    .refuse(format!("A run lasts at most {limit} s."));
             }
             self.status.clear_refusal();
             self.playback.change(|session| session.extend_to(to));

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use faultline_course::Address;
-use faultline_page::{Effect, Message, Notice, link};
+use faultline_page::{Effect, Notice, link};
 
 use crate::support::{COURSE, SHARDING, Tab, opening, pinned};
 
@@ -11,7 +11,7 @@ use crate::support::{COURSE, SHARDING, Tab, opening, pinned};
 fn changed_run() -> Tab {
     let mut tab = Tab::open("#/05-sharding?step=modulo-cost");
     tab.go_on();
-    tab.set("virtual_nodes", "200");
+    tab.adjust("virtual_nodes", "200");
     tab.rest().press("ArrowLeft ArrowLeft ArrowLeft").rest();
     tab
 }

@@ -1,9 +1,9 @@
 //! The reader's own changes to a run, and the way back from them.
 
 use faultline_course::Panes;
+use faultline_page::Control;
 use faultline_page::intent::Intent;
 use faultline_page::keys::Press;
-use faultline_page::Control;
 use faultline_systems::PlacedCommand;
 use faultline_view::NodeStatus;
 
@@ -104,13 +104,13 @@ fn a_command_on_the_timeline_is_rewritten_and_removed() {
 fn a_parameter_is_changed_undone_and_refused() {
     let mut tab = Tab::open(SHARDING);
     let before = tab.moment();
-    let other = tab.set("virtual_nodes", "1").rest().moment();
+    let other = tab.adjust("virtual_nodes", "1").rest().moment();
     assert_ne!(other, before);
     assert_eq!(tab.press("z").rest().moment(), before);
     assert_eq!(tab.press("y").rest().moment(), other);
     assert_eq!(tab.press("y").announcement(), "Nothing to redo.");
 
-    assert_eq!(tab.set("virtual_nodes", "5000").rest().moment(), other);
+    assert_eq!(tab.adjust("virtual_nodes", "5000").rest().moment(), other);
     let (name, why) = tab.state.status().invalid_parameter().unwrap();
     assert_eq!(name, "virtual_nodes");
     assert_says(why, "1,000");

@@ -35,7 +35,7 @@ fn the_screen_stays_true_whatever_is_changed() {
 fn the_check_catches_an_outdated_title() {
     let mut tab = Tab::paused(SHARDING);
     let authored = tab.titles().remove(1);
-    tab.set_in(SECOND, "strategy", "modulo");
+    tab.adjust_in(SECOND, "strategy", "modulo");
     let wrong_value = ["Strategy: Hash ring".to_owned(), String::new()];
     let wrong_fault = ["Node B crashes".to_owned(), String::new()];
     for title in [authored, wrong_value, wrong_fault] {
@@ -62,21 +62,33 @@ fn a_shared_setting_changes_both_runs_and_a_compared_one_only_its_own() {
     let mut tab = Tab::paused(SHARDING);
     let (settings, heading) = (tab.settings(), tab.heading());
     assert_eq!(settings.shared.title, "Both runs");
-    assert_eq!(settings.runs.iter().map(names).collect::<Vec<_>>(), [["strategy"]; 2]);
+    assert_eq!(
+        settings.runs.iter().map(names).collect::<Vec<_>>(),
+        [["strategy"]; 2]
+    );
 
-    tab.set("nodes", "6").rest();
+    tab.adjust("nodes", "6").rest();
     assert_says(tab.commands(), "add G");
-    assert_eq!(tab.setting("nodes", Panes::All).original, Some(Value::Int(3)));
+    assert_eq!(
+        tab.setting("nodes", Panes::All).original,
+        Some(Value::Int(3))
+    );
     assert_eq!(tabs(&tab), ["Modulo hashing", "Consistent hashing"]);
 
-    tab.set_in(FIRST, "strategy", "jump");
+    tab.adjust_in(FIRST, "strategy", "jump");
     assert_eq!(tabs(&tab), ["Jump hashing", "Consistent hashing"]);
-    tab.set_in(FIRST, "strategy", "modulo").set_in(SECOND, "strategy", "modulo");
-    assert_eq!(tabs(&tab), ["Modulo hashing (first run)", "Modulo hashing (second run)"]);
+    tab.adjust_in(FIRST, "strategy", "modulo")
+        .adjust_in(SECOND, "strategy", "modulo");
+    assert_eq!(
+        tabs(&tab),
+        ["Modulo hashing (first run)", "Modulo hashing (second run)"]
+    );
     assert_eq!(tab.reload().titles(), tab.titles());
     assert_eq!(tab.session().titled_run().panes[1].title, "Modulo hashing");
 
-    tab.set_in(SECOND, "strategy", "ring").set("nodes", "3").rest();
+    tab.adjust_in(SECOND, "strategy", "ring")
+        .adjust("nodes", "3")
+        .rest();
     assert_eq!(tab.heading(), heading);
 }
 
@@ -84,21 +96,27 @@ fn a_shared_setting_changes_both_runs_and_a_compared_one_only_its_own() {
 fn titles_name_what_tells_the_runs_apart() {
     let mut gossip = Tab::paused("#/08-gossip");
     assert_eq!(gossip.setting("nodes", FIRST).value, Value::Int(100));
-    assert_eq!(tabs(gossip.set_in(SECOND, "nodes", "50")), ["100 nodes", "50 nodes"]);
+    assert_eq!(
+        tabs(gossip.adjust_in(SECOND, "nodes", "50")),
+        ["100 nodes", "50 nodes"]
+    );
 
     let mut quorums = Tab::paused("#/06-quorums");
-    quorums.set("n", "5").set_in(SECOND, "w", "3");
+    quorums.adjust("n", "5").adjust_in(SECOND, "w", "3");
     assert_eq!(tabs(&quorums), ["R = 1 \u{b7} W = 1", "R = 2 \u{b7} W = 3"]);
 
     let mut bully = Tab::paused(BULLY);
-    assert_eq!(tabs(bully.set("nodes", "8")), ["Node 8 crashes", "Node 8 is cut off"]);
+    assert_eq!(
+        tabs(bully.adjust("nodes", "8")),
+        ["Node 8 crashes", "Node 8 is cut off"]
+    );
 }
 
 #[test]
 fn a_fork_is_named_after_what_was_changed_in_it() {
     let mut tab = Tab::paused("#/bully");
     assert_eq!(tabs(tab.press("b")), ["As it was", "Changed"]);
-    tab.set_in(SECOND, "timeout", "300 ms");
+    tab.adjust_in(SECOND, "timeout", "300 ms");
     assert_eq!(tabs(&tab), ["Timeout: 1 s", "Timeout: 300 ms"]);
 }
 
@@ -107,13 +125,16 @@ fn the_stage_switches_to_the_run_that_a_change_affects() {
     let mut tab = Tab::paused("#/10-breaker");
     let followed = |tab: &Tab| tab.state.stage_view().followed(tab.session());
     assert_eq!(followed(&tab), 0);
-    assert_eq!(followed(tab.set("threshold", "5")), 1);
+    assert_eq!(followed(tab.adjust("threshold", "5")), 1);
 }
 
 #[test]
 fn a_scenario_loses_its_name_until_the_change_is_undone() {
     let mut tab = Tab::paused("#/quorum");
-    assert_eq!(playground::scenario_of(tab.set("n", "5").session()), None);
+    assert_eq!(
+        playground::scenario_of(tab.adjust("n", "5").session()),
+        None
+    );
     assert_eq!(playground::scenario_of(tab.press("z").session()), Some(0));
 }
 
@@ -121,10 +142,13 @@ fn a_scenario_loses_its_name_until_the_change_is_undone() {
 fn the_rate_changes_from_now_on_or_from_the_start() {
     let mut tab = Tab::paused("#/service");
     let past = tab.seek(14_000).moment();
-    tab.seek(15_000).set("rate", "7").set("rate", "10");
+    tab.seek(15_000).adjust("rate", "7").adjust("rate", "10");
     assert_eq!(tab.commands(), "rate 10");
     let rate = tab.setting("rate", Panes::All);
-    assert_eq!((rate.value, rate.since), (Value::Float(10.0), Some(Time::from_secs(15))));
+    assert_eq!(
+        (rate.value, rate.since),
+        (Value::Float(10.0), Some(Time::from_secs(15)))
+    );
     assert_eq!(tab.seek(14_000).moment(), past);
     assert_eq!(tab.setting("rate", Panes::All).value, Value::Float(4.0));
 
@@ -141,18 +165,21 @@ fn one_press_loses_messages_and_one_doubles_a_server() {
     for name in ["message_loss", "size"] {
         assert!(names(&tab.settings().shared).contains(&name));
         let next = tab.setting(name, Panes::All).step(true).unwrap();
-        tab.set(name, &next.to_string());
+        tab.adjust(name, &next.to_string());
     }
     assert_eq!(tab.commands(), "size 1 2; loss 10");
-    assert_eq!(tab.set("size", "1\u{d7}").commands(), "loss 10");
+    assert_eq!(tab.adjust("size", "1\u{d7}").commands(), "loss 10");
 }
 
 #[test]
 fn only_members_of_the_cluster_can_be_removed() {
     let mut tab = Tab::paused(SHARDING);
     let offered = |tab: &Tab| {
-        let nodes = removable_nodes(tab.session(), &tab.state.playback().view(1));
-        nodes.iter().map(ToString::to_string).collect::<String>()
+        let nodes = removable_nodes(tab.session(), 1, &tab.state.playback().view(1));
+        nodes
+            .iter()
+            .map(|(name, _)| name.to_string())
+            .collect::<String>()
     };
     assert_eq!(offered(&tab), "ABCD");
     assert_eq!(offered(tab.choose("remove B").seek(9_000)), "ACD");

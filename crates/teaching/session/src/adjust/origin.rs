@@ -25,6 +25,19 @@ pub(super) struct Authored {
 }
 
 impl Session {
+    /// Whether every command comes from the lesson or a scenario, and none from the user.
+    #[doc(hidden)]
+    pub fn has_only_scripted_commands(&self) -> bool {
+        let authored = self.authored_runs();
+        let is_scripted = |pane: &PaneRun| {
+            let fates = Origin::find(&authored, pane).fates;
+            (0..pane.commands.len()).all(|index| fates.contains(&Fate::Placed(index)))
+        };
+        !self.system().takes_design()
+            && PaneRun::all(self.system(), &self.edits())
+                .is_ok_and(|panes| panes.iter().all(is_scripted))
+    }
+
     /// The runs from which the user may have made this one.
     pub(super) fn authored_runs(&self) -> Vec<Authored> {
         let system = self.system();

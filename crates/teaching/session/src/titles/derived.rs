@@ -15,17 +15,24 @@ const TERM_CHARS: usize = 48;
 const SEPARATOR: &str = " \u{b7} ";
 
 /// Each pane's title and term. `authored` has the values that the panes' author gave them.
-pub(super) fn titles(session: &Session, compared: &[&ParamSpec], authored: &[Values]) -> Vec<[Label; 2]> {
+pub(super) fn titles(
+    session: &Session,
+    compared: &[&ParamSpec],
+    authored: &[Values],
+) -> Vec<[Label; 2]> {
     let panes = || 0..session.pane_count();
     let of_system: Vec<_> = panes()
         .map(|pane| session.lab(pane).view())
         .map(|view| [view.title, view.term])
         .collect();
-    let is_distinct = |pane: usize| (0..pane).all(|other| of_system[other][0] != of_system[pane][0]);
+    let is_distinct =
+        |pane: usize| (0..pane).all(|other| of_system[other][0] != of_system[pane][0]);
     // An author who uses one of the system's titles compares just what those describe. They stay
     // right when the runs become alike, or when a program overrides the compared setting.
     let is_authors_choice = || {
-        let mut labs = authored.iter().filter_map(|values| without_program(session, values));
+        let mut labs = authored
+            .iter()
+            .filter_map(|values| without_program(session, values));
         labs.any(|lab| {
             let title = lab.view().title;
             panes().any(|pane| session.pane(pane).title == *title)
@@ -95,7 +102,8 @@ fn command_phrases(session: &Session, pane: usize) -> Vec<String> {
         .placed
         .iter()
         .filter(|placed| placed.in_panes.contains(&None));
-    let (own, others): (Vec<_>, Vec<_>) = partial.partition(|placed| placed.in_panes[pane].is_some());
+    let (own, others): (Vec<_>, Vec<_>) =
+        partial.partition(|placed| placed.in_panes[pane].is_some());
     match (&own[..], &others[..]) {
         ([], []) => Vec::new(),
         ([], [other]) => vec![format!("without \u{201c}{}\u{201d}", other.text)],

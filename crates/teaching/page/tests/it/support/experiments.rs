@@ -81,11 +81,11 @@ impl Tab {
     }
 
     /// Types into the control of a setting that all runs share.
-    pub fn set(&mut self, name: &str, text: &str) -> &mut Self {
-        self.set_in(Panes::All, name, text)
+    pub fn adjust(&mut self, name: &str, text: &str) -> &mut Self {
+        self.adjust_in(Panes::All, name, text)
     }
 
-    pub fn set_in(&mut self, panes: Panes, name: &str, text: &str) -> &mut Self {
+    pub fn adjust_in(&mut self, panes: Panes, name: &str, text: &str) -> &mut Self {
         self.send(self.setting(name, panes).set(text))
     }
 
@@ -122,8 +122,14 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
     for turn in 0..CHANGES {
         let before = tab.session().edits();
         let (setting, value) = choose_change(&tab.settings(), (seed, turn));
-        println!("  {} = {value} in {:?}", setting.key.spec().name, setting.panes);
-        tab.send(setting.set(&value.to_string())).send(Intent::Hold).rest();
+        println!(
+            "  {} = {value} in {:?}",
+            setting.key.spec().name,
+            setting.panes
+        );
+        tab.send(setting.set(&value.to_string()))
+            .send(Intent::Hold)
+            .rest();
         assert_controls_match(&tab);
         let session = tab.session();
         if let Some((_, why)) = tab.state.status().invalid_parameter() {
@@ -146,7 +152,10 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
         tabs.dedup();
         assert_eq!(tabs.len(), session.pane_count());
         for (pane, title) in tab.titles().iter().enumerate() {
-            assert!(is_true_title(session, pane, title) || is_next_step(session), "{title:?}");
+            assert!(
+                is_true_title(session, pane, title) || is_next_step(session),
+                "{title:?}"
+            );
         }
     }
     for _ in 0..accepted {
@@ -168,7 +177,13 @@ fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
     let setting = *all[random(seed) % (all.len() - folded)];
     let kind = setting.key.spec().kind;
     let presses = |is_up| {
-        let next = move |value: &Value| Setting { value: *value, ..setting }.step(is_up);
+        let next = move |value: &Value| {
+            Setting {
+                value: *value,
+                ..setting
+            }
+            .step(is_up)
+        };
         std::iter::successors(Some(setting.value), next).take(4)
     };
     let mut values: Vec<_> = match kind {
@@ -182,7 +197,9 @@ fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
 fn value_in(session: &Session, pane: usize, key: Key) -> Value {
     let lab = session.lab(pane);
     match key {
-        Key::Param(spec) => live::value(lab, spec.name).or(lab.values().get(spec.name)).unwrap(),
+        Key::Param(spec) => live::value(lab, spec.name)
+            .or(lab.values().get(spec.name))
+            .unwrap(),
         Key::Loss => Value::Float(lab.kernel().network().default_link().loss_percent),
         Key::Size(server) => Value::Float(live::size(lab, &server.to_string()).unwrap()),
     }
@@ -192,7 +209,11 @@ fn assert_controls_match(tab: &Tab) {
     let session = tab.session();
     for setting in tab.settings().all() {
         for pane in (0..session.pane_count()).filter(|pane| setting.panes.contain(*pane)) {
-            assert_eq!(setting.value, value_in(session, pane, setting.key), "{setting:?}");
+            assert_eq!(
+                setting.value,
+                value_in(session, pane, setting.key),
+                "{setting:?}"
+            );
         }
     }
 }
@@ -206,11 +227,20 @@ fn assert_no_silent_failure(tab: &Tab, before: &Run) {
         for command in commands.iter().filter(|command| command.refused.is_some()) {
             assert!(reported.contains(&command.text), "{command:?}");
         }
-        for earlier in before.commands.iter().filter(|command| command.panes.contain(pane)) {
-            let is_kept = commands.iter().any(|command| command.at.as_nanos() == earlier.at);
+        for earlier in before
+            .commands
+            .iter()
+            .filter(|command| command.panes.contain(pane))
+        {
+            let is_kept = commands
+                .iter()
+                .any(|command| command.at.as_nanos() == earlier.at);
             let is_reported = tab.state.settings_notice().is_some() || !reported.is_empty();
             // Setting a size back to 1 takes the reader's own command away.
-            assert!(is_kept || is_reported || earlier.text.starts_with("size "), "{earlier:?}");
+            assert!(
+                is_kept || is_reported || earlier.text.starts_with("size "),
+                "{earlier:?}"
+            );
         }
     }
 }
@@ -222,10 +252,18 @@ pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]
     if (&*own.title, &*own.term) == (title.as_str(), term.as_str()) {
         return true;
     }
-    let commands: Vec<_> = lab.commands().into_iter().map(|command| command.text).collect();
+    let commands: Vec<_> = lab
+        .commands()
+        .into_iter()
+        .map(|command| command.text)
+        .collect();
     let is_true = |phrase: &str| {
         let lower = phrase.to_lowercase();
-        let has = |start: &str| commands.iter().any(|text| text.to_lowercase().starts_with(start));
+        let has = |start: &str| {
+            commands
+                .iter()
+                .any(|text| text.to_lowercase().starts_with(start))
+        };
         if let Some((label, text)) = phrase.split_once(": ").or(phrase.split_once(" = ")) {
             return lab.values().iter().any(|(spec, actual)| {
                 spec.label.starts_with(label)

@@ -129,7 +129,11 @@ impl<const N: usize> Rates<N> {
             sum += grown - expired.map_or(0.0, |old| steps[old].1);
             line.push((end.min(now.as_secs_f64()), sum));
         }
-        line.push((now.as_secs_f64(), sum));
+        // A burst in the unfinished step shows at once, as it does in the headline figure.
+        let ahead = self.steps(counter, now + self.width);
+        let latest = ahead.iter().rev().take(self.per_period);
+        let with_unfinished: f64 = latest.map(|(_, grown)| grown).sum();
+        line.push((now.as_secs_f64(), with_unfinished.max(sum)));
         line
     }
 
@@ -157,6 +161,15 @@ mod tests {
         assert!(line.contains(&(100.0 - SHOWN_SECONDS, 99.0)));
         assert_eq!(line.last(), Some(&(100.0, 1.0)));
         assert!(count.size_bytes() < 10_000);
+    }
+
+    #[test]
+    fn a_burst_shows_before_its_step_has_ended() {
+        let mut rates = Rates::new(Span::from_secs(2), 10);
+        rates.record(Time::from_millis(2_900), [5]);
+        rates.record(Time::from_millis(3_050), [10]);
+        let line = rates.line(0, Time::from_millis(3_100));
+        assert_eq!(line.last(), Some(&(3.1, 10.0)));
     }
 
     #[test]

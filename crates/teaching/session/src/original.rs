@@ -24,6 +24,13 @@ impl Session {
         (0..self.pane_count()).map(values).collect()
     }
 
+    /// Whether any pane's values differ from those.
+    #[doc(hidden)]
+    pub fn has_changed_settings(&self) -> bool {
+        let mut panes = self.panes.iter().zip(self.original_values());
+        panes.any(|(pane, original)| original.is_some_and(|values| values != *pane.lab.values()))
+    }
+
     fn original_settings(&self) -> Option<Run> {
         let (lesson, step, system) = (self.lesson()?, self.step_index(), self.system());
         let mut authored = vec![lesson.moment(step), lesson.moment(step + 1)];

@@ -4,7 +4,7 @@ use faultline_run::{Action, Run, RunError};
 use faultline_session::Session;
 use faultline_sim::Time;
 
-use crate::LessonState;
+use crate::{LessonState, clock};
 
 impl LessonState {
     /// Changes the run, or says why that is refused.
@@ -51,7 +51,9 @@ impl LessonState {
             return Ok(());
         };
         self.playback.change(Session::take_back);
-        Err(format!("That had no effect: {why}."))
+        // The reason may stop being true while it is on the screen.
+        let at = clock::seconds(self.session().now().as_nanos());
+        Err(format!("That had no effect at {at}: {why}."))
     }
 
     /// Does what one of the lesson's buttons under *Faults* does, and plays that.

@@ -157,8 +157,11 @@ impl LessonState {
             focus.marks.clear();
         }
         focus.marks.extend(self.exercise.mark(self.session()));
-        // Whoever has edited the protocol needs to see all of its state.
-        if self.session().has_edited_protocol() {
+        // Whoever has edited the protocol or a setting needs to see all that it affects.
+        let experiments = self.is_off_script()
+            && !self.content.is_incident()
+            && (self.shows_tools() || self.session().has_changed_settings());
+        if experiments || self.session().has_edited_protocol() {
             focus.hidden.clear();
         }
         focus.hint = "Click a node or message. Drag to partition the network.";

@@ -6,7 +6,8 @@ use faultline_sim::Time;
 
 use crate::LessonState;
 use crate::clock::SPEEDS;
-use crate::state::Placement;
+use crate::panel::Panel;
+use crate::state::{Placement, ViewChoice};
 
 /// A protocol's playground stops after so many of its runs' lengths, until the reader extends it:
 /// each extension records the whole run again.
@@ -62,14 +63,21 @@ impl LessonState {
 
     /// Shows what comes of a change, unless the reader has stopped time to make several at once.
     pub(super) fn play_on_unless_held(&mut self) {
-        if !self.playback.is_held() {
-            self.play_on();
+        if self.playback.is_held() {
+            return;
+        }
+        let shown = self.stage_view.shown(&self.playback);
+        self.play_on();
+        // Whoever changes a setting is watching for its effect in the picture that they have.
+        if self.panels.open() == Some(Panel::Settings) {
+            self.stage_view.choose(ViewChoice::Show(shown));
         }
     }
 
     /// Moves the cursor. A typed time may lie beyond the timeline, which then grows.
     pub(super) fn seek(&mut self, to: Time) {
         self.close_popover();
+        self.status.clear_refusal();
         let is_fixed = self.activity.is_briefing() || self.content.placement() == Placement::Guest;
         if to > self.session().end() && !is_fixed {
             if to > MAX_END {
@@ -78,7 +86,6 @@ impl LessonState {
                     .status
                     .refuse(format!("A run lasts at most {limit} s."));
             }
-            self.status.clear_refusal();
             self.playback.change(|session| session.extend_to(to));
         }
         // Skipping the lead-in only gets the reader to the first step.

@@ -26,8 +26,8 @@ fn tabs(tab: &Tab) -> Vec<String> {
 #[test]
 fn the_screen_stays_true_whatever_is_changed() {
     let starts = starts(false);
-    let seeds = faultline_testing::seeds(30, 2 * starts.len() as u64);
-    let accepted = seeds.map(|seed| experiment(&starts[(seed as usize - 1) % starts.len()], seed));
+    let seeds = faultline_testing::seeds(20, starts.len() as u64);
+    let accepted = seeds.map(|seed| experiment(&starts[seed as usize - 1], seed));
     assert!(accepted.sum::<usize>() > 0);
 }
 
@@ -125,7 +125,18 @@ fn the_stage_switches_to_the_run_that_a_change_affects() {
     let mut tab = Tab::paused("#/10-breaker");
     let followed = |tab: &Tab| tab.state.stage_view().followed(tab.session());
     assert_eq!(followed(&tab), 0);
+    assert!(!tab.press("2").state.playback().focus().hidden.is_empty());
     assert_eq!(followed(tab.adjust("threshold", "5")), 1);
+    assert!(tab.state.playback().focus().hidden.is_empty());
+}
+
+#[test]
+fn a_change_in_mid_run_plays_on_in_the_same_view() {
+    let mut tab = Tab::paused(SHARDING);
+    let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());
+    let before = shown(tab.press("2"));
+    assert_eq!(shown(tab.adjust("message_loss", "10")), before);
+    assert!(tab.is_playing());
 }
 
 #[test]

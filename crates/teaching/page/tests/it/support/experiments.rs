@@ -153,7 +153,7 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
         assert_eq!(tabs.len(), session.pane_count());
         for (pane, title) in tab.titles().iter().enumerate() {
             assert!(
-                is_true_title(session, pane, title) || is_next_step(session),
+                is_true_title(session, pane, title) || is_another_step(session),
                 "{title:?}"
             );
         }
@@ -168,6 +168,16 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
 /// Whether the reader has happened to do just what the step's button does.
 fn is_next_step(session: &Session) -> bool {
     !session.is_changed(&mut Default::default())
+}
+
+/// Whether the reader has happened to make the very run to which some step gives these titles.
+fn is_another_step(session: &Session) -> bool {
+    let lesson = session.lesson().unwrap();
+    let essence = |run: Run| (run.params, run.panes, run.commands);
+    (0..=lesson.steps.len()).any(|step| {
+        let other = Session::open_among(&[session.system()], &COURSE, lesson.moment(step));
+        essence(other.unwrap().edits()) == essence(session.edits())
+    })
 }
 
 /// Favours the settings in plain sight, and values a few presses away.

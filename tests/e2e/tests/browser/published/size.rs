@@ -11,6 +11,8 @@ use crate::browser::support::{course, lesson};
 
 /// Everything until a lesson is live, after gzip.
 const BYTES_MAX: usize = 700_000;
+/// The same for a design brief, which needs the studio's system.
+const BRIEF_BYTES_MAX: usize = 800_000;
 /// The same for a phone that joins a live room.
 const PHONE_BYTES_MAX: usize = 150_000;
 /// How many files a first visit may load.
@@ -58,7 +60,8 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
             let sizes = files.iter().map(|file| gzip_bytes(&dist.join(file)));
             let (bytes, count) = (sizes.sum::<Result<usize>>()?, files.len());
             eprintln!("{address:<20} {bytes:>8} bytes in {count} requests");
-            if bytes > BYTES_MAX || count > REQUESTS_MAX {
+            let budget = if is_brief { BRIEF_BYTES_MAX } else { BYTES_MAX };
+            if bytes > budget || count > REQUESTS_MAX {
                 over.push(address.clone());
             }
             Ok(())
@@ -67,7 +70,7 @@ async fn every_first_visit_is_within_its_budget() -> Result<()> {
     }
     ensure!(
         over.is_empty(),
-        "over {BYTES_MAX} bytes or {REQUESTS_MAX} requests: {over:?}"
+        "over {BYTES_MAX} bytes ({BRIEF_BYTES_MAX} for a brief) or {REQUESTS_MAX} requests: {over:?}"
     );
     Ok(())
 }

@@ -54,6 +54,7 @@ fn SettingsTab(props: &Props) -> Html {
         let edited = edited.clone();
         Row {
             setting: *setting,
+            caveat: workspace.player.read(|session| setting.caveat(session)),
             fault: fault.map(|(_, why)| why.clone()),
             chooser: matches!(setting.key, Key::Size(_))
                 .then(|| server_list(servers, server, chosen_server.setter())),

@@ -15,6 +15,7 @@ use crate::workspace::intent::Intent;
 
 pub struct Row {
     pub setting: Setting,
+    pub caveat: Option<String>,
     /// Why the last input was refused.
     pub fault: Option<AttrValue>,
     /// What chooses the node that the setting belongs to.
@@ -47,6 +48,7 @@ impl Row {
             .child(self.field())
             .child(help.text(self.description()))
             .child_some(self.since())
+            .child_some(self.caveat.map(|words| el("small").text(words)))
             .child_some(fault)
     }
 
@@ -65,7 +67,8 @@ impl Row {
         } else {
             "Replays from the start."
         };
-        format!("{timing} {}", self.setting.key.spec().help)
+        let caveat = self.caveat.as_deref().unwrap_or_default();
+        format!("{timing} {caveat} {}", self.setting.key.spec().help)
     }
 
     /// The unit, whether a change applies from now on, and the way back to the original value.
@@ -96,7 +99,6 @@ impl Row {
     fn since(&self) -> Option<El> {
         let at = clock::seconds(self.setting.since?.as_nanos());
         let since = el("small")
-            .class("since")
             .child(el("span").text(format!("Changed at {at}.")))
             .child(self.replay_button("Apply from the start".to_owned(), self.setting.value));
         Some(since)

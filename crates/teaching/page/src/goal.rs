@@ -152,9 +152,11 @@ impl Activity for LessonGoals {
     }
 
     /// Other kinds of goal ask what happens next, or hold their results back for the verdict.
+    /// A verdict tells how the run ended, so nothing is put before it.
     fn allows_commentary(&self) -> bool {
-        self.active()
-            .is_some_and(|active| active.goal().kind() == Kind::Break)
+        self.active().is_some_and(|active| {
+            active.goal().kind() == Kind::Break && active.board().verdict.is_none()
+        })
     }
 
     fn cue(&self, page: &LessonState) -> Option<ActivityCue> {

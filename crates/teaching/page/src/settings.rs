@@ -1,6 +1,7 @@
 //! What the *Settings* tab offers. Every value is read from the run on the stage.
 
 mod actions;
+mod caveat;
 mod setting;
 
 use faultline_run::Panes;

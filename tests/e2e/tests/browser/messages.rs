@@ -432,6 +432,10 @@ async fn only_a_store_is_told_whether_its_answers_fit_together(page: &Page) -> R
     // Who waits for two has no stale read; who waits for one has.
     lesson::follow(page, "#/06-quorums").await?;
     open_panel(page, "#tab-messages").await?;
+    // The diagram opens on the run that the step follows.
+    page.wait_for_text("#st-answers", "Not linearizable")
+        .await?;
+    page.click(".st-panes button:last-of-type").await?;
     page.wait_for_text("#st-answers", "Linearizable up to 4.1 s:")
         .await?;
     page.click(".st-panes button").await?;

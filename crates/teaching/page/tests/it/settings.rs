@@ -140,6 +140,19 @@ fn a_change_in_mid_run_plays_on_in_the_same_view() {
 }
 
 #[test]
+fn a_control_says_when_its_value_does_not_describe_the_run() {
+    let mut tab = Tab::paused(SHARDING);
+    let caveat = |tab: &Tab, name| tab.setting(name, Panes::All).caveat(tab.session());
+    assert_says(caveat(&tab, "change").unwrap(), "timeline");
+    assert_eq!(caveat(&tab, "virtual_nodes"), None);
+    tab.adjust_in(SECOND, "strategy", "modulo");
+    assert_says(
+        caveat(&tab, "virtual_nodes").unwrap(),
+        "Unused while Strategy",
+    );
+}
+
+#[test]
 fn a_scenario_loses_its_name_until_the_change_is_undone() {
     let mut tab = Tab::paused("#/quorum");
     assert_eq!(

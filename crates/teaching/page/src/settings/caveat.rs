@@ -46,7 +46,7 @@ const UNUSED: &[(&str, &[&str], &str, &[&str])] = &[
         "rpc",
         &["dedup", "keep", "keep_for"],
         "semantics",
-        &["at-least-once", "at-most-once"],
+        &["at-least-once"],
     ),
 ];
 

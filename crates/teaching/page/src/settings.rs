@@ -106,8 +106,9 @@ fn params(
     };
     let specs = || system.params.iter().filter(|spec| !spec.is_design());
     let find = |name: &&str| specs().find(|spec| spec.name == *name);
-    // A protocol may have parameters that only stage its lesson, or that give an incident away.
-    let offers_all = lesson.is_none_or(|lesson| !lesson.has_protocol);
+    // A protocol may have parameters that only stage its lesson, or that give an incident away,
+    // and an exercise's program is written for one workload.
+    let offers_all = lesson.is_none_or(|lesson| !lesson.has_protocol && !lesson.is_written());
     let is_other =
         |spec: &&ParamSpec| !names.contains(&spec.name) && (offers_all || compared.contains(spec));
     (

@@ -182,9 +182,13 @@ fn is_another_step(session: &Session) -> bool {
 
 /// Favours the settings in plain sight, and values a few presses away.
 fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
-    let all: Vec<_> = settings.all().collect();
     let folded = settings.more.len() * usize::from(seed.1 + 1 < CHANGES);
-    let setting = *all[random(seed) % (all.len() - folded)];
+    let offered = settings.all().take(settings.all().count() - folded);
+    // Another workload needs another program.
+    let offered: Vec<_> = offered
+        .filter(|setting| setting.key.spec().name != "workload")
+        .collect();
+    let setting = *offered[random(seed) % offered.len()];
     let kind = setting.key.spec().kind;
     let presses = |is_up| {
         let next = move |value: &Value| {

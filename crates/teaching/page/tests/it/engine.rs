@@ -5,3 +5,7 @@ use faultline_course::{Recorded, RecordingRequest};
 pub fn record(_: &RecordingRequest) -> Recorded {
     panic!("this test runs Python, so it belongs in crates/python/integration/tests/it/page");
 }
+
+pub fn try_record(request: &RecordingRequest) -> Result<Recorded, String> {
+    Ok(record(request))
+}

@@ -12,6 +12,7 @@ use faultline_page::settings::{Key, Setting, Settings, failed_commands};
 use faultline_systems::{ParamKind, Value, live};
 
 use super::{COURSE, Tab, opening};
+use crate::engine::try_record;
 
 const CHANGES: u64 = 3;
 
@@ -127,10 +128,17 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
             setting.key.spec().name,
             setting.panes
         );
-        tab.send(setting.set(&value.to_string()))
-            .send(Intent::Hold)
-            .rest();
-        assert_controls_match(&tab);
+        tab.send(setting.set(&value.to_string())).send(Intent::Hold);
+        // A program may not suit the new value. The page then shows its error, and undoes the change.
+        let request = tab.session().wanted_recording();
+        if let Some(Err(error)) = request.as_ref().map(try_record) {
+            println!("  raised: {error}");
+            tab.state.playback_mut().change(Session::take_back);
+            assert_controls_match(tab.rest());
+            assert_eq!(tab.session().edits(), before);
+            continue;
+        }
+        assert_controls_match(tab.rest());
         let session = tab.session();
         if let Some((_, why)) = tab.state.status().invalid_parameter() {
             println!("  refused: {why}");

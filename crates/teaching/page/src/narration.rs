@@ -302,7 +302,7 @@ impl LessonState {
 
     /// Whether the step expects the solution to an earlier exercise, but the stage runs a program
     /// from before it, or an attempt while it is still unsolved.
-    fn lacks_solution(&self) -> bool {
+    pub(crate) fn lacks_solution(&self) -> bool {
         let (lesson, session) = (self.lesson(), self.session());
         let index = session.step_index();
         let steps = lesson.steps.get(..=index).unwrap_or_default();

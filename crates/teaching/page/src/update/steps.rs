@@ -92,8 +92,10 @@ impl LessonState {
             || self.session().needs_recording();
         // A program that happens to meet the step's checks is no request to go on, and letting
         // the run play is none to go deeper.
-        let may_arrive =
-            || self.walkthrough.is_playing() || !(self.runs_own_program() || self.offers_deeper());
+        let may_arrive = || {
+            self.walkthrough.is_playing()
+                || !(self.runs_own_program() || self.lacks_solution() || self.offers_deeper())
+        };
         if !is_busy && self.selection.popover().is_none() && may_arrive() {
             match self.walkthrough.arrive(self.playback.session_unseen()) {
                 Arrival::Waiting => {}

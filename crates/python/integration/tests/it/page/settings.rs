@@ -28,3 +28,10 @@ fn a_typed_time_beyond_the_end_is_recorded_and_reached() {
     tab.send(Intent::Seek(beyond)).rest();
     assert_eq!(tab.session().now().as_nanos(), beyond);
 }
+
+#[test]
+fn an_unsolved_program_that_meets_a_later_check_does_not_leave_the_step() {
+    let tab = Tab::paused("#/20-one-server?step=found");
+    assert_eq!(tab.session().step_id(), "found");
+    assert_ne!(tab.heading(), "Your own experiment");
+}

@@ -14,6 +14,7 @@ mod picture;
 mod placement;
 mod playground;
 mod process;
+mod returned;
 mod store;
 pub mod strategies;
 mod theory;

@@ -38,25 +38,7 @@ impl Hasher {
         let Self::Learner(program) = self else {
             return (texts.iter().map(|text| Hash::of(text)).collect(), 0);
         };
-        let read = |value: &Datum, text: &str| {
-            Hash::of_number(value).ok_or_else(|| {
-                if is_too_big(value) {
-                    return TOO_BIG.to_owned();
-                }
-                let hint = match value {
-                    Datum::None => "; end the function with return",
-                    Datum::Int(_) => "; % (2**32) of a negative number is not negative",
-                    Datum::Large(_) => "; & 0xFFFFFFFF keeps a number small",
-                    Datum::Float(_) => "; use // for integer division",
-                    _ => "",
-                };
-                format!(
-                    "hash must return a whole number from 0 to 2**256 - 1, but hash({text:?}) is \
-                     {}{hint}",
-                    value.describe()
-                )
-            })
-        };
+        let read = super::returned::read;
         let (hashes, steps) = ask(&**program, HASH, &[], texts, read);
         let again = &texts[..texts.len().min(ASKED_TWICE)];
         let (second, _) = ask(&**program, HASH, &[], again, read);

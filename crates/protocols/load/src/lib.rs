@@ -7,7 +7,6 @@
 extern crate faultline_runtime as faultline_systems;
 
 mod charts;
-mod live;
 mod recorders;
 #[cfg(test)]
 mod testing;

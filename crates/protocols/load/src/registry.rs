@@ -18,6 +18,7 @@ use std::fmt::Write;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{
     Curve, Integral, Interest, Latest, NodeState, OwnCommand, Playground, ReadCommand, Scenario,
     Scene, States, System, SystemInfo, Values, metrics,
@@ -29,7 +30,6 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use crate::live;
 use client::Call;
 use console::port;
 use process::{Command, HttpStatus, Line, Message, Node, REGISTRY, Settings, name};

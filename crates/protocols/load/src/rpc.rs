@@ -13,6 +13,7 @@ use std::convert::Infallible;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{
     Interest, Latest, NodeState, Playground, ReadCommand, Scenario, Scene, System, SystemInfo,
     Values, metrics,
@@ -20,7 +21,6 @@ use faultline_runtime::{
 use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
-use crate::live;
 use crate::recorders::Count;
 use fates::Fates;
 use process::{Command, Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};

@@ -23,6 +23,7 @@ use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, readable};
 use faultline_runtime::traffic::Percentiles;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Sampled,
     Scenario, Scene, System, SystemInfo, Values, metrics,
@@ -31,7 +32,6 @@ use faultline_sim::property::LivenessState;
 use faultline_sim::{FaultKind, Flight, Monitor, Network, NodeId, Span, Status, Time, World};
 use faultline_view::{Label, View};
 
-use crate::live;
 use crate::recorders::Count;
 use app::App;
 use clients::Clients;

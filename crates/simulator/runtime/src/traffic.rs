@@ -13,6 +13,8 @@
 pub mod arrivals;
 pub mod calls;
 pub mod latencies;
+#[doc(hidden)]
+pub mod live;
 pub mod station;
 pub mod theory;
 pub mod window;

@@ -1,12 +1,12 @@
 //! A client: it makes calls, through its breaker if it has one, and tries again what failed.
 
+use faultline_runtime::traffic::live::NEVER;
 use faultline_runtime::traffic::{Answer, Calls, Demand};
 use faultline_sim::{Outbox, Purpose, Span, Stream, TimerId};
 
 use super::circuit_breaker::{CircuitBreaker, Permit, State};
 use super::process::{Calling, End, Line, Message, Node, Outcome, SERVER, SHOWN, Settings};
 use super::process::{Timer, Try};
-use crate::live::NEVER;
 
 /// A program that sleeps between calls wakes a little late.
 const LATE_WAKING: (Span, Span) = (Span::from_micros(100), Span::from_millis(1));

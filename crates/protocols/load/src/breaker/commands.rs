@@ -1,12 +1,12 @@
 //! What a user can ask of the flaky server and its clients.
 
 use faultline_runtime::commands::{Words, number};
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
 use faultline_sim::{NodeId, Span};
 
 use super::process::{Ask, Calling, Command, SERVER};
 use super::{Breaker, console, events, server};
-use crate::live;
 
 const ERRORS_USAGE: &str = "errors <percent>";
 /// The most requests per second of one client.

@@ -1,11 +1,11 @@
 //! A client: it makes requests at its own pace, and is answered 200 or 429.
 
+use faultline_runtime::traffic::live::NEVER;
 use faultline_runtime::traffic::{Answer, Arrivals, Calls, Source};
 use faultline_sim::{Outbox, Span, Time, TimerId};
 
 use super::process::{BurstTiming, CLIENTS, Line, Message, Node, Pace, Response, SERVER};
 use super::process::{GOOD, GREEDY, Settings, Timer};
-use crate::live::NEVER;
 
 /// How long a client waits for an answer.
 const TIMEOUT: Span = Span::from_secs(5);

@@ -4,13 +4,13 @@ use std::mem::replace;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::{counted, excerpt, listed};
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
 use faultline_sim::{NodeId, Span, Time};
 
 use super::RateLimit;
 use super::history::REQUESTS_MAX;
 use super::process::{Command, GOOD, GREEDY, SERVER, Settings};
-use crate::live;
 
 const BURST_USAGE: &str = "burst <node> [number]";
 /// Requests of the command `burst`: by default, and at most.

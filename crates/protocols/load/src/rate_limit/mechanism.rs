@@ -5,6 +5,7 @@ mod gauge;
 mod trace;
 
 use faultline_runtime::panels::seconds;
+use faultline_runtime::traffic::live::NEVER;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
 use faultline_view::chart::number;
@@ -15,7 +16,6 @@ use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 use super::limiter::Algorithm;
 use super::process::{Key, Message, Node, SERVER, Settings};
 use super::{RateLimit, client_title, clients};
-use crate::live::NEVER;
 use gauge::Gauge;
 use trace::{Axis, Trace};
 

@@ -1,10 +1,10 @@
 //! A client: it orders one thing after the other, and what it does when no answer comes makes half
 //! of the semantics.
 
+use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{Outbox, Span, TimerId};
 
 use super::process::{Line, Message, Node, Order, Receipt, SERVER, Semantics, Timer};
-use crate::live::NEVER;
 
 /// A client. What it has ordered is on its disk, so a crash makes it forget nothing.
 #[derive(Clone, Debug, Default)]

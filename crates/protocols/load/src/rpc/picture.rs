@@ -3,6 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::{counted, grouped};
+use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Line};
 use faultline_view::display::Dash;
@@ -13,7 +14,6 @@ use faultline_view::{Label, Tone, View};
 use super::process::{Keep, Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
 use crate::charts::{failure_tone, heaps, if_tall, over_time, stacked};
-use crate::live::NEVER;
 use crate::recorders::Count;
 
 /// A lone client's requests are followed one by one if they are at least this far apart.

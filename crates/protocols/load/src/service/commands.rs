@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use faultline_runtime::commands::{self, Names, Words};
 use faultline_runtime::text::excerpt;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, Scene};
 use faultline_sim::{Fault, NodeId, Status};
 use faultline_view::Label;
@@ -12,7 +13,6 @@ use faultline_view::Label;
 use super::process::{BALANCER, CLIENT, Command, Rpc};
 use super::settings::{Pace, Settings};
 use super::{Service, console, events};
-use crate::live;
 
 /// The most servers there can be, those that are added included.
 pub const SERVERS_MAX: u32 = 1_000;

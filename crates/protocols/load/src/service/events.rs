@@ -3,13 +3,13 @@
 use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
 use faultline_runtime::text::counted;
+use faultline_runtime::traffic::live;
 use faultline_sim::{NodeId, World};
 
 use super::balancer;
 use super::process::{BALANCER, Body, CLIENT, Command, Ended, Node, Reply, Rpc};
 use super::questions::request;
 use super::settings::Settings;
-use crate::live;
 
 /// A server has a backlog when it has this many more requests than workers.
 const BACKLOG: u32 = 4;

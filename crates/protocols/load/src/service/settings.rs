@@ -5,6 +5,7 @@ use std::rc::Rc;
 use faultline_derive::{Choice, Params};
 use faultline_runtime::code::Program;
 use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::live;
 use faultline_runtime::traffic::{Arrivals, Demand, Discipline, Plan};
 use faultline_runtime::{Preset, Value};
 use faultline_sim::{NodeId, Span};
@@ -12,7 +13,6 @@ use litemap::LiteMap;
 
 use super::policy::Policy;
 use super::process::BALANCER;
-use crate::live;
 
 /// What a request without any load takes.
 const HANDLING: Span = Span::from_millis(1);

@@ -1,10 +1,10 @@
 //! All clients together: they ask at the same moment, or each again and again.
 
+use faultline_runtime::traffic::live::NEVER;
 use faultline_runtime::traffic::{Answer, Calls, Latencies};
 use faultline_sim::{Outbox, Purpose, Span, Stream, Time, TimerId};
 
 use super::process::{APP, Asks, Key, Message, Node, Request, Source, Timer};
-use crate::live::NEVER;
 
 /// When they ask that ask once.
 const HERD_AT: Span = Span::from_millis(1_500);

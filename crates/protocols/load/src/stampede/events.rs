@@ -2,11 +2,11 @@
 
 use faultline_runtime::journal::{Journal, with_total};
 use faultline_runtime::panels::seconds;
+use faultline_runtime::traffic::live;
 use faultline_sim::World;
 
 use super::process::{Command, DATABASE, Line, Node, Settings};
 use super::{Stampede, at_database};
-use crate::live;
 
 pub fn command(command: Command, settings: &Settings) -> String {
     match command {

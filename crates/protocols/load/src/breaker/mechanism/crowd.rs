@@ -2,6 +2,7 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::text::grouped;
+use faultline_runtime::traffic::live::NEVER;
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{NodeKind, Tone, Topology};
@@ -11,7 +12,6 @@ use super::{REQUEST, decorate_server, switch, tone, unlabelled};
 use crate::breaker::circuit_breaker::State;
 use crate::breaker::process::SERVER;
 use crate::breaker::{Breaker, breaker, server};
-use crate::live::NEVER;
 
 /// In a longer queue, a dot stands for several requests.
 const DOTS_MAX: usize = 200;

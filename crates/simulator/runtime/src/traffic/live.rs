@@ -1,12 +1,12 @@
-//! What the commands that change the traffic in mid-run have in common.
+//! What the commands that change the traffic in mid-run have in common. Internal: it may change in
+//! any release.
 
-use faultline_runtime::commands::{Words, number};
-use faultline_runtime::text::excerpt;
-use faultline_runtime::{
-    CommandError, CommandSpec, OwnCommand, ParamSpec, ReadCommand, Scene, System, Values,
-};
 use faultline_sim::Span;
 use faultline_view::chart;
+
+use crate::commands::{Words, number};
+use crate::text::excerpt;
+use crate::{CommandError, CommandSpec, OwnCommand, ParamSpec, ReadCommand, Scene, System, Values};
 
 pub const RATE_USAGE: &str = "rate <per-second>";
 /// The mark that a new rate leaves on charts.
@@ -68,10 +68,18 @@ pub fn read_interval(
     params: &'static [ParamSpec],
     name: &str,
 ) -> Result<Span, CommandError> {
-    let [text] = words.arguments(&format!("{} <time>", words.verb()))?;
-    let values = Values::parse(params, &[(name, text)]);
-    let values = values.map_err(|error| CommandError(error.to_string()))?;
-    Ok(values.span(name))
+    Ok(read_param(words, "time", params, name)?.span(name))
+}
+
+/// The same for a parameter of any type; `noun` names the argument in an error.
+pub fn read_param(
+    words: &Words,
+    noun: &str,
+    params: &'static [ParamSpec],
+    name: &str,
+) -> Result<Values, CommandError> {
+    let [text] = words.arguments(&format!("{} <{noun}>", words.verb()))?;
+    Values::parse(params, &[(name, text)]).map_err(|error| CommandError(error.to_string()))
 }
 
 /// The time between requests at a rate.

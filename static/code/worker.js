@@ -18,6 +18,8 @@
 // `{ id, suite, code }`. Instead of `bytes`, that gets:
 //
 //   { id, report }         the results so far, as JSON; the last report says `is_over`
+//
+// The hash playground sends `{ id, batch }`, a program with keys to hash, and gets `bytes` in reply.
 
 /**
  * @typedef {object} Exports
@@ -25,6 +27,7 @@
  * @property {() => void} warm_up
  * @property {(request: Uint8Array, progress: (done: number) => void) => Uint8Array<ArrayBuffer>} answer
  * @property {(suite: string, code: string, report: (json: string) => void, heartbeat: () => void) => void} test
+ * @property {(batch: Uint8Array, heartbeat: () => void) => Uint8Array<ArrayBuffer>} hash_batch
  */
 
 /** @typedef {Exports & { live: import("./live.js").LiveRecorder }} Engine */
@@ -232,6 +235,19 @@ function test(id, suite, code) {
 }
 
 /**
+ * @param {number} id
+ * @param {Uint8Array} batch
+ */
+function hash(id, batch) {
+  latestId = id;
+  answered = undefined;
+  return withEngine(id, (engine) => {
+    const bytes = engine.hash_batch(batch, () => postMessage({ id, done: 0 }));
+    postMessage({ id, bytes }, { transfer: [bytes.buffer] });
+  });
+}
+
+/**
  * Does a request's work once the engine has loaded, unless a newer request has come by then.
  * @param {number} id
  * @param {(engine: Engine) => void | Promise<void>} work
@@ -260,11 +276,12 @@ function preload() {
 }
 
 addEventListener("message", ({ data }) => {
-  const { id, bytes, suite, code } = data;
+  const { id, bytes, suite, code, batch } = data;
   if (typeof data === "number") {
     cursor = data;
     follow();
   } else if (bytes) answer(id, bytes);
   else if (suite) test(id, suite, code);
+  else if (batch) hash(id, batch);
   else preload();
 });

@@ -6,6 +6,7 @@ mod instrument;
 pub mod legacy;
 mod names;
 pub mod probes;
+pub mod returns;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,6 +34,8 @@ pub struct Code {
     pub without_demo: Option<CodeObject>,
     pub names: Names,
     pub dialect: Dialect,
+    /// The places of the values that `hash` [returns].
+    pub returns: Vec<TextRange>,
 }
 
 thread_local! {
@@ -55,6 +58,7 @@ impl Code {
         let names = Names::of(&tree);
         let dialect = legacy::adapt(&mut tree, &names, source.name);
         imports::defer(&mut tree);
+        let returns = returns::mark(&mut tree);
         coverage::prepare(&mut tree, &text, &names);
         let without_demo = (!names.demo.is_empty()).then(|| tree.clone());
         let generate = |tree| generate(tree, &text, text.file(), Mode::Exec);
@@ -69,6 +73,7 @@ impl Code {
             text,
             names,
             dialect,
+            returns,
         });
         LAST.set(Some(code.clone()));
         Ok(code)

@@ -23,6 +23,7 @@ mod data;
 mod drive;
 mod engine;
 mod error;
+mod hashing;
 mod limits;
 mod live;
 mod loaded;
@@ -51,6 +52,8 @@ pub use engine::Python;
 pub use error::{Call, CodeError, Kind};
 #[doc(hidden)]
 pub use faultline_run::ErrorCause;
+#[doc(hidden)]
+pub use hashing::{HashRunner, Hashed};
 pub use limits::{Clock, Limits};
 pub use live::{Live, leads_to};
 pub use messages::Exceeded;

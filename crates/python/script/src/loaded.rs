@@ -6,14 +6,16 @@ use std::rc::Rc;
 use faultline_run::{ErrorCause, ProgramError};
 use faultline_runtime::code::{Answers, Builtin, Datum, FunctionSpec};
 use faultline_sim::{Stream, Time};
+use ruff_text_size::TextRange;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyFunction};
 use rustpython_vm::scope::Scope;
 use rustpython_vm::{AsObject as _, PyObjectRef, PyResult, VirtualMachine};
 
-use crate::compile::Code;
 use crate::compile::legacy::Dialect;
+use crate::compile::{Code, returns};
 use crate::drive::DrivenRun;
 use crate::error::{CodeError, Kind};
+use crate::hashing::HASH;
 use crate::protocol::Hosting;
 use crate::realm::Realm;
 use crate::runaway::TimerWatch;
@@ -42,6 +44,8 @@ pub struct Shared {
     pub run: RefCell<Option<DrivenRun>>,
     /// What went wrong in the program's demo, which is left out from then on.
     pub demo_fault: OnceCell<CodeError>,
+    /// Where `hash` first returned something that is no hash; none inside if it had no `return`.
+    pub bad_return: OnceCell<Option<TextRange>>,
 }
 
 impl Shared {
@@ -152,10 +156,22 @@ impl Loaded {
     /// Asks a pure function for each of the texts.
     pub fn each(&self, function: &'static str, arguments: &[String]) -> Result<Answers, CodeError> {
         let before = meter::steps();
-        let ask = |text: &String| self.ask(function, &[Datum::Text(text.clone())]);
+        let ask = |text: &String| self.ask_about(function, text);
         let values = arguments.iter().map(ask).collect::<Result<_, _>>()?;
         let steps = meter::steps() - before;
         Ok(Answers { values, steps })
+    }
+
+    /// Asks a pure function for one text.
+    pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, CodeError> {
+        returns::take_latest();
+        let value = self.ask(function, &[Datum::Text(text.to_owned())])?;
+        if function == HASH && !matches!(value, Datum::Int(0..) | Datum::Large(_)) {
+            let shared = &self.0.shared;
+            let place = || shared.code.returns.get(returns::take_latest()?).copied();
+            shared.bad_return.get_or_init(place);
+        }
+        Ok(value)
     }
 
     /// Asks a function.

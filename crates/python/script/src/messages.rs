@@ -1,6 +1,7 @@
 //! What a learner is told: Python's own message, followed by a hint where we know a likely cause.
 
 mod exceeded;
+mod foreign;
 mod runtime;
 mod syntax;
 
@@ -19,7 +20,13 @@ pub const A_RECORD: &str = "this value";
 /// Field names that a message lists.
 const NAMES_MAX: usize = 14;
 /// How some errors go on to guess at a fix, which a slip's own advice replaces.
-const GENERAL_ADVICE: [&str; 5] = [
+const GENERAL_ADVICE: [&str; 11] = [
+    ": write def hash",
+    "; write def hash",
+    "; add & 0x",
+    "; scale it",
+    "; convert it",
+    ". You can import",
     ": write def on_",
     "; write class",
     "; end the function",

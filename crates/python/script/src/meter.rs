@@ -451,6 +451,14 @@ pub fn take_printed() -> Vec<String> {
     })
 }
 
+/// Keeps only the first lines of the output, and ends the last of them.
+pub fn truncate_printed(lines: usize) {
+    STATE.with_borrow_mut(|state| {
+        state.is_line_open = false;
+        state.printed.truncate(lines);
+    });
+}
+
 /// The lines that the running program has printed so far.
 pub fn printed() -> Vec<String> {
     STATE.with_borrow(|state| state.printed.clone())

@@ -47,7 +47,8 @@ pub fn check(source: Source<'_>, builtins: &[Builtin]) -> Result<Vec<String>, Co
         let mut imports = names.imports.iter().filter(|_| !names.is_dynamic);
         if let Some((name, place)) = imports.find(|(name, _)| is_missing(name)) {
             let message = format!("ModuleNotFoundError: {}", import::unavailable(name));
-            return Err(code.text.fault(Kind::Syntax, *place, message));
+            let fault = code.text.fault(Kind::Syntax, *place, message);
+            return Err(messages::advised(fault, None, &code.text));
         }
         let mut known = vm::builtins::names();
         known.extend(
@@ -201,6 +202,7 @@ impl Options<'_> {
                 protocol: self.protocol.map(hosting).transpose()?,
                 run: RefCell::default(),
                 demo_fault: OnceCell::new(),
+                bad_return: OnceCell::new(),
             }),
             seed: self.seed,
             drives: self.functions.contains(&FunctionSpec::MAIN),
@@ -209,6 +211,7 @@ impl Options<'_> {
             tape: RefCell::new(tape),
             fault: RefCell::default(),
             missing_parameter: Cell::new(None),
+            printed_by_loads: RefCell::default(),
             ended: Cell::new(false),
         })
     }
@@ -227,6 +230,7 @@ pub(crate) struct Recorder {
     pub fault: RefCell<Option<CodeError>>,
     /// The parameter that would have prevented that fault, if there is one.
     pub missing_parameter: Cell<Option<&'static str>>,
+    printed_by_loads: RefCell<Vec<Vec<String>>>,
     ended: Cell<bool>,
 }
 
@@ -243,8 +247,33 @@ impl Recorder {
         })
     }
 
-    fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
+    pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
         Loaded::new(&self.shared, None, random, names)
+    }
+
+    /// Loads the program for a batch of calls. A run makes many, so what the top level prints is
+    /// kept only if it is new.
+    fn load_for_batch(&self, names: Names) -> Result<Loaded, CodeError> {
+        let start = meter::printed().len();
+        let loaded = self.load(Stream::derive(self.seed, Purpose::Code, 0), names)?;
+        let lines: Vec<_> = meter::printed().into_iter().skip(start).collect();
+        let mut earlier = self.printed_by_loads.borrow_mut();
+        if earlier.iter().any(|known| known.starts_with(&lines)) {
+            meter::truncate_printed(start);
+        } else {
+            earlier.push(lines);
+        }
+        Ok(loaded)
+    }
+
+    /// The error for a return value that the system cannot use.
+    pub fn refusal(&self, function: &str, what: &str) -> CodeError {
+        let code = &self.shared.code;
+        let fault = match self.shared.bad_return.get() {
+            Some(Some(place)) => code.text.fault(Kind::Answer, *place, what),
+            _ => code.fault_at(function, Kind::Answer, what),
+        };
+        messages::advised(fault, None, &code.text)
     }
 
     /// A program that does not load has a fault even if it is never asked.
@@ -310,9 +339,8 @@ impl Program for Recorder {
         if let Some(answers) = self.tape.borrow().each.get(&question) {
             return Some(answers.clone());
         }
-        let random = Stream::derive(self.seed, Purpose::Code, 0);
         let answers = self
-            .load(random, context.to_vec())
+            .load_for_batch(context.to_vec())
             .and_then(|loaded| loaded.each(function, arguments));
         let answers = Rc::new(self.or_fault(answers)?);
         self.tape
@@ -368,13 +396,7 @@ impl Program for Recorder {
         if self.fault.borrow().is_some() {
             return;
         }
-        let code = &self.shared.code;
-        let fault = messages::advised(
-            code.fault_at(function, Kind::Answer, what),
-            None,
-            &code.text,
-        );
-        self.or_fault::<()>(Err(fault));
+        self.or_fault::<()>(Err(self.refusal(function, what)));
     }
 
     fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {

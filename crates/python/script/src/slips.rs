@@ -11,6 +11,8 @@ mod calls;
 mod collections;
 mod flow;
 mod handlers;
+mod hash_calls;
+mod hash_results;
 mod messaging;
 mod names;
 mod operators;
@@ -45,6 +47,7 @@ enum Rule {
 /// Causes come before their consequences: a misspelt `on_start` before the attribute that it sets.
 const RULES: &[&[Rule]] = &[
     handlers::RULES,
+    hash_calls::RULES,
     callbacks::RULES,
     calls::RULES,
     messaging::RULES,
@@ -52,6 +55,8 @@ const RULES: &[&[Rule]] = &[
     names::RULES,
     collections::RULES,
     values::RULES,
+    hash_results::RULES,
+    hash_calls::FALLBACKS,
     state::RULES,
     timers::RULES,
     operators::RULES,

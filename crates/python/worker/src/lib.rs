@@ -2,6 +2,7 @@
 //!
 //! `static/code/worker.js` starts it, `src/workspace/code/engine.rs` in the page talks to it.
 
+mod hashes;
 pub mod live;
 mod suite;
 
@@ -9,10 +10,13 @@ use std::cell::{Cell, RefCell};
 
 use faultline_run::explore::{Exploration, ExploreRequest, Explored, Trial};
 use faultline_run::{Engine, EngineReply, EngineRequest, ProgramError, RecordingRequest};
-use faultline_script::{Diagnosis, ErrorCause, Limits, Python, Source, backstop, check, record};
+use faultline_script::{
+    Clock, Diagnosis, ErrorCause, Limits, Python, Source, backstop, check, record,
+};
 use faultline_systems::{Lab, find, hosted, protocol, registry};
 use wasm_bindgen::prelude::*;
 
+pub use hashes::hash_batch;
 pub use suite::test;
 
 #[global_allocator]
@@ -28,6 +32,8 @@ const LESSON_TIME_MAX_MS: f64 = 180_000.0;
 const UNHURRIED: &str = "unhurried";
 /// Between two tellings of how much is done.
 const TELL_EVERY_MS: f64 = 100.0;
+/// Between two signs of life during a long run.
+const HEARTBEAT_MS: f64 = 1_000.0;
 
 /// How long runs with other seeds go on before what they came to is told, milliseconds.
 const OUTCOMES_EVERY_MS: f64 = 250.0;
@@ -116,6 +122,19 @@ fn deadline(request: &RecordingRequest, began_ms: f64) -> f64 {
         }
         false => began_ms + TIME_MAX_MS,
     }
+}
+
+/// A clock that never runs out, and calls `heartbeat` while a program makes progress.
+fn heartbeat_clock(heartbeat: js_sys::Function) -> Clock {
+    let last_beat = Cell::new(js_sys::Date::now());
+    std::rc::Rc::new(move || {
+        let now = js_sys::Date::now();
+        if now - last_beat.get() >= HEARTBEAT_MS {
+            last_beat.set(now);
+            let _ = heartbeat.call0(&JsValue::NULL);
+        }
+        false
+    })
 }
 
 /// An engine for one recording, which begins now.

@@ -1,19 +1,13 @@
 //! Runs an exercise's test suite for the Tests tab, which is JavaScript and so speaks JSON.
 
-use std::cell::Cell;
-use std::rc::Rc;
-
 use faultline_curriculum::suite::{Options, Suite, Verdict};
 use faultline_script::{Coverage, Limits, Python};
 use faultline_suites::Testing;
 use faultline_systems::registry;
-use js_sys::{Date, Function};
+use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
-use crate::{NAME, install};
-
-/// Between two signs of life during a long run.
-const HEARTBEAT_MS: f64 = 1_000.0;
+use crate::{NAME, heartbeat_clock, install};
 
 /// Tests a program. `report` gets the results so far, before the first run and after every run.
 /// Those of a pass also have `untested_lines`.
@@ -27,20 +21,11 @@ pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> 
     install(&suite.system, &suite.protocol);
     let coverage = Coverage::start(&suite.protocol);
     let mut testing = Testing::new(suite, code, &Options::default())?;
-    let last_beat = Cell::new(Date::now());
-    let clock = move || {
-        let now = Date::now();
-        if now - last_beat.get() >= HEARTBEAT_MS {
-            last_beat.set(now);
-            let _ = heartbeat.call0(&JsValue::NULL);
-        }
-        false
-    };
     let python = Python {
         systems: registry(),
         name: NAME,
         limits: Limits {
-            clock: Some(Rc::new(clock)),
+            clock: Some(heartbeat_clock(heartbeat)),
             ..Limits::default()
         },
         progress: &|_| {},

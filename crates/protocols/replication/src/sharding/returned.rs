@@ -5,22 +5,33 @@ use faultline_runtime::code::Datum;
 use super::hasher::{TOO_BIG, is_too_big};
 use super::hashing::Hash;
 
-pub(crate) fn read(value: &Datum, text: &str) -> Result<Hash, String> {
-    Hash::of_number(value).ok_or_else(|| {
-        if is_too_big(value) {
-            return TOO_BIG.to_owned();
-        }
-        let hint = match value {
-            Datum::None => "; end the function with return",
-            Datum::Int(_) => "; % (2**32) of a negative number is not negative",
-            Datum::Large(_) => "; & 0xFFFFFFFF keeps a number small",
-            Datum::Float(_) => "; use // for integer division",
-            _ => "",
-        };
-        format!(
-            "hash must return a whole number from 0 to 2**256 - 1, but hash({text:?}) is \
-                     {}{hint}",
-            value.describe()
-        )
-    })
+/// The hash that was returned for a key, or why the value is none.
+pub(crate) fn read(value: &Datum, key: &str) -> Result<Hash, String> {
+    Hash::of_number(value).ok_or_else(|| refusal(value, key))
+}
+
+/// The same as plain words, for the engine, which does not depend on this crate.
+pub fn words(value: &Datum, key: &str) -> Result<[u64; 4], String> {
+    read(value, key).map(|hash| hash.0)
+}
+
+/// Where it can, the engine replaces the hint with the very line to write.
+fn refusal(value: &Datum, key: &str) -> String {
+    const MASK: &str = "; add & 0xFFFFFFFF to make it unsigned";
+    let hint = match value {
+        _ if is_too_big(value) => return TOO_BIG.to_owned(),
+        Datum::None => "; end the function with return",
+        Datum::Int(_) => MASK,
+        Datum::Other(what) if what.starts_with("an integer below") => MASK,
+        Datum::Float(number) if number.abs() < 1.0 => "; scale it up with int(x * 2**32)",
+        Datum::Float(_) => "; convert it with int()",
+        _ => "",
+    };
+    let shown = match value {
+        Datum::Float(_) => value.to_string(),
+        _ => value.describe(),
+    };
+    format!(
+        "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is {shown}{hint}"
+    )
 }

@@ -6,13 +6,17 @@ use rustpython_compiler::codegen::error::CodegenError;
 use rustpython_compiler::parser::{LexicalErrorType, ParseError, ParseErrorType};
 use rustpython_compiler::{CompileError, ParseError as Located};
 
+use super::foreign;
 use crate::error::{CodeError, Kind};
 use crate::text::{Text, span};
 
 /// Advice for a line with an error that contains this text.
 const HABITS: [(&str, &str); 9] = [
     ("=<", "Python has no =<: write <="),
-    (">>>", "Python has no >>>: write >>"),
+    (
+        ">>>",
+        "Python has no >>>: for x >>> n, write (x & 0xFFFFFFFF) >> n",
+    ),
     ("else if ", "write elif instead of else if"),
     ("&&", "Python has no &&: write and"),
     ("||", "Python has no ||: write or"),
@@ -27,6 +31,9 @@ const HABITS: [(&str, &str); 9] = [
 
 /// The error for text that the parser refused.
 pub fn parse_error(text: &Text, error: &ParseError) -> CodeError {
+    if let Some((place, advice)) = foreign::recognise(text) {
+        return text.fault(Kind::Syntax, place, format!("SyntaxError: {advice}"));
+    }
     let mut place = error.location;
     let converted = CompileError::from_ruff_parse_error(error.clone(), &text.file());
     let message = match converted {
@@ -238,7 +245,7 @@ fn is_misnamed_field(before: &str, after: &str) -> bool {
 }
 
 /// A line without its comment and the contents of its strings, where any character is allowed.
-fn without_strings(line: &str) -> String {
+pub(super) fn without_strings(line: &str) -> String {
     let (mut code, mut quote, mut letters) = (String::new(), None, line.chars());
     while let Some(letter) = letters.next() {
         match (quote, letter) {

@@ -8,6 +8,7 @@ use rustpython_compiler::ast::{
     Comprehension, Expr, ExprCall, Stmt, StmtClassDef, StmtFunctionDef,
 };
 
+use crate::compile::returns;
 use crate::error::CodeError;
 use crate::text::Text;
 
@@ -103,6 +104,10 @@ impl<'a> Program<'a> {
 
     pub fn statements(&self) -> impl DoubleEndedIterator<Item = &'a Stmt> {
         self.search(&self.parts.statements).iter().copied()
+    }
+
+    pub fn top_level(&self) -> impl DoubleEndedIterator<Item = &'a Stmt> {
+        self.search(self.parts.blocks[0]).iter()
     }
 
     pub fn functions(&self) -> impl DoubleEndedIterator<Item = &'a StmtFunctionDef> {
@@ -257,6 +262,12 @@ impl<'a> Program<'a> {
     /// Whether a value is a whole statement.
     pub fn is_discarded(&self, value: impl Ranged) -> bool {
         self.statements().any(|one| one.range() == value.range())
+    }
+
+    /// Whether this is the function that the system calls as `hash`.
+    pub fn is_hash(&self, function: &StmtFunctionDef) -> bool {
+        function.name.as_str() == returns::function_name(self.top_level())
+            && self.statement_around(function).is_none()
     }
 
     /// Whether a value is the string that `hash` is given.

@@ -14,6 +14,7 @@ use rustpython_vm::{AsObject as _, Py, PyObject, PyObjectRef, PyResult, VirtualM
 
 use super::patch::{wrap_method, wrap_slot};
 use super::{floats, import};
+use crate::compile::returns;
 use crate::error::Kind;
 use crate::{coverage, meter};
 
@@ -86,7 +87,8 @@ fn extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<
     .allocate(vm)
 }
 
-/// The checks that `compile/instrument.rs` inserts, and the probes of `compile/probes.rs`.
+/// The checks that `compile/instrument.rs` inserts, and the probes of `compile/probes.rs` and
+/// `compile/returns.rs`.
 fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
     if what.is(&vm.ctx.ellipsis) {
         meter::spend(1, vm)?;
@@ -102,7 +104,10 @@ fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
             return Ok(vm.ctx.none());
         }
         let value = vm.unwrap_or_none(slice.start.clone());
-        Size::of(&value).scan(vm)?;
+        match slice.step.as_deref().and_then(count) {
+            Some(index) => returns::reach(index),
+            None => Size::of(&value).scan(vm)?,
+        }
         return Ok(value);
     }
     Ok(what.to_owned())

@@ -1,0 +1,219 @@
+//! Runs a program's `hash(key)` on a batch of keys, without a simulation.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use faultline_run::slip::{Confidence, with_stop};
+use faultline_runtime::code::{CodeSpec, Datum, Program as _};
+use faultline_sim::{Purpose, Stream, Time};
+
+use crate::compile::Code;
+use crate::loaded::Names;
+use crate::record::Options;
+use crate::text::Text;
+use crate::{Clock, CodeError, Kind, Limits, Source, messages, slips, vm};
+
+pub(crate) const HASH: &str = "hash";
+pub(crate) const NO_HASH: &str = "this program has no function called hash";
+/// Follows the call in the error for a hash that is not deterministic.
+pub(crate) const VARIES: &str = "returns a different number";
+
+/// Enough to build a large table, and few enough to stop an infinite loop within about a second.
+const STEPS_PER_CALL: u64 = 1_000_000;
+/// A call gets this many more for each byte of the longest key.
+const STEPS_PER_BYTE: u64 = 100;
+/// Keys that are hashed again after a restart.
+const REPEATED_KEYS: usize = 8;
+/// Not a round number, so that the clock differs in every unit.
+const RESTART_AT: Time = Time::from_nanos(98_765_432_123_457);
+/// Keys on which a repair is tried.
+const TRIAL_KEYS: usize = 100;
+const TRIALS_MAX: usize = 4;
+/// Characters of a key that a message shows.
+const KEY_CHARS_MAX: usize = 60;
+/// Hashes that all stay below this are suspiciously narrow.
+const NARROW: Words = [0, 0, 0, 1 << 24];
+
+/// A hash, with its most significant word first.
+type Words = [u64; 4];
+
+/// Calls a hash function as the system `sharding` does.
+pub struct HashRunner<'a> {
+    /// That system's functions and built-ins.
+    pub spec: &'a CodeSpec,
+    /// How it reads the value returned for a key, or why it refuses it.
+    pub read: fn(&Datum, &str) -> Result<Words, String>,
+    /// See [`Limits::clock`].
+    pub clock: Option<Clock>,
+}
+
+/// What a program made of a batch of keys.
+#[derive(Debug, Default)]
+pub struct Hashed {
+    /// One for each key.
+    pub hashes: Vec<Words>,
+    /// The first lines that it printed.
+    pub printed: Vec<String>,
+    /// A sentence about a slip without which the hashes are evidently better.
+    pub advice: Option<String>,
+}
+
+impl HashRunner<'_> {
+    /// Hashes the keys. Without any, it only loads the program.
+    ///
+    /// # Errors
+    /// The program's first fault, which may be that its hash is not deterministic.
+    pub fn run(&self, source: Source<'_>, keys: &[String]) -> Result<Hashed, CodeError> {
+        vm::exclusively(|| {
+            let mut hashed = self.load_and_hash(source, keys, Time::ZERO)?;
+            if keys.is_empty() {
+                return Ok(hashed);
+            }
+            if let Err(mut fault) = self.check_deterministic(source, keys, &hashed.hashes) {
+                fault.printed = hashed.printed;
+                return Err(fault);
+            }
+            hashed.advice = self.advice(source, keys, &hashed.hashes);
+            Ok(hashed)
+        })
+    }
+
+    /// The time of the start also seeds the program's random numbers.
+    fn load_and_hash(
+        &self,
+        source: Source<'_>,
+        keys: &[String],
+        start: Time,
+    ) -> Result<Hashed, CodeError> {
+        let longest = keys.iter().map(String::len).max().unwrap_or(0);
+        let options = Options {
+            limits: &Limits {
+                question_steps: STEPS_PER_CALL + STEPS_PER_BYTE * longest as u64,
+                clock: self.clock.clone(),
+                ..Limits::default()
+            },
+            seed: start.as_nanos(),
+            functions: self.spec.functions,
+            builtins: self.spec.builtins,
+            keeps_tape: false,
+            protocol: None,
+        };
+        require_hash(&*Code::read(source)?)?;
+        let recorder = options.begin(source)?;
+        recorder.set_clock(start);
+        let random = Stream::derive(options.seed, Purpose::Code, 0);
+        let hashes = recorder.load(random, Names::new()).and_then(|loaded| {
+            let hash = |key: &String| {
+                let value = loaded
+                    .ask_about(HASH, key)
+                    .map_err(|fault| naming(key, fault))?;
+                (self.read)(&value, &excerpt(key))
+                    .map_err(|why| naming(key, recorder.refusal(HASH, &why)))
+            };
+            keys.iter().map(hash).collect()
+        });
+        let (printed, _) = recorder.end();
+        match hashes {
+            Ok(hashes) => Ok(Hashed {
+                hashes,
+                printed,
+                advice: None,
+            }),
+            Err(fault) => Err(CodeError { printed, ..fault }),
+        }
+    }
+
+    /// Restarts the program, and hashes some of the keys twice more, in reverse order.
+    fn check_deterministic(
+        &self,
+        source: Source<'_>,
+        keys: &[String],
+        hashes: &[Words],
+    ) -> Result<(), CodeError> {
+        let sample = (0..keys.len())
+            .step_by(keys.len().div_ceil(REPEATED_KEYS))
+            .rev();
+        let twice = sample.clone().flat_map(|index| [&keys[index]; 2]);
+        let again = self.load_and_hash(source, &twice.cloned().collect::<Vec<_>>(), RESTART_AT)?;
+        for (index, pair) in sample.zip(again.hashes.chunks(2)) {
+            let when = if pair[0] != pair[1] {
+                "each time"
+            } else if pair[0] != hashes[index] {
+                "after a restart"
+            } else {
+                continue;
+            };
+            let key = excerpt(&keys[index]);
+            let message =
+                format!("hash({key:?}) {VARIES} {when}, so a stored key would not be found");
+            let code = Code::read(source)?;
+            let fault = code.fault_at(HASH, Kind::Answer, message);
+            return Err(messages::advised(fault, None, &code.text));
+        }
+        Ok(())
+    }
+
+    /// The first suspected slip whose repair at least halves the collisions, or widens a narrow hash.
+    fn advice(&self, source: Source<'_>, keys: &[String], hashes: &[Words]) -> Option<String> {
+        let count = keys.len().min(TRIAL_KEYS);
+        let keys = &keys[..count];
+        let collisions = |hashes: &[Words]| distinct(keys).saturating_sub(distinct(hashes));
+        let largest = |hashes: &[Words]| hashes.iter().copied().max().unwrap_or_default();
+        let (old_collisions, old_largest) = (collisions(&hashes[..count]), largest(hashes));
+        if old_collisions == 0 && old_largest >= NARROW {
+            return None;
+        }
+        let suspects = slips::suspects(&Text::new(source)).into_iter();
+        let likely = suspects.filter(|slip| slip.confidence != Confidence::Possible);
+        likely.take(TRIALS_MAX).find_map(|slip| {
+            let text = &slip.repaired?;
+            let repaired = self
+                .load_and_hash(Source { text, ..source }, keys, Time::ZERO)
+                .ok()?;
+            let new_collisions = collisions(&repaired.hashes);
+            let is_wider = slip.confidence == Confidence::Certain
+                && old_largest < NARROW.min(largest(&repaired.hashes))
+                && new_collisions <= old_collisions;
+            (is_wider || 2 * new_collisions < old_collisions).then(|| with_stop(&slip.advice))
+        })
+    }
+}
+
+fn distinct<T: Ord>(items: &[T]) -> usize {
+    items.iter().collect::<BTreeSet<_>>().len()
+}
+
+fn require_hash(code: &Code) -> Result<(), CodeError> {
+    if code.defines(HASH) {
+        return Ok(());
+    }
+    if code.defines("get_node") {
+        let message = "get_node chooses a node, but the playground needs a number for each key: \
+                       write def hash(key):";
+        return Err(code.fault_at("get_node", Kind::Answer, message));
+    }
+    let fault = code.fault_at(
+        HASH,
+        Kind::Answer,
+        format!("{NO_HASH}; write def hash(key):"),
+    );
+    Err(messages::advised(fault, None, &code.text))
+}
+
+/// The start of a key, with any control characters, which may be the very cause of an error.
+fn excerpt(key: &str) -> Cow<'_, str> {
+    match key.char_indices().nth(KEY_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &key[..end]).into(),
+        None => key.into(),
+    }
+}
+
+/// Adds the key to an error that depends on it, unless the message has it already.
+fn naming(key: &str, mut fault: CodeError) -> CodeError {
+    let call = format!("hash({:?})", excerpt(key));
+    let was_called = !fault.trace.is_empty() || fault.message.contains("too big");
+    if was_called && !fault.message.contains(&call) {
+        fault.message = format!("{} This happened in {call}", with_stop(&fault.message));
+    }
+    fault
+}

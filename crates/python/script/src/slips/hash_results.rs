@@ -1,0 +1,307 @@
+//! A hash function whose result is of the wrong kind, too narrow, or not always the same.
+
+use faultline_run::slip::Confidence::{Certain, Likely};
+use faultline_runtime::text::grouped;
+use ruff_text_size::{Ranged as _, TextRange, TextSize};
+use rustpython_compiler::ast::{Expr, ExprBinOp, ExprCall, Operator, Stmt, StmtFunctionDef};
+
+use super::program::{
+    Program, assignment, attribute, between, contains, is_among, last_name, lone_call, variable,
+};
+use super::{Finding, Rule};
+use crate::hashing::VARIES;
+
+pub const RULES: &[Rule] = &[
+    Rule::Statement(refused_result),
+    Rule::Function(caret_for_power),
+    Rule::Function(small_modulus),
+    Rule::Call(varying_input),
+    Rule::Statement(kept_state),
+];
+
+/// A larger modulus is more likely part of the algorithm than a number of nodes or buckets.
+const BUCKETS_MAX: u64 = 20_000;
+const RANDOM_FUNCTIONS: &str =
+    "choice getrandbits randbytes randint random randrange sample shuffle";
+const CLOCK_FUNCTIONS: &str = "monotonic monotonic_ns perf_counter perf_counter_ns time time_ns";
+
+/// The whole `return` to write, because a mask that is merely appended may bind too tightly.
+fn refused_result(program: &Program, statement: &Stmt) -> Option<Finding> {
+    let value = statement.as_return_stmt()?.value.as_deref()?;
+    let is_refused =
+        program.raised_outside("hash must return") || program.raised_outside("too big");
+    if !is_refused || !program.raised_at(value, "") {
+        return None;
+    }
+    let code = program.quote(value);
+    let operand = match value {
+        Expr::Name(_) | Expr::Call(_) | Expr::Attribute(_) | Expr::Subscript(_) => code.to_owned(),
+        _ => format!("({code})"),
+    };
+    let advice = if program.raised("your number is too big") {
+        format!("write return {operand} & 0xFFFFFFFF")
+    } else if program.raised("to make it unsigned") {
+        format!("add & 0xFFFFFFFF to make it unsigned: write return {operand} & 0xFFFFFFFF")
+    } else if program.raised("; scale it") {
+        let mask = if program.is_used("sin") || program.raised(") is -") {
+            " & 0xFFFFFFFF"
+        } else {
+            ""
+        };
+        format!(
+            "scale the fraction up to a whole number: write return int({operand} * 2**32){mask}"
+        )
+    } else if program.raised("; convert it with int()") {
+        if let Some(finding) = source_of_float(program) {
+            return Some(finding);
+        }
+        format!("make it a whole number: write return int({code}) & 0xFFFFFFFF")
+    } else if program.raised(") is a c_") {
+        format!("take the number out of its C type: write return {operand}.value")
+    } else if program.raised(") is a HASH") || program.raised(") is a xxh") {
+        format!(
+            "turn the digest into a number: write return int.from_bytes({operand}.digest()[:32])"
+        )
+    } else if program.raised(") is bytes") || program.raised(") is a bytearray") {
+        format!("turn the bytes into a number: write return int.from_bytes({operand}[:32])")
+    } else if program.raised(") is a list") && program.is_used("hash64") {
+        format!("hash64() gives two signed numbers: write return {operand}[0] % 2**64")
+    } else if program.raised(") is a list")
+        && (program.is_used("unpack") || program.is_used("unpack_from"))
+    {
+        format!("unpacking gives a tuple, even of one number: write return {operand}[0]")
+    } else if program.raised(") is \"") && is_hexadecimal(program, code) {
+        format!("turn the hexadecimal digits into a number: write return int({code}, 16)")
+    } else {
+        return None;
+    };
+    Some(Finding::cause(value, advice))
+}
+
+fn is_hexadecimal(program: &Program, code: &str) -> bool {
+    let format_ends = ["x}", "x\"", "x'"];
+    program.is_used("hexdigest")
+        || format_ends
+            .iter()
+            .any(|end| code.to_lowercase().contains(end))
+}
+
+/// The one operation that makes a float. Converting the result would not bring back the lost bits.
+fn source_of_float(program: &Program) -> Option<Finding> {
+    let in_place = program.statements().filter_map(Stmt::as_aug_assign_stmt);
+    let in_place = in_place
+        .filter(|update| update.op.is_div())
+        .map(|update| Some(Finding::cause(update, "/= gives a float: write //=")));
+    let others = program.expressions().filter_map(|expression| {
+        let code = program.source(expression);
+        let advice = match expression {
+            Expr::BinOp(operation) if operation.op.is_div() => {
+                Some("/ gives a float: write //".to_owned())
+            }
+            Expr::Attribute(_) if code == "math.pow" => {
+                Some("math.pow gives a float: write pow".to_owned())
+            }
+            Expr::Attribute(_) if code.starts_with("math.") => None,
+            Expr::NumberLiteral(number) if number.value.is_float() => (code.strip_prefix("1e"))
+                .filter(|exponent| !exponent.starts_with('-'))
+                .map(|exponent| format!("{code} is a float: write 10**{exponent}")),
+            _ => return None,
+        };
+        Some(advice.map(|advice| Finding::cause(expression, advice)))
+    });
+    let mut sources = in_place.chain(others);
+    sources.next()?.filter(|_| sources.next().is_none())
+}
+
+/// A `^` that reads like a power.
+struct Caret<'a> {
+    place: TextRange,
+    base: &'a str,
+    exponent: &'a Expr,
+}
+
+/// Goes by the neighbouring operands, since `h % 2^32 - 1` is parsed as `(h % 2) ^ (32 - 1)`.
+fn caret<'a>(program: &Program<'a>, operation: &'a ExprBinOp) -> Option<Caret<'a>> {
+    let (mut base, mut exponent) = (&*operation.left, &*operation.right);
+    let mut is_factor = false;
+    while let Expr::BinOp(inner) = base {
+        if matches!(inner.op, Operator::LShift | Operator::RShift) {
+            return None;
+        }
+        (base, is_factor) = (&inner.right, inner.op.is_mult());
+    }
+    while let Expr::BinOp(inner) = exponent
+        && !program.source(between(base, inner)).contains('(')
+    {
+        exponent = &inner.left;
+    }
+    let gap = program.source(between(base, exponent));
+    let offset = gap
+        .find('^')
+        .filter(|_| gap.trim_matches([' ', '(']) == "^")?;
+    let is_power = match (decimal(program, base), decimal(program, exponent)) {
+        (Some(base), Some(exponent)) => matches!(base, 2 | 10) && (2..=256).contains(&exponent),
+        _ => {
+            let parent = program.parent(operation).and_then(Expr::as_bin_op_expr);
+            let is_weight = is_factor || parent.is_some_and(|parent| parent.op.is_mult());
+            let is_position = program
+                .expressions_in(exponent)
+                .any(|part| variable(part) == Some("i"))
+                && !program.source(exponent).contains('[');
+            is_weight && is_position && constant(program, base).is_some()
+        }
+    };
+    is_power.then(|| Caret {
+        place: TextRange::at(base.end() + TextSize::new(offset as u32), TextSize::of('^')),
+        base: program.quote(base),
+        exponent,
+    })
+}
+
+/// `% (2^32)`, or `ord(char) * 31^i`. Whoever writes one writes all their powers so.
+fn caret_for_power(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
+    if !program.is_hash(function) {
+        return None;
+    }
+    let mut carets: Vec<_> = (program.expressions().filter_map(Expr::as_bin_op_expr))
+        .filter(|operation| operation.op.is_bit_xor())
+        .filter_map(|operation| caret(program, operation))
+        .collect();
+    carets.sort_by_key(|caret| caret.place.start());
+    let (first, last) = (carets.first()?, carets.last()?);
+    let gaps = carets
+        .windows(2)
+        .map(|pair| program.source(between(pair[0].place, pair[1].place)));
+    let repaired = gaps.fold("**".to_owned(), |text, gap| text + gap + "**");
+    let exponent = match first.exponent {
+        Expr::BinOp(sum) => format!("({})", program.quote(sum)),
+        other => program.quote(other).to_owned(),
+    };
+    let others = if carets.len() > 1 {
+        ", and likewise in your other powers"
+    } else {
+        ""
+    };
+    let advice = format!(
+        "^ is exclusive or, not a power: write {}**{exponent}{others}",
+        first.base
+    );
+    let is_certain = carets
+        .iter()
+        .any(|caret| caret.exponent.is_number_literal_expr());
+    let confidence = if is_certain { Certain } else { Likely };
+    Some(Finding::at(first.place, advice).repair(
+        confidence,
+        first.place.cover(last.place),
+        repaired,
+    ))
+}
+
+fn decimal(program: &Program, expression: &Expr) -> Option<u64> {
+    program.source(expression).replace('_', "").parse().ok()
+}
+
+/// The value of a decimal number, or of a variable or parameter that is only ever set to one.
+fn constant(program: &Program, expression: &Expr) -> Option<u64> {
+    let Some(name) = variable(expression) else {
+        return decimal(program, expression);
+    };
+    let value = match program.writes(name).count() {
+        0 => program
+            .function_around(expression)?
+            .parameters
+            .find(name)?
+            .default()?,
+        1 => {
+            program
+                .assignments()
+                .find(|(target, _)| variable(target) == Some(name))?
+                .1
+        }
+        _ => return None,
+    };
+    decimal(program, value)
+}
+
+/// `return h % 4`, as for a hash table.
+fn small_modulus(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
+    if !program.is_hash(function) {
+        return None;
+    }
+    let modulus = final_modulus(program, function)?;
+    let code = program.quote(modulus);
+    let count = match constant(program, modulus) {
+        Some(count @ 2..=BUCKETS_MAX) => grouped(count),
+        None if code.to_lowercase() == "len(nodes)" => "a few".to_owned(),
+        _ => return None,
+    };
+    // Merely dropping it could leave a number that grows with the key.
+    let advice = format!(
+        "% {code} leaves only {count} different hashes, and the node is chosen for you: drop it, \
+         and write % 2**32 instead"
+    );
+    Some(Finding::at(modulus, advice).repair(Certain, modulus, "2**32"))
+}
+
+/// The right side of the `%` that gives a function's result.
+fn final_modulus<'a>(program: &Program<'a>, function: &StmtFunctionDef) -> Option<&'a Expr> {
+    let mut result = program.results(function).last()?;
+    if let Some(name) = variable(result) {
+        let write = program
+            .writes(name)
+            .filter(|write| contains(function, write))
+            .last()?;
+        result = match program.statement_around(write)? {
+            Stmt::AugAssign(update) => {
+                return (update.op == Operator::Mod).then_some(&update.value);
+            }
+            statement => assignment(statement)?.1,
+        };
+    }
+    let operation = result.as_bin_op_expr()?;
+    (operation.op == Operator::Mod).then_some(&operation.right)
+}
+
+/// A table that is shuffled without a seed, or the time as a salt.
+fn varying_input(program: &Program, call: &ExprCall) -> Option<Finding> {
+    let name = last_name(&call.func).filter(|_| program.raised(VARIES))?;
+    let is_random = is_among(name, RANDOM_FUNCTIONS)
+        && !program
+            .calls()
+            .any(|call| last_name(&call.func) == Some("seed"));
+    let advice = if is_random && program.function_around(call).is_none() {
+        let seeding = match attribute(&call.func) {
+            Some((generator, _)) => format!("{}.seed(1)", program.quote(generator)),
+            None => "import random; random.seed(1)".to_owned(),
+        };
+        format!("{name}() differs at every start: before it, write {seeding}")
+    } else if is_random || is_among(name, CLOCK_FUNCTIONS) {
+        format!("{name}() does not depend on the key: use a constant instead")
+    } else {
+        return None;
+    };
+    Some(Finding::cause(call, advice))
+}
+
+/// `global h`, or one `hashlib` object that is updated with every key.
+fn kept_state(program: &Program, statement: &Stmt) -> Option<Finding> {
+    if !program.raised(VARIES) || !program.is_hash(program.function_around(statement)?) {
+        return None;
+    }
+    let name = match statement {
+        Stmt::Global(global) => global.names.first()?.as_str(),
+        _ => match attribute(&lone_call(statement)?.func)? {
+            (owner, "update") => variable(owner).filter(|name| program.is_global(name))?,
+            _ => return None,
+        },
+    };
+    let (_, first) = program
+        .assignments()
+        .find(|(target, _)| variable(target) == Some(name))?;
+    let advice = format!(
+        "{name} still holds what earlier keys left in it: start afresh inside the function, with \
+         {name} = {}",
+        program.quote(first)
+    );
+    Some(Finding::cause(statement, advice))
+}

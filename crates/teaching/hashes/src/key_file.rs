@@ -1,0 +1,207 @@
+//! Reads a list of keys, one to a line, as editors and spreadsheets save it. Whatever is changed or
+//! doubtful gets a note.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use faultline_input::text::{TextError, decode, normalize};
+use faultline_systems::text::{excerpt, grouped};
+
+/// The most keys in a list, not counting repeats.
+pub const KEYS_MAX: usize = 100_000;
+/// The size of the largest file.
+pub const BYTES_MAX: usize = 32_000_000;
+/// The most characters in a key.
+pub const KEY_CHARS_MAX: usize = 1_000;
+
+/// What spreadsheets put between cells, apart from tabs, which count as white space.
+const SEPARATORS: [(char, &str); 2] = [(',', "commas"), (';', "semicolons")];
+/// First lines that are more likely a column's heading than a key.
+const HEADINGS: [&str; 9] = [
+    "key", "id", "name", "email", "url", "user", "username", "user_id", "word",
+];
+
+/// The keys of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct KeyFile {
+    /// At least one, all different, in the file's order.
+    pub keys: Vec<String>,
+    /// Sentences on how the file was read.
+    pub notes: Vec<String>,
+}
+
+/// Why a file is not a list of keys. Lines are counted from 1.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum KeyFileError {
+    /// More than [`BYTES_MAX`].
+    #[error("the keys take more than {} MB; use fewer or shorter keys", BYTES_MAX / 1_000_000)]
+    TooLarge,
+    /// A ZIP or OLE container.
+    #[error(
+        "the file is a workbook (such as .xlsx) or an archive, not text; save the column of keys \
+         as CSV"
+    )]
+    Workbook,
+    /// Any other file that is not text.
+    #[error("the file is binary, not text; use a text file with one key to a line")]
+    Binary,
+    /// Text in an encoding that could only be guessed.
+    #[error(transparent)]
+    Encoding(#[from] TextError),
+    /// Nothing but blank lines.
+    #[error("there are no keys; write one key to a line")]
+    Empty,
+    /// This line has the first key beyond [`KEYS_MAX`].
+    #[error(
+        "there are more than {max} different keys by line {0}; use at most {max}",
+        max = grouped(KEYS_MAX as u64)
+    )]
+    TooMany(usize),
+    /// This line's key has more than [`KEY_CHARS_MAX`] characters.
+    #[error(
+        "line {0} has more than {max} characters, the most for a key; write one key to a line",
+        max = grouped(KEY_CHARS_MAX as u64)
+    )]
+    TooLong(usize),
+    /// This line has cells on both sides of a tab.
+    #[error("line {0} has several columns, separated by tabs; keep only the column of keys")]
+    Columns(usize),
+    /// This line has a character that a terminal would act on.
+    #[error("line {0} has the control character U+{code:04X}; remove it", code = u32::from(*.1))]
+    Control(usize, char),
+}
+
+/// Reads a file in UTF-8 or UTF-16.
+///
+/// # Errors
+/// The file is not text, or [`parse`] refuses it.
+pub fn read(bytes: &[u8]) -> Result<KeyFile, KeyFileError> {
+    if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xD0\xCF\x11\xE0") {
+        return Err(KeyFileError::Workbook);
+    }
+    if bytes.len() > BYTES_MAX {
+        return Err(KeyFileError::TooLarge);
+    }
+    let is_marked = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
+    match decode(bytes) {
+        Ok(text) if !text.contains('\0') => parse(&text),
+        Err(error) if is_marked || !bytes.contains(&0) => Err(error.into()),
+        _ => Err(KeyFileError::Binary),
+    }
+}
+
+/// Reads pasted text.
+///
+/// # Errors
+/// It has no keys or too many, or a line that cannot be a key.
+pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
+    if text.len() > BYTES_MAX {
+        return Err(KeyFileError::TooLarge);
+    }
+    let text = normalize(text);
+    let padding = SEPARATORS
+        .into_iter()
+        .find(|(separator, _)| has_empty_column(&text, *separator));
+    let is_padding = |character| padding.is_some_and(|(separator, _)| separator == character);
+    let (mut keys, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut repeated, mut trimmed, mut quoted, mut unclosed) = (0, 0, 0, None);
+    for (number, line) in (1..).zip(text.lines()) {
+        let cell = trim(trim(line).trim_matches(is_padding));
+        let key = unquote(cell).map_or(Cow::Borrowed(cell), Cow::Owned);
+        if key.trim().is_empty() {
+            continue;
+        }
+        check(&key, number)?;
+        trimmed += u64::from(line.trim() != line);
+        quoted += u64::from(key != cell);
+        if cell.starts_with('"') && cell.matches('"').count() % 2 == 1 {
+            unclosed.get_or_insert(number);
+        }
+        if !seen.insert(key.clone()) {
+            repeated += 1;
+        } else if keys.len() == KEYS_MAX {
+            return Err(KeyFileError::TooMany(number));
+        } else {
+            keys.push(key.into_owned());
+        }
+    }
+    let first = keys.first().ok_or(KeyFileError::Empty)?;
+    let notes = [
+        counted(repeated, "repeated key was", "repeated keys were")
+            .map(|keys| format!("{keys} counted once.")),
+        counted(trimmed, "key", "keys")
+            .map(|keys| format!("White space around {keys} was removed.")),
+        counted(quoted, "key", "keys")
+            .map(|keys| format!("Quotation marks around {keys} were removed.")),
+        padding.map(|(_, name)| format!("The {name} of empty columns were removed.")),
+        unclosed.map(|line| {
+            format!("Line {line} has an unclosed quotation mark, which was kept in its key.")
+        }),
+        heading_note(first),
+        columns_note(&text),
+    ];
+    let notes = notes.into_iter().flatten().collect();
+    Ok(KeyFile { keys, notes })
+}
+
+/// Files that have been concatenated have byte-order marks in the middle.
+fn trim(line: &str) -> &str {
+    line.trim_start_matches('\u{feff}').trim()
+}
+
+fn filled_lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().map(trim).filter(|line| !line.is_empty())
+}
+
+/// Whether every line starts with the separator, or every line ends with it.
+fn has_empty_column(text: &str, separator: char) -> bool {
+    filled_lines(text).all(|line| line.ends_with(separator))
+        || filled_lines(text).all(|line| line.starts_with(separator))
+}
+
+/// The contents of one quoted CSV cell.
+fn unquote(cell: &str) -> Option<String> {
+    let inner = cell.strip_prefix('"')?.strip_suffix('"')?;
+    let is_one_cell = inner.split("\"\"").all(|part| !part.contains('"'));
+    is_one_cell.then(|| inner.replace("\"\"", "\""))
+}
+
+fn check(key: &str, line: usize) -> Result<(), KeyFileError> {
+    if key.chars().nth(KEY_CHARS_MAX).is_some() {
+        return Err(KeyFileError::TooLong(line));
+    }
+    match key.chars().find(|character| character.is_control()) {
+        Some('\t') => Err(KeyFileError::Columns(line)),
+        Some(control) => Err(KeyFileError::Control(line, control)),
+        None => Ok(()),
+    }
+}
+
+fn counted(count: u64, singular: &str, plural: &str) -> Option<String> {
+    let noun = if count == 1 { singular } else { plural };
+    (count > 0).then(|| format!("{} {noun}", grouped(count)))
+}
+
+fn heading_note(first: &str) -> Option<String> {
+    let word = first.to_ascii_lowercase();
+    let singular = word.strip_suffix('s').unwrap_or(&word);
+    (HEADINGS.contains(&singular) || word.starts_with("sep=")).then(|| {
+        let first = excerpt(first);
+        format!("The first line, “{first}”, was counted as a key; delete it if it is a heading.")
+    })
+}
+
+/// A table and a list of composite keys look alike, so the lines stay whole.
+fn columns_note(text: &str) -> Option<String> {
+    let (_, name) = SEPARATORS.into_iter().find(|(separator, _)| {
+        let mut rows = filled_lines(text).map(|line| line.trim_matches(*separator));
+        rows.all(|row| row.contains(*separator) && unquote(row).is_none())
+    })?;
+    Some(format!(
+        "Each whole line is one key, including its {name}; for a single column, save only that \
+         column."
+    ))
+}
+
+#[cfg(test)]
+mod tests;

@@ -63,7 +63,7 @@ async fn a_new_release_begins_again_with_the_run(page: &Page, site: &Copy) -> Re
     page.run("window.old = true;").await?;
     site.remove_asset("code/editor.js")?;
     set_version(site.folder(), "new")?;
-    open_panel(page, "#panel-code").await?;
+    lesson::press_tab(page, "#panel-code").await?;
     page.until("!window.old").await?;
     lesson::shown(page).await?;
     let after = lesson::time(page).await?;

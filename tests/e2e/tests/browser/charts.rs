@@ -224,7 +224,7 @@ pub(super) async fn many(
     press(page, [Key::Escape.into()]).await?;
 
     let seed = page.text("#many-table tbody td:last-child a").await?;
-    page.click("#many-table tbody td:last-child a").await?;
+    lesson::leave(page, page.click("#many-table tbody td:last-child a")).await?;
     open_panel(page, "#panel-settings").await?;
     page.wait_for("#seed").await?;
     let opened = page

@@ -28,8 +28,7 @@ async fn paxos_chooses_two_values_without_its_promise_check() -> Result<()> {
         let source = COURSE.lesson(PAXOS).context("the lesson")?.protocol();
         ensure!(source.contains(PROMISE_CHECK), "there is no promise check");
         lesson::open(page, &format!("#/{PAXOS}")).await?;
-        page.click("#tools").await?;
-        page.click("#panel-code").await?;
+        lesson::press_tab(page, "#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         until_written(page, "class Acceptor").await?;
         paste(page, &source.replace(PROMISE_CHECK, "")).await?;

@@ -184,8 +184,7 @@ async fn each_releases_backup_adds_its_work() -> Result<()> {
         history_has(page, "# second design").await?;
 
         lesson::follow(page, "#/47-paxos").await?;
-        page.click("#tools").await?;
-        page.click("#panel-code").await?;
+        lesson::press_tab(page, "#panel-code").await?;
         page.wait_for_text(".code-head h2", "protocol.py").await?;
         history_has(page, "# my copy of Paxos").await?;
 

@@ -337,22 +337,26 @@ pub async fn set(page: &Page, parameter: &str, value: &str) -> Result<()> {
     Ok(())
 }
 
-/// Opens the tools on one of their tabs, or on a part of *Inspect*.
+/// Opens the tools on one of their tabs, or on a part of *Inspect*. After a link, [`leave`] must
+/// come first, or this may open them on the page that is about to go.
 pub async fn open_panel(page: &Page, id: &str) -> Result<()> {
+    press_tab(page, id).await?;
+    page.wait_for("#column:not(:has([aria-busy]))").await?;
+    Ok(())
+}
+
+/// The same without waiting for the panel, for a tab that closes the column or reloads the page.
+/// The clicks are scripted, because a sheet is still scrolling into view.
+pub async fn press_tab(page: &Page, id: &str) -> Result<()> {
     page.wait_for("#tools").await?;
     page.run("document.querySelector('#tools[aria-expanded=false]')?.click();")
         .await?;
-    page.wait_for(".panel-tabs").await?;
-    if id.starts_with("#tab-") {
-        let open = format!("return document.querySelector('{id}') !== null;");
-        if page.run(&open).await? != true {
-            page.click("#panel-inspect").await?;
-        }
+    let inspect = id.starts_with("#tab-").then_some("#panel-inspect");
+    for tab in inspect.into_iter().chain([id]) {
+        page.wait_for(tab).await?;
+        page.run(&format!("document.querySelector('{tab}').click();"))
+            .await?;
     }
-    page.wait_for(id).await?;
-    page.run(&format!("document.querySelector('{id}').click();"))
-        .await?;
-    page.wait_for("#column:not(:has([aria-busy]))").await?;
     Ok(())
 }
 

@@ -11,6 +11,7 @@ use anyhow::{Context as _, Result, bail};
 
 use crate::assembler::Assembler;
 use crate::context::Context;
+use crate::failures;
 use crate::process;
 use crate::setup::browser::{Browser, headless_shell};
 use crate::setup::{apt, npm};
@@ -133,7 +134,7 @@ pub fn run(
         tests.envs(suite.is_swept(only).then_some(test::SWEEP));
         tests.envs(shell.map(|shell| ("FAULTLINE_CHROMIUM", shell)));
         // libtest would otherwise hold a failure's message back until every test has ended.
-        process::run(tests.args(["--", "--nocapture"]).args(filters))
+        failures::run_tests(tests.args(["--", "--nocapture"]).args(filters))
     })
 }
 

@@ -14,6 +14,7 @@ mod changes;
 mod context;
 mod cores;
 mod end_to_end;
+mod failures;
 #[cfg(test)]
 mod features;
 mod filters;

@@ -4,11 +4,15 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 
+use crate::failures::FailedTests;
+
 /// Runs steps one after another and remembers how long each took.
 #[derive(Default)]
 pub struct Steps {
     keep_going: bool,
     done: Vec<Done>,
+    /// A line for each failed test, with which the final error ends.
+    causes: String,
 }
 
 struct Done {
@@ -23,6 +27,7 @@ impl Steps {
         Self {
             keep_going,
             done: Vec::new(),
+            causes: String::new(),
         }
     }
 
@@ -43,9 +48,13 @@ impl Steps {
         if let Err(error) = result {
             println!("\n== {name} FAILED: {error:#}");
             println!("   again: {again}");
+            if let Some(FailedTests { causes, .. }) = error.downcast_ref() {
+                self.causes
+                    .extend(causes.iter().map(|cause| format!("\n  {cause}")));
+            }
             if !self.keep_going {
                 self.print();
-                bail!("{name} failed; again: {again}");
+                bail!("{name} failed; again: {again}{}", self.causes);
             }
         }
         Ok(())
@@ -61,7 +70,7 @@ impl Steps {
             .map(|done| done.name)
             .collect();
         if !failed.is_empty() {
-            bail!("failed: {}", failed.join(", "));
+            bail!("failed: {}{}", failed.join(", "), self.causes);
         }
         Ok(())
     }

@@ -45,7 +45,7 @@ async fn controls(page: &Page) -> Result<Vec<String>> {
 async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<()> {
     assert_eq!(
         controls(page).await?.join(" "),
-        "title article more-toggle go jump press-play tools"
+        "title hash-playground article more-toggle go jump press-play tools"
     );
     assert_sound(page, "body", false, "without the tools").await?;
     page.assert_accessible().await?;
@@ -88,7 +88,12 @@ async fn the_tools_wait_behind_one_button_that_remembers(page: &Page) -> Result<
 
 async fn the_sheet_leaves_the_picture_in_view(page: &Page) -> Result<()> {
     page.resize(PHONE.0, PHONE.1).await?;
-    for tab in ["#panel-faults", "#panel-settings"] {
+    for tab in [
+        "#panel-faults",
+        "#tab-log",
+        "#panel-code",
+        "#panel-settings",
+    ] {
         lesson::open_panel(page, tab).await?;
         page.until(
             "(() => {

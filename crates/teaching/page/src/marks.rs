@@ -1,4 +1,5 @@
 //! The marks that stand for commands on the timeline.
 
-pub mod label;
 pub mod layout;
+
+pub use faultline_session::label;

@@ -5,7 +5,7 @@ mod caveat;
 mod setting;
 
 use faultline_run::Panes;
-use faultline_session::Session;
+use faultline_session::{Session, label};
 use faultline_systems::{ParamSpec, live};
 
 use crate::{clock, panes};
@@ -155,7 +155,8 @@ pub fn failed_commands(session: &Session) -> Vec<String> {
     let mut sentences = Vec::new();
     for command in session.commands() {
         let at = clock::seconds(command.at.as_nanos());
-        let subject = format!("\u{201c}{}\u{201d} at {at} had no effect", command.text);
+        let words = label::long(&command.text);
+        let subject = format!("\u{201c}{words}\u{201d} at {at} had no effect");
         if let Some(why) = &command.refused {
             sentences.push(format!("{subject}: {why}."));
             continue;

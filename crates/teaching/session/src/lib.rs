@@ -20,6 +20,7 @@ mod duplicate;
 pub mod early_end;
 mod fork;
 mod goals;
+pub mod label;
 mod original;
 pub mod playground;
 mod progress;
@@ -352,15 +353,11 @@ impl Session {
         self.extended > end
     }
 
-    /// Makes the timeline reach a moment, up to [`MAX_END`], unless it is confined. A run with a
-    /// program goes there once it is recorded.
+    /// Makes the timeline reach a moment, up to [`MAX_END`], unless it is confined.
     #[doc(hidden)]
     pub fn extend_to(&mut self, moment: Time) {
         if self.window.is_none() && moment > self.end() {
             self.extended = moment.min(MAX_END);
-            if self.needs_recording() {
-                self.opening = Some((self.extended, 0));
-            }
         }
     }
 

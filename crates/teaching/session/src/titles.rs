@@ -9,7 +9,8 @@ mod derived;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_run::{Pane, Panes, Run, over};
+use faultline_run::placing::Placed;
+use faultline_run::{Pane, Panes, Run, TimedCommand, over};
 use faultline_systems::{ParamSpec, Values};
 use faultline_view::Label;
 
@@ -18,11 +19,9 @@ use crate::Session;
 /// The titles of the last run that needed them, because every frame asks.
 pub(crate) type Cache = RefCell<Option<Rc<Titles>>>;
 
-/// Everything that the titles depend on.
+/// What the titles depend on apart from the run.
 #[derive(PartialEq)]
 struct Inputs {
-    /// Without its cursor.
-    run: Run,
     /// A command such as `add` changes the system's own title from its moment on.
     applied_commands: usize,
     is_recorded: bool,
@@ -30,10 +29,27 @@ struct Inputs {
 }
 
 pub(crate) struct Titles {
+    /// Without its cursor and commands, as the session keeps it.
+    run: Run,
+    commands: Vec<TimedCommand>,
     inputs: Inputs,
     /// Each pane's title and term; none while the run's own hold.
     derived: Option<Vec<[Label; 2]>>,
     compared: Vec<&'static ParamSpec>,
+}
+
+impl Titles {
+    fn are_of(&self, session: &Session) -> bool {
+        let known = self
+            .commands
+            .iter()
+            .map(|command| (command.at, &command.text, command.panes));
+        let current = session
+            .placed
+            .iter()
+            .map(|placed| (placed.at.as_nanos(), &placed.text, placed.panes));
+        self.run == session.run && known.eq(current)
+    }
 }
 
 impl Session {
@@ -76,29 +92,27 @@ impl Session {
         }
         let reached = self.panes.iter().map(|pane| pane.lab.now()).min()?;
         let inputs = Inputs {
-            run: Run {
-                at: 0,
-                ..self.edits()
-            },
             applied_commands: self.placed.partition_point(|placed| placed.at <= reached),
             is_recorded: self.played_code() == self.code(),
             is_in_goal: self.window.is_some(),
         };
         let mut cache = self.setup.titles.borrow_mut();
-        cache.take_if(|known| known.inputs != inputs);
+        cache.take_if(|known| known.inputs != inputs || !known.are_of(self));
         let titles = cache.get_or_insert_with(|| {
             let authored = self.authored_comparisons();
             let values = authored.first().map(|run| self.values_of_panes(run));
             let values = values.unwrap_or_default();
             let compared = self.differing_params(&values);
             let are_true = if self.is_compared() {
-                let mut commands = inputs.run.commands.iter();
+                let mut commands = self.placed.iter();
                 compared.is_empty() && commands.all(|command| command.panes != Panes::Only(0))
             } else {
                 authored.is_empty() || authored.iter().any(|other| self.is_as_authored(other))
             };
             Rc::new(Titles {
                 derived: (!are_true).then(|| derived::titles(self, &compared, &values)),
+                run: self.run.clone(),
+                commands: self.placed.iter().map(Placed::command).collect(),
                 inputs,
                 compared,
             })

@@ -1,6 +1,6 @@
 //! The sentences that are spoken besides a system's own events.
 
-use faultline_session::Session;
+use faultline_session::{Session, label};
 use faultline_sim::Time;
 use faultline_view::paint::node_name;
 use faultline_view::picture::Content;
@@ -84,7 +84,7 @@ pub(crate) fn stopped(now: Time, event: Option<&str>) -> String {
 
 pub(super) fn placed(command: &str, at: Time) -> String {
     let at = clock::spoken(at.as_nanos());
-    format!("The timeline now has “{command}” at {at}.")
+    format!("The timeline now has “{}” at {at}.", label::long(command))
 }
 
 /// A protocol's author may have left out the full stop, which would run two events together.

@@ -4,6 +4,8 @@ use faultline_run::TimedCommand;
 use faultline_sim::Time;
 use faultline_systems::text::{counted, readable, shortened};
 
+use crate::label;
+
 /// A notice describes this many changes, and counts the rest.
 const MAX_DESCRIBED: usize = 2;
 const MAX_QUOTED_CHARS: usize = 40;
@@ -75,7 +77,9 @@ impl Change {
 
     fn sentence(&self) -> String {
         let (command, predicate) = match self {
-            Self::Retargeted { command, text } => (command, format!("is now {}", quoted(text))),
+            Self::Retargeted { command, text } => {
+                (command, format!("is now {}", quoted(&label::long(text))))
+            }
             Self::Restored(command) => (command, "is back on the timeline".into()),
             Self::Dropped(command) => (
                 command,
@@ -94,7 +98,10 @@ impl Change {
             }
         };
         let at = readable(Time::from_nanos(command.at));
-        format!("{} at {at} {predicate}.", quoted(&command.text))
+        format!(
+            "{} at {at} {predicate}.",
+            quoted(&label::long(&command.text))
+        )
     }
 }
 

@@ -1,12 +1,12 @@
 //! Titles made from the settings and commands in which the runs of a comparison differ.
 
+use faultline_design::value::{number_text, value_text};
 use faultline_run::Run;
-use faultline_sim::Span;
 use faultline_systems::text::{capitalised, grouped, shortened};
-use faultline_systems::{Lab, ParamKind, ParamSpec, Value, Values};
+use faultline_systems::{Lab, ParamSpec, Value, Values};
 use faultline_view::Label;
 
-use crate::Session;
+use crate::{Session, label};
 
 /// A title has to fit a tab, and with its term half of the stage.
 const TITLE_CHARS: usize = 36;
@@ -76,18 +76,12 @@ fn setting_phrases(session: &Session, pane: usize, compared: &[&ParamSpec]) -> V
 }
 
 fn setting_phrase(spec: &ParamSpec, value: Value) -> String {
-    let text = match (value, spec.kind) {
-        (Value::Choice(name), ParamKind::Choice { options, .. }) => {
-            let option = options.iter().find(|option| option.0 == name);
-            option.map_or(name, |option| option.1).to_owned()
-        }
-        (Value::Span(span), _) if span > Span::ZERO && span < Span::from_secs(1) => {
-            format!("{} ms", span.as_millis_f64())
-        }
-        (Value::Span(span), _) => format!("{} s", span.as_secs_f64()),
-        _ if spec.unit == "%" => format!("{value}%"),
-        (Value::Int(count @ 0..), _) => grouped(count.unsigned_abs()),
-        _ => value.to_string(),
+    // A title has no room for a unit in words.
+    let text = match value {
+        _ if spec.unit == "%" => value_text(spec, value),
+        Value::Choice(_) => value_text(spec, value),
+        Value::Int(count @ 0..) => grouped(count.unsigned_abs()),
+        _ => number_text(value),
     };
     match spec.label.split_once(", ") {
         // "R, read quorum" starts with its symbol.
@@ -106,7 +100,10 @@ fn command_phrases(session: &Session, pane: usize) -> Vec<String> {
         partial.partition(|placed| placed.in_panes[pane].is_some());
     match (&own[..], &others[..]) {
         ([], []) => Vec::new(),
-        ([], [other]) => vec![format!("without \u{201c}{}\u{201d}", other.text)],
+        ([], [other]) => vec![format!(
+            "without \u{201c}{}\u{201d}",
+            label::long(&other.text)
+        )],
         ([], _) => vec!["without the extra commands".to_owned()],
         _ => own.iter().map(|placed| event(&placed.text)).collect(),
     }
@@ -130,6 +127,6 @@ fn event(command: &str) -> String {
             Some(name) => format!("{name} is cut off"),
             None => format!("partition {sides}"),
         },
-        _ => format!("with \u{201c}{command}\u{201d}"),
+        _ => format!("with \u{201c}{}\u{201d}", label::long(command)),
     }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use faultline_course::{Panes, Run, Session, playground};
 use faultline_design::value::{self, BareTime};
 use faultline_page::intent::Intent;
+use faultline_page::marks::label;
 use faultline_page::panes;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::{Key, Setting, Settings, failed_commands};
@@ -247,7 +248,10 @@ fn assert_no_silent_failure(tab: &Tab, before: &Run) {
     for pane in 0..session.pane_count() {
         let commands = session.lab(pane).commands();
         for command in commands.iter().filter(|command| command.refused.is_some()) {
-            assert!(reported.contains(&command.text), "{command:?}");
+            assert!(
+                reported.contains(&label::long(&command.text)),
+                "{command:?}"
+            );
         }
         for earlier in before
             .commands
@@ -298,7 +302,9 @@ pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]
             ([_, node, "crashes"], _) => has(&format!("crash {node}")),
             ([_, node, "restarts"], _) => has(&format!("restart {node}")),
             ([_, _, "is", "cut", "off"] | ["partition", _], _) => has("partition"),
-            (["with", ..], Some(command)) => has(command),
+            (["with", ..], Some(words)) => commands
+                .iter()
+                .any(|text| label::long(text).to_lowercase().starts_with(words)),
             (["without", ..], _) => commands.len() < session.command_count(),
             _ => false,
         }

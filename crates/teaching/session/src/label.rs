@@ -1,4 +1,6 @@
-//! What a mark on the timeline says. Its tooltip and its editor have the command itself.
+//! Commands in words, for marks, titles and notices. A mark's tooltip and editor have the command.
+
+const MESSAGE_VERBS: [&str; 5] = ["drop", "delay", "duplicate", "hold", "deliver"];
 
 /// A command in a few plain words.
 pub fn of(command: &str) -> String {
@@ -20,6 +22,9 @@ pub fn of(command: &str) -> String {
         ["errors", percent] => format!("{percent}% errors"),
         ["rate", "0"] | ["every", "0s"] => "requests stop".to_owned(),
         ["rate", rate] => format!("rate set to {rate}/s"),
+        ["extra-errors", percent] => format!("{percent}% extra errors"),
+        [verb, value] if verb.starts_with("set-") => format!("{} {value}", verb.replace('-', " ")),
+        ["crash", role] if role.contains('.') => format!("crash {}", role.replace('.', "'s ")),
         ["every", time] => format!("requests every {time}"),
         ["good-every", time] => format!("good user every {time}"),
         ["bad-every", time] => format!("greedy user every {time}"),
@@ -29,13 +34,24 @@ pub fn of(command: &str) -> String {
             _ => command.to_owned(),
         },
         ["restart", node, "--empty"] => format!("wipe {node}"),
-        [
-            verb @ ("drop" | "delay" | "duplicate" | "hold" | "deliver"),
-            ..,
-        ] => format!("{verb} a message"),
+        [verb, ..] if MESSAGE_VERBS.contains(&verb) => format!("{verb} a message"),
         ["partition", ..] => "partition".to_owned(),
         ["cut", link] => format!("cut {}", link.replace('>', " \u{2192} ")),
         _ => command.to_owned(),
+    }
+}
+
+/// The same for a sentence, which has room to say which nodes or message it affects.
+pub fn long(command: &str) -> String {
+    match command.split(' ').collect::<Vec<_>>()[..] {
+        ["partition", sides] => format!(
+            "partition {}",
+            sides.replace(',', ", ").replace('|', " from ")
+        ),
+        ["partition", ..] => command.to_owned(),
+        ["lose-replies", ..] => command.replacen("lose-replies", "lose responses:", 1),
+        [verb, id, ..] if MESSAGE_VERBS.contains(&verb) => format!("{verb} message {id}"),
+        _ => of(command),
     }
 }
 
@@ -61,6 +77,20 @@ pub fn short(command: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_label_says_what_is_affected() {
+        for (command, label) in [
+            ("slow 4 5", "slow 4 down 5×"),
+            ("partition 1,2|3", "partition 1, 2 from 3"),
+            ("drop server.1", "drop message server.1"),
+            ("delay 2.7 1s", "delay message 2.7"),
+            ("put x a message", "put x a message"),
+            ("heal", "heal"),
+        ] {
+            assert_eq!(long(command), label);
+        }
+    }
 
     #[test]
     fn a_short_label_is_in_words_too() {

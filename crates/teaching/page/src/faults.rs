@@ -102,8 +102,8 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
 /// What the node's own system adds to its menu: removing a shard, or resizing a server.
 pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
     let name = &node.name;
-    if lab.info().name == "sharding" && sharding::can_remove(lab.scene(), name) {
-        return vec![Fault::new("Remove", "", Ok(()), format!("remove {name}"))];
+    if let Some(command) = shard_removal(lab, name) {
+        return vec![Fault::new("Remove", "", Ok(()), command)];
     }
     let Some(size) = live::size(lab, name) else {
         return Vec::new();
@@ -116,6 +116,12 @@ pub fn of_system(lab: &Lab, node: &NodeReport) -> Vec<Fault> {
     .filter(|(_, size)| live::SIZES.contains(size))
     .map(|(label, size)| Fault::new(label, "", Ok(()), format!("size {name} {size}")))
     .collect()
+}
+
+/// The command that takes a node out of a sharded cluster, if it can leave.
+pub(crate) fn shard_removal(lab: &Lab, name: &str) -> Option<String> {
+    let can_leave = lab.info().name == "sharding" && sharding::can_remove(lab.scene(), name);
+    can_leave.then(|| format!("remove {name}"))
 }
 
 /// Drop, duplicate.

@@ -1,8 +1,9 @@
 //! The topic's main actions, which stand among its settings.
 
 use faultline_session::Session;
-use faultline_systems::sharding;
 use faultline_view::{Label, NodeKind, TopologyNode, View};
+
+use crate::faults;
 
 /// The labels and commands of the actions that fit the cluster on the stage.
 pub fn actions(session: &Session) -> Vec<(&'static str, &'static str)> {
@@ -18,13 +19,12 @@ pub fn removable_nodes(session: &Session, pane: usize, view: &View) -> Vec<(Labe
     let has_members = commands.any(|command| command.usage == "remove-member <node>");
     let removal = |node: &TopologyNode| {
         let name = &node.name;
-        if lab.info().name == "sharding" && sharding::can_remove(lab.scene(), name) {
-            Some((name.clone(), format!("remove {name}")))
-        } else if has_members && node.kind == NodeKind::Server {
-            Some((name.clone(), format!("remove-member {name}")))
+        let command = if has_members && node.kind == NodeKind::Server {
+            format!("remove-member {name}")
         } else {
-            None
-        }
+            faults::shard_removal(lab, name)?
+        };
+        Some((name.clone(), command))
     };
     view.cluster.nodes.iter().filter_map(removal).collect()
 }

@@ -47,7 +47,7 @@ impl Row {
             .child(name)
             .child(self.field())
             .child(help.text(self.description()))
-            .child_some(self.since())
+            .child_some(self.mid_run_change())
             .child_some(self.caveat.map(|words| el("small").text(words)))
             .child_some(fault)
     }
@@ -96,12 +96,18 @@ impl Row {
             .child_some(restore)
     }
 
-    fn since(&self) -> Option<El> {
-        let at = clock::seconds(self.setting.since?.as_nanos());
-        let since = el("small")
-            .child(el("span").text(format!("Changed at {at}.")))
-            .child(self.replay_button("Apply from the start".to_owned(), self.setting.value));
-        Some(since)
+    /// The change that is in force or, before the first one, the one to come.
+    fn mid_run_change(&self) -> Option<El> {
+        let (words, at, value) = match (self.setting.since, self.setting.upcoming) {
+            (Some(at), _) => ("Changed".to_owned(), at, self.setting.value),
+            (None, Some((at, value))) => (format!("Changes to {}", self.number(value)), at, value),
+            (None, None) => return None,
+        };
+        let at = clock::seconds(at.as_nanos());
+        let change = el("small")
+            .child(el("span").text(format!("{words} at {at}.")))
+            .child(self.replay_button("Apply from the start".to_owned(), value));
+        Some(change)
     }
 
     fn replay_button(&self, words: String, value: Value) -> El {

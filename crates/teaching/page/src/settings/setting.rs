@@ -91,6 +91,8 @@ pub struct Setting {
     pub original: Option<Value>,
     /// When it got its value, if that was in mid-run.
     pub since: Option<Time>,
+    /// Its next change on the timeline after the cursor, and the value from then on.
+    pub upcoming: Option<(Time, Value)>,
     /// Whether a change applies from now on, rather than replaying the run.
     pub is_live: bool,
 }
@@ -103,6 +105,8 @@ pub struct Change {
     /// The value, or why the reader's text is not one.
     pub(crate) value: Result<Value, String>,
     pub(crate) is_from_now: bool,
+    /// A value from the start replaces the changes up to this time, or else up to the cursor.
+    pub(crate) until: Option<Time>,
 }
 
 impl Setting {
@@ -118,6 +122,15 @@ impl Setting {
             lab.commands().into_iter().rfind(|command| {
                 let has_applied = command.at <= session.now() && command.refused.is_none();
                 has_applied && command.text.starts_with(prefix)
+            })
+        });
+        let upcoming = prefix.as_ref().and_then(|prefix| {
+            let commands = lab.commands().into_iter();
+            let mut later =
+                commands.filter(|command| command.at > session.now() && command.refused.is_none());
+            later.find_map(|command| {
+                let value = spec.kind.read(command.text.strip_prefix(prefix)?)?;
+                Some((command.at, value))
             })
         });
         let value = match key {
@@ -138,7 +151,9 @@ impl Setting {
             since: latest
                 .map(|command| command.at)
                 .filter(|at| *at > Time::ZERO),
-            is_live: prefix.is_some() && !matches!(key, Key::Size(_)),
+            upcoming: upcoming.filter(|(_, next)| *next != value),
+            is_live: prefix.is_some() && !matches!(key, Key::Size(_))
+                && live::can_change(lab, spec.name),
         })
     }
 
@@ -171,11 +186,17 @@ impl Setting {
     }
 
     fn change(&self, value: Result<Value, String>, is_from_now: bool) -> Intent {
+        // An upcoming change to the same value would be left with nothing to do.
+        let repeated = self.upcoming.filter(|(_, next)| value.as_ref() == Ok(next));
+        let until = repeated.map(|(at, _)| at);
+        let can_be_live = |value: &Value| !live::needs_replay(self.key.spec(), *value);
+        let is_from_now = is_from_now && value.iter().all(can_be_live);
         Intent::Adjust(Box::new(Change {
             key: self.key,
             panes: self.panes,
             value,
             is_from_now,
+            until,
         }))
     }
 }

@@ -32,6 +32,7 @@ impl LessonState {
     pub(super) fn adjust(&mut self, change: Change) {
         let Change { key, panes, .. } = change;
         let is_from_now = change.is_from_now && self.session().now() > Time::ZERO;
+        let until = change.until;
         let outcome = change.value.and_then(|value| {
             let text = value.to_string();
             // The focus stays on − or +, so a screen reader would not hear the new number.
@@ -39,8 +40,8 @@ impl LessonState {
             match key.command(self.session()) {
                 Some(prefix) if is_from_now => self.set_from_now(panes, &prefix, &text),
                 Some(prefix) => self.replay(|session| {
-                    let run = with_value_from_start(session, key, panes, &prefix, text);
-                    session.go_to(&run).map(|()| None)
+                    let run = with_value_from_start(session, key, panes, &prefix, text, until);
+                    Ok(session.adjust_to(run)?.notice())
                 }),
                 None => self.set_parameter(panes, key.spec().name.to_owned(), text),
             }?;
@@ -151,17 +152,20 @@ fn without_cursor(session: &Session) -> Run {
     }
 }
 
-/// The run in which a setting that has a command holds one value from the start up to the cursor.
+/// The run in which a setting that has a command holds one value from the start up to the cursor,
+/// or `until` a later time.
 fn with_value_from_start(
     session: &Session,
     key: Key,
     panes: Panes,
     prefix: &str,
     value: String,
+    until: Option<Time>,
 ) -> Run {
     let mut run = session.edits();
+    let until = until.map_or(run.at, Time::as_nanos);
     for command in std::mem::take(&mut run.commands) {
-        if command.at > run.at || !command.text.starts_with(prefix) {
+        if command.at > until || !command.text.starts_with(prefix) {
             run.commands.push(command);
             continue;
         }

@@ -183,6 +183,18 @@ fn the_rate_changes_from_now_on_or_from_the_start() {
 }
 
 #[test]
+fn a_change_can_be_applied_from_the_start_after_rewinding_past_it() {
+    let mut tab = Tab::paused("#/service");
+    tab.seek(5_000).adjust("rate", "10");
+    tab.seek(9_000).adjust("rate", "2");
+    let rate = tab.seek(1_000).setting("rate", Panes::All);
+    let ten = Value::Float(10.0);
+    assert_eq!(rate.upcoming, Some((Time::from_secs(5), ten)));
+    assert_eq!(tab.send(rate.set_from_start(ten)).commands(), "rate 2");
+    assert_eq!(tab.setting("rate", Panes::All).value, ten);
+}
+
+#[test]
 fn one_press_loses_messages_and_one_doubles_a_server() {
     let mut tab = Tab::paused("#/service");
     tab.seek(2_000);

@@ -14,6 +14,7 @@ use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 use crate::app::icon::mark;
 use crate::app::part::Part;
+use crate::hash_page;
 use crate::workspace::keys::Press;
 
 impl PageView<'_> {
@@ -57,6 +58,7 @@ impl PageView<'_> {
                     .is_playground()
                     .then(|| self.what_if_button("plain wide-only")),
             )
+            .child_some((session.system().name == hash_page::SYSTEM).then(hash_page::header_link))
             .child_some(
                 self.article_link()
                     .map(|link| link.class("plain").id("article").text("Article")),
@@ -160,8 +162,12 @@ impl PageView<'_> {
     /// Above the sentence while two runs are compared: to which of them the reader's doings go.
     pub(super) fn compare_bar(&self) -> Option<Html> {
         let (session, link) = (self.state.session(), self.link);
+        let bar = el("section")
+            .class("compare")
+            .set("aria-label", "Comparison");
+        let notice = self.comparison_notice();
         if !session.is_compared() {
-            return None;
+            return notice.map(|notice| bar.child(notice).into());
         }
         let names = faultline_page::panes::titles(session);
         let choices = names.iter().enumerate();
@@ -181,9 +187,7 @@ impl PageView<'_> {
                 .id(["keep-a", "keep-b"][pane.min(1)])
                 .on_click(self.presses(Press::Keep(pane)))
         };
-        let bar = el("section")
-            .class("compare")
-            .set("aria-label", "Comparison")
+        let bar = bar
             .child(el("span").text("Apply changes to:"))
             .child(
                 el("span")
@@ -191,12 +195,24 @@ impl PageView<'_> {
                     .set("role", "radiogroup")
                     .children(all.map(choice)),
             )
-            .children((0..names.len()).map(keep));
+            .children((0..names.len()).map(keep))
+            .child_some(notice);
         Some(bar.into())
+    }
+
+    fn comparison_notice(&self) -> Option<El> {
+        let words = self.state.comparison_notice()?;
+        let link = self.state.offers_hash_playground().then(|| {
+            el("a")
+                .set("href", "#/hash")
+                .text("Compare two hashes in the hash playground.")
+        });
+        let words = el("span").text(format!("{words} "));
+        Some(el("p").child(words).child_some(link))
     }
 }
 
-pub(super) fn home_link() -> El {
+pub fn home_link() -> El {
     el("a")
         .class("logo")
         .set("href", "#/")

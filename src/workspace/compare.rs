@@ -34,8 +34,8 @@ fn row(difference: &Difference, panes: &[String; 2]) -> El {
     let differs = difference.first != difference.second;
     let by = match &difference.by {
         Some(by) if differs => signed(by),
-        _ if difference.first.is_none() => "changed run only".to_owned(),
-        _ if difference.second.is_none() => "original only".to_owned(),
+        _ if difference.first.is_none() => "second run only".to_owned(),
+        _ if difference.second.is_none() => "first run only".to_owned(),
         _ if differs => "differs".to_owned(),
         _ => "=".to_owned(),
     };

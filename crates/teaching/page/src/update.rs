@@ -1,6 +1,7 @@
 //! Opening a lesson, and the loop that handles its messages. Each submodule handles one concern.
 
 pub(crate) mod address;
+mod comparison;
 mod deeper;
 mod editor;
 mod ending;

@@ -5,7 +5,7 @@ use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 
 use crate::placing::{keep_in_order, place, take_out};
-use crate::{BuildError, MAX_UNDO, Placed, Session};
+use crate::{BuildError, MAX_UNDO, Placed, Session, fork};
 
 impl Session {
     /// Places a command at a time, in all panes; the cursor stays, and what comes after the
@@ -183,14 +183,18 @@ impl Session {
     /// As [`Session::open`]; nothing is changed then.
     pub fn go_to(&mut self, run: &Run) -> Result<(), RunError> {
         run.check_limits()?;
-        let before = self.edits();
-        if let Err(error) = self.restore(run) {
+        let (before, mut run) = (self.edits(), run.clone());
+        if run.code != before.code && self.is_compared() {
+            fork::retitle_for_new_program(&mut run);
+        }
+        if let Err(error) = self.restore(&run) {
             // It ran before, so it runs again.
             self.restore(&before)?;
             self.return_to(Time::from_nanos(before.at));
             return Err(error);
         }
         self.run.step.clone_from(&run.step);
+        self.forget_pending_seek();
         self.open_at(Time::from_nanos(run.at), run.steps);
         if self.edits() != before {
             self.remember(before);
@@ -228,6 +232,7 @@ impl Session {
         // It ran before, so it runs again.
         let done = self.restore(run).is_ok();
         self.run.step.clone_from(&run.step);
+        self.forget_pending_seek();
         self.return_to(if moves {
             Time::from_nanos(run.at)
         } else {

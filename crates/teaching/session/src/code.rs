@@ -11,7 +11,7 @@ use faultline_sim::{Span, Time};
 use faultline_systems::code::{CodeSpec, FunctionSpec, Player, Program as _, Tape};
 use faultline_systems::{Lab, ParamKind, ParamSpec, Values};
 
-use crate::{Session, SessionPane, Setup, place_on};
+use crate::{Session, SessionPane, Setup, fork, place_on};
 
 /// Each part of a streamed recording is this many times as long as all that came before it.
 const GROWTH: f64 = 4.0;
@@ -60,7 +60,13 @@ impl Session {
         } else {
             code
         };
-        self.change(|run| code.clone_into(&mut run.code))?;
+        let is_new = code != self.code();
+        self.change(|run| {
+            code.clone_into(&mut run.code);
+            if is_new {
+                fork::retitle_for_new_program(run);
+            }
+        })?;
         if !self.is_about_protocol() {
             code.clone_into(&mut self.written);
         }
@@ -181,6 +187,21 @@ impl Session {
         match self.opening {
             Some((at, _)) => at,
             None => self.target(),
+        }
+    }
+
+    /// Sends the cursor of a run that needs a recording to a moment, once that has arrived.
+    #[doc(hidden)]
+    pub fn seek_when_recorded(&mut self, moment: Time) {
+        if self.window.is_none() && self.needs_recording() {
+            self.opening = Some((moment.min(self.end()), 0));
+        }
+    }
+
+    /// The run that was to be recorded has been replaced. A link's own moment still holds.
+    pub(crate) fn forget_pending_seek(&mut self) {
+        if self.played.is_some() || self.run.code.is_empty() {
+            self.opening = None;
         }
     }
 

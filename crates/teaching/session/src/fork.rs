@@ -12,7 +12,26 @@ use crate::{ONLY_PANE, Session, SessionPane};
 /// The two panes of a comparison: their ids, and what they are called.
 pub(crate) const TWINS: [(&str, &str); 2] = [("a", "As it was"), ("b", "Changed")];
 
+/// Their titles once the program that they share has changed, so that neither is as it was.
+const NEW_PROGRAM_TITLES: [&str; 2] = ["First run", "Second run"];
+
+/// The titles are part of the run, so a link keeps them and undo restores the old ones.
+pub(crate) fn retitle_for_new_program(run: &mut Run) {
+    let ids = run.panes.iter().map(|pane| pane.id.as_str());
+    if ids.eq(TWINS.map(|(id, _)| id)) {
+        for (pane, title) in run.panes.iter_mut().zip(NEW_PROGRAM_TITLES) {
+            title.clone_into(&mut pane.title);
+        }
+    }
+}
+
 impl Session {
+    /// Whether both runs of a comparison have been given another program since it began.
+    #[doc(hidden)]
+    pub fn has_new_program_since_fork(&self) -> bool {
+        self.is_compared() && self.pane(0).title == NEW_PROGRAM_TITLES[0]
+    }
+
     /// Shows a pane beside a copy of itself. Others are left out until that is undone.
     ///
     /// # Errors

@@ -6,6 +6,8 @@ pub(crate) struct EditorState {
     expanded_at: Option<usize>,
     /// The step at which the reader last pressed Run.
     ran_at: Option<usize>,
+    /// The step at which the last press of Run ended a comparison.
+    comparison_ended_at: Option<usize>,
     protocol: ProtocolEditor,
 }
 
@@ -37,6 +39,14 @@ impl EditorState {
 
     pub fn note_run_at(&mut self, step: usize) {
         self.ran_at = Some(step);
+    }
+
+    pub fn has_ended_comparison_at(&self, step: usize) -> bool {
+        self.comparison_ended_at == Some(step)
+    }
+
+    pub fn set_comparison_ended_at(&mut self, step: Option<usize>) {
+        self.comparison_ended_at = step;
     }
 
     pub fn is_protocol_open(&self) -> bool {

@@ -24,6 +24,7 @@ impl LessonState {
     pub(super) fn run_program(&mut self, code: &str) {
         self.playback.pause();
         self.editor.note_run_at(self.session().step_index());
+        let was_compared = self.session().is_compared();
         if self.is_exercise() {
             self.panels.close_if(Panel::is_text);
             self.take_step(|session| session.run_step(code));
@@ -34,6 +35,7 @@ impl LessonState {
         } else {
             self.try_change(|session| session.set_code(code));
         }
+        self.report_on_comparison(was_compared);
     }
 
     pub(super) fn note_tests(&mut self, tested: Tested) {

@@ -40,6 +40,8 @@ impl LessonState {
     pub(super) fn update_lead_in(&mut self) {
         match self.lead_in {
             LeadIn::Due if self.session().needs_recording() => {}
+            // The reader chose a moment while the program was running.
+            LeadIn::Due if self.playback.is_held() => self.lead_in = LeadIn::Over,
             LeadIn::Due if self.content.is_playground() => {
                 self.lead_in = LeadIn::Over;
                 self.play_on();

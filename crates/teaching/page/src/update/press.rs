@@ -59,6 +59,7 @@ impl LessonState {
             Press::Keep(pane) => {
                 self.playback.pause();
                 self.try_change(|session| session.keep(pane));
+                self.editor.set_comparison_ended_at(None);
                 // The button that was pressed is gone.
                 self.emit(Effect::Focus(Control::Compare));
             }

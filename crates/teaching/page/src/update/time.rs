@@ -89,8 +89,10 @@ impl LessonState {
             self.playback.change(|session| session.extend_to(to));
         }
         // Skipping the lead-in only gets the reader to the first step.
-        if !self.is_leading_in() {
+        let is_waiting = self.session().needs_recording();
+        if !self.is_leading_in() || is_waiting && to.as_nanos() > self.lesson().opening.at {
             self.playback.hold();
+            self.playback.session_unseen().seek_when_recorded(to);
         }
         self.playback.seek(to);
     }

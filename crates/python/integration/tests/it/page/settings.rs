@@ -3,7 +3,9 @@
 use faultline_page::intent::Intent;
 
 use crate::support::experiments::{experiment, starts};
-use crate::support::{SHARDING, Tab};
+use crate::support::{SHARDING, Tab, assert_says};
+
+const HASH: &str = "def hash(key):\n    return len(key) * 7\n";
 
 #[test]
 fn the_screen_stays_true_whatever_is_changed() {
@@ -34,4 +36,45 @@ fn an_unsolved_program_that_meets_a_later_check_does_not_leave_the_step() {
     let tab = Tab::paused("#/20-one-server?step=found");
     assert_eq!(tab.session().step_id(), "found");
     assert_ne!(tab.heading(), "Your own experiment");
+}
+
+#[test]
+fn a_time_typed_while_a_program_runs_is_reached() {
+    let at = 7_000_000_000;
+    let mut tab = Tab::paused(SHARDING);
+    tab.send(Intent::Code(HASH.to_owned()));
+    for mut tab in [tab, Tab::just_opened("#/28-ball")] {
+        assert!(tab.session().needs_recording());
+        tab.send(Intent::Seek(at)).rest();
+        assert_eq!(tab.session().now().as_nanos(), at);
+    }
+}
+
+#[test]
+fn no_run_is_as_it_was_once_the_program_has_changed() {
+    let mut tab = Tab::paused("#/13-hash?step=grown");
+    let failures = &tab.state.lesson().failures;
+    let button = failures.iter().find(|action| !action.code.is_empty());
+    let button = Intent::Act(button.unwrap().clone().into());
+    tab.press("b").rest();
+    for intent in [Intent::Code(HASH.to_owned()), button] {
+        assert_eq!(tab.titles()[0][0], "As it was");
+        assert_eq!(tab.state.comparison_notice(), None);
+        let reloaded = tab.send(intent).rest().reload();
+        for tab in [&tab, &reloaded] {
+            assert_eq!(tab.titles()[0][0], "First run");
+            assert_says(tab.state.comparison_notice().unwrap(), "Both runs");
+        }
+        tab.press("z").rest();
+    }
+}
+
+#[test]
+fn an_exercise_says_that_it_has_ended_a_comparison() {
+    let mut tab = Tab::paused("#/13-hash?step=ring");
+    tab.press("b").send(Intent::Code(HASH.to_owned())).rest();
+    assert_says(tab.state.comparison_notice().unwrap(), "ended");
+    assert!(tab.state.offers_hash_playground());
+    assert!(tab.press("z").rest().session().is_compared());
+    assert_eq!(tab.state.comparison_notice(), None);
 }

@@ -337,8 +337,9 @@ def votes(cluster: Cluster) -> list[object]:
         vote = Chip(f"{last}: {value}", COLOURS.get(value))
         accepted.append(vote if last else None)
     values = " and ".join(chosen(cluster)).capitalize()
+    verb = "have" if len(chosen(cluster)) > 1 else "has"
     return [
-        f"{values or 'No value'} has been chosen.",
+        f"{values or 'No value'} {verb} been chosen.",
         Region("Proposers", Proposer.names),
         Region("Acceptors", Acceptor.names),
         Table(

@@ -406,6 +406,8 @@ def orders(cluster: Cluster) -> list[object]:
         label = f"{left} ←" if order == first_race(cluster) else left
         rows.append([steps, Text(label, "bad" if left == "stale" else None)])
     caption = "Assumes that no message is lost. ← marks this run."
+    if TTL:
+        caption = f"Stale for {TTL:g} s at most. {caption}"
     return [
         Figure(
             f"{stale} of {len(rows)}",

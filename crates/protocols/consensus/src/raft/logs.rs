@@ -60,11 +60,15 @@ impl Logs {
         let last = nodes(world).map(|id| world.disk(id).log.last().index);
         let last = last.max().unwrap_or(0);
         let first = last.saturating_sub(SHOWN_MAX) + 1;
-        let row = |node: NodeId| {
+        // Each side of a partition stays together, or a node in the middle would seem to make three.
+        let group = |node| world.network().group(node);
+        let mut order: Vec<NodeId> = nodes(world).collect();
+        order.sort_by_key(|node| nodes(world).position(|first| group(first) == group(*node)));
+        let row = |(place, &node): (usize, &NodeId)| {
             let Node::Server(server) = world.node(node) else {
                 return None;
             };
-            let (disk, above) = (world.disk(node), NodeId(node.0 - 1));
+            let disk = world.disk(node);
             let cell = |index| {
                 let entry = disk.log.entry(index);
                 Cell {
@@ -73,18 +77,17 @@ impl Logs {
                     wordings: entry.map_or_else(|| vec!["snapshot".into(), "…".into()], wordings),
                 }
             };
-            let network = world.network();
             Some(Row {
                 node,
                 is_leader: world.is_up(node) && matches!(server.role, Role::Leader(_)),
                 is_down: world.status(node) == Some(Status::Down),
-                is_cut_off: node.0 > 1 && network.group(above) != network.group(node),
+                is_cut_off: place > 0 && group(order[place - 1]) != group(node),
                 last: disk.log.last().index,
                 committed: server.commit_index,
                 cells: (first..=disk.log.last().index).map(cell).collect(),
             })
         };
-        let rows = nodes(world).filter_map(row).collect();
+        let rows = order.iter().enumerate().filter_map(row).collect();
         Self { rows, last }
     }
 

@@ -10,7 +10,7 @@ use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyLink, TopologyNode};
 
-use super::process::{APP, Asks, CLIENTS, DATABASE, Message, Source};
+use super::process::{APP, Asks, CLIENTS, DATABASE, Message, Protection, Source};
 use super::{Stampede, nodes};
 use cache::Cache;
 use database::Database;
@@ -78,11 +78,15 @@ pub(super) fn diagram(run: &Scene<Stampede>) -> Mechanism {
     };
     let at_database = database.running + database.queued;
     let is_idle = at_database == 0 && run.counts().in_flight == 0;
+    let protection = run.config().protection;
     let caption = match run.config().key_count {
         _ if run.is_down(APP) => "The app has crashed, and its cache is lost.",
         _ if run.is_down(DATABASE) => "The database has crashed, and its queries are lost.",
         _ if waiting > 0 && is_idle => "Clients are waiting for a query that was lost.",
-        2.. if database.queued > 0 => "Many keys expired together, so their queries queue.",
+        2.. if database.queued > 0 => "Every connection is busy, so further queries queue.",
+        2.. if protection == Protection::Early => {
+            "Each key may be queried again before it expires."
+        }
         2.. => "Each key is queried again when it expires.",
         _ if cache.fresh > 0 && at_database > 0 => {
             "The key is fresh, but queries for it still run."
@@ -91,6 +95,9 @@ pub(super) fn diagram(run: &Scene<Stampede>) -> Mechanism {
             "A fresh value is now cached for later requests."
         }
         _ if cache.fresh > 0 => "The key is fresh, so requests hit the cache.",
+        _ if at_database > 1 && (cache.serves_stale || cache.sharing > 0) => {
+            "Several queries for the key run, despite the lock."
+        }
         _ if cache.serves_stale && at_database > 0 => {
             "One query runs, while all clients get the stale value."
         }
@@ -183,8 +190,13 @@ impl Diagram for StampedeDiagram {
             (
                 clients,
                 "Clients",
-                [count(self.waiting), String::new()],
-                "waiting",
+                [format!("{} open", count(self.waiting)), count(self.waiting)],
+                // A client can have several open, so there may be more than there are clients.
+                if self.waiting == 1 {
+                    "request"
+                } else {
+                    "requests"
+                },
             ),
             (
                 app,

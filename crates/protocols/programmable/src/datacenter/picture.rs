@@ -98,10 +98,14 @@ impl<'a> Moment<'a> {
         let databases = self.run.system.all(Kind::Database);
         let parts = databases.filter_map(|id| self.run.disk(id).profiles.get(&user));
         let parts: Vec<u32> = parts.map(|profile| profile.updates).collect();
-        let most = parts.iter().max().copied().unwrap_or(0);
-        // Copies have the same updates.
-        let is_whole = parts.iter().all(|updates| *updates == most);
+        // Copies have the same updates, but so may the two halves of a short profile.
+        let saved = self.run.system.saved.get(&user).copied().unwrap_or(0);
+        let is_whole = parts.iter().all(|updates| *updates >= saved);
         match (parts.len(), is_whole) {
+            (0, _) => figure("0")
+                .and("databases hold\n")
+                .and(format!("any of {user}'s profile"))
+                .strong(),
             (1, _) => figure("1")
                 .and("database holds\n")
                 .and(format!("all of {user}'s profile"))

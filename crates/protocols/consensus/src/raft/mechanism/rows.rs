@@ -62,7 +62,10 @@ pub(super) fn paint(cluster: &Topology, logs: &Logs, pen: &mut Pen) {
         .iter()
         .zip(corners(count, client.is_some()));
     let height = (pitch - 3.0).min(5.2 * unit);
-    for (index, ((node, across), row)) in servers.zip(&logs.rows).enumerate() {
+    // Here the links show a partition, so the nodes keep their places.
+    let mut rows: Vec<_> = logs.rows.iter().collect();
+    rows.sort_by_key(|row| row.node);
+    for (index, ((node, across), row)) in servers.zip(rows).enumerate() {
         let at = inner.at(*across, (index as f32 + 0.5) / count as f32);
         let left = at.x - radius * 1.25 - 0.3 * unit;
         let band = Rect::new(left, at.y - height / 2.0, body.right() - left, height);

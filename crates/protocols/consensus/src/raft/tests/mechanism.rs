@@ -11,6 +11,7 @@ use faultline_view::{NodeStatus, TopologyNode, legibility};
 use super::refusals;
 use crate::kv::Kv;
 use crate::raft::Raft;
+use crate::raft::logs::Logs;
 
 fn start<S: System>(scenario: &Scenario) -> Lab {
     let values = Values::parse(S::info().params, scenario.params).unwrap();
@@ -241,4 +242,17 @@ fn small_and_large_clusters_are_legible() {
         ));
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn the_logs_of_each_side_of_a_partition_stay_together() {
+    let mut lab = play::<Raft>("nodes=3", "", "1s", 1);
+    lab.insert(Time::from_secs(2), "partition 2").unwrap();
+    seek(&mut lab, "3s");
+    let rows = Logs::of(lab.scene::<Raft>()).rows;
+    let rows: Vec<_> = rows
+        .iter()
+        .map(|row| (row.node.0, row.is_cut_off))
+        .collect();
+    assert_eq!(rows, [(1, false), (3, false), (2, true)]);
 }

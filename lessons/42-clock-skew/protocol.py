@@ -137,7 +137,13 @@ class Client(Node):
     """Writes x = 1, 2, 3 and so on."""
 
     def on_start(self) -> None:
-        self.every(GAP, self.write)
+        self.timer = self.every(GAP, self.write)
+
+    @command("Set the write interval")
+    def on_gap_change(self, interval: float) -> None:
+        """Sets the time between writes from now on."""
+        self.timer.cancel()
+        self.timer = self.every(interval, self.write)
 
     @command("Write", example="C B")
     def write(self, to: str = "") -> None:
@@ -276,8 +282,9 @@ def stamps(cluster: Cluster) -> Timeline:
     # Leave room for a stamp that lies a few seconds in the future.
     left = max([0, *(end - 10 for _, (_, end, _) in recent)])
     title = "When each write arrived, and its timestamp"
+    clock = "own clock" if STAMPS == "local" else "NTP time"
     caption = (
-        "Replica A (blue) or B (green) stamps each write by its own clock. The "
+        f"Replica A (blue) or B (green) stamps each write by its {clock}. The "
         "later stamp wins, so a fast clock can erase a newer write (×)."
     )
     lines = Timeline(["Arrived", "Stamped"], 14, left, title, caption)
@@ -319,11 +326,12 @@ def summary(cluster: Cluster) -> list[object]:
     if gone:
         x = known.last_lost
         note = f"x = {x} lost to the older x = {gone[x]}"
-    elif wait := longest_wait(cluster):
+    elif STAMPS == "wait" and (wait := longest_wait(cluster)):
         note = f"Longest commit wait: {wait:.1f} s"
     share = f"{len(gone)} of {done}" if done else 0
     figure = Figure(share, "writes lost", "bad" if gone else None, note)
-    if STAMPS != "local" and GAP >= POLL:  # There is more NTP than writing.
+    gap = [GAP, *(e.interval for e in cluster.commands("on_gap_change"))][-1]
+    if STAMPS != "local" and gap >= POLL:  # There is more NTP than writing.
         return [figure, *exchanges(cluster)] if done else exchanges(cluster)
     return [figure, stamps(cluster)]
 

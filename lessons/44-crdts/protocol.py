@@ -29,6 +29,8 @@ COLOURS = {"milk": "blue", "eggs": "purple", "tea": "green"}
 class Replica(Node):
     """Holds a copy of the cart, in which each add has a unique tag."""
 
+    shopper = 0  # Each change of the edit rate brings a new one.
+
     def on_start(self) -> None:
         if not self.disk:
             version = dict.fromkeys(self.ids, 0)  # Edits seen from each node.
@@ -98,12 +100,21 @@ class Replica(Node):
         await self.edit(msg.op, msg.item)
         self.reply(msg, "gossip", state=self.disk)
 
-    async def shop(self) -> None:
+    async def shop(self, rate: int = RATE) -> None:
         """Plays a shopper, who edits the cart at random."""
-        while RATE:
-            await self.sleep(random.uniform(0, 360 / RATE))
+        shopper = self.shopper
+        while rate:
+            await self.sleep(random.uniform(0, 360 / rate))
+            if shopper != self.shopper:
+                return
             item = random.choice(list(COLOURS))
             await self.edit("remove" if item in self.cart() else "add", item)
+
+    @command("Set the edit rate")
+    async def on_rate_change(self, rate: int) -> None:
+        """Sets the number of edits a minute from now on."""
+        self.shopper += 1
+        await self.shop(rate)
 
     def show(self) -> Look:
         items = [Tile(item, COLOURS.get(item, "sky")) for item in self.cart()]
@@ -274,7 +285,8 @@ def summary(cluster: Cluster) -> list[object]:
         fault = "Refusals" if cluster.count("refusal") else "Wrong"
         figure = Figure(fault, "although the carts agree", "bad", note)
     # A stream of edits is too dense to follow one by one.
-    return [figure, item_chart(copies) if RATE else edit_timeline(cluster)]
+    is_busy = RATE or cluster.commands("on_rate_change")
+    return [figure, item_chart(copies) if is_busy else edit_timeline(cluster)]
 
 
 def tag_table(cluster: Cluster) -> Table:

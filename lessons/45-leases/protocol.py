@@ -14,7 +14,7 @@ WORK = param("work", "Job", 1.5, (0.1, 10), unit="s", help="Time per update.")
 EXPIRES = param("expires", "Expiry", True, help="A plain lock has none.")
 
 scenario("Normal operation")
-scenario("The holder crashes", "2s crash A")
+scenario("The holder crashes", "2s crash Lock.holder")
 scenario("A late write is fenced off", "3s pause A", "11s resume A")
 scenario("A late write gets in", "3s pause A", "11s resume A", fencing=False)
 
@@ -165,7 +165,8 @@ class Store(Node):
     def show(self) -> Look:
         file = list(self.disk.get("file", []))
         file[-3:] = [Chip(entry, COLOURS[entry[0]]) for entry in file[-3:]]
-        return Look(file=Slots(file, size=3), fence=self.disk.get("fence"))
+        rows = {"fence": self.disk.get("fence")} if FENCING else {}
+        return Look(file=Slots(file, size=3), **rows)
 
 
 @fold(set)

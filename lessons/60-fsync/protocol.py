@@ -57,8 +57,8 @@ class Client(Node):
 
     def on_start(self) -> None:
         self.replies: dict[int, dict[str, bool]] = {}
-        if RATE:
-            self.every(60 / RATE, self.write)
+        self.timer: Timer | None = None
+        self.on_rate_change(RATE)
 
     @command("Send a write", example="Client")
     def write(self) -> None:
@@ -81,6 +81,13 @@ class Client(Node):
             self.ask("read", self.disk["acknowledged"])
         else:
             self.log("No write has been acknowledged yet.")
+
+    @command("Set the write rate")
+    def on_rate_change(self, rate: int) -> None:
+        """Sets the number of writes a minute from now on."""
+        if self.timer:
+            self.timer.cancel()
+        self.timer = self.every(60 / rate, self.write) if rate else None
 
     def next_number(self, counter: str) -> int:
         number: int = self.disk.get(counter, 0) + 1
@@ -273,7 +280,8 @@ def readable(cluster: Cluster) -> None:
 @eventually(within=30, survives="crash pause partition loss duplicate latency")
 def writes_succeed(cluster: Cluster) -> None:
     """A client that keeps writing gets acknowledgements."""
-    if RATE:
+    rates = [RATE, *(e.rate for e in cluster.commands("on_rate_change"))]
+    if rates[-1]:
         recent = cluster.events("began", "acknowledged", recent=TIMEOUT)
         is_served = any(e.kind == "acknowledged" for e in recent)
         assert is_served or not recent, "No recent write was acknowledged."
@@ -414,6 +422,7 @@ def summary(cluster: Cluster) -> list[object]:
         figure = Figure(share, "acknowledged writes only in memory")
     else:
         words = "fsync" if calls == 1 else "fsyncs"
+        words += " on A" if REPLICAS > 1 else ""
         figure = Figure(calls, words, note=f"Writes acknowledged: {total}")
     return [figure, timeline(cluster)]
 

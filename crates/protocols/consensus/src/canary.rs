@@ -13,6 +13,7 @@ mod process;
 use std::collections::BTreeMap;
 
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::{
     Curve, Interest, NodeState, Playground, ReadCommand, Scenario, Scene, States, Stopwatch,
     System, SystemInfo, Values, metrics,
@@ -106,6 +107,7 @@ pub struct Canary {
     /// The highest error rate of any running node, in percent.
     errors: Curve,
     narrator: Narrator,
+    journal: Journal,
 }
 
 /// Where a node stands in the protocol.
@@ -263,7 +265,7 @@ impl System for Canary {
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
         let settings = world.config();
-        let errors = format!("initial error rate {}%", settings.error_rate_percent);
+        let errors = format!("base error rate {}%", settings.error_rate_percent);
         ["Two-phase commit".into(), errors]
     }
 

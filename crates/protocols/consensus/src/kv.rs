@@ -13,7 +13,9 @@ use std::convert::Infallible;
 use faultline_derive::Params;
 use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::text::PEOPLE;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{
     Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, States, System,
     SystemInfo, Values, metrics,
@@ -34,6 +36,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "A replicated key-value store",
     summary: "Clients write and read keys on a Raft cluster, and a checker tests the history for linearizability.",
     params: Settings::PARAMS,
+    commands: &[live::RATE, live::EVERY],
     charts: &["answered", "read_ms", "given_up"],
     store: Some(Model::Kv),
     playground: PLAYGROUND,
@@ -73,6 +76,8 @@ const PLAYGROUND: Playground = Playground {
     speed: 0.4,
 };
 
+/// Each client's highest request rate, per second.
+const RATE_MAX: f64 = 5.0;
 /// When the cable is cut, and whole again.
 const CUT: (Time, Time) = (Time::from_secs(8), Time::from_secs(18));
 
@@ -119,6 +124,7 @@ pub struct Kv {
     held: States<Option<u32>>,
     /// Since when some replicas have been cut off from each other.
     split_at: Option<Time>,
+    journal: Journal,
 }
 
 fn raft_settings(settings: &Settings) -> Raft {
@@ -184,6 +190,7 @@ impl System for Kv {
             leadership: Leadership::default(),
             held: States::default(),
             split_at: None,
+            journal: Journal::default(),
         };
         let network = Network::around(raft.latency);
         (system, World::new(raft, nodes, network, seed))
@@ -203,7 +210,12 @@ impl System for Kv {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        raft::target::read(words, names)
+        let pace = live::read_pace::<Self>(words, "every", RATE_MAX, |run, interval| {
+            let sentence = raft::rate::set_interval(run, interval);
+            run.system.journal.tell(run.world.now(), sentence);
+            Ok(())
+        });
+        pace.or_else(|| raft::target::read(words, names))
     }
 
     fn script(&self, values: &Values) -> Vec<(Time, OwnCommand<Self>)> {

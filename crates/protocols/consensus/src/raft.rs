@@ -14,6 +14,7 @@ pub(crate) mod narration;
 pub(crate) mod picture;
 mod playground;
 pub(crate) mod process;
+pub(crate) mod rate;
 mod safety;
 pub(crate) mod server;
 pub(crate) mod target;
@@ -22,6 +23,7 @@ use std::fmt::Write;
 
 use faultline_linearizability::Model;
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
 use faultline_runtime::{
     Curve, Elapsed, Interest, NodeState, ReadCommand, Scene, Stopwatch, System, SystemInfo, Values,
     metrics,
@@ -61,6 +63,7 @@ pub struct Raft {
     election: Elapsed,
     leadership: Leadership,
     local_writes: LocalWrites,
+    journal: Journal,
 }
 
 /// All nodes that may hold the log, running or not.

@@ -15,6 +15,8 @@ mod shard;
 
 use faultline_isolation::{Action, Operation, Outcome, Transaction};
 use faultline_runtime::commands::{Names, Words};
+use faultline_runtime::journal::Journal;
+use faultline_runtime::traffic::live::NEVER;
 use faultline_runtime::{
     Elapsed, Interest, NodeState, OwnCommand, Playground, ReadCommand, Scenario, Scene, System,
     SystemInfo, Values, metrics,
@@ -112,6 +114,9 @@ pub struct Transactions {
     ledger: Ledger,
     crash: Option<(Time, NodeId)>,
     settings: Settings,
+    /// A wait that began at a low request rate keeps its deadline when the rate rises.
+    longest_interval: Span,
+    journal: Journal,
 }
 
 /// The newest state of a shard that any machine holds.
@@ -245,6 +250,8 @@ impl System for Transactions {
             blocked: Elapsed::default(),
             ledger: Ledger::default(),
             crash: crash::moment(&world),
+            longest_interval: settings.every,
+            journal: Journal::default(),
             settings,
         };
         (system, world)
@@ -317,11 +324,11 @@ impl System for Transactions {
             "Transactions keep committing",
             &[FaultKind::Duplicate],
             |run| {
-                let settings = run.config();
-                (settings.every + settings.timeout + settings.write_time + settings.latency * 4)
-                    * 10
+                let (settings, every) = (run.config(), run.system.longest_interval);
+                (every + settings.timeout + settings.write_time + settings.latency * 4) * 10
             },
             |run| match run.counter("commits") {
+                _ if run.config().every == NEVER => LivenessState::Idle,
                 0 => LivenessState::Pending(0),
                 commits => LivenessState::Ongoing(commits),
             },

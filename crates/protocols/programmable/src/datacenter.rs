@@ -14,6 +14,7 @@ mod playground;
 mod process;
 mod program;
 mod progress;
+mod rate;
 mod users;
 
 use std::convert::Infallible;
@@ -44,6 +45,7 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "A data centre",
     summary: "Your program connects workers, databases and a load balancer, and measures their capacity.",
     params: Settings::PARAMS,
+    commands: &[rate::SPEC],
     charts: &["requests_ok", "throughput_per_s", "latency_ms_p95"],
     compares: &["score", "max_rate", "cost_usd", "requests_per_dollar"],
     duration: Span::from_secs(150),
@@ -160,7 +162,9 @@ impl DataCenter {
     /// The most traffic that was survived, requests a second.
     fn rate_survived(&self) -> f64 {
         let survived = self.attempts.iter().filter(|one| one.survived());
-        survived.map(|one| one.rate).fold(0.0, f64::max)
+        survived
+            .map(|attempt| attempt.lowest_rate)
+            .fold(0.0, f64::max)
     }
 
     /// The survived attempt with the most points, and those points.
@@ -384,6 +388,9 @@ impl System for DataCenter {
     }
 
     fn command(&self, words: &Words, _: Names) -> ReadCommand<Self> {
+        if words.verb() == "rate" {
+            return Some(rate::read(words));
+        }
         let is_own = DESIGN_VERBS.contains(&words.verb())
             || ["simulate", "lookup", "outage", "recover"].contains(&words.verb());
         is_own.then(|| Ok(build_command(format!("{} {}", words.verb(), words.rest()))))
@@ -416,6 +423,7 @@ impl System for DataCenter {
                 self.progress.begin(now, rate);
                 self.attempts.push(Attempt {
                     rate,
+                    lowest_rate: rate,
                     design: self.changes,
                     entry: match world.node(USERS) {
                         Node::Users(users) => users.entry(),

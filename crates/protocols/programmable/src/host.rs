@@ -14,6 +14,7 @@ pub mod message;
 pub mod narration;
 pub mod process;
 pub mod program;
+pub mod rate;
 pub mod results;
 pub mod schema;
 pub mod server;

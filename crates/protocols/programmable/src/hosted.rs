@@ -9,6 +9,7 @@ mod charts;
 mod commands;
 mod item;
 mod judge;
+mod live;
 mod liveness;
 mod mechanism;
 mod narration;
@@ -36,6 +37,8 @@ use faultline_view::{Label, View};
 use crate::host::message::plain;
 pub use catalogue::install;
 pub use judge::Judge;
+#[doc(hidden)]
+pub use live::{live_value, live_verb};
 use observer::Observer;
 use process::{Line, Machine, Packet, Setup};
 
@@ -117,7 +120,7 @@ impl System for Hosted {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        commands::read(&self.setup, words, names)
+        commands::read(&self.setup, words, names).or_else(|| commands::role_fault(words, names))
     }
 
     fn on_line(&mut self, world: &World<Machine>, node: NodeId, line: &Line) {

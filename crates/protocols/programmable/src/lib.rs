@@ -16,6 +16,7 @@ mod latency_chart;
 pub mod maelstrom;
 pub mod own_nodes;
 mod program;
+mod role_faults;
 mod sentences;
 pub mod stdio;
 

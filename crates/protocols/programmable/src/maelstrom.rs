@@ -29,7 +29,8 @@ use crate::host::message::Body;
 use crate::host::process::{self, Line, Node};
 use crate::host::program::{BUILTINS, FUNCTIONS};
 use crate::host::settings::{Role, Settings};
-use crate::host::{narration, results, workload};
+use crate::host::{narration, rate, results, workload};
+use crate::role_faults::{self, Found};
 use profile::{Availability, Params};
 
 /// The registry's entry.
@@ -38,11 +39,14 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Programmable nodes with services",
     summary: "Every node runs your program against one of Maelstrom's workloads, and can call its key-value and timestamp services.",
     params: Params::PARAMS,
-    commands: &[CommandSpec {
-        usage: "isolate <node>",
-        label: "Isolate a node",
-        help: "Cuts a node off from the other nodes until heal. Clients and services can still reach it.",
-    }],
+    commands: &[
+        CommandSpec {
+            usage: "isolate <node>",
+            label: "Isolate a node",
+            help: "Cuts a node off from the other nodes until heal. Clients and services can still reach it.",
+        },
+        rate::SPEC,
+    ],
     charts: &["commands_processed", "messages_per_op", "latency_ms_p50"],
     compares: &["passed", "messages_per_op", "latency_ms_p50"],
     duration: Span::from_secs(20),
@@ -93,8 +97,7 @@ impl Maelstrom {
         settings.add_services();
         settings.add_clients(1..=settings.nodes * values.read::<u32>("concurrency"));
         // Enough to send every request to every node, and to acknowledge as many.
-        let per_request = (2 * settings.nodes).max(20);
-        settings.sent_max = settings.sent_max.max(per_request * settings.rate);
+        settings.allow_per_request((2 * settings.nodes).max(20));
         settings.program = program;
         let network = match values.read("jitter") {
             true => Network::around(settings.latency),
@@ -186,6 +189,14 @@ fn isolate(words: &Words, names: Names) -> Result<OwnCommand<Maelstrom>, Command
     }))
 }
 
+/// The first node that stores anything, where a program gives each key to one node.
+fn owner(run: &Scene<Maelstrom>) -> Found {
+    let mut servers = run.config().servers();
+    let owner = servers.find(|node| !run.disk(*node).entries.is_empty());
+    let owner = owner.ok_or_else(|| CommandError("no node has anything on its disk".into()))?;
+    Ok(vec![owner])
+}
+
 impl System for Maelstrom {
     crate::host::system_basics!();
 
@@ -252,7 +263,12 @@ impl System for Maelstrom {
     }
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
-        (words.verb() == "isolate").then(|| isolate(words, names))
+        match words.verb() {
+            "isolate" => Some(isolate(words, names)),
+            "rate" => Some(rate::read(words, |system: &mut Self| &mut system.judge)),
+            _ if role_faults::role(words) == "owner" => role_faults::read(words, names, owner),
+            _ => None,
+        }
     }
 
     fn on_line(&mut self, world: &World<Node<Self>>, node: NodeId, line: &Line) {

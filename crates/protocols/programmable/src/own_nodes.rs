@@ -16,6 +16,7 @@ mod playground;
 mod profile;
 pub mod raft_checkers;
 mod replicas;
+mod roles;
 mod verdict;
 mod wording;
 
@@ -39,7 +40,7 @@ use crate::host::process::{self, Line, Node};
 pub use crate::host::server::NEEDS_SERVICES;
 use crate::host::settings::{Cables, Role, Settings};
 use crate::host::workload::Workload;
-use crate::host::{self, faults};
+use crate::host::{self, faults, rate};
 pub use crate::host::{message, program};
 use activity::Activity;
 use knowledge::Knowledge;
@@ -55,7 +56,12 @@ pub static INFO: SystemInfo = SystemInfo {
     title: "Programmable nodes",
     summary: "Every node runs your program, clients send it requests, and a checker verifies the responses.",
     params: Params::PARAMS,
-    commands: &[commands::TELL, commands::ASK, commands::PEER_DUPLICATION],
+    commands: &[
+        commands::TELL,
+        commands::ASK,
+        commands::PEER_DUPLICATION,
+        rate::SPEC,
+    ],
     charts: &["commands_processed", "messages_sent", "latency_ms_p50"],
     compares: &["passed", "messages_per_op", "latency_ms_p50"],
     duration: Span::from_secs(20),
@@ -105,7 +111,7 @@ impl OwnNodes {
             network.set_wiring(settings.servers().map(neighbours).collect());
         }
         // Enough to send every request to every node, and to acknowledge as many.
-        settings.sent_max = settings.sent_max.max(2 * settings.clients * settings.rate);
+        settings.allow_per_request(2 * settings.clients);
         settings.program = program;
         let (count, judge) = (settings.node_count(), Judge::new(settings));
         let world = World::new(Rc::clone(&judge.settings), count, network, seed);
@@ -229,10 +235,11 @@ impl System for OwnNodes {
 
     fn command(&self, words: &Words, names: Names) -> ReadCommand<Self> {
         Some(match words.verb() {
+            "rate" => rate::read(words, |system: &mut Self| &mut system.judge),
             "tell" => commands::tell(words, names),
             "ask" => commands::ask(words, names),
             "peer-duplication" => commands::peer_duplication(words),
-            _ => return None,
+            _ => return roles::read(words, names),
         })
     }
 

@@ -3,6 +3,12 @@
 use faultline_sim::Span;
 
 use crate::breaker::Breaker;
+use crate::canary::Canary;
+use crate::datacenter::DataCenter;
+use crate::kv::Kv;
+use crate::maelstrom::Maelstrom;
+use crate::own_nodes::OwnNodes;
+use crate::raft::Raft;
 use crate::rate_limit::RateLimit;
 use crate::registry::Registry;
 use crate::rpc::Rpc;
@@ -10,19 +16,69 @@ pub use crate::service::SIZES;
 use crate::service::Service;
 use crate::sharding::Sharding;
 use crate::stampede::Stampede;
-use crate::{Lab, Value};
+use crate::transactions::Transactions;
+use crate::{Lab, ParamSpec, Value, hosted, protocol};
 
 /// The verb for which `"{verb} {value}"` changes a parameter from now on. The value is written as
 /// the parameter's is.
 pub fn command(system: &str, param: &str) -> Option<&'static str> {
-    find(system, param).map(|(verb, _)| verb)
+    match find(system, param) {
+        Some((verb, _)) => Some(verb),
+        None => hosted::live_verb(protocol::find(&|info, _| info.name == system)?, param),
+    }
+}
+
+/// Whether such a command can still have an effect. Once a workload is over, only a replay can.
+pub fn can_change(lab: &Lab, param: &str) -> bool {
+    match (lab.info().name, param) {
+        ("lab", "rate") => lab
+            .scene::<OwnNodes>()
+            .config()
+            .has_requests_after(lab.now()),
+        ("maelstrom", "rate") => lab
+            .scene::<Maelstrom>()
+            .config()
+            .has_requests_after(lab.now()),
+        ("datacenter", "rate") => {
+            let run = lab.scene::<DataCenter>();
+            run.system.can_change_rate(run.config())
+        }
+        _ => true,
+    }
+}
+
+/// Whether a value can only hold from the start: the data centre's highest rate asks for a search.
+pub fn needs_replay(spec: &ParamSpec, value: Value) -> bool {
+    DataCenter::asks_for_search(spec, value)
+}
+
+/// A sentence if the program or the timeline overrides a parameter.
+pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
+    match (lab.info().name, param) {
+        ("datacenter", "rate") => {
+            let run = lab.scene::<DataCenter>();
+            let rate = run.system.programs_rate(run.config())?;
+            Some(format!("The program asks for {rate} requests/s instead."))
+        }
+        ("raft", "election_timeout" | "timeout_randomness") => {
+            let is_forced = lab
+                .commands()
+                .iter()
+                .any(|command| command.text.starts_with("timeout "));
+            is_forced.then(|| "The timeline also forces timeouts, whatever this says.".into())
+        }
+        _ => None,
+    }
 }
 
 /// The value of such a parameter at the lab's cursor, whichever command last changed it.
 ///
 /// It can lie outside the parameter's range: `rate 0` gives a rate or an interval of zero.
 pub fn value(lab: &Lab, param: &str) -> Option<Value> {
-    find(lab.info().name, param).map(|(_, read)| read(lab))
+    match find(lab.info().name, param) {
+        Some((_, read)) => Some(read(lab)),
+        None => hosted::live_value(lab, param),
+    }
 }
 
 /// The size of a server of `service` at the lab's cursor; none for any other node or system.
@@ -61,6 +117,33 @@ fn find(system: &str, param: &str) -> Option<(&'static str, Reader)> {
         ("sharding", "lookups_per_s") => ("rate", |lab| {
             let settings = &lab.scene::<Sharding>().config().settings;
             Value::Int(settings.lookups_per_s.into())
+        }),
+        ("raft", "write_every") => ("every", |lab| {
+            interval(lab.scene::<Raft>().config().write_every)
+        }),
+        ("kv", "every") => ("every", |lab| {
+            interval(lab.scene::<Kv>().config().write_every)
+        }),
+        ("transactions", "every") => ("every", |lab| {
+            interval(lab.scene::<Transactions>().config().every)
+        }),
+        ("canary", "predict_every") => ("every", |lab| {
+            interval(lab.scene::<Canary>().config().predict_every)
+        }),
+        ("canary", "error_rate_percent") => ("errors", |lab| {
+            Value::Float(lab.scene::<Canary>().config().error_rate_percent)
+        }),
+        ("canary", "canary_extra_errors_percent") => ("extra-errors", |lab| {
+            Value::Float(lab.scene::<Canary>().config().canary_extra_errors_percent)
+        }),
+        ("lab", "rate") => ("rate", |lab| {
+            Value::Int(lab.scene::<OwnNodes>().config().rate.into())
+        }),
+        ("maelstrom", "rate") => ("rate", |lab| {
+            Value::Int(lab.scene::<Maelstrom>().config().rate.into())
+        }),
+        ("datacenter", "rate") => ("rate", |lab| {
+            Value::Float(lab.scene::<DataCenter>().config().rate)
         }),
         ("registry", "loss") | ("rpc", "loss_percent") => ("loss", |lab| {
             Value::Float(lab.kernel().network().default_link().loss_percent)

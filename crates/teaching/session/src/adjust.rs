@@ -53,7 +53,13 @@ impl Session {
         })
     }
 
-    fn adjust_to(&mut self, mut run: Run) -> Result<Adjusted, RunError> {
+    /// Goes to a run that is this one with other settings, and perhaps other commands of the
+    /// user's, and fits the commands as [`Session::adjust`] does.
+    ///
+    /// # Errors
+    /// A name or value that is not allowed; nothing is changed then.
+    #[doc(hidden)]
+    pub fn adjust_to(&mut self, mut run: Run) -> Result<Adjusted, RunError> {
         let mut adjusted = self.fit(&mut run)?;
         self.change(|current| *current = run)?;
         if !adjusted.is_authored {
@@ -66,7 +72,11 @@ impl Session {
     fn fit(&self, run: &mut Run) -> Result<Adjusted, RunError> {
         run.check_limits()?;
         let authored = self.authored_runs();
-        let before = PaneRun::all(self.system(), &self.edits())?;
+        let unfitted = Run {
+            commands: run.commands.clone(),
+            ..self.edits()
+        };
+        let before = PaneRun::all(self.system(), &unfitted)?;
         let mut after = PaneRun::all(self.system(), run)?;
         let mut adjusted = Adjusted::default();
         for (old, new) in before.iter().zip(&mut after) {

@@ -1,10 +1,12 @@
 //! What a user can do with the roll-out.
 
 use super::Canary;
-use super::process::{COORDINATOR, Order};
+use super::process::{COORDINATOR, Order, Settings};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::excerpt;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+use faultline_sim::Span;
 
 pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
@@ -21,7 +23,7 @@ pub const SPECS: &[CommandSpec] = &[
     CommandSpec {
         usage: "recover <node>",
         label: "Make it healthy",
-        help: "The node's latency and error rate return to their initial values.",
+        help: "The node's latency and error rate return to their base values.",
     },
     CommandSpec {
         usage: "go-alone <node>",
@@ -29,7 +31,22 @@ pub const SPECS: &[CommandSpec] = &[
         help: "A prepared participant commits without knowing the decision, which two-phase \
                commit forbids.",
     },
+    live::RATE,
+    live::EVERY,
+    CommandSpec {
+        usage: "errors <percent>",
+        label: "Set the error rate",
+        help: "Sets every node's base error rate from now on.",
+    },
+    CommandSpec {
+        usage: "extra-errors <percent>",
+        label: "Set the new model's errors",
+        help: "Sets how much higher the new model's error rate is from now on.",
+    },
 ];
+
+/// The most requests per second at each node.
+const RATE_MAX: f64 = 500.0;
 
 type Own = OwnCommand<Canary>;
 
@@ -39,7 +56,9 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Canary> {
         "degrade" => Some(Own::for_node(words, names, Order::Degrade)),
         "recover" => Some(Own::for_node(words, names, Order::Recover)),
         "go-alone" => Some(Own::for_node(words, names, Order::GoAlone)),
-        _ => None,
+        "errors" => Some(errors(words)),
+        "extra-errors" => Some(extra_errors(words)),
+        _ => live::read_pace(words, "predict_every", RATE_MAX, set_interval),
     }
 }
 
@@ -61,4 +80,48 @@ fn roll_out(words: &Words) -> Result<Own, CommandError> {
         }
         run.ask(COORDINATOR, Order::RollOut { percent })
     }))
+}
+
+fn set_interval(run: &mut Scene<Canary>, interval: Span) -> Result<(), CommandError> {
+    run.reconfigure(live::RATE_MARK).predict_every = interval;
+    let sentence = format!("Each node's client {}.", live::sends(interval));
+    announce(run, &Order::Rate, sentence);
+    Ok(())
+}
+
+fn errors(words: &Words) -> Result<Own, CommandError> {
+    let percent = read_percent(words, "error_rate_percent")?;
+    Ok(Own::new(format!("errors {percent}"), move |run| {
+        run.reconfigure(&format!("{percent}% errors"))
+            .error_rate_percent = percent;
+        run.retitle();
+        announce(
+            run,
+            &Order::Errors,
+            format!("The base error rate is now {percent}%."),
+        );
+        Ok(())
+    }))
+}
+
+fn extra_errors(words: &Words) -> Result<Own, CommandError> {
+    let percent = read_percent(words, "canary_extra_errors_percent")?;
+    Ok(Own::new(format!("extra-errors {percent}"), move |run| {
+        run.reconfigure("v2 changed").canary_extra_errors_percent = percent;
+        let sentence = format!("An extra {percent}% of v2's requests now fail.");
+        announce(run, &Order::ExtraErrors, sentence);
+        Ok(())
+    }))
+}
+
+fn read_percent(words: &Words, param: &str) -> Result<f64, CommandError> {
+    Ok(live::read_param(words, "percent", Settings::PARAMS, param)?.float(param))
+}
+
+/// Tells the reader and the nodes of a new setting. A crashed node reads it when it restarts.
+fn announce(run: &mut Scene<Canary>, order: &Order, sentence: String) {
+    run.system.journal.tell(run.world.now(), sentence);
+    for node in run.ids() {
+        run.world.command(node, order.clone());
+    }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use faultline_runtime::panels::newest;
 use faultline_runtime::{Latest, Scene};
 use faultline_sim::{NodeId, World};
 
@@ -84,7 +85,11 @@ fn participates(world: &World<Node>, id: NodeId, state: Routing, status: Status)
 
 pub(super) fn latest_events(run: &Scene<Canary>, count: usize) -> Events {
     let deeds = run.system.narrator.deeds.iter().rev().take(count);
-    deeds
-        .map(|(at, (node, deed))| (*at, format!("{} {deed}.", run.title(*node))))
-        .collect()
+    let deeds = deeds.map(|(at, (node, deed))| (*at, format!("{} {deed}.", run.title(*node))));
+    newest(
+        deeds
+            .chain(run.system.journal.latest(count))
+            .collect::<Events>(),
+        count,
+    )
 }

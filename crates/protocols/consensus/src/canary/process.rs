@@ -3,7 +3,8 @@
 use std::fmt::{self, Display};
 
 use faultline_derive::{Params, Payload};
-use faultline_sim::{NodeId, Outbox, Process, Span};
+use faultline_runtime::traffic::live::NEVER;
+use faultline_sim::{NodeId, Outbox, Process, Span, TimerId};
 use faultline_view::Label;
 
 use super::console;
@@ -27,9 +28,9 @@ pub struct Settings {
     /// Each node's initial p95 latency: 1 request in 20 is slower than this.
     #[param("Initial p95 latency", unit = "ms", default = 120.0, range = 1.0..=5_000.0, log)]
     pub p95_ms: f64,
-    /// The share of requests that fail at first. With the default limit, every node votes No at 10%
-    /// and Yes at 1%.
-    #[param("Initial error rate", unit = "%", default = 10.0, range = 0.0..=100.0)]
+    /// The share of requests that fail with the old model. With the default limit, every node votes
+    /// No at 10% and Yes at 1%.
+    #[param("Base error rate", unit = "%", default = 10.0, range = 0.0..=100.0)]
     pub error_rate_percent: f64,
     /// A node with a higher p95 latency is unhealthy and votes No.
     #[param("p95 latency limit", unit = "ms", default = 200.0, range = 1.0..=5_000.0, log)]
@@ -189,6 +190,12 @@ pub enum Order {
     Recover,
     /// To commit what it has said yes to, without knowing the decision.
     GoAlone,
+    /// To follow a new request rate.
+    Rate,
+    /// To follow a new base error rate.
+    Errors,
+    /// To follow a change in the new model's error rate.
+    ExtraErrors,
 }
 
 /// Which model served each of the latest requests.
@@ -237,6 +244,7 @@ pub struct Node {
     pub asked: u32,
     /// The last step of the roll-out that A has proposed since it started.
     pub tried_percent: u32,
+    next_visitor: Option<TimerId>,
 }
 
 impl Node {
@@ -252,14 +260,19 @@ impl Node {
         // The machines do not beat in step.
         let first = out.random().span(Span::ZERO, heartbeat);
         out.set_timer(Timer::Heartbeat, first);
-        Self::await_visitor(out);
+        self.await_visitor(out);
     }
 
-    /// Visitors come by chance.
-    fn await_visitor(out: &mut Outbox<'_, Self>) {
-        let most = out.config().predict_every.scaled(2.0);
-        let next = out.random().span(Span::ZERO, most);
-        out.set_timer(Timer::Predict, next);
+    /// Visitors come by chance, at the interval that the settings now have.
+    fn await_visitor(&mut self, out: &mut Outbox<'_, Self>) {
+        if let Some(timer) = self.next_visitor.take() {
+            out.cancel_timer(timer);
+        }
+        let every = out.config().predict_every;
+        if every != NEVER {
+            let next = out.random().span(Span::ZERO, every.scaled(2.0));
+            self.next_visitor = Some(out.set_timer(Timer::Predict, next));
+        }
     }
 
     /// A machine does a little better or worse each time it looks.
@@ -300,7 +313,7 @@ impl Node {
             self.measure(out.config());
         }
         out.count(["predictions_v1", "predictions_v2"][usize::from(is_new)], 1);
-        Self::await_visitor(out);
+        self.await_visitor(out);
     }
 
     fn heartbeat(&mut self, out: &mut Outbox<'_, Self>) {
@@ -349,6 +362,7 @@ impl Process for Node {
             veto: None,
             asked: 0,
             tried_percent: 0,
+            next_visitor: None,
         }
     }
 
@@ -420,6 +434,12 @@ impl Process for Node {
                 out.log(format!("Does well again: {}", self.health));
             }
             Order::GoAlone => self.go_alone(out),
+            Order::Rate => self.await_visitor(out),
+            Order::Errors => {
+                self.baseline.error_rate = settings.error_rate_percent;
+                self.measure(settings);
+            }
+            Order::ExtraErrors => self.measure(settings),
         }
     }
 

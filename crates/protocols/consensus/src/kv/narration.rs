@@ -18,6 +18,7 @@ pub(super) fn latest_events(run: &Scene<Kv>, count: usize) -> Events {
         let own = all.filter(|one| one.client == u64::from(client.0));
         events.extend(own.filter_map(|one| response(run, client, one)).take(count));
     }
+    events.extend(run.system.journal.latest(count));
     newest(events, count)
 }
 

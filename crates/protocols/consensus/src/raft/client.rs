@@ -4,6 +4,7 @@
 use std::collections::VecDeque;
 
 use faultline_linearizability::Action;
+use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;
 
@@ -39,6 +40,7 @@ pub struct Client {
     /// Texts that it has said by itself.
     texts: u32,
     reads_next: bool,
+    next_request: Option<TimerId>,
     pub open: Option<Open>,
     /// What is to be asked next, and whether a user wants to know.
     waiting: VecDeque<(Ask, bool)>,
@@ -82,6 +84,7 @@ impl Default for Client {
             last_number: 0,
             texts: 0,
             reads_next: false,
+            next_request: None,
             open: None,
             waiting: VecDeque::new(),
             leader: NodeId(1),
@@ -122,18 +125,30 @@ type Out<'a> = Outbox<'a, Node>;
 impl Client {
     pub fn start(&mut self, out: &mut Out) {
         self.last_number = out.first_number();
+        self.follow_rate(out);
+    }
+
+    /// Makes requests at the interval that the settings now have.
+    pub fn follow_rate(&mut self, out: &mut Out) {
+        if let Some(timer) = self.next_request.take() {
+            out.cancel_timer(timer);
+        }
         let settings = out.config();
         // Several clients begin one after the other.
         let place = f64::from(settings.client(out.me()).unwrap_or(0));
-        let later = settings
-            .write_every
-            .scaled(place / f64::from(settings.users.clients));
-        out.set_timer(Timer::Next, settings.write_every + later);
+        self.schedule(place / f64::from(settings.users.clients), out);
+    }
+
+    /// Makes the next request after the interval, and a further share of it.
+    fn schedule(&mut self, share: f64, out: &mut Out) {
+        let every = out.config().write_every;
+        self.next_request =
+            (every != NEVER).then(|| out.set_timer(Timer::Next, every + every.scaled(share)));
     }
 
     /// Writes something, and reads what there is the next time.
     pub fn next(&mut self, out: &mut Out) {
-        out.set_timer(Timer::Next, out.config().write_every);
+        self.schedule(0.0, out);
         if self.open.is_some() {
             return;
         }

@@ -2,6 +2,7 @@
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::excerpt;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
 use faultline_sim::NodeId;
 use faultline_view::Label;
@@ -11,10 +12,12 @@ use super::console::{fail_node, show_status};
 use super::process::{Answer, Ask, CLIENT, Node, Order, Rule};
 use super::server::Role;
 use super::target::{LEADER, current_leader};
-use super::{Raft, leader};
+use super::{Raft, leader, rate};
 
 /// The longest text that can be said, characters.
 const TEXT_CHARS_MAX: usize = 40;
+/// The highest request rate, per second.
+const RATE_MAX: f64 = 10.0;
 /// The most nodes there can be.
 pub const NODES_MAX: u32 = 12;
 /// The verb that may bring another node.
@@ -112,6 +115,8 @@ pub const SPECS: &[CommandSpec] = &[
         label: "Delete",
         help: "Deletes one of an account's messages or, without a number, the account itself.",
     },
+    live::RATE,
+    live::EVERY,
 ];
 
 type Own = OwnCommand<Raft>;
@@ -139,6 +144,13 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
             let node = names.node(name)?;
             Ok(ask(node, Ask::Read, format!("read {}", names.of(node))))
         }),
+        "rate" | "every" => {
+            live::read_pace::<Raft>(words, "write_every", RATE_MAX, |run, interval| {
+                let sentence = rate::set_interval(run, interval);
+                run.system.journal.tell(run.world.now(), sentence);
+                Ok(())
+            })?
+        }
         "say" => say(words, names),
         "timeout" => to_node("timeout <node>", Order::Timeout),
         "snapshot" if words.rest().is_empty() => Ok(Own::new("snapshot".to_owned(), |run| {

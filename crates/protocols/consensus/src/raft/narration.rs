@@ -25,6 +25,7 @@ pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
     events.extend(losses(run));
     events.extend(commits(run, count));
     events.extend(run.system.leadership.events(run.now(), count));
+    events.extend(run.system.journal.latest(count));
     newest(events, count)
 }
 

@@ -328,6 +328,8 @@ pub enum Order {
     },
     /// Of the client: to see whether the chat works.
     Test,
+    /// Of a client: to follow a new request rate.
+    Rate,
     /// Of the client: to show a line.
     Show {
         line: Label,
@@ -416,6 +418,7 @@ impl Process for Node {
             (Self::Server(server), Order::Ask { ask }) => server.ask(ask, out),
             (Self::Client(client), Order::Ask { ask }) => client.ask(ask, true, out),
             (Self::Client(client), Order::Test) => client.test(out),
+            (Self::Client(client), Order::Rate) => client.follow_rate(out),
             (Self::Client(_), Order::Show { line }) => out.log(line),
             _ => {}
         }

@@ -5,7 +5,9 @@ use super::process::{Node, Order, Settings};
 use super::{Transactions, coordinators};
 use faultline_runtime::commands::Words;
 use faultline_runtime::text::excerpt;
+use faultline_runtime::traffic::live;
 use faultline_runtime::{CommandError, CommandSpec, OwnCommand, ReadCommand, Scene};
+use faultline_sim::Span;
 
 pub static SPECS: &[CommandSpec] = &[
     CommandSpec {
@@ -29,10 +31,14 @@ pub static SPECS: &[CommandSpec] = &[
         help: "Transfers coins from the first account to the second. It aborts if the balance \
                is too low.",
     },
+    live::RATE,
+    live::EVERY,
 ];
 
 /// The most coins that can be named.
 const COINS_MAX: i64 = 1_000_000;
+/// The most transactions per second at each coordinator.
+const RATE_MAX: f64 = 20.0;
 
 pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
     let names = Names(settings.accounts().collect());
@@ -41,7 +47,7 @@ pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
         "put" => names.put(words),
         "swap" => names.swap(words),
         "transfer" => names.transfer(words),
-        _ => return None,
+        _ => return live::read_pace(words, "every", RATE_MAX, set_interval),
     };
     Some(request.map(|request| {
         OwnCommand::new(request.to_string(), move |run: &mut Scene<Transactions>| {
@@ -53,12 +59,25 @@ pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
             let free = free.ok_or_else(|| CommandError("no coordinator is up".into()))?;
             run.ask(
                 free,
-                Order {
+                Order::Run {
                     request: request.clone(),
                 },
             )
         })
     }))
+}
+
+fn set_interval(run: &mut Scene<Transactions>, interval: Span) -> Result<(), CommandError> {
+    run.reconfigure(live::RATE_MARK).every = interval;
+    if interval != live::NEVER {
+        run.system.longest_interval = run.system.longest_interval.max(interval);
+    }
+    let sentence = live::clients_send(run.config().coordinators, interval, true);
+    run.system.journal.tell(run.world.now(), sentence);
+    for coordinator in coordinators(run) {
+        run.world.command(coordinator, Order::Rate);
+    }
+    Ok(())
 }
 
 /// The accounts that can be named.

@@ -5,7 +5,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_isolation::{Action, Operation, Outcome, Transaction};
-use faultline_sim::{NodeId, Outbox, Span, Time};
+use faultline_runtime::traffic::live::NEVER;
+use faultline_sim::{NodeId, Outbox, Span, Time, TimerId};
 
 use super::bank::{Account, Accounts, Balance, Held, Request};
 use super::process::{Id, Line, Message, Node, Obstacle, Settings, Timer};
@@ -58,6 +59,7 @@ pub struct Coordinator {
     pub counted: Option<i64>,
     /// Who of each shard has answered last.
     contacts: Vec<NodeId>,
+    next_client: Option<TimerId>,
 }
 
 type Out<'a> = Outbox<'a, Node>;
@@ -70,6 +72,7 @@ impl Coordinator {
             open: None,
             waiting: VecDeque::new(),
             counted: None,
+            next_client: None,
             contacts: (0..settings.shards).map(first).collect(),
         }
     }
@@ -83,11 +86,16 @@ impl Coordinator {
         self.await_client(out);
     }
 
-    /// Clients come by chance.
-    fn await_client(&self, out: &mut Out) {
+    /// Clients come by chance, at the interval that the settings now have.
+    pub fn await_client(&mut self, out: &mut Out) {
+        if let Some(timer) = self.next_client.take() {
+            out.cancel_timer(timer);
+        }
         let every = out.config().every;
-        let next = out.random().span(every.scaled(0.5), every.scaled(1.5));
-        out.set_timer(Timer::Next, next);
+        if every != NEVER {
+            let next = out.random().span(every.scaled(0.5), every.scaled(1.5));
+            self.next_client = Some(out.set_timer(Timer::Next, next));
+        }
     }
 
     pub fn on_timer(&mut self, timer: &Timer, out: &mut Out) {

@@ -17,6 +17,7 @@ pub(super) fn latest_events(run: &Scene<Transactions>, count: usize) -> Events {
             events.extend(locks_taken(run, account, count));
         }
     }
+    events.extend(run.system.journal.latest(count));
     newest(events, count)
 }
 

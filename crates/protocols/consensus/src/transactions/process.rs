@@ -187,8 +187,12 @@ pub enum Timer {
 
 /// What a user asks of a coordinator.
 #[derive(Clone, Debug, Payload)]
-pub struct Order {
-    pub request: Request,
+pub enum Order {
+    /// To run a transaction. The label is part of a run's fingerprint.
+    #[payload(label = "Order")]
+    Run { request: Request },
+    /// To follow a new request rate.
+    Rate,
 }
 
 /// A line of the log.
@@ -306,7 +310,10 @@ impl Process for Node {
 
     fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
         if let Self::Coordinator(coordinator) = self {
-            coordinator.ask(order.request, out);
+            match order {
+                Order::Run { request } => coordinator.ask(request, out),
+                Order::Rate => coordinator.await_client(out),
+            }
         }
     }
 

@@ -21,6 +21,8 @@ pub const ANSWERED_MIN: f64 = 95.0;
 pub struct Attempt {
     /// Requests per second.
     pub rate: f64,
+    /// What it counts for, if a command has changed the rate on the way.
+    pub lowest_rate: f64,
     /// [`DataCenter::changes`] when it began.
     pub design: u32,
     /// The machine that the users send to.
@@ -131,7 +133,7 @@ impl Attempt {
         let outcome = self.outcome.filter(|_| self.survived())?;
         Some(match outcome.scatters_hot_key {
             true => 0.0,
-            false => self.rate * outcome.answered * outcome.complete_percent / 100.0,
+            false => self.lowest_rate * outcome.answered * outcome.complete_percent / 100.0,
         })
     }
 

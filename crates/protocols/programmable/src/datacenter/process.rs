@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use faultline_derive::{Params, Payload};
 use faultline_runtime::traffic::{Discipline, Plan, Station};
-use faultline_sim::{NodeId, Outbox, Process, Purpose, Span, Stream, Time};
+use faultline_sim::{NodeId, Outbox, Process, Purpose, Span, Stream, Time, TimerId};
 use litemap::LiteMap;
 
 use super::users::{Profile, Update, User};
@@ -177,6 +177,8 @@ pub enum Order {
     Reset,
     /// Of the users: to make requests of this machine, so many a second.
     Begin { entry: NodeId, rate: f64 },
+    /// Of the users: to go on at this rate.
+    Rate(f64),
 }
 
 impl faultline_sim::Payload for Order {
@@ -190,6 +192,7 @@ impl faultline_sim::Payload for Order {
             Self::Watch => "Watch",
             Self::Reset => "Reset",
             Self::Begin { .. } => "Begin",
+            Self::Rate(_) => "Rate",
         }
         .into()
     }
@@ -263,6 +266,7 @@ fn detects_failures(out: &Out) -> bool {
 #[derive(Clone, Debug, Default)]
 pub struct Users {
     traffic: Option<Traffic>,
+    next_request: Option<TimerId>,
     /// Who waits for an answer since when, by the request's number.
     pub open: LiteMap<u32, (User, Time)>,
     /// How many answers they have had.
@@ -321,7 +325,18 @@ impl Users {
         } else {
             Span::from_millis((millis as u64).max(1))
         };
-        out.set_timer(Timer::Next, gap);
+        self.next_request = Some(out.set_timer(Timer::Next, gap));
+    }
+
+    fn change_rate(&mut self, rate: f64, out: &mut Out) {
+        if let Some(traffic) = &mut self.traffic
+            && self
+                .next_request
+                .is_some_and(|timer| out.cancel_timer(timer))
+        {
+            traffic.rate = rate;
+            self.wait(out);
+        }
     }
 
     fn next(&mut self, out: &mut Out) {
@@ -895,6 +910,7 @@ impl Process for Node {
                 out.write_disk(|disk| disk.role = Some(role));
             }
             (Self::Users(users), Order::Begin { entry, rate }) => users.begin(entry, rate, out),
+            (Self::Users(users), Order::Rate(rate)) => users.change_rate(rate, out),
             (Self::Balancer(balancer), Order::Route(routes, shards)) => {
                 balancer.shards = shards;
                 for (user, place) in routes {

@@ -217,7 +217,7 @@ impl Object for Simulation {
             return look_up(program, arguments);
         }
         let rate = match &arguments[0] {
-            Datum::None => look(program, |lab| lab.values().float("rate"))?,
+            Datum::None => look(program, |lab| lab.scene::<DataCenter>().config().rate)?,
             Datum::Int(rate) if (1..10_000).contains(rate) => *rate as f64,
             Datum::Float(rate) if (1.0..10_000.0).contains(rate) => *rate,
             other => {

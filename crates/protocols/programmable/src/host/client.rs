@@ -1,7 +1,7 @@
 //! A client: it sends one request of the workload at a time, and a final read at the end.
 
 use faultline_runtime::code::Datum;
-use faultline_sim::{NodeId, OperationId, TimerId};
+use faultline_sim::{NodeId, OperationId, Time, TimerId};
 
 use super::history::Outcome;
 use super::message::Body;
@@ -24,6 +24,7 @@ pub struct Client<P: Profile> {
     pub final_attempts: u32,
     pub session: P::Session,
     open: Option<Open>,
+    next_turn: Option<TimerId>,
 }
 
 #[derive(Clone, Debug)]
@@ -44,6 +45,7 @@ impl<P: Profile> Client<P> {
             final_attempts: 0,
             session: Default::default(),
             open: None,
+            next_turn: None,
         }
     }
 
@@ -66,7 +68,18 @@ impl<P: Profile> Client<P> {
         // After a crash it uses no value again.
         self.values = out.first_number().into();
         if let Some(wait) = P::first_turn(self.number, &out.config().clone(), out.random()) {
-            out.set_timer(Timer::Next, STARTS + wait);
+            self.next_turn = Some(out.set_timer(Timer::Next, STARTS + wait));
+        }
+    }
+
+    /// Moves its next turn to suit the rate that the settings now have.
+    pub fn follow_rate(&self, out: &mut Out<P>) {
+        let (now, settings) = (out.now(), out.config().clone());
+        if let Some(timer) = self.next_turn
+            && let Some(wait) = P::first_turn(self.number, &settings, out.random())
+        {
+            let due = now.max(Time::ZERO + STARTS) + wait;
+            out.reset_timer(timer, due.min(settings.ends()).since(now));
         }
     }
 
@@ -75,10 +88,10 @@ impl<P: Profile> Client<P> {
         if now < settings.ends() {
             let schedule = |out: &mut Out<P>| {
                 let pause = P::pause(&settings, now, out.random());
-                out.set_timer(Timer::Next, pause);
+                out.set_timer(Timer::Next, pause)
             };
             if P::SETS_TIMERS_FIRST {
-                schedule(out);
+                self.next_turn = Some(schedule(out));
             }
             if !self.is_waiting()
                 && let Some(request) = P::generate(self, &settings, now, out.random())
@@ -86,7 +99,7 @@ impl<P: Profile> Client<P> {
                 self.invoke(request, out);
             }
             if !P::SETS_TIMERS_FIRST {
-                schedule(out);
+                self.next_turn = Some(schedule(out));
             }
         } else if self.is_waiting() {
             out.set_timer(Timer::Next, P::retry_after(&settings));

@@ -23,6 +23,13 @@ pub fn latest<P: Profile>(run: &Scene<P>, count: usize) -> Vec<(Time, String)> {
         let what = outcome(request, *place, run.config());
         events.push((*end, format!("{client} {what} {node}.")));
     }
+    for change in run.config().rate_changes.iter().rev().take(count) {
+        let requests = pluralise(change.to as usize, "request");
+        events.push((
+            change.at,
+            format!("The workload is now {requests} a second."),
+        ));
+    }
     newest(events, count)
 }
 

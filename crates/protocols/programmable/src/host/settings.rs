@@ -19,12 +19,14 @@ use super::workload::{Workload, register};
 pub const STARTS: Span = Span::from_millis(500);
 
 /// The profiles' parameters document the fields of the same names.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Settings {
     pub workload: Workload,
     pub nodes: u32,
     pub clients: u32,
     pub rate: u32,
+    /// The changes that have led to that rate, the earliest first.
+    pub rate_changes: Vec<RateChange>,
     pub lasts: Span,
     pub settle: Span,
     pub timeout: Span,
@@ -51,8 +53,16 @@ pub struct Settings {
     pub spell: fn(&Datum) -> String,
     /// The handlers that every server runs.
     pub program: Option<Rc<dyn Program>>,
+    sent_per_request: u32,
     roles: Vec<Role>,
     names: Vec<Label>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct RateChange {
+    pub at: Time,
+    pub from: u32,
+    pub to: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -107,6 +117,7 @@ impl Settings {
             nodes,
             clients: 0,
             rate: read(values, "rate", 1),
+            rate_changes: Vec::new(),
             lasts: read(values, "lasts", Span::ZERO),
             settle: read(values, "settle", Span::ZERO),
             timeout: read(values, "timeout", Span::ZERO),
@@ -126,11 +137,28 @@ impl Settings {
             is_lax: false,
             spell: Datum::to_string,
             program: None,
+            sent_per_request: 0,
             roles: vec![Role::Server; nodes as usize],
             names: (first..first + nodes)
                 .map(|number| format!("n{number}").into())
                 .collect(),
         }
+    }
+
+    /// Raises the limit on a server's messages, so that it may send this many for each request.
+    pub fn allow_per_request(&mut self, messages: u32) {
+        self.sent_per_request = messages;
+        self.sent_max = self.sent_max.max(messages * self.rate);
+    }
+
+    pub fn change_rate(&mut self, at: Time, to: u32) {
+        let from = std::mem::replace(&mut self.rate, to);
+        self.rate_changes.push(RateChange { at, from, to });
+        self.allow_per_request(self.sent_per_request);
+    }
+
+    pub fn has_requests_after(&self, now: Time) -> bool {
+        self.clients > 0 && now < self.ends()
     }
 
     pub fn add_services(&mut self) {

@@ -9,7 +9,7 @@ use faultline_runtime::{
     SystemInfo,
 };
 
-use super::{Hosted, TEMPLATE, process};
+use super::{Hosted, TEMPLATE, commands, process};
 
 /// How many parameters and how many buttons the playground's toolbar has room for.
 const PARAMS_MAX: usize = 4;
@@ -44,7 +44,12 @@ fn entry(protocol: &'static Protocol) -> SystemInfo {
         title: &protocol.title,
         summary: &protocol.summary,
         params: leak(protocol.params.iter().map(param)),
-        commands: leak(protocol.commands.iter().map(command)),
+        commands: leak(
+            protocol
+                .commands
+                .iter()
+                .map(|declared| command(protocol, declared)),
+        ),
         metrics,
         charts: leak(metrics.iter().take(CHARTS_MAX).map(|spec| spec.name)),
         duration: protocol.duration,
@@ -93,9 +98,9 @@ fn param(param: &'static Param) -> ParamSpec {
     }
 }
 
-fn command(command: &'static Command) -> CommandSpec {
+fn command(protocol: &Protocol, command: &'static Command) -> CommandSpec {
     CommandSpec {
-        usage: super::commands::usage(command).leak(),
+        usage: commands::usage(protocol, command).leak(),
         label: &command.label,
         help: &command.help,
     }
@@ -111,7 +116,7 @@ fn playground(protocol: &'static Protocol) -> Playground {
     };
     let buttons = protocol.commands.iter();
     let buttons = buttons.filter(|one| !one.example.is_empty()).map(|one| {
-        let line = format!("{} {}", one.verb(), one.example);
+        let line = format!("{} {}", commands::verb(protocol, one), one.example);
         (&*one.label, &*line.leak())
     });
     let params = protocol.params.iter().map(|one| &*one.name);

@@ -2,16 +2,24 @@
 
 use faultline_runtime::code::Datum;
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::protocol::{Argument, ArgumentKind, Command};
+use faultline_runtime::protocol::{Argument, ArgumentKind, Command, Protocol};
 use faultline_runtime::text::excerpt;
-use faultline_runtime::{CommandError, OwnCommand, ReadCommand, number};
+use faultline_runtime::{CommandError, OwnCommand, ReadCommand, Scene, number};
 
 use super::process::Setup;
-use super::{Hosted, plain, text};
+use super::{Hosted, live, plain, text};
 use crate::own_nodes::message::Body;
+use crate::role_faults;
 
-pub fn usage(command: &Command) -> String {
-    let mut usage = format!("{} <node>", command.verb());
+pub fn verb(protocol: &Protocol, command: &Command) -> String {
+    live::param(protocol, command).map_or_else(|| command.verb(), live::verb)
+}
+
+pub fn usage(protocol: &Protocol, command: &Command) -> String {
+    let mut usage = verb(protocol, command);
+    if live::param(protocol, command).is_none() {
+        usage += " <node>";
+    }
     for argument in &command.arguments {
         let [open, close] = match argument.is_optional {
             true => [" [<", ">]"],
@@ -24,8 +32,33 @@ pub fn usage(command: &Command) -> String {
 
 pub fn read(setup: &Setup, words: &Words, names: Names) -> ReadCommand<Hosted> {
     let mut commands = setup.protocol.commands.iter();
-    let command = commands.find(|one| one.verb().eq_ignore_ascii_case(words.verb()))?;
-    Some(call(setup, command, words, names))
+    let command = commands
+        .find(|command| verb(setup.protocol, command).eq_ignore_ascii_case(words.verb()))?;
+    Some(match live::param(setup.protocol, command) {
+        Some(param) => live::read(setup, command, param, words),
+        None => call(setup, command, words, names),
+    })
+}
+
+/// `crash Lock.holder` strikes the node that Lock's attribute or disk entry `holder` names.
+pub fn role_fault(words: &Words, names: Names) -> ReadCommand<Hosted> {
+    let (keeper, entry) = role_faults::role(words).split_once('.')?;
+    // `A.2` is a message.
+    let entry = entry
+        .starts_with(char::is_alphabetic)
+        .then(|| text(entry))?;
+    let keeper = names.node(keeper).ok()?;
+    role_faults::read(words, names, move |run: &Scene<Hosted>| {
+        let entries = run.node(keeper).handlers.state.iter();
+        let found = entries
+            .chain(run.disk(keeper).iter())
+            .find(|(key, _)| *key == entry);
+        let node = found.and_then(|(_, value)| run.config().find(&plain(value)));
+        node.map(|node| vec![node]).ok_or_else(|| {
+            let (keeper, entry) = (run.name(keeper), plain(&entry));
+            CommandError(format!("{keeper} has no {} right now", excerpt(&entry)))
+        })
+    })
 }
 
 fn call(
@@ -37,7 +70,10 @@ fn call(
     let given: Vec<_> = words.rest().split_whitespace().collect();
     let required = command.arguments.iter().filter(|one| !one.is_optional);
     if !(required.count() + 1..=command.arguments.len() + 1).contains(&given.len()) {
-        return Err(CommandError(format!("use {}", usage(command))));
+        return Err(CommandError(format!(
+            "use {}",
+            usage(setup.protocol, command)
+        )));
     }
     let (verb, node) = (command.verb(), names.node(given[0])?);
     if setup.classes[node.index()] != command.class {

@@ -11,6 +11,7 @@ use faultline_runtime::{SystemInfo, Value, Values};
 use faultline_sim::{NodeId, Outbox, Payload, Process, TimerId};
 use faultline_view::Label;
 
+use super::live::Change;
 use super::text;
 use super::widgets::Card;
 use crate::own_nodes::message::Body;
@@ -66,7 +67,8 @@ pub fn builtins() -> Vec<Builtin> {
     BUILTINS.iter().map(marked).chain([record, crash]).collect()
 }
 
-/// What does not change during a run.
+/// What a run's nodes share.
+#[derive(Clone)]
 pub struct Setup {
     pub info: &'static SystemInfo,
     pub protocol: &'static Protocol,
@@ -74,6 +76,8 @@ pub struct Setup {
     /// Each node's name, and the index of its class.
     pub names: Vec<Label>,
     pub classes: Vec<usize>,
+    /// The parameters that have changed since the start.
+    pub changes: Vec<Change>,
 }
 
 impl Setup {
@@ -88,6 +92,7 @@ impl Setup {
             program,
             names: Vec::new(),
             classes: Vec::new(),
+            changes: Vec::new(),
         };
         for (index, class) in protocol.classes.iter().enumerate() {
             let count = match values.get(&class.count) {
@@ -108,16 +113,7 @@ impl Setup {
     fn for_program(&self, values: &Values) -> ProtocolRun {
         // The others are left to the program, so that editing a default has an effect.
         let changed = (values.iter()).filter(|(spec, value)| spec.kind.default_value() != *value);
-        let params = changed.map(|(spec, value)| {
-            let value = match value {
-                Value::Choice(option) => text(option),
-                Value::Int(number) => Datum::Int(number),
-                Value::Float(number) => Datum::Float(number),
-                Value::Span(span) => Datum::Float(span.as_secs_f64()),
-                Value::Bool(flag) => Datum::Bool(flag),
-            };
-            (text(spec.name), value)
-        });
+        let params = changed.map(|(spec, value)| (text(spec.name), datum(value)));
         let classes = self.protocol.classes.iter().enumerate();
         let classes = classes.map(|(index, class)| {
             let names = self.members(index).iter().map(|name| text(name));
@@ -146,6 +142,17 @@ impl Setup {
     pub fn find(&self, name: &str) -> Option<NodeId> {
         let index = self.names.iter().position(|known| **known == *name)?;
         Some(NodeId(index as u32))
+    }
+}
+
+/// A parameter's value as a program sees it.
+pub fn datum(value: Value) -> Datum {
+    match value {
+        Value::Choice(option) => text(option),
+        Value::Int(number) => Datum::Int(number),
+        Value::Float(number) => Datum::Float(number),
+        Value::Span(span) => Datum::Float(span.as_secs_f64()),
+        Value::Bool(flag) => Datum::Bool(flag),
     }
 }
 
@@ -348,6 +355,12 @@ impl Process for Machine {
         (self.has_started, self.next_serial) = (true, out.first_number());
         let class = out.config().class(out.me());
         self.call(ON_START, &|| text(&class.name), out);
+        let setup = Rc::clone(out.config());
+        for change in &setup.changes {
+            if change.class == setup.classes[out.me().index()] {
+                self.on_command(change.order.clone(), out);
+            }
+        }
     }
 
     fn on_message(&mut self, from: NodeId, packet: Packet, out: &mut Out) {

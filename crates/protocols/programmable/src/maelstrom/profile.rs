@@ -9,7 +9,7 @@ use crate::host::faults::Trouble;
 use crate::host::finding::Safety;
 use crate::host::judge::Judge;
 use crate::host::message::Body;
-use crate::host::process::Out;
+use crate::host::process::{Node, Out};
 use crate::host::server::Server;
 use crate::host::settings::{Cables, STARTS, Settings};
 use crate::host::workload::kafka::{self, Consumer, LOGS_MAX, LogNames};
@@ -99,7 +99,7 @@ impl Session {
 
 impl Profile for Maelstrom {
     type Session = Session;
-    type Order = std::convert::Infallible;
+    type Order = Body;
 
     const CHECKS: Checks = Checks::Doubling(u64::MAX);
 
@@ -186,6 +186,13 @@ impl Profile for Maelstrom {
         server.send(from, response.in_reply_to(body), out);
     }
 
+    /// The only order is to follow a new rate.
+    fn on_command(node: &mut Node<Self>, _: Body, out: &mut Out<Self>) {
+        if let Node::Client(client) = node {
+            client.follow_rate(out);
+        }
+    }
+
     fn safety(judge: &Judge, kernel: &Kernel) -> Safety {
         workload::safety(&judge.history, &judge.settings, kernel)
     }
@@ -199,8 +206,22 @@ fn jittered(settings: &Settings, random: &mut Stream) -> Span {
 /// The first of the keys that transactions use at a time. They move on to fresh keys, as in
 /// Maelstrom, so that lists stay short and each group of keys can be checked by itself.
 fn first_key(settings: &Settings, now: Time) -> i64 {
-    let dozen_per_key = f64::from(12 * settings.keys) / f64::from(settings.rate);
-    let period = dozen_per_key.max(settings.latency.as_secs_f64() * 20.0);
-    let elapsed = now.as_secs_f64() - STARTS.as_secs_f64();
-    (elapsed.max(0.0) / period.max(0.25)) as i64 * i64::from(settings.keys) + 1
+    let period = |rate: u32| {
+        let dozen_per_key = f64::from(12 * settings.keys) / f64::from(rate);
+        dozen_per_key
+            .max(settings.latency.as_secs_f64() * 20.0)
+            .max(0.25)
+    };
+    // Each rate counts for its own stretch of time, so that a lower one brings back no old key.
+    let earlier = settings
+        .rate_changes
+        .iter()
+        .map(|change| (change.at, change.from));
+    let (mut periods, mut since) = (0.0, STARTS.as_secs_f64());
+    for (until, rate) in earlier.chain([(now, settings.rate)]) {
+        let until = until.as_secs_f64().max(since);
+        periods += (until - since) / period(rate);
+        since = until;
+    }
+    periods as i64 * i64::from(settings.keys) + 1
 }

@@ -105,16 +105,13 @@ pub(super) fn interest(run: &Scene<OwnNodes>, flight: &Flight<'_, Body>) -> Inte
 }
 
 fn node(run: &Scene<OwnNodes>, id: NodeId, has_value: bool) -> TopologyNode {
-    let Node::Server(server) = run.node(id) else {
+    let Node::Server(_) = run.node(id) else {
         return TopologyNode {
             kind: NodeKind::Client,
             ..TopologyNode::default()
         };
     };
-    let is = |datum: &Datum, words: &str| matches!(datum, Datum::Text(text) if text == words);
-    let mut state = server.handlers.state.iter();
-    let leads =
-        !run.is_down(id) && state.any(|(key, value)| is(key, "leader") && is(value, &run.name(id)));
+    let leads = super::roles::leads(run, id);
     TopologyNode {
         tone: if leads || has_value { BLUE } else { Tone::Ink },
         filled: has_value,

@@ -6,8 +6,8 @@ use faultline_runtime::text::pluralise;
 use faultline_sim::{Entry, Kind, Time};
 
 use super::OwnNodes;
-use crate::host::narration;
 use crate::host::workload::Workload;
+use crate::host::{narration, rate};
 use crate::sentences::{quoted, sent};
 
 pub fn latest(run: &Scene<OwnNodes>, count: usize) -> Vec<(Time, String)> {
@@ -41,6 +41,9 @@ pub fn of_entry(run: &Scene<OwnNodes>, entry: &Entry) -> Option<String> {
         }
         Kind::Commanded => {
             let kind = entry.payload.as_ref()?.label();
+            if kind == rate::ORDER {
+                return None;
+            }
             Some(format!(
                 "{} is told {}.",
                 run.title(entry.node?),

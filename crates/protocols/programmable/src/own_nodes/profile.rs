@@ -18,7 +18,7 @@ use crate::host::process::{Line, Node, Out, send};
 use crate::host::server::Server;
 use crate::host::settings::{Arrivals, Cables, Numbers, Settings};
 use crate::host::workload::{self, Workload, counter, echo, register, set, unique_ids};
-use crate::host::{Checks, Profile};
+use crate::host::{Checks, Profile, rate};
 
 /// As many nodes as make each challenge interesting.
 const NODES: &[Preset] = &[
@@ -171,6 +171,7 @@ impl Profile for OwnNodes {
                 client.server = server;
                 client.invoke(request, out);
             }
+            (Node::Client(client), None) if body.kind() == rate::ORDER => client.follow_rate(out),
             _ => {}
         }
     }

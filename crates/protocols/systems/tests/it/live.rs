@@ -5,10 +5,10 @@ use faultline_systems::breaker::Breaker;
 use faultline_systems::rate_limit::RateLimit;
 use faultline_systems::service::Service;
 use faultline_systems::testing::{expect_said, is_violated, number, play, replay, seek, told};
-use faultline_systems::{Lab, find, live, registry};
+use faultline_systems::{Lab, ParamKind, find, live, registry};
 
 /// A system, its settings, a client, and the metric that counts that client's requests.
-const CLIENTS: [[&str; 4]; 10] = [
+const CLIENTS: [[&str; 4]; 11] = [
     ["service", "rate=0.1", "client", "requests_sent"],
     ["service", "arrivals=even", "client", "requests_sent"],
     ["rate-limit", "bad_every=60s", "bad", "client.bad.sent"],
@@ -29,6 +29,7 @@ const CLIENTS: [[&str; 4]; 10] = [
         "orders",
     ],
     ["stampede", "clients=1 asks=again", "clients", "requests"],
+    ["raft", "write_every=60s latency=1ms", "client", "answered"],
 ];
 
 fn start(system: &str, set: &str) -> Lab {
@@ -44,11 +45,11 @@ fn place(lab: &mut Lab, second: u64, command: &str) {
     lab.insert(Time::from_secs(second), command).expect(command);
 }
 
-/// How fast a metric grows between two moments.
+/// How fast a metric, or a sum such as `a+b`, grows between two moments.
 fn per_second(lab: &mut Lab, metric: &str, from: u32, to: u32) -> f64 {
     let [before, after] = [from, to].map(|second| {
         seek(lab, &format!("{second}s"));
-        number(lab, metric)
+        metric.split('+').map(|name| number(lab, name)).sum::<f64>()
     });
     (after - before) / f64::from(to - from)
 }
@@ -106,6 +107,9 @@ fn each_verb_takes_the_whole_range_of_its_parameter() {
             };
             count += 1;
             for value in spec.kind.extremes() {
+                if live::needs_replay(spec, value) {
+                    continue;
+                }
                 let set = if info.name == "stampede" {
                     "asks=again"
                 } else {
@@ -125,7 +129,111 @@ fn each_verb_takes_the_whole_range_of_its_parameter() {
             }
         }
     }
-    assert_eq!(count, 11);
+    assert_eq!(count, 20);
+}
+
+#[test]
+fn every_request_rate_and_error_rate_in_the_catalogue_can_change() {
+    let labels = [
+        "request rate",
+        "request interval",
+        "request every",
+        "transaction interval",
+        "traffic",
+        "error rate",
+        "errors",
+    ];
+    for info in registry().iter().filter(|info| !info.takes_design()) {
+        for spec in info.params {
+            let label = spec.label.to_lowercase();
+            let is_rate = !matches!(spec.kind, ParamKind::Choice { .. })
+                && labels.iter().any(|end| label.ends_with(end));
+            let is_live = live::command(info.name, spec.name).is_some();
+            assert!(is_live || !is_rate, "{} of {}", spec.name, info.name);
+        }
+    }
+}
+
+#[test]
+fn a_slow_workload_speeds_up_at_once_and_slows_down_again() {
+    // The last column is the number of clients that each get the rate.
+    for (system, set, metric, clients) in [
+        ("kv", "every=60s latency=1ms", "answered", 3.0),
+        (
+            "transactions",
+            "every=60s coordinators=1 latency=1ms",
+            "commits+aborts",
+            1.0,
+        ),
+        ("canary", "predict_every=10s", "predictions_v1", 3.0),
+        (
+            "lab",
+            "rate=1 nodes=25 lasts=200s",
+            "commands_processed",
+            1.0,
+        ),
+        ("maelstrom", "rate=1 lasts=200s", "commands_processed", 1.0),
+        ("datacenter", "rate=1", "requests_sent", 1.0),
+    ] {
+        let mut lab = start(system, set);
+        seek(&mut lab, "4999ms");
+        let past = (lab.fingerprint(), lab.view());
+        place(&mut lab, 5, "rate 3");
+        place(&mut lab, 45, "rate 1");
+        expect_rate(&mut lab, metric, (5, 45), 3.0 * clients);
+        expect_rate(&mut lab, metric, (45, 145), clients);
+        seek(&mut lab, "4999ms");
+        assert!((lab.fingerprint(), lab.view()) == past, "{}", replay(&lab));
+    }
+}
+
+#[test]
+fn a_workload_that_is_over_refuses_a_new_rate() {
+    for system in ["lab", "maelstrom", "datacenter"] {
+        let mut lab = start(system, "");
+        place(&mut lab, 60, "rate 5");
+        seek(&mut lab, "1s");
+        assert!(live::can_change(&lab, "rate"), "{system}");
+        seek(&mut lab, "61s");
+        assert!(!live::can_change(&lab, "rate"), "{system}");
+        assert!(lab.commands()[0].refused.is_some(), "{system}");
+    }
+}
+
+#[test]
+fn a_data_centre_gets_credit_for_its_lowest_rate() {
+    let mut lab = start("datacenter", "rate=5 requests=60");
+    place(&mut lab, 8, "rate 20");
+    seek(&mut lab, "30s");
+    assert_eq!(number(&lab, "max_rate"), 5.0);
+}
+
+#[test]
+fn transactions_are_not_overdue_for_want_of_requests() {
+    let mut lab = start("transactions", "");
+    for (second, command) in [(5, "rate 0"), (100, "every 60s"), (125, "every 500ms")] {
+        place(&mut lab, second, command);
+    }
+    seek(&mut lab, "130s");
+    assert!(!is_violated(&lab, "a_transfer"));
+}
+
+#[test]
+fn errors_that_begin_in_mid_run_roll_a_canary_back() {
+    for command in ["errors 30", "extra-errors 60"] {
+        let mut lab = start("canary", "error_rate_percent=1");
+        place(&mut lab, 15, command);
+        seek(&mut lab, "14s");
+        assert_eq!(number(&lab, "rollbacks"), 0.0);
+        seek(&mut lab, "25s");
+        assert!(number(&lab, "rollbacks") > 0.0, "{command}");
+    }
+}
+
+#[test]
+fn transactions_without_locks_are_not_said_to_lock() {
+    let legend = start("transactions", "without=locks").view().legend;
+    assert!(format!("{legend:?}").contains("Nothing locks them"));
 }
 
 #[test]

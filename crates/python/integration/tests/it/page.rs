@@ -6,6 +6,7 @@ mod panels;
 mod pictures;
 mod program_links;
 mod released;
+mod roles_and_rates;
 mod safeguards;
 mod settings;
 mod steps;

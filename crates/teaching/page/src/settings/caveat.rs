@@ -2,7 +2,7 @@
 
 use faultline_design::value::value_text;
 use faultline_session::Session;
-use faultline_systems::Lab;
+use faultline_systems::{Lab, live};
 
 use super::{Key, Setting};
 
@@ -72,7 +72,10 @@ impl Setting {
             return Some("In addition to the events on the timeline.".to_owned());
         }
         let panes = (0..session.pane_count()).filter(|pane| self.panes.contain(*pane));
-        let reasons = panes.map(|pane| why_unused(session.lab(pane), spec.name));
+        let reasons = panes.map(|pane| {
+            let lab = session.lab(pane);
+            why_unused(lab, spec.name).or_else(|| live::overridden(lab, spec.name))
+        });
         reasons.collect::<Option<Vec<_>>>()?.pop()
     }
 }

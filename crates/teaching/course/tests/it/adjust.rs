@@ -9,7 +9,7 @@ use faultline_course::figure::Figure;
 use faultline_course::{Course, Panes, Run, RunError, Session, playground};
 use faultline_sim::{Span, Time};
 use faultline_sweeps::{Curves, Plan};
-use faultline_systems::find;
+use faultline_systems::{find, live};
 
 use crate::tiny::pairs;
 
@@ -230,12 +230,24 @@ fn a_small_cluster_loses_a_request_rather_than_the_fault() {
 
 #[test]
 fn a_programs_clients_stay_with_their_servers() {
-    let mut session = step("40-own-store", "durable");
-    set(&mut session, "nodes", "3");
-    assert_eq!(
-        timeline(&session, 0),
-        "partition n1,c1; crash n3; restart n3; partition n3,c3"
-    );
+    let mut session = step("40-own-store", "clients");
+    set(&mut session, "nodes", "2");
+    assert!(timeline(&session, 0).starts_with("partition n2,c2; heal"));
+}
+
+#[test]
+fn without_randomness_no_node_times_out_early() {
+    let mut session = step("16-election", "tie");
+    let authored = timeline(&session, 0);
+    assert!(set(&mut session, "timeout_randomness", "0").contains("is left out"));
+    assert_eq!(timeline(&session, 0), "crash 2");
+    set(&mut session, "timeout_randomness", "100");
+    assert_eq!(timeline(&session, 0), authored);
+
+    // Here only the timeline starts elections, and the control says so.
+    let mut session = step("16-election", "ballot");
+    set(&mut session, "timeout_randomness", "0");
+    assert!(live::overridden(session.lab(0), "timeout_randomness").is_some());
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Translating an author's commands to other settings, by playing both runs side by side.
 
 use faultline_run::TimedCommand;
+use faultline_systems::Value;
 use faultline_systems::commands::Names;
 
 use super::cluster::{Cluster, LEADER, join_argument, verb};
@@ -31,9 +32,24 @@ pub(super) fn translate(source: &PaneRun, target: &PaneRun) -> Vec<Option<TimedC
             // It is for a node of another pane, or for one that joins later.
             return Some(command.clone());
         }
+        if needs_randomness(command, source, target) {
+            return None;
+        }
         new.apply(command.at, &text?)
     });
     translated.collect()
+}
+
+/// Whether a forced timeout stands for a lucky draw, which equal timeouts rule out. One that comes
+/// before any node could time out by itself only sets the scene.
+fn needs_randomness(command: &TimedCommand, source: &PaneRun, target: &PaneRun) -> bool {
+    let has_none =
+        |pane: &PaneRun| pane.values.get("timeout_randomness") == Some(Value::Float(0.0));
+    source.system.name == "raft"
+        && verb(&command.text) == "timeout"
+        && has_none(target)
+        && !has_none(source)
+        && command.at > source.values.span("election_timeout").as_nanos()
 }
 
 pub(super) fn names_message(text: &str) -> bool {

@@ -1,0 +1,149 @@
+//! Keys that have the same hash.
+
+use std::cmp::Reverse;
+
+use faultline_runtime::text::{grouped, shortened};
+use faultline_view::Tone;
+use faultline_view::picture::{Block, column, text};
+
+use super::{Range, short_hex};
+use crate::sharding::hashing::Hash;
+
+/// How often a random function may exceed the limit.
+const FALSE_ALARMS: f64 = 0.001;
+const GROUPS_LISTED: usize = 50;
+const KEYS_LISTED: usize = 4;
+const GROUPS_DRAWN: usize = 4;
+const CHARS_DRAWN: usize = 14;
+
+/// Keys that share one hash.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CollidingKeys {
+    /// Their hash.
+    pub hash: Hash,
+    /// How many there are.
+    pub count: usize,
+    /// The first few, and at least two.
+    pub keys: Vec<String>,
+}
+
+/// The collisions among some distinct keys, beside what chance would give.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Collisions {
+    /// How many keys there are.
+    pub total: usize,
+    /// How many of them have the same hash as an earlier key.
+    pub count: usize,
+    /// The average count for a random function.
+    pub expected: f64,
+    /// The largest count that chance explains.
+    pub limit: usize,
+    /// How many hashes are shared.
+    pub shared_hashes: usize,
+    /// The largest groups, the largest first.
+    pub groups: Vec<CollidingKeys>,
+    pub(super) range: Range,
+}
+
+/// What the colliding keys have in common.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Pattern {
+    Anagrams,
+    /// The hashes go no higher than this.
+    NarrowRange(u64),
+    Unknown,
+}
+
+impl Collisions {
+    /// Finds the collisions, given each key's hash.
+    pub fn new(keys: &[String], hashes: &[Hash]) -> Self {
+        let mut sorted: Vec<(Hash, usize)> = hashes.iter().copied().zip(0..).collect();
+        sorted.sort_unstable();
+        let groups = sorted.chunk_by(|left, right| left.0 == right.0);
+        let mut groups: Vec<_> = groups.filter(|group| group.len() > 1).collect();
+        groups.sort_unstable_by_key(|group| (Reverse(group.len()), group[0].1));
+        let listed = groups
+            .iter()
+            .take(GROUPS_LISTED)
+            .map(|group| CollidingKeys {
+                hash: group[0].0,
+                count: group.len(),
+                keys: (group.iter().take(KEYS_LISTED))
+                    .map(|(_, index)| keys[*index].clone())
+                    .collect(),
+            });
+        let (range, total) = (Range::of(hashes.iter().copied()), keys.len());
+        let pairs = total as f64 * (total as f64 - 1.0) / 2.0;
+        let expected = pairs / range.standard().size();
+        Self {
+            total,
+            count: groups.iter().map(|group| group.len() - 1).sum(),
+            expected,
+            limit: poisson_limit(expected),
+            shared_hashes: groups.len(),
+            groups: listed.collect(),
+            range,
+        }
+    }
+
+    /// Whether chance explains them.
+    pub fn is_good(&self) -> bool {
+        self.count <= self.limit
+    }
+
+    pub(super) fn pattern(&self) -> Pattern {
+        let sorted = |key: &String| {
+            let mut characters: Vec<char> = key.chars().collect();
+            characters.sort_unstable();
+            characters
+        };
+        let are_anagrams = |group: &CollidingKeys| {
+            group
+                .keys
+                .iter()
+                .all(|key| sorted(key) == sorted(&group.keys[0]))
+        };
+        if self.groups.iter().all(are_anagrams) {
+            Pattern::Anagrams
+        } else {
+            self.range
+                .narrow_limit()
+                .map_or(Pattern::Unknown, Pattern::NarrowRange)
+        }
+    }
+
+    /// The count, above the largest groups.
+    pub fn picture(&self) -> Block {
+        let line = |group: &CollidingKeys| {
+            let [first, second] = [0, 1].map(|index| shortened(&group.keys[index], CHARS_DRAWN));
+            let keys = match group.count - 2 {
+                0 => format!("{first} and {second}"),
+                more => format!("{first}, {second} and {} more", grouped(more as u64)),
+            };
+            text(keys)
+                .and(format!(" → {}", short_hex(group.hash)))
+                .quiet()
+                .optional()
+        };
+        let tone = if self.is_good() { Tone::Ink } else { Tone::Bad };
+        let head = text(self.count_in_words()).strong().tone(tone);
+        let head = head
+            .and(format!("; chance would give {}", self.chance_in_words()))
+            .quiet();
+        let lines = self.groups.iter().take(GROUPS_DRAWN).map(line);
+        column([head].into_iter().chain(lines)).gap(0.25)
+    }
+}
+
+/// The count that a Poisson variable with this mean hardly ever exceeds.
+fn poisson_limit(mean: f64) -> usize {
+    // As a logarithm, because the first terms of a large mean would underflow.
+    let mut log_term = -mean;
+    let (mut count, mut cumulative) = (0, libm::exp(log_term));
+    while cumulative < 1.0 - FALSE_ALARMS {
+        count += 1;
+        log_term += libm::log(mean / count as f64);
+        cumulative += libm::exp(log_term);
+    }
+    count
+}

@@ -1,0 +1,95 @@
+//! The avalanche grid: a row for each bit of the key, and a column for each bit of the hash. Grey is
+//! ideal, blue flips too rarely, and orange too often.
+
+use faultline_view::display::{DisplayList, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::{Diagram, Pen};
+use faultline_view::picture::{Block, column, drawing, either, text};
+use faultline_view::{Tone, Topology};
+
+use super::avalanche::{Avalanche, BIAS_MAX, CHARACTER_BITS, CHARACTERS};
+
+const ROWS: usize = CHARACTERS * CHARACTER_BITS;
+/// The grid's width and height as a block, from the roomiest to the lowest.
+const SIZES: [(f32, f32); 3] = [(288.0, 252.0), (288.0, 168.0), (288.0, 84.0)];
+/// Lines between smaller squares than this would hide their colours.
+const RULED_FROM: f32 = 5.0;
+const TOO_RARELY: Tone = Tone::Series(0);
+const TOO_OFTEN: Tone = Tone::Bad;
+
+impl Avalanche {
+    /// The grid as a part of a larger picture. As a [`Diagram`], it fills a canvas.
+    pub fn picture(&self) -> Block {
+        let captioned = |(width, height)| {
+            let area = Rect::new(0.0, 0.0, width, height);
+            let squares = drawing(width, height, |list| self.paint_squares(area, list));
+            let axes = text("↓ key bits, → hash bits from the top")
+                .quiet()
+                .centred();
+            column([squares, axes]).gap(0.2)
+        };
+        either(SIZES.map(captioned)).says(self.in_words())
+    }
+
+    /// The grid's text alternative.
+    pub fn in_words(&self) -> String {
+        let share = |index: usize| {
+            let percent = self.biased_among(index..index + 1, 0..self.bits()) * 100.0;
+            format!("{percent:.0}% for character {}", index + 1)
+        };
+        let shares: Vec<String> = (0..CHARACTERS).map(share).collect();
+        format!("Biased pairs of bits: {}", shares.join(", "))
+    }
+
+    fn paint_squares(&self, area: Rect, list: &mut DisplayList) {
+        list.rect(area, 0.0, Some(Paint::new(Tone::Hair, 0.75)), None);
+        let columns = self.bits();
+        let (width, height) = (area.width / columns as f32, area.height / ROWS as f32);
+        let corner = |column: usize, row: usize| {
+            Point::new(area.x + column as f32 * width, area.y + row as f32 * height)
+        };
+        for row in 0..ROWS {
+            for (column, bit) in (0..columns).rev().enumerate() {
+                let bias = self.bias(row, bit);
+                if bias.abs() > BIAS_MAX {
+                    let tone = if bias < 0.0 { TOO_RARELY } else { TOO_OFTEN };
+                    let paint = Paint::new(tone, (bias.abs() as f32 * 2.0).min(1.0));
+                    let Point { x, y } = corner(column, row);
+                    list.rect(Rect::new(x, y, width, height), 0.0, Some(paint), None);
+                }
+            }
+        }
+        let across = |row: usize| (corner(0, row), corner(columns, row));
+        if width.min(height) >= RULED_FROM {
+            let down = (1..columns).map(|column| (corner(column, 0), corner(column, ROWS)));
+            list.segments(
+                (1..ROWS).map(across).chain(down),
+                Stroke::new(Tone::Paper, 0.6),
+            );
+        }
+        let between_characters = (1..CHARACTERS).map(|index| across(index * CHARACTER_BITS));
+        list.segments(between_characters, Stroke::new(Tone::Paper, 2.0));
+    }
+}
+
+impl Diagram for Avalanche {
+    fn paint(&self, _: &Topology, pen: &mut Pen) {
+        let (unit, style) = (pen.unit, pen.body(Tone::Muted));
+        let label = |index: usize| format!("character {}", index + 1);
+        let area = pen.area.split_bottom(unit * 1.6).0;
+        let squares = area.split_left(style.width(&label(0)) + unit * 0.6).1;
+        let squares = squares.split_top(squares.height.min(squares.width)).0;
+        self.paint_squares(squares, pen.list);
+        for index in 0..CHARACTERS {
+            let middle = squares.at(0.0, (index as f32 + 0.5) / CHARACTERS as f32);
+            pen.text(&label(index), Point::new(area.x, middle.y), style);
+        }
+        let [left, right] = [0.0, 1.0].map(|across| squares.at(across, 1.0).moved(0.0, unit * 0.8));
+        let taken = pen.text("top bit", left, style).width + unit;
+        let lowest = ["lowest bit of the hash", "lowest bit"];
+        pen.text_within(&lowest, right, style.right(), squares.width - taken);
+    }
+
+    fn describe(&self) -> Vec<String> {
+        vec![format!("{}.", self.in_words())]
+    }
+}

@@ -9,6 +9,7 @@ pub mod app;
 mod content;
 mod course_page;
 mod figures;
+mod hash_page;
 mod lazy;
 mod lesson_page;
 mod sweep;

@@ -37,8 +37,8 @@ use web_sys::DragEvent;
 use yew::prelude::*;
 
 use crate::content::{LessonRef, Unloaded, course, load_style};
-use crate::course_page;
 use crate::lesson_page::{self, LessonPage, tools};
+use crate::{course_page, hash_page};
 use backup_offer::BackupOffer;
 use el::{button, el};
 use icon::Icon;
@@ -373,6 +373,9 @@ pub async fn prepare() {
         Ok(address) if course_page::serves(&address) => {
             let _ = course_page::load().await;
         }
+        Ok(address) if hash_page::serves(&address) => {
+            let _ = <hash_page::Hashes as part::Lazy>::load().await;
+        }
         Ok(address) => lesson_page::prepare(address).await,
         Err(_) => drop(error_pages::load().await),
     }
@@ -475,6 +478,7 @@ impl App {
                 });
             }
             Ok(Address::Speaker) => {}
+            Ok(address) if hash_page::serves(address) => {}
             Ok(address) if course_page::serves(address) || LessonRef::at(address).is_some() => {}
             _ if !matches!(self.sorry, Some(Ok(_))) => {
                 spawn_local(
@@ -493,6 +497,9 @@ impl App {
                 let content =
                     Callback::from(move |tools: &'static tools::Tools| (tools.speaker)(letters));
                 return html! { <part::Part<tools::Tools> {content} /> };
+            }
+            Ok(address) if hash_page::serves(address) => {
+                Some(Ok(hash_page::page(site, self.visit)))
             }
             Ok(address @ Address::Lesson { slug, .. }) if !course_page::serves(address) => {
                 match LessonRef::at(address) {
@@ -537,6 +544,9 @@ impl App {
             Some(lesson) => dom::set_title(&lesson.0.title),
             None if matches!(self.address, Ok(Address::Glossary(_))) => dom::set_title("Glossary"),
             None if self.address == Ok(Address::History) => dom::set_title("Check a history"),
+            None if self.address.as_ref().is_ok_and(hash_page::serves) => {
+                dom::set_title(hash_page::TITLE)
+            }
             None => {
                 let title = dom::course_text("data-title", "Faultline: a distributed-systems lab");
                 dom::document().set_title(&title);

@@ -177,10 +177,16 @@ fn hero(site: &Site, next: Option<LessonRef>) -> El {
         .id("begin-studio")
         .set("href", studio::ADDRESS)
         .text("Design a system in the studio");
+    let hashes = el("a")
+        .class("btn")
+        .id("begin-hash")
+        .set("href", faultline_hashes::ADDRESS)
+        .text("Write a hash function");
     let begin = el("div")
         .class("begin")
         .child_some(next.map(|lesson| begin(site, lesson)))
-        .child(studio);
+        .child(studio)
+        .child(hashes);
     let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
     let description = dom::course_text(
         "data-description",

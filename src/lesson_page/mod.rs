@@ -3,11 +3,11 @@
 //! Its logic is [`LessonState`], which has no DOM. The component here passes messages to that,
 //! performs its [effects], and has [`view`] draw it.
 
-mod address_bar;
+pub mod address_bar;
 mod column;
 mod commands;
 mod completion;
-mod control;
+pub mod control;
 mod dialogs;
 mod effects;
 mod ending;
@@ -20,7 +20,7 @@ pub mod lab;
 mod layout;
 mod live_region;
 mod measured;
-mod menu;
+pub mod menu;
 pub mod node_test;
 mod paper;
 mod phone;
@@ -39,7 +39,7 @@ pub mod studio;
 mod sweeps;
 mod text;
 pub mod tools;
-mod top;
+pub mod top;
 mod view;
 mod view_switch;
 mod vote;

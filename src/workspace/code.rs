@@ -4,7 +4,7 @@
 //! ([`engine`]), and the session plays what comes back (`faultline_session::Session::play`).
 
 mod designs;
-mod editor;
+pub mod editor;
 mod engine;
 mod exercise;
 mod file;
@@ -27,7 +27,7 @@ use faultline_run::ProgramError;
 use faultline_session::Session;
 use faultline_storage::draft::Draft;
 use gloo_timers::callback::Timeout;
-use web_sys::{Element, HtmlTextAreaElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::intent::{Intent, Workspace};
@@ -675,24 +675,11 @@ impl Code {
 
     /// A plain text area, which is there until CodeMirror hides it.
     fn plain(&self, ctx: &Context<Self>) -> El {
-        let changed = ctx.link().batch_callback(|event: InputEvent| {
-            let area = event.target_dyn_into::<HtmlTextAreaElement>()?;
-            Some(Msg::Text(area.value()))
+        let tell = ctx.link().callback(|event| match event {
+            editor::Event::Changed(text) => Msg::Text(text),
+            _ => Msg::Run,
         });
-        let keys = ctx.link().batch_callback(|event: KeyboardEvent| {
-            event.stop_propagation();
-            let runs = event.key() == "Enter" && (event.ctrl_key() || event.meta_key());
-            runs.then_some(Msg::Run)
-        });
-        el("textarea")
-            .id("code-text")
-            .set("aria-label", "Your Python program")
-            .set("wrap", "off")
-            .set("spellcheck", "false")
-            .set("autocapitalize", "off")
-            .value(self.text.clone())
-            .on_input(changed)
-            .on_key_down(keys)
+        editor::plain(&self.text, &tell)
             .on_pointer_move(ctx.link().callback(|_| Msg::LoadEditor))
     }
 

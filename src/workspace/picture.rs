@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use faultline_view::Panel;
-use faultline_view::display::DisplayList;
+use faultline_view::display::{DisplayList, Size};
 use faultline_view::paint::paint_untitled;
 use faultline_view::theme::Theme;
 use web_sys::HtmlCanvasElement;
@@ -15,11 +15,23 @@ use super::canvas::Canvas;
 use super::watch::{ScreenWatch, SizeWatch};
 use crate::app::el::el;
 
+/// Something that lays itself out for a canvas.
+pub trait Paintable: PartialEq + 'static {
+    /// Empties the list, and fills it with the picture's shapes.
+    fn paint(&self, size: Size, list: &mut DisplayList);
+}
+
+impl Paintable for Panel {
+    fn paint(&self, size: Size, list: &mut DisplayList) {
+        paint_untitled(self, size, list);
+    }
+}
+
 /// What is painted.
 #[derive(PartialEq, Properties)]
-pub struct Props {
+pub struct Props<P: Paintable> {
     /// The picture.
-    pub panel: Rc<Panel>,
+    pub panel: Rc<P>,
     /// Its colours.
     pub theme: &'static Theme,
     /// Classes of the box that it fills.
@@ -35,7 +47,7 @@ pub struct Props {
 
 /// A canvas in a box.
 #[component]
-pub fn Still(props: &Props) -> Html {
+pub fn Still<P: Paintable = Panel>(props: &Props<P>) -> Html {
     let node = use_node_ref();
     let picture = use_mut_ref(|| Picture::new(Rc::clone(&props.panel), props.theme));
     {
@@ -69,8 +81,8 @@ pub fn Still(props: &Props) -> Html {
 }
 
 /// What is to be painted, and on what.
-struct Picture {
-    panel: Rc<Panel>,
+struct Picture<P> {
+    panel: Rc<P>,
     theme: &'static Theme,
     canvas: Option<Canvas>,
     list: DisplayList,
@@ -81,8 +93,8 @@ struct Picture {
     resized: bool,
 }
 
-impl Picture {
-    fn new(panel: Rc<Panel>, theme: &'static Theme) -> Self {
+impl<P: Paintable> Picture<P> {
+    fn new(panel: Rc<P>, theme: &'static Theme) -> Self {
         Self {
             panel,
             theme,
@@ -104,21 +116,21 @@ impl Picture {
         if std::mem::take(&mut self.resized) {
             canvas.fit();
         }
-        paint_untitled(&self.panel, canvas.size(), &mut self.list);
+        self.panel.paint(canvas.size(), &mut self.list);
         canvas.paint(&self.list, self.theme);
     }
 }
 
 /// Paints on a canvas from now on: when its size changes, and when it comes on screen and is not
 /// up to date.
-fn watch(
+fn watch<P: Paintable>(
     element: &HtmlCanvasElement,
-    picture: &Rc<RefCell<Picture>>,
+    picture: &Rc<RefCell<Picture<P>>>,
 ) -> (Option<SizeWatch>, Option<ScreenWatch>) {
     picture.borrow_mut().canvas = Canvas::new(element.clone());
     let resized = Rc::clone(picture);
     let sizes = SizeWatch::new(move || {
-        let resize = |picture: &mut Picture| (picture.resized, picture.due) = (true, true);
+        let resize = |picture: &mut Picture<P>| (picture.resized, picture.due) = (true, true);
         resized.borrow_mut().change(resize);
     });
     if let Some(sizes) = &sizes {

@@ -48,6 +48,9 @@ pub struct Options {
     /// Measure a live room of 500 devices on the finished page instead, and fail if it is slow.
     #[arg(long, conflicts_with_all = ["wasm", "page", "studio", "nodes", "long_runs"])]
     room: bool,
+    /// Measure the hash playground on the finished page instead, and fail if it misses a budget.
+    #[arg(long, exclusive = true)]
+    hashes: bool,
     /// Score the finished page with Lighthouse instead, taking the median of five runs or of RUNS.
     #[arg(long, value_name = "RUNS", num_args = 0..=1, default_missing_value = "5", exclusive = true)]
     lighthouse: Option<NonZero<u8>>,
@@ -162,6 +165,9 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     }
     if options.studio {
         return report_studio(&of_page(context, "studio_minutes", "two minutes")?);
+    }
+    if options.hashes {
+        return conclude(&print_times(&of_page(context, "hash_runs", "a minute")?));
     }
     if options.room {
         end_to_end::prepare(context, Browser::Chromium)?;

@@ -5,13 +5,14 @@ use js_sys::{Object, Reflect};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{Element, HtmlScriptElement};
-use yew::Callback;
+use web_sys::{Element, HtmlScriptElement, HtmlTextAreaElement};
+use yew::{Callback, InputEvent, KeyboardEvent, TargetCast};
 
 use faultline_run::{MAX_CODE_BYTES, ProgramError};
 
 use super::address;
 use crate::app::dom;
+use crate::app::el::{El, el};
 use crate::content::{self, Unloaded};
 
 /// What the learner did in the editor.
@@ -169,6 +170,29 @@ impl Drop for Editor {
     fn drop(&mut self) {
         self.mounted.destroy();
     }
+}
+
+/// The plain field that the editor takes over. It reports only changes, and the shortcut to run.
+pub fn plain(text: &str, tell: &Callback<Event>) -> El {
+    let on_input = tell.reform(|event: InputEvent| {
+        Event::Changed(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    let tell = tell.clone();
+    let on_key = Callback::from(move |event: KeyboardEvent| {
+        event.stop_propagation();
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            tell.emit(Event::Run);
+        }
+    });
+    el("textarea")
+        .id("code-text")
+        .set("aria-label", "Your Python program")
+        .set("wrap", "off")
+        .set("spellcheck", "false")
+        .set("autocapitalize", "off")
+        .value(text.to_owned())
+        .on_input(on_input)
+        .on_key_down(on_key)
 }
 
 /// Loads the editor's script once, and tells whether it is there: later, because to run it and to

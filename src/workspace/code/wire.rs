@@ -7,6 +7,7 @@ use faultline_run::{EngineReply, EngineRequest};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use js_sys::{Object, Reflect, Uint8Array};
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -129,7 +130,12 @@ pub struct Wire {
 impl Wire {
     /// Starts a worker; none where the browser refuses.
     pub fn new(tell: impl Fn(Heard) + 'static) -> Option<Self> {
-        Self::start::<EngineReply>(&address("worker.js"), Rc::new(tell))
+        Self::with_python(tell)
+    }
+
+    /// The same for requests that have another kind of reply.
+    pub fn with_python<R: Reply>(tell: impl Fn(Heard<R>) + 'static) -> Option<Self> {
+        Self::start::<R>(&address("worker.js"), Rc::new(tell))
     }
 
     /// Starts the page's own program in a worker, where it speaks the same protocol.
@@ -175,12 +181,17 @@ impl Wire {
 
     /// Sends a request, which replaces any that the engine has not begun. Returns its id.
     pub fn send(&mut self, request: &EngineRequest) -> u32 {
+        self.send_as("bytes", request)
+    }
+
+    /// The same for any kind of request, which the message's field names.
+    pub fn send_as(&mut self, field: &str, request: &impl Serialize) -> u32 {
         self.last_id += 1;
         let message = Object::new();
         let bytes = postcard::to_allocvec(request).unwrap_or_default();
         let bytes = Uint8Array::from(&bytes[..]);
         let _ = Reflect::set(&message, &"id".into(), &self.last_id.into());
-        let _ = Reflect::set(&message, &"bytes".into(), &bytes);
+        let _ = Reflect::set(&message, &field.into(), &bytes);
         let _ = self.worker.post_message(&message);
         self.last_id
     }

@@ -26,6 +26,7 @@ mod browser {
     mod glossary;
     mod goals;
     mod handout;
+    mod hashes;
     mod history;
     mod history_checker;
     mod home;

@@ -1,6 +1,8 @@
 //! How long things take on the finished page: a frame, a seek, a click, a program. Prints a line of
 //! JSON for each, which `cargo xtask bench --page` compares with its budget.
 
+#[path = "figures/hashes.rs"]
+mod hashes;
 #[path = "figures/room.rs"]
 mod room;
 #[path = "figures/studio.rs"]
@@ -173,6 +175,11 @@ async fn studio_minutes() -> Result<()> {
         ..Visit::default()
     };
     visit("studio", wide, studio::minutes).await
+}
+
+#[tokio::test]
+async fn hash_runs() -> Result<()> {
+    visit("hashes", Visit::default(), hashes::runs).await
 }
 
 #[tokio::test]

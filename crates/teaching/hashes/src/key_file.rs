@@ -108,7 +108,7 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
     for (number, line) in (1..).zip(text.lines()) {
         let cell = trim(trim(line).trim_matches(is_padding));
         let key = unquote(cell).map_or(Cow::Borrowed(cell), Cow::Owned);
-        if key.trim().is_empty() {
+        if key.trim().is_empty() || is_markup(line) {
             continue;
         }
         check(&key, number)?;
@@ -137,6 +137,12 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
         unclosed.map(|line| {
             format!("Line {line} has an unclosed quotation mark, which was kept in its key.")
         }),
+        text.lines().find(|line| is_markup(line)).map(|line| {
+            format!(
+                "Lines such as “{}” were skipped as formatting.",
+                excerpt(line)
+            )
+        }),
         heading_note(first),
         columns_note(&text),
     ];
@@ -149,8 +155,18 @@ fn trim(line: &str) -> &str {
     line.trim_start_matches('\u{feff}').trim()
 }
 
+/// Excel's declaration of its separator, or the fence around a list copied from Markdown.
+fn is_markup(line: &str) -> bool {
+    matches!(
+        line,
+        "sep=," | "sep=;" | "```" | "```csv" | "```text" | "```txt"
+    )
+}
+
 fn filled_lines(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().map(trim).filter(|line| !line.is_empty())
+    text.lines()
+        .map(trim)
+        .filter(|line| !line.is_empty() && !is_markup(line))
 }
 
 /// Whether every line starts with the separator, or every line ends with it.
@@ -185,7 +201,7 @@ fn counted(count: u64, singular: &str, plural: &str) -> Option<String> {
 fn heading_note(first: &str) -> Option<String> {
     let word = first.to_ascii_lowercase();
     let singular = word.strip_suffix('s').unwrap_or(&word);
-    (HEADINGS.contains(&singular) || word.starts_with("sep=")).then(|| {
+    HEADINGS.contains(&singular).then(|| {
         let first = excerpt(first);
         format!("The first line, “{first}”, was counted as a key; delete it if it is a heading.")
     })

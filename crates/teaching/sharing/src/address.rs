@@ -7,6 +7,7 @@
 //! and `#/glossary/quorum` the glossary at a term. `#/05-sharding?step=four` opens at a step, and
 //! `sweep=3.…` opens a chart over the lesson or playground. After a run, `test=3.…` says which test
 //! it failed. `&embed&text` adds the step's text to the stage, and `#/?path=term` chooses a path.
+//! `#/hash?hashes=8.…` is the hash playground, which reads that code itself.
 
 use std::fmt;
 
@@ -153,7 +154,7 @@ impl Address {
                 None if part == "embed" => embed = true,
                 None if part == "text" => {}
                 Some(("step", id)) if is_name(id) => {}
-                Some(("sweep" | "test", _)) => {}
+                Some(("sweep" | "test" | "hashes", _)) => {}
                 Some(("run", text)) if code.is_none() => code = Some(text),
                 Some(("story", text)) if story.is_none() => story = Some(text),
                 _ => {

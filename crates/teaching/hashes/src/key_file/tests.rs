@@ -35,6 +35,8 @@ fn every_change_or_doubt_has_a_note() {
             "Quotation marks around 1 key",
         ),
         ("a,,\n,,\nb,,", ["a", "b"], "The commas of empty columns"),
+        ("sep=,\na\nb", ["a", "b"], "Lines such as “sep=,”"),
+        ("```\na\nb\n```", ["a", "b"], "Lines such as “```”"),
         (";a\n;b", ["a", "b"], "The semicolons of empty columns"),
         ("\"a\nb\"", ["\"a", "b\""], "Line 1 has an unclosed"),
         ("Email\nb", ["Email", "b"], "The first line, “Email”, was"),

@@ -1,0 +1,186 @@
+//! The playground's state, and the learner's changes to it.
+
+mod one_key;
+mod words;
+mod work;
+
+use std::rc::Rc;
+
+use faultline_systems::sharding::known::KnownHash;
+use faultline_systems::sharding::quality::{Avalanche, NodeChange};
+
+use crate::results::{Input, Inputs, Results};
+use crate::{Function, KEY_CHARS_MAX, Keys, Setup, Tab};
+
+pub use one_key::{Lookup, Prefix};
+pub use words::{Figure, SCORE_COLUMNS};
+
+/// Well-known hashes fill the scoreboard to so many rows, in this order.
+const ROWS: usize = 4;
+const BENCHMARKS: [KnownHash; 3] = [KnownHash::Murmur3, KnownHash::Crc32, KnownHash::Djb2];
+
+/// Something that the learner does.
+#[derive(Clone, Debug)]
+pub enum Action {
+    /// Runs a program, and tries again whatever has failed or was stopped.
+    Run(Rc<str>),
+    /// Stops the programs. The caller ends the engine's worker.
+    Stop,
+    /// Puts a function on the other side.
+    CompareWith(Function),
+    /// Hashes other keys.
+    SetKeys(Keys),
+    /// Lets nodes join or leave until there are so many.
+    SetNodes(u32),
+    /// Opens a tab.
+    Show(Tab),
+    /// Chooses the key of *One key*.
+    LookUp(String),
+}
+
+/// Two hash functions side by side, above a few more for reference.
+///
+/// After each [action](Self::apply), the caller does the [work](Self::work) in small pieces, and
+/// takes [batches](Self::next_batch) to the Python engine one at a time.
+pub struct Playground {
+    setup: Setup,
+    inputs: Inputs,
+    /// The learner's hash, the other side and then the benchmarks.
+    rows: Vec<Results>,
+    /// The programs that have hashed keys without an error, oldest first.
+    versions: Vec<Rc<str>>,
+    pending: Option<work::Pending>,
+    is_stopped: bool,
+}
+
+impl Playground {
+    /// Opens it, with the programs of earlier visits, oldest first.
+    pub fn new(setup: Setup, versions: Vec<Rc<str>>) -> Self {
+        let mut playground = Self {
+            inputs: Input::ALL.map(|input| texts(&setup, input)),
+            setup,
+            rows: Vec::new(),
+            versions,
+            pending: None,
+            is_stopped: false,
+        };
+        playground.note_version(&playground.setup.other.clone());
+        playground.arrange_rows();
+        playground
+    }
+
+    /// What the learner has chosen.
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    /// The keys that are hashed.
+    pub fn keys(&self) -> &[String] {
+        &self.inputs[Input::Keys as usize]
+    }
+
+    /// The results of the learner's hash, the other side and the benchmarks, in that order.
+    pub fn rows(&self) -> &[Results] {
+        &self.rows
+    }
+
+    /// What the other side can be: the well-known hashes, and the learner's versions, newest first.
+    pub fn rivals(&self) -> Vec<Function> {
+        let versions = self.versions.iter().rev().cloned().map(Function::Program);
+        KnownHash::ALL
+            .into_iter()
+            .map(Function::Known)
+            .chain(versions)
+            .collect()
+    }
+
+    /// Takes in what the learner has done.
+    pub fn apply(&mut self, action: Action) {
+        match action {
+            Action::Run(code) => {
+                self.setup.code = code;
+                self.rows.retain(|row| {
+                    Input::ALL
+                        .iter()
+                        .all(|input| row.error_on(*input).is_none())
+                });
+                self.arrange_rows();
+            }
+            Action::Stop => (self.is_stopped, self.pending) = (true, None),
+            Action::CompareWith(function) => {
+                self.setup.other = function;
+                self.arrange_rows();
+            }
+            Action::SetKeys(keys) => {
+                self.setup.keys = keys;
+                self.is_stopped = false;
+                self.refresh(Input::Keys);
+            }
+            Action::SetNodes(count) => {
+                let (before, after) = (
+                    self.setup.change.after,
+                    count.clamp(1, NodeChange::NODES_MAX),
+                );
+                if before != after {
+                    self.setup.change = NodeChange { before, after };
+                    self.refresh(Input::Labels);
+                }
+            }
+            Action::Show(tab) => self.setup.tab = tab,
+            Action::LookUp(key) => {
+                self.setup.key = key.chars().take(KEY_CHARS_MAX).collect();
+                self.refresh(Input::Key);
+                self.refresh(Input::Prefixes);
+            }
+        }
+    }
+
+    fn refresh(&mut self, input: Input) {
+        self.inputs[input as usize] = texts(&self.setup, input);
+        for row in &mut self.rows {
+            row.forget(input);
+        }
+    }
+
+    /// Makes the rows those of the set-up, keeping the results of the functions that stay.
+    fn arrange_rows(&mut self) {
+        let Setup { code, other, .. } = &self.setup;
+        let benchmarks = BENCHMARKS
+            .into_iter()
+            .map(Function::Known)
+            .filter(|function| function != other);
+        let functions = [Function::Program(Rc::clone(code)), other.clone()]
+            .into_iter()
+            .chain(benchmarks);
+        let mut old = std::mem::take(&mut self.rows);
+        for function in functions.take(ROWS) {
+            let kept = old.iter().position(|row| row.function == function);
+            self.rows
+                .push(kept.map_or_else(|| Results::new(function), |index| old.remove(index)));
+        }
+        self.is_stopped = false;
+    }
+
+    fn note_version(&mut self, function: &Function) {
+        if let Function::Program(code) = function
+            && !self.versions.contains(code)
+        {
+            self.versions.push(Rc::clone(code));
+        }
+    }
+}
+
+fn texts(setup: &Setup, input: Input) -> Rc<[String]> {
+    let key = &setup.key;
+    match input {
+        Input::Keys => setup.keys.list(),
+        Input::Labels => setup.change.labels().into(),
+        Input::Probes => Avalanche::probes().into(),
+        Input::Key => [key.clone()].into(),
+        Input::Prefixes => key
+            .char_indices()
+            .skip(1)
+            .map(|(end, _)| key[..end].to_owned())
+            .collect(),
+    }
+}

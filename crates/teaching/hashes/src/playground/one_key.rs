@@ -1,0 +1,70 @@
+//! One key's hash and nodes, and how each further character changes the hash.
+
+use faultline_systems::sharding::hashing::Hash;
+use faultline_systems::sharding::quality::short_hex;
+
+use super::Playground;
+use crate::results::{Input, Results};
+
+/// The most bits that are drawn. A wider hash shows its top ones, which place it on the ring.
+const BITS_MAX: u32 = 64;
+
+/// What a function makes of one key.
+#[derive(Debug, PartialEq)]
+pub struct Lookup {
+    /// The whole hash, in hexadecimal.
+    pub hex: String,
+    /// The same in decimal, if it has at most 64 bits.
+    pub decimal: Option<u64>,
+    /// Its node on the ring and with modulo hashing, once the nodes are placed.
+    pub owners: Option<[String; 2]>,
+    /// The hash of its first character, its first two, and so on. Empty if the function refuses one.
+    pub prefixes: Vec<Prefix>,
+}
+
+/// The hash of the key up to one of its characters.
+#[derive(Debug, PartialEq)]
+pub struct Prefix {
+    /// That character.
+    pub character: char,
+    /// The hash in hexadecimal, shortened if it is long.
+    pub hex: String,
+    /// Its bits, the top one first.
+    pub bits: Vec<bool>,
+}
+
+impl Playground {
+    /// What a row's function makes of the key of *One key*, once that is known.
+    pub fn lookup(&self, row: &Results) -> Option<Lookup> {
+        let hash = row.complete(Input::Key, &self.inputs)?[0];
+        let hashes = match row.error_on(Input::Prefixes) {
+            Some(_) => Vec::new(),
+            None => [row.complete(Input::Prefixes, &self.inputs)?, &[hash]].concat(),
+        };
+        let width = hashes
+            .iter()
+            .map(|hash| hash.bits())
+            .fold(hash.bits().max(1), u32::max)
+            .next_multiple_of(32);
+        let prefix = |(character, hash): (char, Hash)| {
+            let bits = (width.saturating_sub(BITS_MAX)..width).rev();
+            Prefix {
+                character,
+                hex: short_hex(hash),
+                bits: bits
+                    .map(|bit| hash.differs_in(Hash::default(), bit as usize))
+                    .collect(),
+            }
+        };
+        let hex = hash.hex();
+        Some(Lookup {
+            hex: format!("0x{}", &hex[hex.len() - width as usize / 4..]),
+            decimal: (hash.bits() <= 64).then_some(hash.0[3]),
+            owners: row
+                .rebalance
+                .as_ref()
+                .map(|rebalance| rebalance.owners(hash)),
+            prefixes: self.setup.key.chars().zip(hashes).map(prefix).collect(),
+        })
+    }
+}

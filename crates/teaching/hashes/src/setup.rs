@@ -1,0 +1,116 @@
+//! Everything that the learner chooses in the playground.
+
+use std::rc::Rc;
+
+use faultline_systems::sharding::known::KnownHash;
+use faultline_systems::sharding::quality::NodeChange;
+
+use crate::Keys;
+
+/// The longest key that *One key* takes, in characters.
+pub const KEY_CHARS_MAX: usize = 200;
+
+/// A hash function.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub enum Function {
+    /// One that is built in.
+    Known(KnownHash),
+    /// A program in Python.
+    Program(Rc<str>),
+}
+
+impl Function {
+    /// The function as Python.
+    pub fn code(&self) -> &str {
+        match self {
+            Self::Known(hash) => hash.python(),
+            Self::Program(code) => code,
+        }
+    }
+
+    /// The built-in hash that it is, which includes that hash's unedited Python.
+    pub fn built_in(&self) -> Option<KnownHash> {
+        KnownHash::ALL
+            .into_iter()
+            .find(|hash| hash.python() == self.code())
+    }
+}
+
+/// One of the playground's views.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Tab {
+    /// The ring, the load and the keys that move.
+    Spread,
+    /// The keys that share a hash.
+    Collisions,
+    /// The avalanche grid.
+    Avalanche,
+    /// One key's hash and nodes.
+    OneKey,
+}
+
+impl Tab {
+    /// From left to right.
+    pub const ALL: [Self; 4] = [
+        Self::Spread,
+        Self::Collisions,
+        Self::Avalanche,
+        Self::OneKey,
+    ];
+    /// Those that have a verdict.
+    pub const TESTS: [Self; 3] = [Self::Spread, Self::Collisions, Self::Avalanche];
+
+    /// Its name in links.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Spread => "spread",
+            Self::Collisions => "collisions",
+            Self::Avalanche => "avalanche",
+            Self::OneKey => "key",
+        }
+    }
+
+    /// Its name on the page.
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Spread => "Spread",
+            Self::Collisions => "Collisions",
+            Self::Avalanche => "Avalanche",
+            Self::OneKey => "One key",
+        }
+    }
+}
+
+/// What is on the screen, and in a link. All results follow from it.
+#[derive(Clone, Debug, Eq, PartialEq)]
+pub struct Setup {
+    /// The program that the learner ran last.
+    pub code: Rc<str>,
+    /// What it is compared with.
+    pub other: Function,
+    /// What both hash.
+    pub keys: Keys,
+    /// The last change to the number of nodes.
+    pub change: NodeChange,
+    /// The view.
+    pub tab: Tab,
+    /// The key of [`Tab::OneKey`].
+    pub key: String,
+}
+
+impl Default for Setup {
+    /// FNV-1a is short, and has a flaw that two or three more lines repair.
+    fn default() -> Self {
+        Self {
+            code: KnownHash::Fnv1a.python().into(),
+            other: Function::Known(KnownHash::Murmur3),
+            keys: Keys::default(),
+            change: NodeChange {
+                before: 3,
+                after: 4,
+            },
+            tab: Tab::Spread,
+            key: "key_42".to_owned(),
+        }
+    }
+}

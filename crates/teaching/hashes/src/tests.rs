@@ -1,0 +1,254 @@
+use std::collections::BTreeSet;
+
+use faultline_curriculum::hash_batch::{HashBatch, HashedBatch};
+use faultline_run::ProgramError;
+use faultline_systems::sharding::known::KnownHash;
+use proptest::prelude::*;
+use proptest::test_runner::RngSeed;
+
+use super::*;
+
+/// Stands in for Python: a program is the name of a well-known hash, `sum`, or else `int(key)`.
+fn engine(batch: &HashBatch) -> HashedBatch {
+    let hash = |key: &String| match KnownHash::from_name(&batch.code) {
+        Some(hash) => Some(hash.hash(key).0),
+        None if batch.code == "sum" => Some([0, 0, 0, key.bytes().map(u64::from).sum()]),
+        None => Some([0, 0, 0, key.parse().ok()?]),
+    };
+    let hashes: Option<Vec<_>> = batch.keys.iter().map(hash).collect();
+    let error = ProgramError {
+        line: 2,
+        message: "not a number".into(),
+        ..ProgramError::default()
+    };
+    HashedBatch {
+        error: hashes.is_none().then_some(error),
+        hashes: hashes.unwrap_or_default(),
+        ..HashedBatch::default()
+    }
+}
+
+fn settle(playground: &mut Playground) {
+    while let Some(batch) = playground.next_batch() {
+        playground.receive(&engine(&batch));
+    }
+    while playground.work() {}
+}
+
+fn after(actions: impl IntoIterator<Item = Action>) -> Playground {
+    let mut playground = Playground::new(Setup::default(), Vec::new());
+    for action in actions {
+        playground.apply(action);
+        settle(&mut playground);
+    }
+    playground
+}
+
+fn run(code: &str) -> Action {
+    Action::Run(code.into())
+}
+
+fn preset(preset: Preset) -> Action {
+    Action::SetKeys(Keys::Preset(preset, 1_000))
+}
+
+fn moved(playground: &Playground, row: usize) -> [String; 2] {
+    let figures = playground.moved(&playground.rows()[row]).unwrap();
+    figures.map(|figure| format!("{} {}", figure.value, figure.remark))
+}
+
+fn sentence(playground: &Playground) -> String {
+    playground.sentence().unwrap().to_string()
+}
+
+#[test]
+fn it_opens_on_results_without_the_engine() {
+    let mut playground = after([]);
+    assert_eq!(playground.next_batch(), None);
+    settle(&mut playground);
+    assert_eq!(
+        moved(&playground, 1),
+        ["22.7% moved on a ring", "74.8% moved with modulo"]
+    );
+    assert!(sentence(&playground).contains("node C 514 keys"));
+}
+
+#[test]
+fn few_moved_keys_are_no_merit_on_one_node() {
+    assert_eq!(
+        moved(&after([run("djb2")]), 0)[0],
+        "0.0% moved on a ring, but A has every key"
+    );
+}
+
+#[test]
+fn each_side_keeps_its_program() {
+    let earlier = Function::Program("md5".into());
+    let playground = after([
+        run("md5"),
+        Action::CompareWith(earlier),
+        run("int"),
+        run("crc32"),
+    ]);
+    assert_eq!(
+        [0, 1].map(|row| moved(&playground, row)[0][..5].to_owned()),
+        ["26.4%", "24.2%"]
+    );
+    assert_eq!(playground.title(1), "Your version 1");
+    assert_eq!(playground.version("int"), None);
+    assert!(sentence(&playground).ends_with("worse than chance under Avalanche."));
+}
+
+#[test]
+fn a_node_that_leaves_gives_up_only_its_own_keys() {
+    let playground = after([run("xxhash32"), Action::SetNodes(3)]);
+    assert_eq!(playground.last_change(), "node D has just left");
+    assert_eq!(moved(&playground, 0)[0], "27.8% moved on a ring");
+    assert!(sentence(&playground).ends_with("on these 1,000 keys, as MurmurHash3 does."));
+}
+
+#[test]
+fn presets_are_distinct_and_break_weak_hashes() {
+    for preset in Preset::ALL {
+        let keys = Keys::Preset(preset, 100_000).list();
+        assert_eq!(keys.iter().collect::<BTreeSet<_>>().len(), 100_000);
+    }
+    let sum = after([
+        preset(Preset::Anagrams),
+        run("sum"),
+        Action::Show(Tab::Collisions),
+    ]);
+    assert!(sentence(&sum).contains("999 collisions"));
+
+    let mut identity = after([preset(Preset::Multiples), run("int")]);
+    assert!(moved(&identity, 0)[1].ends_with("A has every key"));
+    assert!(
+        identity
+            .remark()
+            .unwrap()
+            .contains("MurmurHash3 places the nodes")
+    );
+    identity.apply(Action::Show(Tab::Avalanche));
+    assert!(
+        identity
+            .obstacle(&identity.rows()[0])
+            .unwrap()
+            .ends_with("Line 2: not a number.")
+    );
+}
+
+#[test]
+fn one_key_has_its_hash_and_nodes() {
+    let playground = after([run("sum"), Action::LookUp("aé".into())]);
+    let lookup = playground.lookup(&playground.rows()[0]).unwrap();
+    assert_eq!((&lookup.hex[..], lookup.decimal), ("0x000001cd", Some(461)));
+    assert_eq!(lookup.owners.unwrap()[1], "B");
+    assert_eq!(
+        lookup
+            .prefixes
+            .iter()
+            .map(|prefix| &prefix.hex[..])
+            .collect::<Vec<_>>(),
+        ["0x61", "0x1cd"]
+    );
+}
+
+#[test]
+fn a_stopped_run_goes_on_where_it_was() {
+    let mut playground = after([Action::SetKeys(Keys::Preset(Preset::Numbered, 10_000))]);
+    playground.apply(run("crc32"));
+    let first = playground.next_batch().unwrap();
+    playground.receive(&engine(&first));
+    assert!(playground.progress().is_some_and(|done| done > 0.0));
+    let second = playground.next_batch();
+    playground.apply(Action::Stop);
+    assert_eq!(
+        (playground.next_batch(), playground.progress()),
+        (None, None)
+    );
+    playground.apply(run("crc32"));
+    assert_eq!(playground.next_batch(), second);
+}
+
+#[test]
+fn keys_that_do_not_fit_are_left_out_openly() {
+    let keys = Keys::Own(Keys::Preset(Preset::Anagrams, 100_000).list());
+    let setup = Setup {
+        keys,
+        ..Setup::default()
+    };
+    assert_eq!(setup.to_address(true), Err(HashLinkError::TooLong));
+    let linked = Linked::from_address(&setup.to_address(false).unwrap());
+    assert_eq!(
+        linked,
+        Some(Ok(Linked {
+            setup: Setup::default(),
+            keys_left_out: Some(100_000)
+        }))
+    );
+}
+
+#[test]
+fn bad_links_are_refused() {
+    let read = |address: &str| Linked::from_address(address).unwrap().unwrap_err();
+    assert_eq!(read("#/hash?hashes=9.abc"), HashLinkError::Newer);
+    for keys in [
+        Keys::Own([].into()),
+        Keys::Own(vec!["a".to_owned(); 2].into()),
+        Keys::Preset(Preset::Ids, u32::MAX),
+    ] {
+        let address = Setup {
+            keys,
+            ..Setup::default()
+        }
+        .to_address(true)
+        .unwrap();
+        assert_eq!(read(&address), HashLinkError::Invalid("set of keys"));
+    }
+}
+
+fn action() -> impl Strategy<Value = Action> {
+    let code = || prop::sample::select(vec!["sum", "int", "crc32"]);
+    prop_oneof![
+        code().prop_map(run),
+        code().prop_map(|code| Action::CompareWith(Function::Program(code.into()))),
+        prop::sample::select(Preset::ALL.to_vec()).prop_map(preset),
+        prop::collection::btree_set(".{1,8}", 1..9)
+            .prop_map(|keys| Action::SetKeys(Keys::Own(keys.into_iter().collect()))),
+        (0..30u32).prop_map(Action::SetNodes),
+        prop::sample::select(Tab::ALL.to_vec()).prop_map(Action::Show),
+        ".{0,6}".prop_map(Action::LookUp),
+    ]
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 32, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_link_gives_the_same_screen_however_late_the_engine_answered(
+        actions in prop::collection::vec(action(), 1..10),
+        cut in 1..40usize,
+    ) {
+        let mut playground = after([]);
+        for action in actions {
+            let batch = playground.next_batch();
+            playground.apply(action);
+            if let Some(batch) = batch {
+                playground.receive(&engine(&batch));
+            }
+            playground.work();
+        }
+        settle(&mut playground);
+
+        let address = playground.setup().to_address(true).unwrap();
+        let setup = Linked::from_address(&address).unwrap().unwrap().setup;
+        prop_assert_eq!(&setup, playground.setup());
+        let mut fresh = Playground::new(setup, Vec::new());
+        settle(&mut fresh);
+        prop_assert_eq!(playground.sentence(), fresh.sentence());
+        for (row, again) in playground.rows().iter().zip(fresh.rows()) {
+            prop_assert_eq!(&playground.scores(row)[..3], &fresh.scores(again)[..3]);
+        }
+        prop_assert!(Linked::from_address(&address[..address.len() - cut]).unwrap().is_err());
+    }
+}

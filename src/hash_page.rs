@@ -1,0 +1,67 @@
+//! The hash playground, a part of the program that loads on demand. Its logic is in
+//! `faultline-hashes`.
+
+mod controls;
+mod own_keys;
+mod pictures;
+mod program;
+mod results;
+mod resume;
+mod runner;
+mod screen;
+mod share;
+mod top;
+
+use faultline_hashes::ADDRESS;
+use faultline_sharing::Address;
+use futures_util::future::join;
+use yew::prelude::*;
+
+use crate::app::Site;
+use crate::app::el::{El, el};
+use crate::app::part::{Lazy, Part};
+use crate::content::{LessonRef, Unloaded, load_style};
+use crate::lazy::lazy;
+
+pub const TITLE: &str = "Hash playground";
+/// The system whose lessons lead here.
+pub const SYSTEM: &str = "sharding";
+
+/// The playground's entry point.
+pub struct Hashes(fn(Site) -> Html);
+
+lazy! { hashes:
+    fn load() -> Result<&'static Hashes, Unloaded> {
+        Ok(&Hashes(|site| html! { <screen::Screen {site} /> }))
+    }
+}
+
+impl Lazy for Hashes {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        let (hashes, style) = join(load(), load_style("hash/style.css")).await;
+        style.and(hashes)
+    }
+}
+
+/// Whether an address leads here. A course's own lesson or system may be called `hash`.
+pub fn serves(address: &Address) -> bool {
+    matches!(address, Address::Lesson { slug, .. } if *slug == ADDRESS[2..])
+        && LessonRef::at(address).is_none()
+}
+
+/// The way here from a lesson's header.
+pub fn header_link() -> El {
+    el("a")
+        .class("plain")
+        .id("hash-playground")
+        .set("href", ADDRESS)
+        .child(el("span").class("wide-only").text(TITLE))
+        .child(el("span").class("narrow-only").text("Hashes"))
+}
+
+/// The page, which opens afresh for each visit.
+pub fn page(site: &Site, visit: u32) -> Html {
+    let site = site.clone();
+    let content = Callback::from(move |hashes: &'static Hashes| hashes.0(site.clone()));
+    html! { <Part<Hashes> key={visit} {content} /> }
+}

@@ -1,0 +1,168 @@
+//! The learner's own keys: pasted, chosen as a file or dropped on the page.
+
+use std::rc::Rc;
+
+use faultline_hashes::key_file::{self, BYTES_MAX, KEYS_MAX, KeyFile};
+use faultline_systems::text::grouped;
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use js_sys::{Reflect, Uint8Array};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{DataTransfer, File, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
+use yew::prelude::*;
+
+use super::screen::{Msg, Screen};
+use crate::app::dom;
+use crate::app::el::{button_of, el};
+
+pub const DIALOG: &str = "hash-keys-dialog";
+/// Browsers take seconds to lay out a much longer text area, so more than this bypasses it.
+const EDITABLE_BYTES: usize = 30_000;
+/// Dropped files that the editor or another page opens.
+const NOT_KEYS: [&str; 5] = [".py", ".json", ".toml", ".wasm", ".faultline"];
+
+type OnKeys = Callback<Result<KeyFile, String>>;
+
+/// Takes a file that is dropped anywhere for keys, before the editor or the site can claim it.
+pub fn listen_for_drops(on_keys: OnKeys) -> EventListener {
+    let options = EventListenerOptions {
+        phase: EventListenerPhase::Capture,
+        passive: false,
+    };
+    EventListener::new_with_options(&dom::window(), "drop", options, move |event| {
+        let file = event
+            .dyn_ref::<DragEvent>()
+            .and_then(|drag| drag.data_transfer()?.files()?.get(0));
+        if let Some(file) =
+            file.filter(|file| !NOT_KEYS.iter().any(|ending| file.name().ends_with(ending)))
+        {
+            event.prevent_default();
+            event.stop_propagation();
+            open(file, on_keys.clone());
+        }
+    })
+}
+
+/// Has the browser close the dialog, so that it gives the focus back.
+pub fn close_dialog() {
+    if let Some(dialog) = dom::document().get_element_by_id(DIALOG) {
+        dialog.unchecked_into::<HtmlDialogElement>().close();
+    }
+}
+
+fn open(file: File, on_keys: OnKeys) {
+    spawn_local(async move {
+        let keys = match contents(&file).await {
+            Some(bytes) => key_file::read(&bytes).map_err(|error| error.to_string()),
+            None => Err("the browser could not read it".to_owned()),
+        };
+        on_keys.emit(keys.map_err(|cause| format!("Could not use {}: {cause}.", file.name())));
+    });
+}
+
+/// A file's bytes, but only enough of a huge one to have it refused.
+async fn contents(file: &File) -> Option<Vec<u8>> {
+    let start = file.slice_with_i32_and_i32(0, BYTES_MAX as i32 + 1).ok()?;
+    Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
+}
+
+fn parse(text: &str) -> Result<KeyFile, String> {
+    key_file::parse(text).map_err(|error| format!("Could not use these keys: {error}."))
+}
+
+fn pasted_text(event: &Event) -> Option<String> {
+    let data = Reflect::get(event, &"clipboardData".into()).ok()?;
+    data.dyn_into::<DataTransfer>()
+        .ok()?
+        .get_data("text/plain")
+        .ok()
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    keys: Option<Rc<[String]>>,
+    refusal: Option<String>,
+    on_keys: OnKeys,
+}
+
+#[component]
+fn KeysForm(props: &Props) -> Html {
+    let text = use_state(|| {
+        let text = props.keys.as_ref().map(|keys| keys.join("\n"));
+        text.filter(|text| text.len() <= EDITABLE_BYTES)
+            .unwrap_or_default()
+    });
+    let on_keys = props.on_keys.clone();
+    use_effect_with((), move |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener =
+            EventListener::new_with_options(&dom::document(), "paste", options, move |event| {
+                if let Some(pasted) =
+                    pasted_text(event).filter(|pasted| pasted.len() > EDITABLE_BYTES)
+                {
+                    event.prevent_default();
+                    on_keys.emit(parse(&pasted));
+                }
+            });
+        || drop(listener)
+    });
+    let typed = text.setter();
+    let area = el("textarea")
+        .id("hash-keys-text")
+        .class("field")
+        .set("rows", "9")
+        .set("wrap", "off")
+        .set("spellcheck", "false")
+        .set("autocapitalize", "off")
+        .flag("autofocus", true)
+        .value((*text).clone())
+        .on_input(Callback::from(move |event: InputEvent| {
+            typed.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+        }));
+    let on_keys = props.on_keys.clone();
+    let chooser = el("input")
+        .id("hash-keys-file")
+        .set("type", "file")
+        .on_change(Callback::from(move |event: Event| {
+            let files = event.target_unchecked_into::<HtmlInputElement>().files();
+            if let Some(file) = files.and_then(|files| files.get(0)) {
+                open(file, on_keys.clone());
+            }
+        }));
+    let submit = button_of("btn primary", "Use these keys")
+        .id("hash-keys-use")
+        .on_click(props.on_keys.reform(move |_| parse(&text)));
+    let about = format!(
+        "Paste up to {} keys, one to a line, or drop a file anywhere on the page. A column from a spreadsheet works too.",
+        grouped(KEYS_MAX as u64)
+    );
+    el("div")
+        .class("hash-form")
+        .child(el("label").set("for", "hash-keys-text").text(about))
+        .child(area)
+        .child_some(
+            props
+                .refusal
+                .clone()
+                .map(|refusal| crate::app::el::refused(refusal.into())),
+        )
+        .child(
+            el("div")
+                .class("row")
+                .child(submit)
+                .child(el("label").text("or open a file: ").child(chooser)),
+        )
+        .child(
+            el("p").class("muted").text(
+                "Your keys are not uploaded, but the page's address contains them if they fit.",
+            ),
+        )
+        .into()
+}
+
+impl Screen {
+    pub(super) fn keys_form(&self) -> Html {
+        let refusal = self.keys_note.clone().and_then(Result::err);
+        html! { <KeysForm keys={self.own_keys.clone()} {refusal} on_keys={self.link.callback(Msg::Keys)} /> }
+    }
+}

@@ -1,0 +1,128 @@
+//! What the playground opens with, and what a tab remembers so that a reload loses nothing.
+
+use std::rc::Rc;
+
+use faultline_hashes::{Keys, Linked, Setup};
+use faultline_storage::history::{self, Kind};
+use faultline_systems::text::counted;
+use web_sys::Storage;
+
+use crate::app::dom;
+use crate::app::storage::Local;
+
+/// The name of the program's version history. No lesson's slug has a colon.
+pub const HISTORY: &str = "playground:hash";
+/// So many programs of earlier visits are offered for comparison.
+const VERSIONS_MAX: usize = 20;
+
+const ADDRESS: &str = "faultline.hash.address";
+const TEXT: &str = "faultline.hash.text";
+const KEYS: &str = "faultline.hash.keys";
+
+pub struct Opening {
+    pub setup: Setup,
+    /// The editor's text, which may have been edited since it ran.
+    pub text: String,
+    /// The keys that the learner brought last.
+    pub own_keys: Option<Rc<[String]>>,
+    /// What went wrong with the address.
+    pub notice: Option<String>,
+}
+
+/// The programs that the learner has run here, oldest first.
+pub fn versions() -> Vec<Rc<str>> {
+    let ran = history::versions(&Local, HISTORY)
+        .into_iter()
+        .filter(|version| version.kind == Kind::Ran);
+    let mut versions: Vec<Rc<str>> = ran
+        .take(VERSIONS_MAX)
+        .map(|version| version.code.into())
+        .collect();
+    versions.reverse();
+    versions
+}
+
+pub fn opening() -> Opening {
+    let fragment = dom::fragment();
+    let own_keys: Option<Rc<[String]>> =
+        recall(KEYS).map(|keys| keys.split('\n').map(str::to_owned).collect());
+    let Linked {
+        mut setup,
+        keys_left_out,
+    } = match Linked::from_address(&fragment) {
+        Some(Ok(linked)) => linked,
+        Some(Err(error)) => {
+            return latest(
+                own_keys,
+                Some(format!("The link could not be opened: {error}.")),
+            );
+        }
+        None => return latest(own_keys, None),
+    };
+    let is_reload = recall(ADDRESS) == Some(fragment);
+    let mut notice = None;
+    match (keys_left_out, &own_keys) {
+        (Some(count), Some(keys)) if is_reload && keys.len() == count as usize => {
+            setup.keys = Keys::Own(Rc::clone(keys))
+        }
+        (Some(count), _) => {
+            notice = Some(format!(
+                "This link was made with {} that it does not contain, so it shows numbered keys instead.",
+                counted(count.into(), "key", "keys")
+            ));
+        }
+        (None, _) => {}
+    }
+    Opening {
+        text: recall(TEXT)
+            .filter(|_| is_reload)
+            .unwrap_or_else(|| setup.code.to_string()),
+        own_keys: match &setup.keys {
+            Keys::Own(keys) => Some(Rc::clone(keys)),
+            Keys::Preset(..) => own_keys,
+        },
+        setup,
+        notice,
+    }
+}
+
+/// Opens with the program that the learner wrote last, if there is one.
+fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
+    let (mut setup, code) = (Setup::default(), history::latest(&Local, HISTORY));
+    if !code.is_empty() {
+        setup.code = code.into();
+    }
+    Opening {
+        text: setup.code.to_string(),
+        setup,
+        own_keys,
+        notice,
+    }
+}
+
+/// Notes the address as this tab's own, with what the editor holds beside it.
+pub fn remember_text(text: &str) {
+    remember(ADDRESS, &dom::fragment());
+    remember(TEXT, text);
+}
+
+pub fn remember_keys(keys: &[String]) {
+    remember(KEYS, &keys.join("\n"));
+}
+
+fn storage() -> Option<Storage> {
+    dom::window().session_storage().ok()?
+}
+
+fn recall(key: &str) -> Option<String> {
+    storage()?.get_item(key).ok()?
+}
+
+/// If there is no room, the older value must not pass for this one.
+fn remember(key: &str, text: &str) {
+    if let Some(storage) = storage()
+        && storage.set_item(key, text).is_err()
+    {
+        let _ = storage.remove_item(key);
+    }
+}

@@ -1,0 +1,82 @@
+//! Takes the playground's batches to the Python engine's worker.
+
+use faultline_curriculum::hash_batch::HashedBatch;
+use faultline_hashes::Playground;
+use yew::Callback;
+
+use crate::app::dom;
+use crate::workspace::code::wire::{self, Heard, Loading, Wire};
+
+/// A fresh worker takes about this long to start.
+const PATIENCE_MS: f64 = 700.0;
+
+pub type Report = Heard<Result<HashedBatch, String>>;
+
+pub struct Runner {
+    wire: Option<Wire>,
+    on_report: Callback<Report>,
+    /// When the last batch was sent.
+    sent_ms: f64,
+    /// How far the engine has come, while it is loading.
+    pub loading: Option<Loading>,
+}
+
+impl Runner {
+    /// Has the engine loaded in the background.
+    pub fn new(on_report: Callback<Report>) -> Self {
+        let mut runner = Self {
+            wire: None,
+            on_report,
+            sent_ms: 0.0,
+            loading: None,
+        };
+        runner.restart();
+        runner
+    }
+
+    /// Ends whatever runs, and prepares a fresh worker.
+    pub fn restart(&mut self) {
+        (self.wire, self.loading) = (None, None);
+        if let Some(wire) = self.connect() {
+            wire.preload();
+        }
+    }
+
+    /// Sends the next batch, if there is one and the engine is free.
+    pub fn feed(&mut self, playground: &mut Playground) {
+        while let Some(batch) = playground.next_batch() {
+            self.sent_ms = dom::clock_ms();
+            match self.connect() {
+                Some(wire) => _ = wire.send_as("batch", &batch),
+                None => playground.engine_failed(0, wire::lost().to_owned()),
+            }
+        }
+    }
+
+    /// Whether a restart is likely to be quicker than waiting for the running batch.
+    pub fn is_stuck(&self) -> bool {
+        self.wire.as_ref().is_some_and(Wire::is_busy)
+            && dom::clock_ms() - self.sent_ms > PATIENCE_MS
+    }
+
+    pub fn take(&mut self, report: Report, playground: &mut Playground) {
+        match report {
+            Heard::Loading(loading) => self.loading = loading,
+            Heard::Done(_) => {}
+            Heard::EngineReply(_, Ok(response)) => playground.receive(&response),
+            Heard::EngineReply(_, Err(message)) => playground.engine_failed(0, message),
+            Heard::Failed(failure) => {
+                (self.wire, self.loading) = (None, None);
+                playground.engine_failed(failure.line, failure.message);
+            }
+        }
+    }
+
+    fn connect(&mut self) -> Option<&mut Wire> {
+        if self.wire.is_none() {
+            let on_report = self.on_report.clone();
+            self.wire = Wire::with_python(move |report| on_report.emit(report));
+        }
+        self.wire.as_mut()
+    }
+}

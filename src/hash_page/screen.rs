@@ -1,0 +1,257 @@
+//! The playground's component, which passes the learner's actions on and keeps the work going.
+
+use std::rc::Rc;
+
+use faultline_hashes::key_file::KeyFile;
+use faultline_hashes::{ADDRESS, Action, Keys, Playground, Tab};
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use yew::html::Scope;
+use yew::prelude::*;
+
+use super::program::{Edit, Program};
+use super::runner::{Report, Runner};
+use super::{own_keys, resume, share, top};
+use crate::app::dialog::Dialog;
+use crate::app::el::el;
+use crate::app::part::Part;
+use crate::app::{Site, dom};
+use crate::lesson_page::address_bar::AddressBar;
+use crate::lesson_page::tools::Tools;
+use crate::workspace::code::history_dialog;
+
+/// How long the work may keep the page from reacting.
+const SLICE_MS: f64 = 12.0;
+/// Browsers limit how often the address may be replaced.
+const ADDRESS_DELAY_MS: u32 = 300;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub site: Site,
+}
+
+#[derive(Clone, Copy)]
+pub enum Modal {
+    Keys,
+    Share,
+    History,
+    OtherCode,
+    Backup,
+}
+
+pub enum Msg {
+    Act(Action),
+    Edit(Edit),
+    Run,
+    /// Puts a program in the editor, and runs it.
+    StartFrom(String),
+    /// Keys have been pasted or dropped, or refused for this reason.
+    Keys(Result<KeyFile, String>),
+    Open(Option<Modal>),
+    ToggleHint,
+    /// Turns presenter mode on or off; `true` if that was asked with a letter key.
+    Present(bool),
+    Escape,
+    Report(Report),
+    Work,
+    WriteAddress,
+}
+
+pub struct Screen {
+    pub playground: Playground,
+    pub program: Program,
+    pub runner: Runner,
+    pub link: Scope<Self>,
+    pub own_keys: Option<Rc<[String]>>,
+    /// What reading the learner's keys changed about them, or why they were refused.
+    pub keys_note: Option<Result<String, String>>,
+    pub shows_hint: bool,
+    /// The next slice of work, if there may be more.
+    pub work: Option<Timeout>,
+    modal: Option<Modal>,
+    address_bar: AddressBar,
+    address_timer: Option<Timeout>,
+    _listeners: [EventListener; 2],
+}
+
+impl Component for Screen {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (link, opening) = (ctx.link(), resume::opening());
+        if let Some(notice) = opening.notice {
+            ctx.props().site.on_run_notice.emit(notice);
+        }
+        let mut screen = Self {
+            playground: Playground::new(opening.setup, resume::versions()),
+            program: Program::new(opening.text, link),
+            runner: Runner::new(link.callback(Msg::Report)),
+            link: link.clone(),
+            own_keys: opening.own_keys,
+            keys_note: None,
+            shows_hint: false,
+            work: None,
+            modal: None,
+            address_bar: AddressBar::new(),
+            address_timer: None,
+            _listeners: [
+                own_keys::listen_for_drops(link.callback(Msg::Keys)),
+                top::listen_for_keys(link.clone()),
+            ],
+        };
+        screen.advance();
+        screen
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Msg) -> bool {
+        let site = &ctx.props().site;
+        match message {
+            Msg::Act(action) => self.act(action),
+            Msg::Edit(edit) => self.program.update(edit),
+            Msg::Run => self.run(),
+            Msg::StartFrom(code) => {
+                self.modal = None;
+                self.program.replace(code);
+                self.run();
+            }
+            Msg::Keys(Ok(file)) => {
+                resume::remember_keys(&file.keys);
+                let keys: Rc<[String]> = file.keys.into();
+                self.act(Action::SetKeys(Keys::Own(Rc::clone(&keys))));
+                self.own_keys = Some(keys);
+                self.keys_note = Some(Ok(file.notes.join(" ")));
+                own_keys::close_dialog();
+            }
+            Msg::Keys(Err(refusal)) => self.keys_note = Some(Err(refusal)),
+            Msg::Open(modal) => {
+                self.keys_note.take_if(|note| note.is_err());
+                self.modal = modal;
+            }
+            Msg::ToggleHint => self.shows_hint = !self.shows_hint,
+            Msg::Present(is_letter) if is_letter && !site.letter_keys => {}
+            Msg::Present(_) => top::toggle_presenting(site),
+            Msg::Escape => top::escape(site),
+            Msg::Report(report) => {
+                self.runner.take(report, &mut self.playground);
+                self.advance();
+            }
+            Msg::Work => self.advance(),
+            Msg::WriteAddress => {
+                let setup = self.playground.setup();
+                let address = setup.to_address(true).or_else(|_| setup.to_address(false));
+                self.address_bar
+                    .write(Some(address.as_deref().unwrap_or(ADDRESS)));
+                resume::remember_text(self.program.text());
+                return false;
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let site = &ctx.props().site;
+        let is_busy = self.work.is_some() || self.playground.progress().is_some();
+        let main = el("main")
+            .id("main")
+            .set("tabindex", "-1")
+            .flag("data-busy", is_busy)
+            .child(self.editor())
+            .child(self.controls())
+            .child(self.results(site.theme))
+            .child(self.sentence())
+            .child(self.scoreboard());
+        el("div")
+            .class_if("hashes", site.room, "projected")
+            .child(self.top(site))
+            .child(main)
+            .child_some(self.modal.map(|modal| self.dialog(modal, site)))
+            .into()
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        let error = self.playground.rows()[0].error(Tab::Spread);
+        let error = error.filter(|error| error.line > 0 && !self.is_edited());
+        self.program.sync(error, &self.link);
+    }
+}
+
+impl Screen {
+    /// Whether the editor holds something other than the program that ran.
+    pub fn is_edited(&self) -> bool {
+        self.program.text() != &*self.playground.setup().code
+    }
+
+    fn run(&mut self) {
+        self.program.note_run();
+        // A new program does not wait for the old one, which may never finish.
+        if self.is_edited() && self.runner.is_stuck() {
+            self.act(Action::Stop);
+        }
+        self.act(Action::Run(self.program.text().into()));
+    }
+
+    fn act(&mut self, action: Action) {
+        match action {
+            Action::Stop => self.runner.restart(),
+            Action::SetKeys(_) => self.keys_note = None,
+            _ => {}
+        }
+        self.playground.apply(action);
+        self.address_bar.mark_stale();
+        self.address_timer = Some(self.later(ADDRESS_DELAY_MS, Msg::WriteAddress));
+        self.advance();
+    }
+
+    fn advance(&mut self) {
+        self.runner.feed(&mut self.playground);
+        let deadline = dom::clock_ms() + SLICE_MS;
+        self.work = None;
+        while self.work.is_none() && self.playground.work() {
+            self.work = (dom::clock_ms() >= deadline).then(|| self.later(0, Msg::Work));
+        }
+    }
+
+    fn later(&self, delay_ms: u32, message: Msg) -> Timeout {
+        let link = self.link.clone();
+        Timeout::new(delay_ms, move || link.send_message(message))
+    }
+
+    fn dialog(&self, modal: Modal, site: &Site) -> Html {
+        let on_close = self.link.callback(|()| Msg::Open(None));
+        let (id, title, content) = match modal {
+            Modal::Keys => (own_keys::DIALOG, "Your own keys", self.keys_form()),
+            Modal::Share => {
+                let setup = self.playground.setup().clone();
+                (
+                    "hash-share-dialog",
+                    "Share",
+                    html! { <share::Share {setup} is_edited={self.is_edited()} /> },
+                )
+            }
+            Modal::OtherCode => (
+                "hash-code-dialog",
+                "The other hash",
+                self.other_code().into(),
+            ),
+            Modal::Backup => {
+                let site = site.clone();
+                let content =
+                    Callback::from(move |tools: &'static Tools| (tools.progress)(&site, false));
+                (
+                    "progress-dialog",
+                    "Your work",
+                    html! { <Part<Tools> {content} /> },
+                )
+            }
+            Modal::History => {
+                return history_dialog(
+                    resume::HISTORY.to_owned(),
+                    self.link.callback(Msg::StartFrom),
+                    on_close,
+                );
+            }
+        };
+        html! { <Dialog {id} {title} {content} {on_close} /> }
+    }
+}

@@ -1,0 +1,117 @@
+//! The playground's header, and the keys that work anywhere on it.
+
+use faultline_sharing::Address;
+use gloo_events::EventListener;
+use wasm_bindgen::JsCast;
+use yew::html::Scope;
+use yew::prelude::*;
+
+use super::program::Edit;
+use super::screen::{Modal, Msg, Screen};
+use super::{SYSTEM, TITLE};
+use crate::app::el::{El, button_of, el};
+use crate::app::{Site, dom};
+use crate::content::course;
+use crate::lesson_page::menu;
+use crate::lesson_page::top::home_link;
+
+impl Screen {
+    pub(super) fn top(&self, site: &Site) -> El {
+        let item = |id, name, message: fn() -> Msg| {
+            menu::closing(
+                button_of("", name)
+                    .id(id)
+                    .on_click(self.link.callback(move |_| message())),
+            )
+        };
+        let program = [
+            item("code-history", "Version history", || {
+                Msg::Open(Some(Modal::History))
+            }),
+            item("hash-open", "Open a Python file", || {
+                Msg::Edit(Edit::ChooseFile)
+            }),
+            item("hash-download", "Download it", || Msg::Edit(Edit::Download)),
+        ];
+        let lessons = || {
+            course()
+                .lessons
+                .iter()
+                .filter(|lesson| lesson.opening.system == SYSTEM)
+        };
+        let link_to = |slug: &str| el("a").set("href", Address::lesson(slug).to_string());
+        let related = lessons().map(|lesson| link_to(&lesson.slug).text(lesson.title.as_str()));
+        let present = if site.room {
+            "Leave presenter mode (F)"
+        } else {
+            "Presenter mode (F)"
+        };
+        let browser = [
+            item("present", present, || Msg::Present(false)),
+            button_of("", format!("Theme: {}", site.choice.name()))
+                .id("theme")
+                .on_click(site.on_theme.reform(|_| ())),
+            item("backup", "Back up or restore your work", || {
+                Msg::Open(Some(Modal::Backup))
+            }),
+        ];
+        let share = button_of("plain", "Share")
+            .id("share-run")
+            .on_click(self.link.callback(|_| Msg::Open(Some(Modal::Share))));
+        el("header")
+            .class("top")
+            .child(home_link())
+            .child(el("div").class("title").child(el("h1").text(TITLE)))
+            .child(el("span").class("space"))
+            .child_some(lessons().next_back().map(|lesson| {
+                link_to(&lesson.slug)
+                    .class("plain wide-only")
+                    .text("Lesson")
+            }))
+            .child(share)
+            .child(menu::more([
+                menu::group("Your program", program),
+                menu::group(
+                    "The course",
+                    related.chain([el("a").set("href", "#/").text("All lessons")]),
+                ),
+                menu::group("This browser", browser),
+            ]))
+    }
+}
+
+pub fn listen_for_keys(link: Scope<Screen>) -> EventListener {
+    EventListener::new(&dom::document(), "keydown", move |event| {
+        let finds = |selector| matches!(dom::document().query_selector(selector), Ok(Some(_)));
+        let Some(event) = event
+            .dyn_ref::<KeyboardEvent>()
+            .filter(|_| !finds("dialog[open]"))
+        else {
+            return;
+        };
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+        match event.key().as_str() {
+            "Enter" if has_modifier => link.send_message(Msg::Run),
+            "Escape" => link.send_message(Msg::Escape),
+            "f" | "F" if !has_modifier && !finds(":is(input, select, textarea):focus") => {
+                link.send_message(Msg::Present(true))
+            }
+            _ => {}
+        }
+    })
+}
+
+pub fn toggle_presenting(site: &Site) {
+    if !site.room {
+        dom::enter_full_screen();
+    }
+    site.on_project.emit(!site.room);
+}
+
+pub fn escape(site: &Site) {
+    if menu::is_open() {
+        menu::close();
+    } else {
+        site.on_project.emit(false);
+    }
+}

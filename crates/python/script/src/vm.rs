@@ -2,11 +2,13 @@
 
 pub mod builtins;
 mod coroutines;
+mod encodings;
 pub mod floats;
 mod guards;
 mod host;
 pub mod identity;
 pub mod import;
+mod packing;
 pub mod patch;
 mod protocol;
 pub mod record;
@@ -15,7 +17,6 @@ pub mod sandbox;
 use std::cell::{Cell, OnceCell};
 use std::sync::{Mutex, PoisonError};
 
-use rustpython_vm::builtins::PyStrRef;
 use rustpython_vm::gc_state::gc_state;
 use rustpython_vm::{Interpreter, PyResult, Settings, VirtualMachine};
 
@@ -87,7 +88,7 @@ fn adapt(vm: &VirtualMachine) -> PyResult<()> {
     record::register();
     crate::system::register();
     import::load_native_modules(vm)?;
-    add_latin_1(vm)?;
+    encodings::install(vm)?;
     crate::corrections::install(vm)?;
     floats::install(vm);
     guards::install(vm)?;
@@ -95,22 +96,4 @@ fn adapt(vm: &VirtualMachine) -> PyResult<()> {
     identity::install(vm);
     builtins::install(vm)?;
     sandbox::install(vm)
-}
-
-/// The VM alone knows UTF-8 and ASCII, and `re` needs Latin-1 too.
-fn add_latin_1(vm: &VirtualMachine) -> PyResult<()> {
-    let codecs = rustpython_vm::import::import_builtin(vm, "_codecs")?;
-    let function = |name| codecs.get_attr(name, vm);
-    let codec = vm.new_pyobj((
-        function("latin_1_encode")?,
-        function("latin_1_decode")?,
-        (),
-        (),
-    ));
-    let search = move |name: PyStrRef| {
-        let names = ["latin1", "latin-1", "latin_1", "iso-8859-1", "iso_8859_1"];
-        names.contains(&name.to_str()?).then(|| codec.clone())
-    };
-    function("register")?.call((vm.new_function("search", search),), vm)?;
-    Ok(())
 }

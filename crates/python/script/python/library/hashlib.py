@@ -36,6 +36,12 @@ class HASH:
     def digest_size(self) -> int:
         return len(self.digest())
 
+    @property
+    def block_size(self) -> int:
+        if self.name.startswith("sha3_"):
+            return 200 - 2 * self.digest_size
+        return 128 if self.name in ("sha384", "sha512", "blake2b") else 64
+
 
 _constructors: dict[str, Callable[..., HASH]] = {}
 
@@ -60,8 +66,10 @@ def _blake2(name: str, size: int) -> Callable[..., HASH]:
         person: bytes = b"",
         usedforsecurity: bool = True,
     ) -> HASH:
+        if not 1 <= digest_size <= size:
+            raise ValueError(f"digest_size must be between 1 and {size} bytes")
         function = getattr(_host, name)
-        options = (digest_size, key, salt, person)
+        options = (digest_size, b"" + key, b"" + salt, b"" + person)
         return HASH(name, lambda data: function(data, *options), data)
 
     return _constructors.setdefault(name, construct)
@@ -77,9 +85,10 @@ algorithms_guaranteed = algorithms_available = set(_constructors)
 
 
 def new(name: str, data: bytes = b"", **options: Any) -> HASH:
-    if name.lower() not in _constructors:
+    known = name.lower().replace("sha-", "sha").replace("-", "_")
+    if known not in _constructors:
         raise ValueError(f"unsupported hash type {name}")
-    return _constructors[name.lower()](data, **options)
+    return _constructors[known](data, **options)
 
 
 def __getattr__(name: str) -> None:

@@ -19,27 +19,32 @@ def pack(format: str, *values: Any) -> bytes:
 def pack_into(
     format: str, buffer: bytearray, offset: int, *values: Any
 ) -> None:
-    data = _host.pack(format, values)
-    if offset + len(data) > len(buffer):
-        raise error(
-            f"pack_into requires a buffer of {offset + len(data)} bytes"
-        )
-    buffer[offset : offset + len(data) or None] = data
+    _host.pack_into(format, buffer, offset, values)
 
 
 def unpack_from(format: str, buffer: bytes, offset: int = 0) -> tuple[Any, ...]:
-    return unpack(format, buffer[offset : offset + calcsize(format) or None])
+    return _host.unpack_from(format, buffer, offset)
 
 
 def iter_unpack(format: str, buffer: bytes) -> Iterator[tuple[Any, ...]]:
-    for offset in range(0, len(buffer), calcsize(format)):
-        yield unpack_from(format, buffer, offset)
+    size, length = calcsize(format), memoryview(buffer).nbytes
+    if not size:
+        raise error("cannot iteratively unpack with a struct of length 0")
+    if length % size:
+        raise error(
+            "iterative unpacking requires a buffer of a multiple of "
+            f"{size} bytes"
+        )
+    return (unpack_from(format, buffer, at) for at in range(0, length, size))
 
 
 class Struct:
-    def __init__(self, format: str) -> None:
-        self.format = format
-        self.size = calcsize(format)
+    def __init__(self, format: str | bytes) -> None:
+        self.format = format.decode() if isinstance(format, bytes) else format
+        self.size = calcsize(self.format)
+
+    def __repr__(self) -> str:
+        return f"Struct({self.format!r})"
 
     def pack(self, *values: Any) -> bytes:
         return pack(self.format, *values)

@@ -1,4 +1,4 @@
-//! Dividing floats, rounding, and reading integers.
+//! Dividing floats, rounding, and converting integers.
 
 use malachite_bigint::{BigInt, Sign};
 use rustpython_vm::builtins::{PyFloat, PyInt, PyStr, PyTypeRef};
@@ -30,6 +30,14 @@ pub fn install(vm: &VirtualMachine) {
     }
     wrap_method(float, "__round__", vm, round_float);
     wrap_method(int, "__round__", vm, round_int);
+    wrap_method(int, "to_bytes", vm, |original, args, vm| {
+        let length = args.args.get(1).or_else(|| args.kwargs.get("length"));
+        let length = length.and_then(|length| length.downcast_ref::<PyInt>());
+        if length.is_some_and(|length| length.as_bigint().sign() == Sign::Minus) {
+            return Err(vm.new_value_error("length argument must be non-negative"));
+        }
+        original.call(args, vm)
+    });
     wrap_slot!(int.slots.new, |original,
                                class: PyTypeRef,
                                args: FuncArgs,

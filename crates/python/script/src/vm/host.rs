@@ -4,15 +4,15 @@ use std::cell::RefCell;
 
 use faultline_runtime::code::FunctionSpec;
 use rand_mt::Mt;
-use rustpython_vm::buffer::{FormatSpec, struct_error_type};
-use rustpython_vm::builtins::{PyBytesRef, PyDictRef, PyStrRef, PyTupleRef};
+use rustpython_vm::buffer::struct_error_type;
+use rustpython_vm::builtins::{PyBytesRef, PyDictRef, PyStrRef};
 use rustpython_vm::class::PyClassImpl as _;
 use rustpython_vm::function::{ArgBytesLike, ArgIntoFloat, FuncArgs, OptionalArg};
 use rustpython_vm::{PyObjectRef, PyPayload, PyResult, VirtualMachine, pyclass};
 use sha2::Digest;
 
-use super::protocol;
 use super::record::Record;
+use super::{packing, protocol};
 use crate::{meter, realm, stack};
 
 /// The functions of `math` that take one float, and whether an infinite result is an overflow
@@ -143,22 +143,12 @@ pub fn functions(vm: &VirtualMachine) -> PyResult<PyDictRef> {
         hasher.write_slice(&data.borrow_buf());
         hasher.checksum()
     });
-    define!("calcsize", |format: PyStrRef, vm: &VirtualMachine| layout(
-        &format, vm
-    )
-    .map(|spec| spec.size));
-    define!("pack", |format: PyStrRef,
-                     values: PyTupleRef,
-                     vm: &VirtualMachine| {
-        layout(&format, vm)?
-            .pack(values.to_vec(), vm)
-            .map(|bytes| vm.ctx.new_bytes(bytes))
-    });
-    define!("unpack", |format: PyStrRef,
-                       data: ArgBytesLike,
-                       vm: &VirtualMachine| {
-        layout(&format, vm)?.unpack(&data.borrow_buf(), vm)
-    });
+    define!("seeded_hash", seeded_hash);
+    define!("calcsize", packing::calcsize);
+    define!("pack", packing::pack);
+    define!("pack_into", packing::pack_into);
+    define!("unpack", packing::unpack);
+    define!("unpack_from", packing::unpack_from);
     names.set_item("StructError", struct_error_type(vm).clone().into(), vm)?;
     Ok(names)
 }
@@ -217,17 +207,23 @@ fn digest(name: PyStrRef, data: ArgBytesLike, vm: &VirtualMachine) -> PyResult {
     Ok(vm.ctx.new_bytes(digest).into())
 }
 
-/// Parses a `struct` format. Native sizes are those of 64-bit Linux on every platform.
-fn layout(format: &PyStrRef, vm: &VirtualMachine) -> PyResult<FormatSpec> {
-    let mut format = format.to_string_lossy().into_owned();
-    if !format.starts_with(['<', '>', '=', '!']) {
-        format = format
-            .replace(['l', 'n'], "q")
-            .replace(['L', 'N', 'P'], "Q");
-    }
-    let spec = FormatSpec::parse(format.as_bytes(), vm)?;
-    meter::allow_bytes(spec.size, vm)?;
-    Ok(spec)
+/// The hashes of `mmh3` and `xxhash`, which have checked that the seed fits.
+fn seeded_hash(
+    name: PyStrRef,
+    data: ArgBytesLike,
+    seed: u64,
+    vm: &VirtualMachine,
+) -> PyResult<u128> {
+    meter::spend(data.len() as u64 / 64, vm)?;
+    let data = &*data.borrow_buf();
+    Ok(match name.to_str().unwrap_or_default() {
+        "murmur3_32" => murmur3::murmur3_32_of_slice(data, seed as u32).into(),
+        "murmur3_x64" => murmur3::murmur3_x64_128_of_slice(data, seed as u32),
+        "murmur3_x86" => murmur3::murmur3_x86_128_of_slice(data, seed as u32),
+        "XXH32" => twox_hash::XxHash32::oneshot(seed as u32, data).into(),
+        "XXH64" => twox_hash::XxHash64::oneshot(seed, data).into(),
+        _ => return Err(vm.new_value_error(format!("unsupported hash type {name}"))),
+    })
 }
 
 /// The Mersenne Twister, so that `random.seed(1)` gives the numbers that CPython gives.

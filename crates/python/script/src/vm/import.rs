@@ -43,7 +43,9 @@ pub const AVAILABLE: [&str; 24] = [
 ];
 
 /// Further modules that a program may import, because pasted ones often do.
-const ALSO_AVAILABLE: [&str; 5] = ["base64", "binascii", "pprint", "sys", "textwrap"];
+const ALSO_AVAILABLE: [&str; 9] = [
+    "array", "base64", "binascii", "ctypes", "mmh3", "pprint", "sys", "textwrap", "xxhash",
+];
 
 /// What programs get for `sys`. The library's own leads to the realm's other modules.
 pub const PROGRAMS_SYS: &str = "_sys";

@@ -12,8 +12,10 @@ import json
 import sys
 import warnings
 from collections.abc import AsyncIterator, Callable
+from functools import partial
 from random import Random
 
+import binary
 import containers
 import formats
 import patterns
@@ -22,13 +24,17 @@ import scopes
 import strings
 
 KINDS: dict[str, Callable[[Random], str]] = {
+    "bytes": partial(binary.program, binary.BYTES),
     "deques": containers.deques,
+    "digests": partial(binary.program, binary.DIGESTS),
     "formats": formats.program,
+    "integers": partial(binary.program, binary.INTEGERS),
     "match": patterns.program,
     "regexes": regexes.program,
     "scopes": scopes.program,
     "sorting": containers.sorting,
     "strings": strings.program,
+    "struct": partial(binary.program, binary.PACKING),
 }
 
 # Messages change between versions, so only an exception's class is compared.

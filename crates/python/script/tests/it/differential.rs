@@ -50,11 +50,15 @@ macro_rules! kinds {
 }
 
 kinds! {
+    bytes_agree_with_cpython: "bytes",
     deques_agree_with_cpython: "deques",
+    digests_agree_with_cpython: "digests",
     formats_agree_with_cpython: "formats",
+    integers_agree_with_cpython: "integers",
     match_statements_agree_with_cpython: "match",
     regexes_agree_with_cpython: "regexes",
     scopes_agree_with_cpython: "scopes",
     sorting_agrees_with_cpython: "sorting",
     strings_agree_with_cpython: "strings",
+    struct_agrees_with_cpython: "struct",
 }

@@ -196,7 +196,11 @@ impl Loaded {
             let spec = shared.functions.iter().find(|spec| spec.name() == function);
             let usage = spec.map_or(function, |spec| spec.usage);
             let message = format!("{what}: write def {usage}:");
-            shared.code.fault_at(function, Kind::Answer, message)
+            let fault = shared.code.fault_at(function, Kind::Answer, message);
+            if function == HASH {
+                return messages::advised(fault, None, &shared.code.text);
+            }
+            fault
         })?;
         if let Some(total) = &shared.answer_bytes {
             total.set(total.get().saturating_add(data::size(&answer)));

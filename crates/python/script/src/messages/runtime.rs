@@ -51,7 +51,19 @@ const HINTS: &[(&str, &str)] = &[
         "indices must be integers|float",
         "Write int(x), or divide with //",
     ),
+    (
+        "unsupported operand|'c_",
+        "To calculate with a ctypes integer, take its .value",
+    ),
+    (
+        "error: unpack requires a buffer",
+        "If the last block is too short, pad it with .ljust(size, b\"\\0\")",
+    ),
     ("must be encoded", "Write text.encode()"),
+    (
+        "bytes-like object is required, not 'str'",
+        "Write text.encode()",
+    ),
     ("ZeroDivisionError", "Check first with if n != 0:"),
     (
         "IndexError|list index out of range",
@@ -267,6 +279,8 @@ fn name_hint(name: &str, code: &Code) -> String {
     let known = code.names.bound.iter().chain(&builtins).map(String::as_str);
     if name.chars().count() > NAME_CHARS_MAX {
         UNKNOWN_NAME.to_owned()
+    } else if name == "Math" && code.text.as_str().contains("Math.imul") {
+        "For JavaScript's Math.imul(a, b), write (a * b & 0xFFFFFFFF)".to_owned()
     } else if is_available(name) {
         format!("Write import {name} at the top")
     } else if let Some(module) = module_of(name) {
@@ -287,6 +301,8 @@ fn module_of(name: &str) -> Option<&'static str> {
     match name {
         "Node" | "Timeout" | "Timer" | "Message" => Some("faultline"),
         "Counter" | "OrderedDict" | "defaultdict" | "deque" | "namedtuple" => Some("collections"),
+        "c_int32" | "c_int64" | "c_uint32" | "c_uint64" => Some("ctypes"),
+        "reduce" => Some("functools"),
         "dataclass" => Some("dataclasses"),
         "Enum" => Some("enum"),
         _ => None,

@@ -83,6 +83,12 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
         .split(|c: char| !c.is_alphanumeric())
         .find(|word| !word.is_empty());
     let code = without_strings(&line);
+    if first_word == Some("for") && code.matches(';').count() >= 2 && !code.contains(" in ") {
+        return Some(
+            "Python has no for with semicolons: to count up to n, write for i in range(n):"
+                .to_owned(),
+        );
+    }
     if let Some((_, advice)) = HABITS.iter().find(|(habit, _)| code.contains(habit)) {
         return Some((*advice).to_owned());
     }
@@ -140,6 +146,11 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
         _ if found == "!" => "! is not an operator: write not x, or != for not equal",
         _ if matches!(found, "s" | "ms") && before.trim_end().ends_with(char::is_numeric) => {
             "a number takes no unit: write a time as a plain number of seconds"
+        }
+        _ if is_number_suffix(before, found) => {
+            return Some(format!(
+                "a number takes no suffix in Python: remove {found}"
+            ));
         }
         _ if before.trim() == "print" => "print needs parentheses: write print(x)",
         _ if before.trim().is_empty() && matches!(found, "else" | "elif") => {
@@ -230,6 +241,13 @@ fn foreign_statement(code: &str) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+/// Whether an error is at the end of `0xFFFFFFFFL` or `16777619u`.
+fn is_number_suffix(before: &str, found: &str) -> bool {
+    let suffixes = ["l", "ll", "u", "u32", "u64", "ul", "ull"];
+    before.ends_with(|digit: char| digit.is_ascii_hexdigit())
+        && suffixes.contains(&found.to_lowercase().as_str())
 }
 
 /// Whether an error is at `echo: text` or `"echo"=text` in a call that sends a message.

@@ -2,16 +2,21 @@
 //! with bytes.
 
 use ruff_text_size::Ranged as _;
-use rustpython_compiler::ast::{Expr, Operator, Stmt, StmtFunctionDef};
+use rustpython_compiler::ast::{Expr, Operator, ParameterWithDefault, Stmt, StmtFunctionDef};
 
-use super::program::{Program, contains, is_among, last_name, parameters, string, variable};
+use super::program::{
+    Program, assignment, contains, is_among, last_name, parameters, string, variable,
+};
 use super::{Finding, Rule};
 use crate::engine::NO_FUNCTIONS;
 use crate::hashing::NO_HASH;
 
 /// These come before the general rules, which would suggest `ord()`.
 pub const RULES: &[Rule] = &[
+    Rule::Function(method),
     Rule::Function(other_name),
+    Rule::Statement(named_lambda),
+    Rule::Expression(key_as_number),
     Rule::Function(extra_parameters),
     Rule::Function(declares_bytes),
     Rule::Statement(numpy),
@@ -19,6 +24,8 @@ pub const RULES: &[Rule] = &[
 /// This comes after them, because they know more exactly what a string is doing in a sum.
 pub const FALLBACKS: &[Rule] = &[Rule::Function(needs_bytes)];
 
+/// The size of a table that leaves a hash all its 32 bits.
+const FULL_RANGE: &str = "2**32";
 const BYTES_NAMES: &str = "b buf buffer byte data octet";
 const LENGTH_NAMES: &str = "key_len keylen len length";
 const SIZE_NAMES: &str = "buckets capacity m mod modulus size table_size";
@@ -26,15 +33,100 @@ const BASE_NAMES: &str = "base multiplier p prime";
 /// Without these, the key is the only string that a hash is likely to calculate with.
 const TEXT_FUNCTIONS: &str = "bin chr encode format hex hexdigest join lower ord split str upper";
 
-/// `def djb2(key)`, and no `hash`.
-fn other_name(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
-    if !program.raised(NO_HASH) && !program.raised(&format!("{NO_FUNCTIONS}|def hash("))
-        || program.is_used("nodes")
-        || entry_point(program)?.range != function.range
+/// Whether the error is that there is no `hash`, in a program that is not meant as a router.
+fn lacks_hash(program: &Program) -> bool {
+    let is_missing =
+        program.raised(NO_HASH) || program.raised(NO_FUNCTIONS) && program.raised("def hash(");
+    is_missing && !program.is_used("nodes")
+}
+
+/// The `_hash` of a hash table's class.
+fn method(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
+    if !lacks_hash(program)
+        || !function.name.to_lowercase().contains("hash")
+        || parameters(function) == ["self"]
     {
         return None;
     }
+    let class = program.class_of(function)?;
+    let mut methods = class.body.iter().filter_map(Stmt::as_function_def_stmt);
+    let constructor = methods.find(|method| method.name.as_str() == "__init__");
+    let arguments = (constructor.into_iter().flat_map(own_parameters))
+        .filter(|parameter| parameter.default.is_none())
+        .map(|parameter| usual_value(program, parameter.name()));
+    let arguments = arguments.collect::<Option<Vec<_>>>()?;
+    // A constructor that is given a size would allocate a table of that size.
+    let advice = if arguments.contains(&FULL_RANGE) {
+        format!(
+            "move {} out of its class: write def hash(key): at the margin, and {FULL_RANGE} for the table's size",
+            function.name
+        )
+    } else {
+        format!(
+            "{} is inside a class. To use it, add this at the end: def hash(key): return {}({}).{}",
+            function.name,
+            class.name,
+            arguments.join(", "),
+            call(program, function)
+        )
+    };
+    Some(Finding::cause(&function.name, advice))
+}
+
+/// `djb2 = lambda key: ...`.
+fn named_lambda(program: &Program, statement: &Stmt) -> Option<Finding> {
+    let (target, value) = assignment(statement).filter(|_| lacks_hash(program))?;
+    let name = variable(target)
+        .filter(|name| value.is_lambda_expr() && program.reads(name).next().is_none())?;
+    Some(Finding::cause(target, format!("rename {name} to hash")))
+}
+
+/// `key % 97` or `key * 2654435761`, from a textbook whose keys are integers.
+fn key_as_number(program: &Program, expression: &Expr) -> Option<Finding> {
+    let operation = expression.as_bin_op_expr()?;
+    let symptoms = [
+        "during string formatting",
+        "string would be too long",
+        "multiply sequence",
+    ];
+    if !symptoms
+        .iter()
+        .any(|symptom| program.raised_at(operation, symptom))
+    {
+        return None;
+    }
+    let key = [&operation.left, &operation.right]
+        .into_iter()
+        .find(|side| program.is_key(side))?;
+    let key = variable(key)?;
+    let function = program
+        .function_around(operation)
+        .filter(|function| parameters(function).first() == Some(&key))?;
+    let advice = format!(
+        "{key} is a string, but this code needs a number: begin the function with \
+         {key} = int.from_bytes({key}.encode())"
+    );
+    Some(Finding::cause(&function.name, advice))
+}
+
+fn own_parameters(function: &StmtFunctionDef) -> impl Iterator<Item = &ParameterWithDefault> {
+    let all = function.parameters.iter_non_variadic_params();
+    all.filter(|parameter| !is_among(parameter.name(), "cls self"))
+}
+
+/// `def djb2(key)`, and no `hash`.
+fn other_name(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
+    if !lacks_hash(program) || entry_point(program)?.range != function.range {
+        return None;
+    }
     let name = function.name.as_str();
+    if let Some(builtin) = program.reads("hash").next() {
+        let advice = format!(
+            "Python's built-in hash() differs between machines: work out a number from the key's \
+             characters instead, and rename {name} to hash"
+        );
+        return Some(Finding::cause(builtin, advice));
+    }
     let header = header(program, function, "hash")
         .filter(|_| !program.is_used(name) && !is_for_bytes(program, function));
     let advice = match header {
@@ -62,7 +154,9 @@ fn entry_point<'a>(program: &Program<'a>) -> Option<&'a StmtFunctionDef> {
 
 /// `def hash(key, seed)`, or `def hash(self, key)` outside its class.
 fn extra_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
-    if !program.raised("wrong parameters|def hash(") || !program.is_hash(function) {
+    let is_miscalled = program.raised("wrong parameters|def hash(")
+        || program.raised_outside("required keyword-only");
+    if !is_miscalled || !program.is_hash(function) {
         return None;
     }
     let names = parameters(function);
@@ -79,8 +173,9 @@ fn extra_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
 
 /// The function's first line, with a default for all but the key; none if it needs the key's length.
 fn header(program: &Program, function: &StmtFunctionDef, name: &str) -> Option<String> {
-    let all = function.parameters.iter_non_variadic_params();
-    let mut own = all.filter(|parameter| parameter.name() != "self");
+    let mut own: Vec<_> = own_parameters(function).collect();
+    own.sort_by_key(|parameter| parameter.name() != "key");
+    let mut own = own.into_iter();
     let mut written = vec![own.next()?.name().to_string()];
     for parameter in own {
         let name = parameter.name();
@@ -101,7 +196,8 @@ fn call(program: &Program, function: &StmtFunctionDef) -> String {
         "key"
     };
     let length = format!("len({key})");
-    let others = (function.parameters.iter_non_variadic_params().skip(1))
+    let others = own_parameters(function)
+        .skip(1)
         .filter(|parameter| parameter.default.is_none())
         .map(|parameter| usual_value(program, parameter.name()).unwrap_or(&length));
     let arguments: Vec<_> = [key].into_iter().chain(others).collect();
@@ -116,7 +212,7 @@ fn usual_value(program: &Program, name: &str) -> Option<&'static str> {
             .any(|operation| operation.op == operator && variable(&operation.right) == Some(name))
     };
     if follows(Operator::Mod) || is_among(name, SIZE_NAMES) {
-        Some("2**32")
+        Some(FULL_RANGE)
     } else if is_among(name, LENGTH_NAMES) {
         None
     } else if follows(Operator::Mult) || is_among(name, BASE_NAMES) {
@@ -129,7 +225,7 @@ fn usual_value(program: &Program, name: &str) -> Option<&'static str> {
 
 /// Whether its annotation or its names say that a function takes bytes.
 fn is_for_bytes(program: &Program, function: &StmtFunctionDef) -> bool {
-    let Some(key) = function.parameters.iter().next() else {
+    let Some(key) = own_parameters(function).next() else {
         return false;
     };
     if let Some(annotation) = key.annotation() {
@@ -153,11 +249,17 @@ fn declares_bytes(program: &Program, function: &StmtFunctionDef) -> Option<Findi
 /// `h ^= key[i]`, or `zlib.crc32(key)`.
 fn needs_bytes(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let symptoms = [
-        "TypeError|str|int",
+        "can assign only bytes",
         "TypeError|str|byte",
         "without an encoding",
+        "TypeError|be bytes",
+        "'str' object has no attribute 'hex'",
     ];
-    if !symptoms.iter().any(|symptom| program.raised(symptom)) || !program.is_hash(function) {
+    if !program.was_running(function)
+        || !program.is_hash(function)
+        || !(symptoms.iter().any(|symptom| program.raised(symptom))
+            || calculates_with_item(program))
+    {
         return None;
     }
     let key = *parameters(function).first()?;
@@ -184,6 +286,31 @@ fn needs_bytes(program: &Program, function: &StmtFunctionDef) -> Option<Finding>
     (is_read && !has_other_text).then(|| Finding::cause(&function.name, advice))
 }
 
+/// Whether the error is from arithmetic on a string that came from an index or a loop.
+fn calculates_with_item(program: &Program) -> bool {
+    let symptoms = ["unsupported operand|'str'|'int'", "concatenate str|int"];
+    let is_indexed = |value: &Expr| {
+        value
+            .as_subscript_expr()
+            .is_some_and(|item| !item.slice.is_slice_expr() && string(&item.slice).is_none())
+    };
+    let is_item = |name: &str| {
+        program
+            .writes(name)
+            .any(|write| program.loops().any(|(item, _)| contains(item, write)))
+            || program
+                .assignments()
+                .any(|(target, value)| variable(target) == Some(name) && is_indexed(value))
+    };
+    (program.expressions())
+        .filter(|part| {
+            symptoms
+                .iter()
+                .any(|symptom| program.raised_at(part, symptom))
+        })
+        .any(|part| is_indexed(part) || variable(part).is_some_and(is_item))
+}
+
 /// NumPy, imported for integers that wrap around.
 fn numpy(program: &Program, statement: &Stmt) -> Option<Finding> {
     let is_import = statement.is_import_stmt() || statement.is_import_from_stmt();
@@ -194,7 +321,14 @@ fn numpy(program: &Program, statement: &Stmt) -> Option<Finding> {
         return None;
     }
     let types = [("uint64", 16), ("int64", 16), ("uint32", 8), ("int32", 8)];
-    let (name, digits) = types.into_iter().find(|(name, _)| program.is_used(name))?;
+    program
+        .functions()
+        .find(|function| program.is_hash(function))?;
+    let Some((name, digits)) = types.into_iter().find(|(name, _)| program.is_used(name)) else {
+        let advice = "remove the import and use plain integers: key.encode() gives the key's bytes, \
+                      and & 0xFFFFFFFF makes a number wrap around";
+        return Some(Finding::cause(statement, advice));
+    };
     let advice = format!(
         "remove the import and use plain integers: in place of {name}(), apply & 0x{} to the \
          result of each sum, product and left shift",

@@ -364,6 +364,12 @@ impl<'a> Program<'a> {
         self.raised(parts) && self.error.is_some_and(|(error, _)| error.trace.is_empty())
     }
 
+    /// Whether a function is in the error's traceback.
+    pub fn was_running(&self, function: &StmtFunctionDef) -> bool {
+        let mut calls = self.error.iter().flat_map(|(error, _)| &error.trace);
+        calls.any(|call| call.function == function.name.as_str())
+    }
+
     /// Whether a call's line is in the error's traceback more than once.
     pub fn was_calling(&self, call: &ExprCall) -> bool {
         let line = self.line(call);

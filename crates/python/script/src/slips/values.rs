@@ -216,7 +216,8 @@ fn wrong_result(program: &Program, statement: &Stmt) -> Option<Finding> {
     let value = statement.as_return_stmt()?.value.as_deref()?;
     let function = program.function_around(statement)?;
     let code = program.quote(value);
-    let is_refused = program.raised_outside("must return");
+    let is_refused = program.raised_outside("must return")
+        && (!program.is_hash(function) || program.raised_at(value, ""));
     let callee = value.as_call_expr().and_then(|call| last_name(&call.func));
     let advice = match (function.name.as_str(), callee) {
         ("hash", Some("hexdigest")) => {

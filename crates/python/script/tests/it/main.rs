@@ -5,6 +5,7 @@ mod corrections;
 mod coverage;
 mod differential;
 mod fuzz;
+mod hashes;
 mod isolation;
 mod legacy;
 mod limits;

@@ -1,31 +1,46 @@
 //! Sharding and consistent hashing: keys live on nodes, a node joins or leaves, and the keys
 //! whose owner changed move over the network.
 
+mod census;
 pub mod checkers;
 mod client;
 mod console;
 mod events;
+mod evidence;
 mod hash_quality;
 mod hasher;
 pub mod hashing;
+mod imbalance;
+#[doc(hidden)]
+pub mod known;
 mod mechanism;
 mod moves;
+#[doc(hidden)]
+pub mod on_demand;
+#[doc(hidden)]
+pub mod own_keys;
 mod picture;
 mod placement;
 mod playground;
 mod process;
-mod returned;
+#[doc(hidden)]
+pub mod quality;
+#[doc(hidden)]
+pub mod returned;
 mod store;
 pub mod strategies;
+mod summary;
 mod theory;
+#[doc(hidden)]
+pub mod verdicts;
 
 use std::convert::Infallible;
-use std::fmt::Write;
 use std::rc::Rc;
 
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program};
 use faultline_runtime::commands::{Names, Words};
-use faultline_runtime::text::{excerpt, grouped, listed, pluralise};
+use faultline_runtime::text::{excerpt, grouped, listed};
+use faultline_runtime::typed::{CommandLine, ReadTyped};
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, Lab, NodeState, OwnCommand, Programmable, ReadCommand,
     Scene, System, SystemInfo, Values, metrics,
@@ -36,16 +51,16 @@ use faultline_view::{Label, View};
 
 use client::LookUp;
 use hash_quality::{chi_square, chi_square_limit};
-use hasher::{GET_NODE, Hasher};
+use hasher::Hasher;
 use hashing::Strategy;
 use moves::{holders, stores};
-use placement::{
-    EQUAL_WEIGHTS, Edit, Keyspace, Placement, RENDEZVOUS_MAX, STORES_MAX, StoreId, WEIGHT_MAX,
-};
-use process::{CLIENT, Command, HashBy, Message, Node, Planned, Settings};
+use placement::{EQUAL_WEIGHTS, Edit, Keyspace, Placement, STORES_MAX, StoreId, WEIGHT_MAX};
+use process::{CLIENT, Command, Message, Node, Planned, Settings};
 use theory::{Share, expected_moves};
 
 pub use moves::Sharding;
+#[doc(hidden)]
+pub use placement::RENDEZVOUS_MAX;
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -120,8 +135,6 @@ pub static INFO: SystemInfo = SystemInfo {
 const CHANGE_AT: Time = Time::from_secs(1);
 /// The longest key that can be looked up, characters.
 const KEY_CHARS_MAX: usize = 64;
-/// Cells of the guide's bar for all keys; it rounds both parts down.
-const BAR_CELLS: usize = 50;
 
 /// The last look-up that a user asked for, and the node where its key must live now.
 fn asked(run: &Scene<Sharding>) -> Option<(&LookUp, StoreId)> {
@@ -192,8 +205,9 @@ fn expected(run: &Scene<Sharding>) -> Option<Share> {
     })
 }
 
-fn build(values: &Values, seed: u64, hasher: Hasher) -> (Sharding, World<Node>) {
+fn build(values: &Values, seed: u64, program: Option<Rc<dyn Program>>) -> (Sharding, World<Node>) {
     let settings = Settings::read(values);
+    let hasher = Hasher::new(settings.hash, program);
     let (nodes, awaits_change) = (settings.nodes + 1, settings.change != Planned::None);
     let keys = Keyspace::new(settings, hasher);
     let system = Sharding::new(keys.initial(), awaits_change);
@@ -203,12 +217,7 @@ fn build(values: &Values, seed: u64, hasher: Hasher) -> (Sharding, World<Node>) 
 
 impl Programmable for Sharding {
     fn build_with(values: &Values, seed: u64, program: Rc<dyn Program>) -> (Self, World<Node>) {
-        let hasher = match Settings::read(values).hash {
-            HashBy::Sha256 => Hasher::Sha256,
-            HashBy::Program if program.defines(GET_NODE) => Hasher::Router(program),
-            HashBy::Program => Hasher::Learner(program),
-        };
-        build(values, seed, hasher)
+        build(values, seed, Some(program))
     }
 }
 
@@ -257,7 +266,7 @@ impl System for Sharding {
         /// With a uniform hash, chi_square stays below this in 19 of 20 runs.
         "chi_square_limit" = chi_square_limit(run.system.nodes().members.len());
 
-        /// Share of the hash's bits that flip when one bit of the key flips; 0.5 is ideal.
+        /// Share of the hash's bits that flip with the lowest bit of a character; 0.5 is ideal.
         "avalanche" = run.config().mean_avalanche();
 
         /// Steps that your function takes per key, counting calls and loop iterations.
@@ -286,7 +295,7 @@ impl System for Sharding {
     }
 
     fn build(values: &Values, seed: u64) -> (Self, World<Node>) {
-        build(values, seed, Hasher::Sha256)
+        build(values, seed, None)
     }
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {
@@ -299,6 +308,9 @@ impl System for Sharding {
             Some(Strategy::Jump) => ["Jump hashing", "numbered buckets"],
         };
         let mut term = term.to_owned();
+        if let Some(known) = keys.settings.hash.known() {
+            term += &format!(" · {}", known.title());
+        }
         if keys.strategy == Some(Strategy::Rendezvous) && keys.count() == RENDEZVOUS_MAX {
             term += &format!(" · at most {} keys", grouped(RENDEZVOUS_MAX.into()));
         }
@@ -306,7 +318,7 @@ impl System for Sharding {
             term += &format!(" · one dot per {} keys", keys.keys_per_dot());
         }
         match keys.hasher {
-            Hasher::Sha256 | Hasher::Router(_) => [title.into(), term],
+            Hasher::Sha256 | Hasher::Known(_) | Hasher::Router(_) => [title.into(), term],
             Hasher::Learner(_) => ["Your program".into(), term],
         }
     }
@@ -362,7 +374,10 @@ impl System for Sharding {
             "weight" => read_weight(words, nodes),
             "locate" => read_key(words).map(|key| {
                 OwnCommand::new(format!("locate {key}"), move |run: &mut Scene<Self>| {
-                    run.system.located = Some(run.config().key(&key));
+                    let (keys, located) = (run.config(), run.config().key(&key));
+                    // This puts the key on a program's tape, from which the picture reads it.
+                    run.system.nodes().owner(&located, keys.hash(&located));
+                    run.system.located = Some(located);
                     run.system.narrator.locate(run.world.now(), &key);
                     Ok(())
                 })
@@ -378,6 +393,10 @@ impl System for Sharding {
             }),
             _ => return None,
         })
+    }
+
+    fn typed(_: &Scene<Self>, line: &CommandLine) -> ReadTyped {
+        console::lookup(line).map(Ok)
     }
 
     fn observe(&mut self, world: &World<Node>) {
@@ -449,66 +468,8 @@ impl System for Sharding {
         }
     }
 
-    /// What the guide's program prints, with the figures of this run.
     fn text(run: &Scene<Self>) -> String {
-        let (system, strategy) = (&run.system, run.config().strategy);
-        let (moved, keys) = (system.moved, system.nodes().copy_count());
-        let (title, hashing) = match strategy {
-            None => ("YOUR_ROUTER", ""),
-            Some(Strategy::Modulo) => ("MODULO", ""),
-            Some(Strategy::Ring) => ("CONSISTENT_HASHING", "Consistent hashing"),
-            Some(Strategy::Rendezvous) => ("RENDEZVOUS_HASHING", "Rendezvous hashing"),
-            Some(Strategy::Jump) => ("JUMP_HASHING", "Jump hashing"),
-        };
-        let minimizes = format!("{hashing} minimizes movement");
-        let (impact, why) = match (moved * 2 > keys, title) {
-            (true, "MODULO") => ("⚠️ HIGH", "Naive sharding requires moving most data"),
-            (true, _) => ("⚠️ HIGH", "Most of the data had to move"),
-            (false, _) if hashing.is_empty() => ("✅ LOW", "Little of the data had to move"),
-            (false, _) => ("✅ LOW", &*minimizes),
-        };
-        let (before, change) = match &system.change {
-            Some(change) => {
-                let verb = match change.edit {
-                    Edit::Join => "Adding",
-                    Edit::Leave => "Removing",
-                    Edit::Weigh(_) => "Reweighting",
-                };
-                let name = change.node.long_name();
-                (&*change.before, format!("{verb} '{name}'"))
-            }
-            None => (system.nodes(), "Changing nothing".into()),
-        };
-        let before = pluralise(before.members.len(), "node");
-        let cells = |part: usize, cell: &str| cell.repeat(part * BAR_CELLS / keys);
-        let bar = cells(moved, "▓") + &cells(keys - moved, "░");
-        let count = run.config().count();
-        let mut out = format!(
-            "🧪 Testing Strategy: {title}\n\
-             Generating {count} keys...\n\
-             Phase 1: Keys distributed across {before}.\n\
-             Phase 2: {change}...\n\
-             \n\
-             📊 RESULTS:\n\
-             Keys Moved:   {moved}/{keys}\n\
-             Percentage:   {:.1}%\n\
-             Visualization: [{bar}]\n\
-             {impact} IMPACT! ({why})\n",
-            self::moved(run).percent(),
-        );
-        // The guide's program moves keys in no time and loses none; a simulated cluster may.
-        let _ = match (system.lost, system.misplaced) {
-            (0, 0) => Ok(()),
-            (0, left) => writeln!(
-                out,
-                "Still moving: {left}/{keys} keys are not with their owner yet"
-            ),
-            (lost, _) => writeln!(out, "Lost:         {lost}/{count} keys are on no node"),
-        };
-        if let Some((asked, owner)) = asked(run) {
-            let _ = writeln!(out, "Key '{}' maps to {}", asked.key, owner.long_name());
-        }
-        out
+        summary::text(run)
     }
 }
 
@@ -614,6 +575,7 @@ fn read_key(words: &Words) -> Result<Label, CommandError> {
             "'{verb}' is not complete; use {verb} <key>"
         ))),
         1..=KEY_CHARS_MAX => Ok(key.into()),
+        _ if own_keys::installed().iter().any(|own| own == key) => Ok(key.into()),
         _ => Err(CommandError(format!(
             "key '{}' is too long; use at most {KEY_CHARS_MAX} characters",
             excerpt(key)

@@ -69,6 +69,8 @@ pub struct Console {
 
 /// A command line that runs.
 struct Running {
+    /// A system's own command is answered for every pane, and a guide's script for one.
+    reads_every_pane: bool,
     since: Time,
     /// Its commands on the timeline.
     commands: Vec<u64>,
@@ -343,12 +345,17 @@ impl Console {
         for (name, value) in &typed.set {
             session.set(name, value).map_err(refused)?;
         }
+        let is_own_command = script.is_none() && typed.commands == [line.text.as_str()];
         let note = match typed.prints {
+            Prints::Answer(_) if is_own_command => Ok(String::new()),
             Prints::Experiment(param, values) => panes::stage(session, param, values),
             _ => panes::focus(session, script.map_or(&[], |script| script.overrides)),
         };
         self.say(&note.map_err(refused)?);
         self.place(session, &typed.commands, typed.prints);
+        if let Some(running) = &mut self.running {
+            running.reads_every_pane = is_own_command;
+        }
         Ok(true)
     }
 
@@ -395,6 +402,7 @@ impl Console {
     fn run(&mut self, session: &Session, commands: Vec<u64>, prints: Does) {
         let before = self.entries.last().map_or("", |entry| &entry.text);
         self.running = Some(Running {
+            reads_every_pane: false,
             since: session.now(),
             commands,
             prints,
@@ -450,6 +458,10 @@ impl Running {
             }
             Prints::Experiment(..) => (panes::texts(session), true),
             Prints::Answer(_) | Prints::Notes if !has_applied => (String::new(), false),
+            Prints::Answer(read) if self.reads_every_pane => {
+                let answers = panes::each(session, |lab| Some(read(lab)));
+                (answers.unwrap_or_default(), is_answered)
+            }
             Prints::Answer(read) => match read(lab) {
                 text if is_undecided(&text) => (text, went > if leaves { LIVE } else { PATIENCE }),
                 text if !is_answered => (text, false),

@@ -5,12 +5,12 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::checker::{Checker, Violation};
-use faultline_runtime::text::{grouped, shortened};
+use faultline_runtime::text::grouped;
 use faultline_sim::Time;
 
 use super::hasher::Hasher;
-use super::hashing::Hash;
 use super::placement::{KeyId, Keyspace};
+use super::quality::{Collisions, short_hex};
 use super::{Sharding, loads, max_over_mean};
 
 /// The checkers of the system `sharding`.
@@ -32,8 +32,13 @@ pub const CHECKERS: &[Checker] = &[
     },
     Checker {
         name: "avalanche",
-        help: "One bit of the key flips 50% of the hash's bits, give or take `value` points.",
+        help: "A character's lowest bit flips 50% of the hash's bits, give or take `value` points.",
         check: avalanche,
+    },
+    Checker {
+        name: "avalanche-grid",
+        help: "At most `value` percent of the pairs of a key's bit and a hash's bit are biased.",
+        check: avalanche_grid,
     },
     Checker {
         name: "even-load",
@@ -46,8 +51,6 @@ pub const CHECKERS: &[Checker] = &[
 const SWAP_DISTANCES: [usize; 2] = [1, 8];
 /// A narrower hash is judged as if it had this many bits.
 const WIDTH_MIN_BITS: u32 = 24;
-/// The most digits of a hash that a message shows.
-const DIGITS_MAX: usize = 16;
 
 /// The run's keys, if the program's `hash` places them.
 fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
@@ -57,8 +60,8 @@ fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
         Hasher::Router(_) => Err(Violation::new(
             "Your program defines get_node, which replaces the hash function. Define only hash(key).",
         )),
-        Hasher::Sha256 => Err(Violation::undecided(
-            "This run uses SHA-256 instead of the program.",
+        Hasher::Sha256 | Hasher::Known(_) => Err(Violation::undecided(
+            "This run uses a built-in hash instead of the program.",
         )),
     }
 }
@@ -92,7 +95,7 @@ fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {
         ),
     ] {
         if let Some(index) = (0..count).find(|index| first[*index] != again[*index]) {
-            let [before, after] = [first, again].map(|hashes| shown(hashes[index]));
+            let [before, after] = [first, again].map(|hashes| short_hex(hashes[index]));
             return Err(Violation::new(format!(
                 "hash({:?}) returned {before} at first, but {after} {when}. A lookup would go to \
                  the wrong node.",
@@ -112,7 +115,7 @@ fn whole_key(lab: &Lab, _: f64) -> Result<(), Violation> {
         let original = hashes[changes.len()];
         if let Some(index) = (0..changes.len()).find(|index| hashes[*index] == original) {
             let (other, change) = (&texts[index], &changes[index]);
-            let hash = shown(original);
+            let hash = short_hex(original);
             let found = format!("{key:?} and {other:?} both hash to {hash}, although {change}.");
             return Err(Violation::new(found).at(at));
         }
@@ -149,18 +152,20 @@ fn variants(key: &str) -> Vec<(String, String)> {
 
 fn collisions(lab: &Lab, most: f64) -> Result<(), Violation> {
     let keyspace = keyspace(lab)?;
-    let mut sorted: Vec<(Hash, usize)> = keyspace.hashes.iter().copied().zip(0..).collect();
-    sorted.sort_unstable();
-    let colliding = sorted.windows(2).filter(|two| two[0].0 == two[1].0);
-    let count = colliding.clone().count();
-    match colliding.min_by_key(|two| two[1].1) {
-        Some(&[(hash, first), (_, second)]) if count as f64 > most => Err(Violation::new(format!(
+    let Collisions {
+        count,
+        total,
+        groups,
+        ..
+    } = Collisions::new(keyspace.names(), &keyspace.hashes);
+    match groups.first() {
+        Some(group) if count as f64 > most => Err(Violation::new(format!(
             "{} of the {} keys collide with an earlier one. For example, {} and {} both hash to {}.",
             grouped(count as u64),
-            grouped(keyspace.count().into()),
-            KeyId(first),
-            KeyId(second),
-            shown(hash)
+            grouped(total as u64),
+            group.keys[0],
+            group.keys[1],
+            short_hex(group.hash)
         ))),
         _ => Ok(()),
     }
@@ -179,11 +184,19 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
     let worst = (0..bits.len()).max_by(|one, other| bias(one).total_cmp(&bias(other)));
     let worst = worst.unwrap_or_default();
     Err(Violation::new(format!(
-        "Flipping one bit of a key flipped {percent:.1}% of the hash's {} bits. Bit {worst} is the \
-         worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
+        "Flipping a character's lowest bit flipped {percent:.1}% of the hash's {} bits. \
+         Bit {worst} is the worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
         bits.len(),
         bits[worst] * 100.0
     )))
+}
+
+fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Violation> {
+    let grid = keyspace(lab)?.hasher.avalanche_grid();
+    if grid.is_good() || grid.biased_share() * 100.0 <= percent {
+        return Ok(());
+    }
+    Err(Violation::new(grid.verdict("your hash").to_string()))
 }
 
 fn even_load(lab: &Lab, limit: f64) -> Result<(), Violation> {
@@ -197,11 +210,4 @@ fn even_load(lab: &Lab, limit: f64) -> Result<(), Violation> {
         ))),
         _ => Ok(()),
     }
-}
-
-/// A hash in hexadecimal, shortened if it is long.
-fn shown(hash: Hash) -> String {
-    let hex = hash.hex();
-    let digits = &hex[hex.len() - (hash.bits().div_ceil(4) as usize).max(1)..];
-    format!("0x{}", shortened(digits, DIGITS_MAX))
 }

@@ -1,8 +1,10 @@
-//! The workshop guide's sharding scripts.
+//! The workshop guide's sharding scripts, and the terminal's answer to a lookup.
 
 use faultline_runtime::Lab;
-use faultline_runtime::typed::{Guide, Script, Typed};
+use faultline_runtime::typed::{CommandLine, Guide, Script, Typed};
 
+use super::mechanism::hash_label;
+use super::placement::Key;
 use super::{Sharding, asked};
 
 pub const GUIDE: Guide = Guide::new(SCRIPTS, |_| Vec::new());
@@ -32,4 +34,38 @@ fn route(lab: &Lab) -> String {
         ""
     };
     format!("Key '{GUIDE_KEY}' maps to {}{down}", owner.long_name())
+}
+
+/// Answers `lookup KEY` and `locate KEY`.
+pub fn lookup(line: &CommandLine) -> Option<Typed> {
+    let (verb, key) = line.text.trim().split_once(char::is_whitespace)?;
+    let key = key.trim().to_owned();
+    matches!(verb, "lookup" | "locate")
+        .then(|| Typed::answer([line.text.clone()], move |lab| whereabouts(lab, &key)))
+}
+
+fn whereabouts(lab: &Lab, text: &str) -> String {
+    let run = lab.scene::<Sharding>();
+    let (keys, key) = (run.config(), run.config().key(text));
+    // A program's tape has only the keys that the run has asked it about.
+    let is_asked = asked(run).is_some_and(|(asked, _)| asked.key == key);
+    if !is_asked && run.system.located.as_ref() != Some(&key) {
+        return "The client is not responding.".into();
+    }
+    let hash = keys.hash(&key);
+    let owner = run.system.nodes().owner(&key, hash);
+    let how = match keys.strategy {
+        Some(_) => format!("hashes to {} and belongs", hash_label(keys, hash)),
+        None => "is routed".to_owned(),
+    };
+    let down = if run.is_down(owner.node()) {
+        ", which is down"
+    } else {
+        ""
+    };
+    let stored = match key {
+        Key::Own(_) => "",
+        Key::Text(_) => " Nothing is stored under that key.",
+    };
+    format!("{text} {how} to node {owner}{down}.{stored}")
 }

@@ -68,12 +68,19 @@ impl Sharding {
             1 => counted(count as u64, "key", "keys"),
             _ => counted(count as u64, "copy", "copies"),
         };
+        let but = || {
+            self.imbalance()
+                .map_or_else(String::new, |clause| format!(", but {clause}"))
+        };
         if let Some(change) = &self.change
             && self.changes.len() > self.narrator.changes
         {
             let what = change.edit.sentence(change.node);
             return Some(match self.misplaced {
-                0 => (Phase::Settled, format!("{what}, and no key has to move.")),
+                0 => (
+                    Phase::Settled,
+                    format!("{what}, and no key has to move{}.", but()),
+                ),
                 count => (
                     Phase::Rebalancing,
                     format!("{what}, so {} must move.", items(count)),
@@ -89,7 +96,11 @@ impl Sharding {
                 )
             }
             (Phase::Rebalancing, 0) => {
-                format!("Rebalancing ends after moving {}.", items(self.moved))
+                format!(
+                    "Rebalancing ends after moving {}{}.",
+                    items(self.moved),
+                    but()
+                )
             }
             (Phase::Repairing, 0) => "Every key is back on all of its replicas.".to_owned(),
             (Phase::Settled, missing @ 1..) if nodes.replication > 1 && self.lost == 0 => {

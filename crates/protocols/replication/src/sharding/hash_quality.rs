@@ -4,6 +4,8 @@ use super::hasher::Hasher;
 
 /// Keys of which every character is changed by one bit.
 const SAMPLE_KEYS: usize = 64;
+/// Of a longer key, only so many of the last bytes are changed.
+const SAMPLE_BYTES: usize = 16;
 
 /// Pearson's chi-square of the keys per node against equal shares: the sum of
 /// (observed - expected)^2 / expected. An even hash has about one less than there are nodes.
@@ -41,7 +43,9 @@ pub fn avalanche(hasher: &Hasher, keys: &[String], width_bits: u32) -> Vec<f64> 
     for key in keys.iter().take(SAMPLE_KEYS) {
         let original = texts.len();
         texts.push(key.clone());
-        for changed in (0..key.len()).filter_map(|at| flipped(key, at)) {
+        for changed in
+            (key.len().saturating_sub(SAMPLE_BYTES)..key.len()).filter_map(|at| flipped(key, at))
+        {
             pairs.push((original, texts.len()));
             texts.push(changed);
         }

@@ -1,8 +1,12 @@
-//! Whose functions place the keys: SHA-256 and a strategy, or what a learner wrote.
+//! Whose functions place the keys: a built-in hash and a strategy, or what a learner wrote.
 
 use std::rc::Rc;
 
 use super::hashing::Hash;
+use super::known::KnownHash;
+use super::on_demand;
+use super::process::HashBy;
+use super::quality::Avalanche;
 use faultline_runtime::code::{Datum, Program};
 use faultline_runtime::text::listed;
 
@@ -12,7 +16,7 @@ const HASH: &str = "hash";
 pub const GET_NODE: &str = "get_node";
 /// So many keys are asked for twice: a hash must always say the same.
 const ASKED_TWICE: usize = 8;
-/// How wide rings are, bits: the first of these that holds every key's hash.
+/// How wide hashes are, bits: the first of these that holds every key's hash.
 const WIDTHS: [u32; 4] = [32, 64, 128, 256];
 
 /// It names no key, so that every test that runs into it says the same.
@@ -26,6 +30,8 @@ pub fn is_too_big(value: &Datum) -> bool {
 #[derive(Clone, Debug)]
 pub enum Hasher {
     Sha256,
+    /// Any other well-known hash.
+    Known(KnownHash),
     /// A learner's `hash(key)`.
     Learner(Rc<dyn Program>),
     /// A learner's `get_node(key)`; SHA-256 is for pictures alone.
@@ -33,10 +39,38 @@ pub enum Hasher {
 }
 
 impl Hasher {
+    /// A hash that was chosen by name takes precedence over the program.
+    pub fn new(chosen: HashBy, program: Option<Rc<dyn Program>>) -> Self {
+        match (chosen.known(), program) {
+            (Some(KnownHash::Sha256), _) | (None, None) => Self::Sha256,
+            (Some(known), _) => Self::Known(known),
+            (None, Some(program)) if program.defines(GET_NODE) => Self::Router(program),
+            (None, Some(program)) => Self::Learner(program),
+        }
+    }
+
+    /// What a sentence calls the hash; none for a router, which has no hash to judge.
+    pub fn name(&self) -> Option<&'static str> {
+        match self {
+            Self::Sha256 => Some(KnownHash::Sha256.title()),
+            Self::Known(known) => Some(known.title()),
+            Self::Learner(_) => Some("your hash"),
+            Self::Router(_) => None,
+        }
+    }
+
+    pub fn avalanche_grid(&self) -> Avalanche {
+        Avalanche::new(&self.hash_all(&Avalanche::probes()).0)
+    }
+
     /// The hash of each text, and the steps that a program took for all of them.
     pub fn hash_all(&self, texts: &[String]) -> (Vec<Hash>, u64) {
         let Self::Learner(program) = self else {
-            return (texts.iter().map(|text| Hash::of(text)).collect(), 0);
+            let hash = |text: &String| match self {
+                Self::Known(known) => (on_demand::table().hash)(*known, text),
+                _ => Hash::of(text),
+            };
+            return (texts.iter().map(hash).collect(), 0);
         };
         let read = super::returned::read;
         let (hashes, steps) = ask(&**program, HASH, &[], texts, read);
@@ -73,22 +107,23 @@ impl Hasher {
         ask(&**program, GET_NODE, &context, keys, read).0
     }
 
-    /// How many bits the hashes have, for pictures of the ring. A learner's hash says how wide
-    /// it is by its largest value alone.
+    /// How many bits the hashes have. Apart from SHA-256, that is judged by the largest of them.
     pub fn width_bits(&self, hashes: &[Hash]) -> u32 {
         let bits = match self {
-            Self::Learner(_) => hashes.iter().map(|hash| hash.bits()).max().unwrap_or(0),
+            Self::Known(_) | Self::Learner(_) => {
+                hashes.iter().map(|hash| hash.bits()).max().unwrap_or(0)
+            }
             Self::Sha256 | Self::Router(_) => 256,
         };
         let wide_enough = |width: &u32| *width >= bits;
         WIDTHS.into_iter().find(wide_enough).unwrap_or(256)
     }
 
-    /// What jump hashing starts from: the leading 64 bits of SHA-256, the last 64 of a learner's
-    /// number, whose leading ones may all be zero.
+    /// What jump hashing starts from: the leading 64 bits of SHA-256, the last 64 of any other
+    /// hash, whose leading ones may all be zero.
     pub fn jump_key(&self, hash: Hash) -> u64 {
         match self {
-            Self::Learner(_) => hash.0[3],
+            Self::Known(_) | Self::Learner(_) => hash.0[3],
             Self::Sha256 | Self::Router(_) => hash.0[0],
         }
     }

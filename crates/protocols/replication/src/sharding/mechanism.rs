@@ -5,7 +5,7 @@ mod dial;
 mod loads;
 mod lookup;
 mod remainders;
-mod ring;
+pub(super) mod ring;
 mod rule;
 mod samples;
 mod stage;
@@ -21,13 +21,15 @@ use super::client::LookUp;
 use super::hasher::Hasher;
 use super::hashing::Strategy;
 use super::picture::tone;
-use super::placement::{Edit, KeySet, StoreId};
+use super::placement::{Edit, Key, KeySet, StoreId};
 use super::process::{CLIENT, Message, Node};
 use dial::Dial;
 use lookup::Lookup;
 use remainders::Remainders;
 use ring::Ring;
 use samples::Samples;
+
+pub use lookup::hash_label;
 
 const LOOKUP: &str = "lookup";
 const VIRTUAL_NODES: &str = "virtual-nodes";
@@ -40,6 +42,15 @@ const TRAFFIC: &str = "traffic";
 const RULE: &str = "rule";
 /// The ring and its details beside the traffic. Until then, the cluster has the stage to itself.
 const OVERVIEW: &str = "overview";
+pub const PARTS: &[&str] = &[
+    LOOKUP,
+    VIRTUAL_NODES,
+    WEIGHTS,
+    OWNERS,
+    TRAFFIC,
+    RULE,
+    OVERVIEW,
+];
 
 /// Among more nodes than this, links between storage nodes would hide everything else.
 const LINKED_NODES_MAX: u32 = 9;
@@ -218,7 +229,7 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
         Message::Membership(_) => MessageStyle::request("Membership"),
         Message::MembershipAck { .. } => MessageStyle::reply("Ack"),
         Message::Transfer(transfer) => {
-            MessageStyle::request("Transfer").detail(transfer.key.to_string())
+            MessageStyle::request("Transfer").detail(lookup::name(&Key::Own(transfer.key)))
         }
         Message::TransferAck(_) => MessageStyle::reply("Ack"),
         Message::Get { key, .. } => MessageStyle::request("Get").detail(lookup::name(key)),
@@ -281,15 +292,7 @@ impl Diagram for Shards {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &[
-            LOOKUP,
-            VIRTUAL_NODES,
-            WEIGHTS,
-            OWNERS,
-            TRAFFIC,
-            RULE,
-            OVERVIEW,
-        ]
+        PARTS
     }
 }
 

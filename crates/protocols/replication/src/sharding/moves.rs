@@ -7,6 +7,7 @@ use faultline_runtime::{Curve, Elapsed};
 use faultline_sim::{Time, World};
 use faultline_view::Label;
 
+use super::census::Census;
 use super::events::Narrator;
 use super::placement::{Edit, Key, KeySet, Placement, STORES_MAX, StoreId};
 use super::process::{CLIENT, Cluster, Disk, Node};
@@ -41,6 +42,7 @@ pub struct Sharding {
     pub awaits_change: bool,
     /// The counter of disk writes at the last look.
     writes: u64,
+    census: Census,
     /// Keys whose holder differs from the one before the last change.
     pub moved: usize,
     /// The same over time.
@@ -65,6 +67,7 @@ impl Sharding {
             is_lookup_stale: false,
             narrator: Narrator::default(),
             writes: 0,
+            census: Census::default(),
             moved: 0,
             moved_over_time: Curve::default(),
             misplaced: 0,
@@ -76,6 +79,21 @@ impl Sharding {
     /// The nodes in force.
     pub fn nodes(&self) -> &Placement {
         &self.cluster.nodes
+    }
+
+    /// Whether the last change moves more than half of the keys, counting those yet to move.
+    pub(super) fn moves_most(&self) -> bool {
+        let before = self.change.iter().flat_map(|change| change.held.iter());
+        let gains = self.nodes().owned.iter().zip(before);
+        let moving: usize = gains
+            .map(|(owned, held)| owned.difference_count(held))
+            .sum();
+        moving * 2 > self.nodes().copy_count()
+    }
+
+    /// What is wrong with the load, if few moved keys would otherwise look like a success.
+    pub(super) fn imbalance(&self) -> Option<String> {
+        super::imbalance::imbalance(self.nodes()).filter(|_| !self.moves_most())
     }
 
     /// Notes what the disks hold now, if one was written since the last look.
@@ -120,6 +138,7 @@ impl Sharding {
                 before,
             });
         }
+        self.census = Census::default();
         self.awaits_change = false;
         self.is_lookup_stale = true;
         self.moving.begin(now);
@@ -129,20 +148,17 @@ impl Sharding {
     fn count(&mut self, world: &World<Node>) {
         let nodes = &self.cluster.nodes;
         let (keys, all) = (nodes.key_count(), nodes.copy_count());
-        let (mut copies, mut placed, mut moved) = (0, 0, 0);
-        let mut held = KeySet::with_capacity(keys);
         for (node, disk) in stores(world) {
-            let mut own = disk.held.clone();
-            own.intersect_with(&nodes.owned[node.index()]);
-            copies += disk.held.count_ones(..);
-            placed += own.count_ones(..);
-            if let Some(change) = &self.change {
-                moved += own.difference_count(&change.held[node.index()]);
-            }
-            held.union_with(&disk.held);
+            let owns = &nodes.owned[node.index()];
+            let had = self
+                .change
+                .as_ref()
+                .map_or(owns, |change| &change.held[node.index()]);
+            self.census.update(node, &disk.held, owns, had);
         }
-        self.moved = moved;
-        self.lost = keys - held.count_ones(..);
+        let Census { copies, placed, .. } = self.census;
+        self.moved = self.census.moved;
+        self.lost = keys - self.census.stored;
         // Keys that their owner lacks, and copies that are still elsewhere.
         let missing = all - placed;
         self.misplaced = missing.max((copies + missing).saturating_sub(all));

@@ -16,9 +16,6 @@ use super::moves::{Change, Sharding, holders};
 use super::placement::{EQUAL_WEIGHTS, KeySet, Keyspace, Placement, StoreId};
 use super::{asked, expected, max_over_mean, moved, unevenness};
 
-/// Two keys that differ in one letter, and the most bits of their hashes that are shown.
-const NEIGHBOURS: [&str; 2] = ["key_500", "key_400"];
-const BITS_MAX: u32 = 32;
 /// The most nodes whose full names or counts fit side by side.
 const COUNTS_MAX: usize = 5;
 
@@ -54,17 +51,20 @@ pub fn view(run: &Scene<Sharding>) -> View {
     };
     let mut panels = Vec::new();
     if let Hasher::Learner(_) = keys.hasher {
-        panels.extend([moment.hash_quality(), Panel::Series(moment.avalanche())]);
+        panels.push(moment.hash_quality());
     }
     panels.extend(moment.moves().map(Panel::Table));
     panels.push(Panel::Series(moment.moved_over_time()));
-    View {
+    let pictures = keys.evidence.as_deref().cloned().unwrap_or_else(|| View {
         headline: moment.headline(),
         stage: moment.stage(),
-        cluster: mechanism::cluster(run, &moment.held),
         mechanism: mechanism::diagram(run, &moment.held),
-        panels,
         ..View::default()
+    });
+    View {
+        cluster: mechanism::cluster(run, &moment.held),
+        panels,
+        ..pictures
     }
 }
 
@@ -105,15 +105,21 @@ impl Moment<'_> {
                 let cause = self.cause(change);
                 let cause = cause.map_or(String::new(), |cause| format!(" after {cause}"));
                 let stayed: usize = self.shown.iter().map(|node| self.stayed(*node)).sum();
-                // The second line doubles as the legend.
-                figure(percent.clone())
+                let said = format!("{percent} {part} of {whole} {what} moved{cause}");
+                let first_line = figure(percent)
                     .tone(MOVED)
-                    .and(format!("of the {what} moved\n"))
+                    .and(format!("of the {what} moved\n"));
+                if let Some(imbalance) = self.run.system.imbalance() {
+                    let warning = first_line.and(format!("but {imbalance}")).tone(Tone::Bad);
+                    return warning.says(format!("{said}, but {imbalance}"));
+                }
+                // The second line doubles as the legend.
+                first_line
                     .and(format!("● {part} moved   "))
                     .tone(MOVED)
                     .and(format!("●\u{a0}{}\u{a0}stayed", grouped(stayed as u64)))
                     .quiet()
-                    .says(format!("{percent} {part} of {whole} {what} moved{cause}"))
+                    .says(said)
             }
             None => {
                 let most = self.shown.iter().map(|node| self.load(*node)).max();
@@ -153,11 +159,7 @@ impl Moment<'_> {
             };
             text(words).strong().points_to(key).optional()
         });
-        // Both panes get the row of bits, so that they end level. A move needs the room.
-        let has_bits = self.keys.compares_hashes() && self.change().is_none();
-        let turned = has_bits.then(|| self.turned());
-        let below = followed.into_iter().chain(turned);
-        Picture::new(column([keys].into_iter().chain(below)).gap(0.4))
+        Picture::new(column([keys].into_iter().chain(followed)).gap(0.4))
     }
 
     /// Each node's keys against an equal share. The counts stand beneath the bars, because the
@@ -186,29 +188,6 @@ impl Moment<'_> {
             .level(if is_weighted { "Average" } else { "Fair share" }, fair)
         };
         chart(plot(self.shown.len() <= COUNTS_MAX)).says(plot(false).describe().join(" "))
-    }
-
-    /// Which bits of the hash turn over from one key to another that is spelt nearly the same.
-    fn turned(&self) -> Block {
-        let [first, second] = NEIGHBOURS.map(|key| self.keys.hash(&self.keys.key(key)));
-        let count = self.keys.width_bits.min(BITS_MAX);
-        let turns = (0..count as usize)
-            .rev()
-            .map(|bit| first.differs_in(second, bit));
-        let turns: Vec<bool> = turns.collect();
-        let bit = |turned: &bool| match turned {
-            true => group(1, Tone::Ink),
-            false => group(1, Tone::Ink).hollow(),
-        };
-        let part = turns.iter().filter(|turned| **turned).count();
-        let words = format!("{part} of {count} hash bits differ");
-        let words = text(words)
-            .strong()
-            .and(format!(" between {} and {}", NEIGHBOURS[0], NEIGHBOURS[1]));
-        let bits = queue(count, turns.iter().rev().map(bit))
-            .says("")
-            .optional();
-        column([words, bits]).gap(0.3)
     }
 
     /// How many of its keys a node already held before the last change.
@@ -272,7 +251,6 @@ impl Moment<'_> {
     /// How good the learner's hash is, beside an even one.
     fn hash_quality(&self) -> Panel {
         let limit = chi_square_limit(self.nodes.members.len());
-        let turned = self.keys.mean_avalanche() * 100.0;
         let rows = [
             [
                 "Chi-square: how uneven the load is",
@@ -285,11 +263,6 @@ impl Moment<'_> {
                 "near 1.00",
             ],
             [
-                "Bits that flip when one bit of the key flips",
-                &format!("{turned:.0}%"),
-                "50%",
-            ],
-            [
                 "Steps per key",
                 &format!("{:.0}", self.keys.steps_per_key),
                 "few",
@@ -298,20 +271,6 @@ impl Moment<'_> {
         let columns = [("measure", false), ("yours", true), ("good", true)];
         let rows = rows.map(|row| row.map(Label::from));
         table("Hash quality", columns, rows)
-    }
-
-    /// How often each bit of the hash turns over when one bit of the key does.
-    fn avalanche(&self) -> Series {
-        let bits = (0..).map(f64::from).zip(self.keys.avalanche());
-        let bits: Vec<_> = bits.map(|(bit, share)| (bit, share * 100.0)).collect();
-        let end = bits.len().saturating_sub(1) as f64;
-        let half = theory("ideal", vec![(0.0, 50.0), (end, 50.0)]);
-        let lines = vec![steps("yours", Tone::Accent, bits), half];
-        let title = "Avalanche: how often each bit of the hash flips";
-        Series {
-            x_label: "bit of the hash, lowest first".into(),
-            ..series(title, "% of the time", lines)
-        }
     }
 
     /// How many keys went from where to where in the last change.

@@ -7,13 +7,15 @@ use std::rc::Rc;
 
 use faultline_runtime::text::listed;
 use faultline_sim::NodeId;
-use faultline_view::Label;
+use faultline_view::{Label, View};
 use fixedbitset::FixedBitSet;
 
 use super::hash_quality::avalanche;
 use super::hasher::Hasher;
 use super::hashing::{Hash, Placer, Strategy};
-use super::process::{HashBy, Settings};
+use super::process::{HashBy, Pictured, Settings};
+use super::quality::Range;
+use super::{on_demand, own_keys};
 
 /// The most storage nodes a run can have: one per letter.
 pub const STORES_MAX: u8 = 26;
@@ -103,7 +105,10 @@ pub struct KeyId(pub usize);
 
 impl Display for KeyId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "key_{}", self.0)
+        match own_keys::installed().get(self.0) {
+            Some(name) => f.write_str(name),
+            None => write!(f, "key_{}", self.0),
+        }
     }
 }
 
@@ -133,8 +138,12 @@ pub struct Keyspace {
     pub hasher: Hasher,
     names: Vec<String>,
     pub hashes: Vec<Hash>,
-    /// How wide the ring is.
-    pub width_bits: u32,
+    /// How wide the hashes are.
+    width_bits: u32,
+    /// The ring reaches at least this far.
+    largest: Hash,
+    /// The picture that takes the cluster's place, if any.
+    pub evidence: Option<Rc<View>>,
     /// Steps that a learner's hash takes for a key, on average; 0 without one.
     pub steps_per_key: f64,
     /// See [`Keyspace::avalanche`].
@@ -147,7 +156,7 @@ impl Keyspace {
     pub fn new(settings: Settings, hasher: Hasher) -> Self {
         let strategy = match hasher {
             Hasher::Router(_) => None,
-            Hasher::Sha256 | Hasher::Learner(_) => Some(settings.strategy),
+            Hasher::Sha256 | Hasher::Known(_) | Hasher::Learner(_) => Some(settings.strategy),
         };
         let count = match strategy {
             Some(Strategy::Rendezvous) => settings.keys.min(RENDEZVOUS_MAX),
@@ -157,12 +166,20 @@ impl Keyspace {
         let names: Vec<String> = names.collect();
         let (hashes, steps) = hasher.hash_all(&names);
         let width_bits = hasher.width_bits(&hashes);
-        let keys = Self {
+        let largest = match hasher {
+            Hasher::Sha256 | Hasher::Router(_) => Hash([u64::MAX; 4]),
+            Hasher::Known(_) | Hasher::Learner(_) => {
+                hashes.iter().copied().max().unwrap_or_default()
+            }
+        };
+        let mut keys = Self {
             settings,
             strategy,
             hasher,
             names,
             width_bits,
+            largest,
+            evidence: None,
             steps_per_key: steps as f64 / f64::from(count),
             avalanche: OnceCell::new(),
             hashes,
@@ -172,7 +189,14 @@ impl Keyspace {
             // A program is asked in the same order whoever looks at the run.
             keys.avalanche();
         }
+        if keys.settings.picture != Pictured::Placement {
+            keys.evidence = (on_demand::table().evidence)(&keys);
+        }
         keys
+    }
+
+    pub fn names(&self) -> &[String] {
+        &self.names
     }
 
     /// In which share of all cases each bit of the hash turns over with one bit of the key, the
@@ -184,9 +208,9 @@ impl Keyspace {
         })
     }
 
-    /// Whether the hash is a learner's, or SHA-256 chosen by name to stand beside one.
+    /// Whether the hash is a learner's, or was chosen by name.
     pub(super) fn compares_hashes(&self) -> bool {
-        matches!(self.hasher, Hasher::Learner(_)) || self.settings.hash == HashBy::Sha256
+        matches!(self.hasher, Hasher::Learner(_)) || self.settings.hash != HashBy::Program
     }
 
     /// How many keys there are.
@@ -199,9 +223,10 @@ impl Keyspace {
         self.count().div_ceil(DOTS_MAX)
     }
 
-    /// Where a hash stands on the ring, as a fraction of a turn in [0, 1).
-    pub fn turn(&self, hash: Hash) -> f64 {
-        hash.stretched(self.width_bits).turn()
+    /// The numbers that a picture of the ring spans: those of the keys and of these nodes' points.
+    pub fn range(&self, nodes: &Placement) -> Range {
+        let last_point = nodes.placer.points().last().map(|point| point.hash);
+        Range::of(last_point.into_iter().chain([self.largest]))
     }
 
     /// The first eight hexadecimal digits of a hash, and an ellipsis if there are more.
@@ -226,11 +251,8 @@ impl Keyspace {
 
     /// The key of a text: one of the run's own if it is spelt as they are.
     pub fn key(&self, text: &str) -> Key {
-        let digits = text.strip_prefix("key_").unwrap_or_default();
-        match digits.parse() {
-            Ok(key) if self.names.get(key).is_some_and(|name| name == text) => Key::Own(KeyId(key)),
-            _ => Key::Text(text.into()),
-        }
+        let own = self.names.iter().position(|name| name == text);
+        own.map_or_else(|| Key::Text(text.into()), |number| Key::Own(KeyId(number)))
     }
 
     /// The nodes before any change.

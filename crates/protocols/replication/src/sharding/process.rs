@@ -26,6 +26,7 @@ use faultline_sim::{NodeId, Outbox, Process, Span};
 
 use super::client::Client;
 use super::hashing::Strategy;
+use super::known::KnownHash;
 use super::placement::{Edit, Key, KeyId, KeySet, Keyspace, Placement, StoreId};
 use super::store::Store;
 
@@ -40,7 +41,8 @@ pub struct Settings {
     /// How a key's node is chosen.
     #[param("Strategy", default = Strategy::Ring)]
     pub strategy: Strategy,
-    /// Which hash function places the keys: your program, if there is one, or SHA-256.
+    /// Which hash function places the keys. The default is your program, if there is one, or else
+    /// SHA-256.
     #[param("Hash", default = HashBy::Program)]
     pub hash: HashBy,
     /// How many nodes hold the keys before the change.
@@ -71,6 +73,20 @@ pub struct Settings {
     /// clockwise.
     #[param("Replicas", unit = "per key", default = 1, range = 1..=4)]
     pub replicas: u32,
+    /// What the stage draws: where the keys are, which keys have the same hash, or how often each
+    /// bit of a key flips each bit of its hash.
+    #[param("Picture", default = Pictured::Placement)]
+    pub picture: Pictured,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
+pub enum Pictured {
+    #[choice("Placement")]
+    Placement,
+    #[choice("Collisions")]
+    Collisions,
+    #[choice("Avalanche")]
+    Avalanche,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
@@ -79,6 +95,25 @@ pub enum HashBy {
     Program,
     #[choice("SHA-256", "sha-256")]
     Sha256,
+    #[choice("djb2")]
+    Djb2,
+    #[choice("FNV-1a", "fnv-1a")]
+    Fnv1a,
+    #[choice("CRC32")]
+    Crc32,
+    #[choice("MurmurHash3")]
+    Murmur3,
+    #[choice("xxHash32")]
+    Xxhash32,
+    #[choice("MD5")]
+    Md5,
+}
+
+impl HashBy {
+    /// The hash that was chosen by name.
+    pub fn known(self) -> Option<KnownHash> {
+        KnownHash::from_name(self.name())
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]

@@ -37,7 +37,7 @@ impl Dial {
             && count <= NODES_MAX;
         let place = |node: StoreId| {
             let point = Hash::of(&format!("{}-0", node.long_name()));
-            (node, keys.turn(point) as f32)
+            (node, point.turn() as f32)
         };
         let key = run
             .system
@@ -46,7 +46,7 @@ impl Dial {
             .or(followed(run).map(|one| &one.key));
         fits.then(|| Self {
             nodes: StoreId::all().take(count).map(place).collect(),
-            key: key.map(|key| (name(key), keys.turn(keys.hash(key)) as f32)),
+            key: key.map(|key| (name(key), keys.hash(key).turn() as f32)),
         })
     }
 

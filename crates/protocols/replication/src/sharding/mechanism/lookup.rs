@@ -72,7 +72,8 @@ pub fn hash_label(keys: &Keyspace, hash: Hash) -> String {
 
 impl Lookup {
     pub fn new(run: &Scene<Sharding>) -> Self {
-        let (keys, [before, nodes, _], followed) = (run.config(), placements(run), followed(run));
+        let (keys, [before, nodes, both], followed) =
+            (run.config(), placements(run), followed(run));
         let located = run.system.located.as_ref();
         let followed = followed.filter(|_| located.is_none());
         let key = located
@@ -82,7 +83,10 @@ impl Lookup {
         let (replicas, scores) = nodes.locate(key, hash);
         let count = nodes.members.len();
         let route = match keys.strategy {
-            Some(Strategy::Ring) => Route::Ring(keys.turn(hash) + 1.0, walk(run, hash, &replicas)),
+            Some(Strategy::Ring) => Route::Ring(
+                keys.range(both).turn(hash) + 1.0,
+                walk(run, hash, &replicas),
+            ),
             Some(Strategy::Modulo) => {
                 let old = before.members.len();
                 let period = if old == count { count } else { old * count };
@@ -456,7 +460,7 @@ fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
                 was_owner: was_owner && !replicas.contains(&node),
                 is_removed: !is_in(nodes),
                 arc: (heir, heir != had),
-                turn: keys.turn(point.hash) + (index / points.len()) as f64,
+                turn: keys.range(both).turn(point.hash) + (index / points.len()) as f64,
             });
         }
         if wanted.is_empty() && !seeks_previous && stops.len() >= 3 {

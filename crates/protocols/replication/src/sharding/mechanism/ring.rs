@@ -1,5 +1,7 @@
 //! The hash ring: who owns each arc, which arcs have changed owner, and where the keys are.
 
+mod at_rest;
+
 use faultline_runtime::Scene;
 use faultline_runtime::text::pluralise;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
@@ -75,13 +77,13 @@ pub fn owner_after(nodes: &Placement, hash: Hash) -> StoreId {
 impl Ring {
     pub fn new(run: &Scene<Sharding>, held: &[KeySet]) -> Self {
         let (keys, [before, nodes, both]) = (run.config(), placements(run));
-        let points = both.placer.points();
+        let (points, range) = (both.placer.points(), keys.range(both));
         let last = points[points.len() - 1].hash;
-        let (mut start, mut from) = (last, keys.turn(last) as f32 - 1.0);
+        let (mut start, mut from) = (last, range.turn(last) as f32 - 1.0);
         let stride = points.len().div_ceil(ARCS_MAX);
         let mut arcs = Vec::new();
         for point in points[(points.len() - 1) % stride..].iter().step_by(stride) {
-            let to = keys.turn(point.hash) as f32;
+            let to = range.turn(point.hash) as f32;
             arcs.push(Arc {
                 from,
                 to,
@@ -97,7 +99,7 @@ impl Ring {
         let dot = |key: usize| {
             let (owner, turn) = (
                 nodes.replicas_of(key)[0],
-                keys.turn(keys.hashes[key]) as f32,
+                range.turn(keys.hashes[key]) as f32,
             );
             let previous = before.replicas_of(key)[0];
             let mut likely = [owner, previous].into_iter().chain(StoreId::all());
@@ -119,12 +121,13 @@ impl Ring {
 
         let points = nodes.placer.points();
         let mut shares = [0.0; STORES_MAX as usize];
-        let mut from = keys.turn(points[points.len() - 1].hash) - 1.0;
+        let mut from = range.turn(points[points.len() - 1].hash) - 1.0;
         for point in points {
-            let to = keys.turn(point.hash);
+            let to = range.turn(point.hash);
             shares[node_of(nodes, point).index()] += to - std::mem::replace(&mut from, to);
         }
-        let marker = |point: &hashing::Point| (keys.turn(point.hash) as f32, node_of(nodes, point));
+        let marker =
+            |point: &hashing::Point| (range.turn(point.hash) as f32, node_of(nodes, point));
         let marked = if points.len() <= MARKERS_MAX {
             points
         } else {

@@ -5,8 +5,8 @@ use faultline_view::Tone;
 use faultline_view::display::Rect;
 use faultline_view::mechanism::Pen;
 
-use super::super::placement::KeyId;
-use super::lookup::hash_label;
+use super::super::placement::{Key, KeyId};
+use super::lookup::{hash_label, name};
 use super::ring::marker;
 use super::{Sharding, StoreId, tone};
 
@@ -44,7 +44,7 @@ impl Samples {
         let radius = (area.height / rows * 0.42).min(pen.unit);
         for (index, (key, hash, node)) in self.0.iter().enumerate() {
             let [left, middle, right] = places(index + 1);
-            pen.text(&key.to_string(), left, style);
+            pen.text(&name(&Key::Own(*key)), left, style);
             pen.text(hash, middle, style.centered());
             marker(*node, right, radius, tone(*node), pen);
         }

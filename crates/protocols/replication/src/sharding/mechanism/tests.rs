@@ -166,17 +166,6 @@ fn a_node_inside_a_small_ring_shows_a_count_of_four_digits() {
 }
 
 #[test]
-fn sha_256_has_the_same_row_of_bits_as_the_program_beside_it() {
-    for (set, has_bits) in [("hash=sha-256", true), ("", false)] {
-        let view = play::<Sharding>(set, "0s lookup key_7", "500ms", 1).view();
-        assert_eq!(
-            faultline_view::picture::says(&view, "hash bits differ"),
-            has_bits
-        );
-    }
-}
-
-#[test]
 fn a_key_is_not_called_lost_while_it_travels() {
     let set = "keys=3 lookups_per_s=0 transfer=unacknowledged transfer_gap=30ms";
     let mut lab = play::<Sharding>(set, "1045ms crash D", "1044ms", 42);
@@ -260,5 +249,20 @@ fn the_table_of_remainders_is_left_out_where_it_would_understate_the_moves() {
         let lab = play::<Sharding>(&format!("strategy=modulo nodes={nodes}"), "", "5s", 1);
         let said = lab.view().mechanism.describe().concat();
         assert_eq!(said.contains("of these 12"), has_table, "{said}");
+    }
+}
+
+#[test]
+fn a_verdicts_picture_is_in_both_views() {
+    for (set, words) in [
+        ("hash=crc32 picture=avalanche", "100%"),
+        ("hash=murmur3 picture=avalanche", "0%"),
+        ("hash=djb2 picture=collisions", "1,000"),
+    ] {
+        let lab = play::<Sharding>(set, "", "1s", 1);
+        assert!(faultline_view::picture::says(&lab.view(), words), "{set}");
+        for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
+            assert!(painted(&lab, &[], size).texts().contains(&words), "{set}");
+        }
     }
 }

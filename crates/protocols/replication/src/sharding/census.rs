@@ -1,0 +1,62 @@
+//! Counts the keys on all disks. A write changes one key among up to 100,000, so only the words of
+//! the bit sets that have changed are counted again.
+
+use fixedbitset::Block;
+
+use super::placement::{KeySet, StoreId};
+
+/// So many words are compared at once.
+const CHUNK_WORDS: usize = 64;
+
+/// The counts under one placement. Another placement needs a new census.
+#[derive(Clone, Default)]
+pub struct Census {
+    /// Each storage node's keys when they were last counted.
+    disks: Vec<Vec<Block>>,
+    /// Copies on all disks.
+    pub copies: usize,
+    /// Those of them that are on one of their replicas.
+    pub placed: usize,
+    /// Those placed on a node that did not hold them before the change.
+    pub moved: usize,
+    /// Keys with at least one copy.
+    pub stored: usize,
+}
+
+impl Census {
+    /// Catches up with the keys that a node has, given those that it owns and those it had before.
+    pub fn update(&mut self, node: StoreId, has: &KeySet, owns: &KeySet, had: &KeySet) {
+        let (node, [has, owns, had]) = (node.index(), [has, owns, had].map(KeySet::as_slice));
+        if self.disks.len() <= node {
+            self.disks.resize(node + 1, vec![0; owns.len()]);
+        }
+        for start in (0..owns.len()).step_by(CHUNK_WORDS) {
+            let chunk = start..owns.len().min(start + CHUNK_WORDS);
+            if has.get(chunk.clone()) == self.disks[node].get(chunk.clone()) {
+                continue;
+            }
+            for index in chunk {
+                // An emptied disk has no words at all.
+                let (old, new) = (
+                    self.disks[node][index],
+                    has.get(index).copied().unwrap_or(0),
+                );
+                if old == new {
+                    continue;
+                }
+                self.disks[node][index] = 0;
+                let elsewhere = self.disks.iter().fold(0, |keys, disk| keys | disk[index]);
+                self.disks[node][index] = new;
+                for (count, mask) in [
+                    (&mut self.copies, Block::MAX),
+                    (&mut self.placed, owns[index]),
+                    (&mut self.moved, owns[index] & !had[index]),
+                    (&mut self.stored, !elsewhere),
+                ] {
+                    *count += (new & mask).count_ones() as usize;
+                    *count -= (old & mask).count_ones() as usize;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! A load so uneven that moving few keys is no achievement.
+
+use faultline_runtime::text::grouped;
+
+use super::placement::{Placement, StoreId};
+
+/// A node is far from even with this multiple of its fair share or more.
+const OVERLOADED: f64 = 1.5;
+/// Likewise with this multiple or less.
+const UNDERLOADED: f64 = 0.5;
+/// The difference must also be this many standard deviations, so that few keys do not cause it.
+const DEVIATIONS: f64 = 3.0;
+
+/// A clause about the node that is furthest from its fair share, if any is far from it.
+pub fn imbalance(nodes: &Placement) -> Option<String> {
+    let weight = |node| f64::from(nodes.weight(node));
+    let per_weight = nodes.copy_count() as f64 / StoreId::all().map(weight).sum::<f64>();
+    let outliers = nodes.members.iter().filter_map(|&node| {
+        let (load, fair) = (
+            nodes.owned[node.index()].count_ones(..),
+            per_weight * weight(node),
+        );
+        let (ratio, distance) = (load as f64 / fair, (load as f64 - fair).abs());
+        let is_far = ratio >= OVERLOADED || ratio <= UNDERLOADED;
+        let has_all = load > 1 && load == nodes.copy_count();
+        let is_clear = has_all || distance * distance > DEVIATIONS * DEVIATIONS * fair;
+        (is_far && is_clear).then_some((node, load, ratio, distance))
+    });
+    let (node, load, ratio, _) =
+        outliers.max_by_key(|&(.., ratio, distance)| (ratio > 1.0, distance as u64))?;
+    let share = if load == nodes.key_count() {
+        format!("all {} keys", grouped(load as u64))
+    } else if load == 0 {
+        "no keys".to_owned()
+    } else if ratio > 1.0 {
+        format!("{ratio:.1} times its share")
+    } else {
+        format!("only {:.0}% of its share", (ratio * 100.0).max(1.0))
+    };
+    Some(format!("node {node} owns {share}"))
+}

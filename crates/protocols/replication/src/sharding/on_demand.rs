@@ -1,0 +1,40 @@
+//! What a lesson on plain sharding does without: the well-known hashes, and the pictures of a
+//! hash's quality.
+//!
+//! The published page is split by what each part can reach, so the system reaches these only
+//! through a table. With the feature `split`, the page must [`install`] that before a run has one
+//! of the [`PARAMS`]. In every other build it is always there.
+
+use std::rc::Rc;
+use std::sync::OnceLock;
+
+use faultline_view::View;
+
+use super::evidence;
+use super::hashing::Hash;
+use super::known::KnownHash;
+use super::placement::Keyspace;
+
+/// The parameters whose values, other than the default, may need the table.
+pub const PARAMS: [&str; 2] = ["hash", "picture"];
+
+pub(super) struct Table {
+    pub hash: fn(KnownHash, &str) -> Hash,
+    pub evidence: fn(&Keyspace) -> Option<Rc<View>>,
+}
+
+static TABLE: OnceLock<Table> = OnceLock::new();
+
+/// Makes the table available.
+pub fn install() {
+    TABLE.get_or_init(|| Table {
+        hash: KnownHash::hash,
+        evidence: evidence::view,
+    });
+}
+
+pub(super) fn table() -> &'static Table {
+    #[cfg(not(all(feature = "split", target_arch = "wasm32")))]
+    install();
+    TABLE.get().expect("the page loads the hashes first")
+}

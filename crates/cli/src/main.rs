@@ -15,6 +15,7 @@ mod handout;
 mod history;
 mod input;
 mod jobs;
+mod keys;
 mod lint;
 mod list;
 mod migrate;

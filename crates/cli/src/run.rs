@@ -13,6 +13,7 @@ use crate::course::{LessonsFolder, run_named, suite_of};
 use crate::design::{DesignFile, refuse_as_system};
 use crate::execute::{execute, note_what_did_nothing, warn_if_different};
 use crate::failure::{Failure, say};
+use crate::keys::{self, KeysFile};
 use crate::output::{self, Format, Plain, Sampling};
 use crate::program;
 use crate::seeds::{self, Seeds};
@@ -77,6 +78,8 @@ pub struct Setup {
     /// the functions to define.
     #[arg(long, value_name = "FILE")]
     code: Option<PathBuf>,
+    #[command(flatten)]
+    pub keys: KeysFile,
 }
 
 /// The run that the flags describe.
@@ -130,6 +133,7 @@ Examples:
   faultline run sharding --at 1s \"crash A\" --format run > my-run.json
   faultline run my-run.json --set strategy=ring
   faultline run sharding --code hash.py --format json
+  faultline run sharding --keys emails.txt --set hash=murmur3
   faultline run service --seeds 1..50 --format json
   faultline run studio --design shop.toml --set A.replicas=2 --at 20s \"crash A1\"
   faultline run sharding --set nodes=5 --link";
@@ -139,6 +143,11 @@ const SEED: u64 = 1;
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     args.sampling.check(args.format)?;
+    if args.link {
+        args.setup.keys.refuse_saving("--link")?;
+    } else if args.format == Format::Run {
+        args.setup.keys.refuse_saving("--format run")?;
+    }
     let prepared = args.setup.prepare(&args.lessons)?;
     crate::fallback::with_services(&args.setup.of, prepared.run.clone(), |run| {
         perform(args, &prepared, run, out)
@@ -167,7 +176,7 @@ fn perform(
     }
     // The saved fingerprint says nothing about a run that the flags have changed.
     let expected = file
-        .filter(|saved| saved.run == run)
+        .filter(|saved| saved.run == run && !args.setup.keys.is_given())
         .and_then(|saved| saved.fingerprint);
     let session = execute(course, run, named)?;
     let mismatch = warn_if_different(&session, expected);
@@ -191,8 +200,11 @@ fn perform(
 
 /// The exercise that `run LESSON --code FILE` asks about, unless flags make it another run.
 fn exercise(args: &Setup, course: &Course) -> Option<Suite> {
-    let is_own_run =
-        !args.set.is_empty() || !args.at.is_empty() || args.seed.is_some() || args.until.is_some();
+    let is_own_run = !args.set.is_empty()
+        || !args.at.is_empty()
+        || args.seed.is_some()
+        || args.until.is_some()
+        || args.keys.is_given();
     let lesson = course.lesson(&args.of);
     suite_of(lesson.filter(|_| args.code.is_some() && !is_own_run)?, None).ok()
 }
@@ -211,6 +223,7 @@ fn saved_run(file: &str, lessons: &LessonsFolder) -> Result<SavedRun, Failure> {
 /// What was asked for, as the value that a link holds. A file's run is where it starts from.
 fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failure> {
     let is_lesson = file.is_none() && course.lesson(&args.of).is_some();
+    let has_own_end = file.is_some() || args.until.is_some();
     let mut run = match file {
         Some(run) => run,
         None => {
@@ -238,6 +251,10 @@ fn run_of(args: &Setup, file: Option<Run>, course: &Course) -> Result<Run, Failu
     {
         say(&format!("note: {notice}"));
     }
+    if args.set.iter().any(|(name, _)| name == keys::COUNT) {
+        args.keys.refuse_counting("--set keys")?;
+    }
+    args.keys.apply(&mut run, !has_own_end)?;
     schedule(&mut run, &args.at)?;
     Ok(run)
 }

@@ -41,7 +41,7 @@ pub struct Args {
     #[arg(long, value_name = "FROM..TO", conflicts_with = "seed")]
     seeds: Option<Seeds>,
     /// Run the sweep that this step of the lesson shows.
-    #[arg(long, value_name = "ID", conflicts_with_all = ["vary", "metric", "set", "seed", "until", "at", "code", "design"])]
+    #[arg(long, value_name = "ID", conflicts_with_all = ["vary", "metric", "set", "seed", "until", "at", "code", "design", "keys"])]
     step: Option<String>,
     /// The output format.
     #[arg(long, value_enum, default_value_t = Format::Text)]
@@ -77,6 +77,12 @@ enum Format {
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     if let Some(step) = &args.step {
         return perform(args, of_step(args, step)?, out);
+    }
+    if args.link {
+        args.setup.keys.refuse_saving("--link")?;
+    }
+    if args.vary.iter().any(|(name, _)| name == crate::keys::COUNT) {
+        args.setup.keys.refuse_counting("--vary keys")?;
     }
     let Prepared { run, program, .. } = args.setup.prepare(&args.lessons)?;
     crate::fallback::with_services(&args.setup.of, run, |run| {

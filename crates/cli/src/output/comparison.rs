@@ -29,7 +29,9 @@ pub fn write(session: &Session, out: &mut dyn Write) -> Result<(), Failure> {
         for line in only_in(session.lab(pane).values(), session.lab(1 - pane).values()) {
             writeln!(out, "   only here: {line}")?;
         }
-        writeln!(out, "{}\n", session.lab(pane).text().trim_end())?;
+        writeln!(out, "{}", session.lab(pane).text().trim_end())?;
+        super::hash::write(session, pane, out)?;
+        writeln!(out)?;
     }
     writeln!(out, "── Difference at {}", readable(session.now()))?;
     for pane in 0..session.pane_count() {

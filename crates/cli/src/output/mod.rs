@@ -1,6 +1,8 @@
 //! A run in the forms that `--format` names.
 
 mod comparison;
+mod hash;
+mod hash_advice;
 pub mod json;
 pub mod seeds;
 mod svg;
@@ -94,6 +96,7 @@ pub fn write(
                 if lab.info().takes_design() {
                     writeln!(out, "\n{}", explain(lab).text.replace('\u{a0}', " "))?;
                 }
+                hash::write(session, pane, out)?;
                 write_answers(session, pane, out)?;
             }
             Ok(())

@@ -24,6 +24,8 @@ mod goals;
 mod grade;
 mod gradebook;
 mod hand_outs;
+mod hash_advice;
+mod hashes;
 mod history;
 mod host;
 mod incident;

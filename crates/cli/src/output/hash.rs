@@ -1,0 +1,68 @@
+//! The verdicts on a hash function, beneath a run of `sharding`.
+
+use std::io::Write;
+
+use faultline_course::{RecordingPane, RecordingRequest, Session};
+use faultline_systems::sharding::verdicts::{Finding, Trial};
+
+use crate::failure::{Failure, one_line};
+use crate::program;
+
+/// Writes nothing unless the pane uses a program's hash, or one that was chosen by name.
+pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), Failure> {
+    let Some(trial) = Trial::of(session.lab(pane)) else {
+        return Ok(());
+    };
+    let avalanche = if trial.has_program() {
+        avalanche_of_program(session)?
+    } else {
+        trial.avalanche()
+    };
+    writeln!(out)?;
+    for (test, Finding { is_good, text }) in [
+        ("Spread:", trial.spread()),
+        ("Collisions:", trial.collisions()),
+        ("Avalanche:", avalanche),
+    ] {
+        let grade = match is_good {
+            Some(true) => "good",
+            Some(false) => "poor",
+            None => "not judged",
+        };
+        writeln!(out, "{test:<14}{grade}. {text}")?;
+    }
+    super::hash_advice::write(session.code(), out)
+}
+
+/// The grid has a run of its own, because a program that suits the real keys may fail on the grid's.
+fn avalanche_of_program(session: &Session) -> Result<Finding, Failure> {
+    let params = [("keys", "1"), ("strategy", "modulo")];
+    let request = RecordingRequest {
+        system: session.system().name.to_owned(),
+        code: session.code().to_owned(),
+        seed: session.edits().seed,
+        until: 0,
+        panes: vec![RecordingPane {
+            params: params
+                .map(|(name, value)| (name.to_owned(), value.to_owned()))
+                .into(),
+            commands: Vec::new(),
+        }],
+        protocol: String::new(),
+    };
+    let judged = program::start(&request, program::UNNAMED, |lab| {
+        Trial::of(lab).map(|trial| trial.avalanche())
+    });
+    let text = match judged {
+        Ok(Some(finding)) => return Ok(finding),
+        Ok(None) => "The program defines no hash function.".to_owned(),
+        Err(Failure::Refused(why)) => {
+            one_line(&format!("The program fails on short random keys: {why}"))
+        }
+        Err(failure) => return Err(failure),
+    };
+    Ok(Finding {
+        is_good: None,
+        text,
+    })
+}

@@ -1,0 +1,162 @@
+//! Well-known hashes, their verdicts, and files of keys.
+
+use faultline_systems::sharding::known::KnownHash;
+use serde_json::json;
+
+use crate::common::stdout;
+use crate::scratch::Scratch;
+
+/// From CPython with zlib, mmh3, xxhash and hashlib: the keys that move when node D joins, and those
+/// of nodes A, B and C, with modulo and on a ring.
+const FIGURES: [(&str, [u32; 4], [u32; 4]); 7] = [
+    ("djb2", [750, 249, 249, 251], [0, 1000, 0, 0]),
+    ("fnv-1a", [734, 251, 249, 249], [247, 69, 170, 514]),
+    ("crc32", [765, 251, 249, 251], [264, 250, 248, 238]),
+    ("murmur3", [748, 250, 249, 241], [227, 259, 252, 262]),
+    ("xxhash32", [727, 241, 266, 266], [278, 227, 247, 248]),
+    ("md5", [768, 262, 246, 247], [242, 264, 254, 240]),
+    ("sha-256", [746, 230, 262, 257], [246, 273, 200, 281]),
+];
+
+#[test]
+fn well_known_hashes_place_keys_as_their_references_do() {
+    let here = Scratch::new("known-hashes");
+    for (hash, modulo, ring) in FIGURES {
+        for (strategy, expected) in [("modulo", modulo), ("ring", ring)] {
+            let call =
+                format!("run sharding --set hash={hash} --set strategy={strategy} --format json");
+            let run = here.call(&call).json();
+            let names = ["keys_moved", "node.A.keys", "node.B.keys", "node.C.keys"];
+            assert_eq!(
+                json!(names.map(|name| &run["metrics"][name])),
+                json!(expected),
+                "{call}"
+            );
+        }
+    }
+}
+
+#[test]
+fn each_python_version_returns_the_same_values() {
+    let here = Scratch::new("python-hashes");
+    let text = "https://example.com/customers/104729/caf\u{e9}/\u{1f511}";
+    let keys: Vec<String> = (0..=text.chars().count())
+        .map(|length| text.chars().take(length).collect())
+        .collect();
+    for known in KnownHash::ALL {
+        let check = |key: &String| format!("assert hash({key:?}) == 0x{}\n", known.hash(key).hex());
+        let checks: String = keys.iter().map(check).collect();
+        here.write("hash.py", format!("{}\n{checks}", known.python()));
+        let run = here.call("run sharding --code hash.py --set keys=1 --set strategy=modulo --until 0s --format json");
+        assert_eq!((run.code, &*run.err), (0, ""), "{known:?}");
+    }
+}
+
+#[test]
+fn the_three_verdicts_are_separate_and_an_uneven_load_is_not_praised() {
+    for (hash, moves, spread, avalanche) in [
+        (
+            "djb2",
+            "no help when node A owns all 1,000 keys",
+            "poor",
+            "poor",
+        ),
+        (
+            "fnv-1a",
+            "no help when node C owns 2.1 times its share",
+            "poor",
+            "poor",
+        ),
+        ("crc32", "LOW IMPACT", "good", "poor"),
+        ("murmur3", "LOW IMPACT", "good", "good"),
+    ] {
+        let text = stdout(&["run", "sharding", "--set", &format!("hash={hash}")]);
+        let (spread, avalanche) = (
+            format!("Spread:       {spread}"),
+            format!("Avalanche:    {avalanche}"),
+        );
+        for words in [moves, &spread, "Collisions:   good", &avalanche] {
+            assert!(text.contains(words), "{words}: {text}");
+        }
+    }
+    let unfinished = stdout(&[
+        "run",
+        "sharding",
+        "--set",
+        "strategy=modulo",
+        "--until",
+        "1050ms",
+    ]);
+    assert!(unfinished.contains("HIGH IMPACT"), "{unfinished}");
+}
+
+#[test]
+fn a_program_that_fails_only_on_the_grids_keys_still_runs() {
+    let here = Scratch::new("narrow-hash");
+    here.write("hash.py", "def hash(key): return int(key[4:])");
+    let run = here.call("run sharding --code hash.py --set strategy=modulo");
+    assert_eq!(run.code, 0, "{}", run.err);
+    assert!(run.out.contains("Avalanche:    not judged"), "{}", run.out);
+}
+
+#[test]
+fn a_file_of_the_default_keys_gives_the_default_run() {
+    let here = Scratch::new("default-keys");
+    let keys: String = (0..1_002)
+        .map(|key| format!("key_{}\r\n", key % 1_000))
+        .collect();
+    here.write("keys.txt", format!("\u{feff}{keys}"));
+    let run = here.call("run sharding --keys keys.txt --format json");
+    assert_eq!(run.json(), here.call("run sharding --format json").json());
+    assert!(
+        run.err.contains("2 repeated keys were counted once."),
+        "{}",
+        run.err
+    );
+}
+
+#[test]
+fn own_keys_are_hashed_and_logged_by_name() {
+    let here = Scratch::new("own-keys");
+    here.write("keys.txt", "<b>\n007\n1e5\n");
+    here.write("hash.py", "def hash(key): return len(key)");
+    for (more, words) in [
+        ("--format text", "\"<b>\" and \"007\" collide"),
+        ("--format csv", "node.D.keys,3,"),
+        ("--format jsonl", "\"key\":\"007\""),
+        ("--format svg --set picture=collisions", "&lt;b&gt;"),
+    ] {
+        let run = here.call(&format!(
+            "run sharding --keys keys.txt --code hash.py --set strategy=modulo {more}"
+        ));
+        assert!(
+            run.out.contains(words) && !run.out.contains("key_0"),
+            "{more}: {}",
+            run.out
+        );
+    }
+}
+
+#[test]
+fn what_would_be_another_run_is_refused() {
+    let here = Scratch::new("refused-keys");
+    here.write("keys.txt", "a\nb\n");
+    for (call, words) in [
+        ("run sharding --link", "cannot hold your keys"),
+        ("run sharding --format run", "cannot hold your keys"),
+        (
+            "sweep sharding --vary nodes=2,3 --link",
+            "cannot hold your keys",
+        ),
+        ("run sharding --set keys=5", "the file decides"),
+        ("sweep sharding --vary keys=2,3", "the file decides"),
+        ("run gossip", "only the system sharding"),
+    ] {
+        let run = here.call(&format!("{call} --keys keys.txt"));
+        assert!(
+            run.code == 2 && run.err.contains(words),
+            "{call}: {}",
+            run.err
+        );
+    }
+}

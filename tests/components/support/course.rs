@@ -42,7 +42,8 @@ const LESSONS: Sources = &[
         "fnv.py",
         "length.py",
         "ring.py",
-        "router.py"
+        "router.py",
+        "sha.py"
     ),
     lesson!("06-quorums", "sweeps.toml"),
     lesson!("08-gossip", "sweeps.toml"),

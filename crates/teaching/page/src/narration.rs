@@ -293,8 +293,14 @@ impl LessonState {
                 example = &step.action.code;
             }
         }
+        // A lesson without a program or an exercise describes its system's built-in behaviour.
+        let replaces_built_in = lesson.code.is_some()
+            && !lesson.has_protocol
+            && !self.content.is_playground()
+            && lesson.steps.iter().all(|step| !step.by_code)
+            && !session.asked_nothing();
         // A step that is playing may have loaded the next example.
-        !example.is_empty()
+        (!example.is_empty() || replaces_built_in)
             && !self.content.is_story()
             && !self.walkthrough.is_playing()
             && session.code() != example

@@ -144,6 +144,17 @@ fn a_program_that_meets_a_steps_checks_does_not_take_the_step() {
 }
 
 #[test]
+fn a_program_in_place_of_the_built_in_hash_is_not_passed_off_as_the_lessons() {
+    let mut tab = Tab::open("#/05-sharding");
+    tab.rest();
+    assert!(tab.state.narration().unwrap().preface.is_none());
+    tab.send(run("def hash(key): return len(key)")).rest();
+    assert_says(tab.heading(), "Your program");
+    let preface = format!("{:?}", tab.state.narration().unwrap().preface);
+    assert_says(preface, "The stage runs your program");
+}
+
+#[test]
 fn an_error_leaves_the_layout_alone_until_the_reader_asks_to_see_it() {
     let mut tab = Tab::open("#/13-hash?step=letter");
     tab.send(run("def hash(key: retrun"))

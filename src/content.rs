@@ -1,12 +1,14 @@
 //! The course: lessons and their small pictures are files beside the program, which
 //! the site assembler has made of the lesson folders.
 
+pub(crate) mod hashes;
 pub(crate) mod link;
 
 use std::cell::RefCell;
 use std::pin::Pin;
 use std::sync::OnceLock;
 
+use faultline_curriculum::hash_use::needs_known_hashes;
 use faultline_curriculum::roadmap::Roadmap;
 use faultline_curriculum::{Course, Lesson};
 use faultline_page::link::{LinkContents, expectation};
@@ -15,7 +17,7 @@ use faultline_run::{Run, RunError, SavedRun};
 use faultline_session::Session;
 use faultline_sharing::Address;
 use faultline_systems::{SystemInfo, Values};
-use futures_util::future::join3;
+use futures_util::future::{join, join3};
 use js_sys::{Promise, Reflect, Uint8Array};
 use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -151,11 +153,8 @@ macro_rules! warm_up_system {
 
 macro_rules! load_system {
     ($($system:ident)*) => {
-        /// Loads the system of a name. Each is a part of the published program.
-        ///
-        /// # Errors
-        /// It did not load.
-        pub async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+        /// Each system is a part of the published program.
+        async fn load_system_part(name: &str) -> Result<&'static SystemInfo, Unloaded> {
             $(
                 lazy! { $system:
                     fn $system() -> Result<&'static SystemInfo, Unloaded> {
@@ -172,6 +171,18 @@ macro_rules! load_system {
     };
 }
 faultline_systems::each_system!(load_system);
+
+/// Loads the system of a name, ready for any run.
+///
+/// # Errors
+/// It did not load.
+pub async fn load_system(name: &str) -> Result<&'static SystemInfo, Unloaded> {
+    if name != hashes::SYSTEM {
+        return load_system_part(name).await;
+    }
+    let (system, hashes) = join(load_system_part(name), hashes::load()).await;
+    hashes.and(system)
+}
 
 type Installing = Pin<Box<dyn Future<Output = Result<&'static SystemInfo, Unloaded>>>>;
 
@@ -270,11 +281,17 @@ async fn load(
     };
     let (lesson, system, reader) = join3(
         whole(lesson.0),
-        load_system(&lesson.0.opening.system),
+        load_system_part(&lesson.0.opening.system),
         reader,
     )
     .await;
-    Ok((lesson?, system?, reader?))
+    let ((lesson, extras), system) = (lesson?, system?);
+    if needs_known_hashes(lesson.0) {
+        hashes::load().await?;
+    } else if system.name == hashes::SYSTEM {
+        hashes::defer().await?;
+    }
+    Ok(((lesson, extras), system, reader?))
 }
 
 /// A lesson with its prose, and what its file has beside it.

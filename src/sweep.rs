@@ -58,6 +58,7 @@ lazy! { sweeps:
 
 impl Lazy for Sweeps {
     async fn load() -> Result<&'static Self, Unloaded> {
+        crate::content::hashes::stop_deferring().await?;
         let (sweeps, style) = join(load(), load_style("sweep/style.css")).await;
         style.and(sweeps)
     }

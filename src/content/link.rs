@@ -36,8 +36,13 @@ pub struct Reader {
     pub standalone: fn(&Run, &SystemInfo) -> Lesson,
 }
 
+pub async fn load() -> Result<Reader, Unloaded> {
+    super::hashes::stop_deferring().await?;
+    load_reader().await
+}
+
 lazy! { link:
-    pub fn load() -> Result<Reader, Unloaded> {
+    fn load_reader() -> Result<Reader, Unloaded> {
         Ok(Reader {
             read,
             feedback: Feedback::from_link,

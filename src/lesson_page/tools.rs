@@ -6,6 +6,7 @@ use faultline_page::narration::StepList;
 use faultline_page::state::Modal;
 use faultline_run::Panes;
 use web_sys::File;
+use futures_util::future::join;
 use yew::prelude::*;
 
 use super::{
@@ -99,9 +100,14 @@ static TOOLS: Tools = Tools {
     history: code::history_dialog,
 };
 
+/// Loads them, unless that has been done.
+pub async fn load() -> Result<&'static Tools, Unloaded> {
+    let (tools, hashes) = join(load_tools(), crate::content::hashes::stop_deferring()).await;
+    hashes.and(tools)
+}
+
 lazy! { tools:
-    /// Loads them, unless that has been done.
-    pub fn load() -> Result<&'static Tools, Unloaded> {
+    fn load_tools() -> Result<&'static Tools, Unloaded> {
         Ok(&TOOLS)
     }
 }

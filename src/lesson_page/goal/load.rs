@@ -36,6 +36,7 @@ pub async fn fetch(slug: Option<&'static str>) -> Result<LessonGoals, Unloaded> 
     };
     let (goals, style) = join(goals, content::load_style("goal/style.css")).await;
     style?;
+    content::hashes::stop_deferring().await?;
     Ok(LessonGoals::new(goals?, Rc::new(DeviceRecords)))
 }
 

@@ -188,7 +188,10 @@ fn previews(course: &Course) -> Vec<(&str, Preview<'_>, String)> {
     let lessons = course.lessons.iter().map(|lesson| {
         let narration = lesson.steps.first().map(|step| plain(&step.say));
         let (system, has_code) = (&lesson.opening.system, !lesson.opening.code.is_empty());
-        let preview = preview(&lesson.title, system, lesson.has_protocol, has_code);
+        let mut preview = preview(&lesson.title, system, lesson.has_protocol, has_code);
+        if faultline_curriculum::hash_use::needs_known_hashes(lesson) {
+            preview.1.push("known_hashes".to_owned());
+        }
         let text = format!("{}\n{}", lesson.subtitle, narration.unwrap_or_default());
         (&*lesson.slug, preview, text)
     });

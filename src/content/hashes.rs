@@ -1,0 +1,45 @@
+//! Loads the part of the system `sharding` that its first lesson opens without.
+//!
+//! Only a lesson that has no use for it may [`defer`] it. Whatever can then bring another run to the
+//! stage, such as the tools, a link, a goal or a sweep, waits for [`stop_deferring`].
+
+use std::cell::Cell;
+
+use faultline_systems::sharding::on_demand;
+
+use super::Unloaded;
+use crate::lazy::lazy;
+
+/// Spelt out, because the system's own entry would bring its code into every page.
+pub const SYSTEM: &str = "sharding";
+
+thread_local! {
+    static IS_DEFERRED: Cell<bool> = const { Cell::new(false) };
+    static MAY_DEFER: Cell<bool> = const { Cell::new(true) };
+}
+
+lazy! { known_hashes:
+    pub fn load() -> Result<(), Unloaded> {
+        on_demand::install();
+        Ok(())
+    }
+}
+
+/// Puts the loading off, unless something that can change a run has loaded already.
+pub async fn defer() -> Result<(), Unloaded> {
+    IS_DEFERRED.set(true);
+    catch_up().await
+}
+
+/// Loads the part if a lesson has deferred it, and keeps later lessons from doing so.
+pub async fn stop_deferring() -> Result<(), Unloaded> {
+    MAY_DEFER.set(false);
+    catch_up().await
+}
+
+async fn catch_up() -> Result<(), Unloaded> {
+    if IS_DEFERRED.get() && !MAY_DEFER.get() {
+        load().await?;
+    }
+    Ok(())
+}

@@ -270,7 +270,11 @@ fn untried_commands(lab: &Lab) -> Vec<String> {
             Time::from_millis(*millis) <= lab.now() && text.split(' ').next() == Some(verb)
         })
     };
-    let verbs = protocol.commands.iter().map(|command| command.verb());
+    // One that takes no node only changes a parameter, and is no work of its own.
+    let commands = protocol.commands.iter().zip(lab.info().commands);
+    let verbs = commands
+        .filter(|(_, spec)| spec.usage.contains("<node>"))
+        .map(|(command, _)| command.verb());
     verbs.filter(|verb| !is_given(verb)).collect()
 }
 

@@ -152,7 +152,8 @@ impl Setting {
                 .map(|command| command.at)
                 .filter(|at| *at > Time::ZERO),
             upcoming: upcoming.filter(|(_, next)| *next != value),
-            is_live: prefix.is_some() && !matches!(key, Key::Size(_))
+            is_live: prefix.is_some()
+                && !matches!(key, Key::Size(_))
                 && live::can_change(lab, spec.name),
         })
     }

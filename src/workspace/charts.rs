@@ -129,6 +129,10 @@ fn every(session: &Session) -> Span {
 /// Up to where the chart goes: not much further than the run is known, so that a run that has just
 /// begun is not a line at its edge. It grows in round steps, as each is measured again.
 fn shown(session: &Session) -> Time {
+    // The axis of a run that has yet to begin would be one nanosecond long.
+    if known(session) == Time::ZERO {
+        return Time::from_secs(1).min(session.end());
+    }
     let known = Samples::interval(known(session) - Time::ZERO, 1);
     (Time::ZERO + known).min(session.end())
 }

@@ -202,7 +202,8 @@ impl PageView<'_> {
 
     fn comparison_notice(&self) -> Option<El> {
         let words = self.state.comparison_notice()?;
-        let link = self.state.offers_hash_playground().then(|| {
+        let has_hashes = self.state.session().system().name == hash_page::SYSTEM;
+        let link = has_hashes.then(|| {
             el("a")
                 .set("href", "#/hash")
                 .text("Compare two hashes in the hash playground.")

@@ -16,11 +16,6 @@ impl LessonState {
         has_ended.then_some(ENDED)
     }
 
-    /// Whether the hash playground can make the comparison instead.
-    pub fn offers_hash_playground(&self) -> bool {
-        self.session().system().name == "sharding"
-    }
-
     pub(super) fn report_on_comparison(&mut self, was_compared: bool) {
         let session = self.session();
         let ended_at = (was_compared && !session.is_compared()).then(|| session.step_index());

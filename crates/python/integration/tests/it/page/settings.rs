@@ -74,7 +74,6 @@ fn an_exercise_says_that_it_has_ended_a_comparison() {
     let mut tab = Tab::paused("#/13-hash?step=ring");
     tab.press("b").send(Intent::Code(HASH.to_owned())).rest();
     assert_says(tab.state.comparison_notice().unwrap(), "ended");
-    assert!(tab.state.offers_hash_playground());
     assert!(tab.press("z").rest().session().is_compared());
     assert_eq!(tab.state.comparison_notice(), None);
 }

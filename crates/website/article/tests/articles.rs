@@ -361,8 +361,8 @@ fn what_sets_the_scene_for_a_task_can_stand_before_it() {
     assert_has(
         &with_lead(1).text(),
         &[
-            "\nOn a ring, the same sums put most keys on one node. The sums",
-            "on the ring.\n\n[Figure of step ring] \n\n[Exercise] Mix. Write a hash",
+            "\nOn a ring, the same sums put most keys on one node. Similar keys",
+            "on the hash ring.\n\n[Figure of step ring] \n\n[Exercise] Mix. Write a hash",
         ],
     );
     assert_has(

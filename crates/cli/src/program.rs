@@ -185,7 +185,7 @@ pub fn engine(name: &str) -> Python<'_> {
 }
 
 /// The engine for a run that begins now, and that somebody is waiting for.
-fn timed_engine(name: &str) -> Result<Python<'_>, Failure> {
+pub fn timed_engine(name: &str) -> Result<Python<'_>, Failure> {
     let limit = time_limit()?;
     let mut engine = engine(name);
     // Runs on other threads take their turns first, and waiting for them is not this program's time.

@@ -1,0 +1,19 @@
+//! Advice on a hash function that runs.
+
+use crate::scratch::Scratch;
+
+#[test]
+fn a_run_points_out_a_caret_for_a_power() {
+    let here = Scratch::new("hash-advice");
+    for (power, is_advised) in [("2^32", true), ("2**32", false)] {
+        let program =
+            format!("def hash(key):\n    return int.from_bytes(key.encode()) % ({power})");
+        here.write("hash.py", program);
+        let said = here.call("run sharding --code hash.py").out;
+        assert_eq!(
+            said.contains("On line 2, ^ is exclusive or"),
+            is_advised,
+            "{said}"
+        );
+    }
+}

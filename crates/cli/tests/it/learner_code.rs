@@ -190,7 +190,7 @@ fn what_is_wrong_has_its_place() {
     refused(
         "minus.star",
         "def hash(key):\n    return -1\n",
-        ":1:5: hash must return a whole number",
+        ":2:12: hash must return a whole number",
     );
     refused(
         "none.star",

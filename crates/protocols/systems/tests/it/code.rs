@@ -204,7 +204,7 @@ fn answers_of_no_use_are_refused_with_what_is_allowed() {
     assert_eq!(
         refusal(&["hash"], |_| Datum::Int(-5)),
         "hash must return a whole number from 0 to 2**256 - 1, but hash(\"key_0\") is -5; \
-         % (2**32) of a negative number is not negative"
+         add & 0xFFFFFFFF to make it unsigned"
     );
     assert_eq!(
         refusal(&["get_node"], |_| Datum::Text("Node Z".into())),

@@ -133,7 +133,8 @@ fn KeysForm(props: &Props) -> Html {
         .id("hash-keys-use")
         .on_click(props.on_keys.reform(move |_| parse(&text)));
     let about = format!(
-        "Paste up to {} keys, one to a line, or drop a file anywhere on the page. A column from a spreadsheet works too.",
+        "Paste up to {} keys, one to a line, or drop a file anywhere on the page. A column from \
+         a spreadsheet works too.",
         grouped(KEYS_MAX as u64)
     );
     el("div")

@@ -3,7 +3,7 @@
 use faultline_hashes::{Action, Tab};
 use faultline_run::ProgramError;
 use faultline_storage::draft::Draft;
-use faultline_storage::history;
+use faultline_storage::history::{self, Kind};
 use faultline_systems::sharding::known::KnownHash;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -18,7 +18,13 @@ use crate::workspace::code::editor::{self, Editor, Event};
 use crate::workspace::code::wire::{AWAITS_BUILD, Loading};
 
 const FILE: &str = "hash.py";
-const SUM: &str = "def hash(key: str) -> int:\n    h = 0\n    for char in key:\n        h += ord(char)\n    return h\n";
+const SUM: &str = "\
+def hash(key: str) -> int:
+    h = 0
+    for char in key:
+        h += ord(char)
+    return h
+";
 
 pub enum Edit {
     Text(String),
@@ -81,6 +87,7 @@ impl Program {
 
     /// The text that it replaces stays in the version history.
     pub fn replace(&mut self, text: String) {
+        self.save_unless(|_| true);
         storage::report(self.draft.restore(&Local, &text));
         self.text = text;
         if let Some(editor) = &self.editor {
@@ -90,7 +97,19 @@ impl Program {
 
     pub fn note_run(&mut self) {
         self.refusal = None;
+        self.save_unless(|kind| kind == Kind::Ran);
         storage::report(self.draft.run(&Local, now_ms()));
+    }
+
+    /// Saves a text that was not typed here, such as a link's, unless the history has it as wanted.
+    fn save_unless(&mut self, is_wanted: fn(Kind) -> bool) {
+        let versions = history::versions(&Local, resume::HISTORY);
+        if !versions
+            .iter()
+            .any(|version| version.code == self.text && is_wanted(version.kind))
+        {
+            storage::report(self.draft.edit(&Local, now_ms(), &self.text));
+        }
     }
 
     /// Mounts the editor once it has loaded, and marks the error in it.

@@ -1,6 +1,7 @@
 //! The two hashes side by side, the scoreboard and the sentence.
 
 use faultline_hashes::{Action, Figure, KEY_CHARS_MAX, Results, SCORE_COLUMNS, Tab};
+use faultline_systems::text::capitalised;
 use faultline_view::theme::Theme;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -9,6 +10,13 @@ use super::pictures;
 use super::screen::{Modal, Msg, Screen};
 use crate::app::el::{El, button_of, el};
 use crate::lesson_page::control::select;
+
+const ABOUT_SPREAD: &str =
+    "The hash places the keys (dots) and the arcs that each node, or server, owns.";
+const ABOUT_COLLISIONS: &str =
+    "Keys collide when they have the same hash. They then share a node, however many you add.";
+const ABOUT_AVALANCHE: &str =
+    "Flip one bit of a random key (row). A bit of the hash (column) flips ";
 
 impl Screen {
     pub(super) fn results(&self, theme: &'static Theme) -> El {
@@ -21,7 +29,7 @@ impl Screen {
             .class("hash-results")
             .set("aria-label", "Results")
             .child(el("div").class("hash-bar").child(tabs).child(self.rivals()))
-            .child_some(self.introduction())
+            .child(self.introduction())
             .child(
                 el("div")
                     .class("hash-sides")
@@ -73,18 +81,20 @@ impl Screen {
     }
 
     /// What a tab needs above both sides: how to read it, or its field.
-    fn introduction(&self) -> Option<El> {
+    fn introduction(&self) -> El {
         let line = el("p").class("hash-introduction");
         let swatch = |class, words| el("span").class(class).text(words);
         match self.playground.setup().tab {
-            Tab::Spread => None,
-            Tab::Collisions => Some(line.text("Keys collide when they have the same hash. They then share a node, however many you add.")),
-            Tab::Avalanche => Some(
-                line.text("Flip one bit of a random key (row). A bit of the hash (column) flips ")
-                    .child(swatch("hash-swatch", "half of the time, "))
-                    .child(swatch("hash-swatch rarely", "too rarely, or "))
-                    .child(swatch("hash-swatch often", "too often.")),
-            ),
+            Tab::Spread => line.text(format!(
+                "{ABOUT_SPREAD} {}.",
+                capitalised(&self.playground.last_change())
+            )),
+            Tab::Collisions => line.text(ABOUT_COLLISIONS),
+            Tab::Avalanche => line
+                .text(ABOUT_AVALANCHE)
+                .child(swatch("hash-swatch", "half of the time, "))
+                .child(swatch("hash-swatch rarely", "too rarely, or "))
+                .child(swatch("hash-swatch often", "too often (biased).")),
             Tab::OneKey => {
                 let field = el("input")
                     .id("hash-key")
@@ -95,9 +105,12 @@ impl Screen {
                     .set("spellcheck", "false")
                     .value(self.playground.setup().key.clone())
                     .on_input(self.link.callback(|event: InputEvent| {
-                        Msg::Act(Action::LookUp(event.target_unchecked_into::<HtmlInputElement>().value()))
+                        Msg::Act(Action::LookUp(
+                            event.target_unchecked_into::<HtmlInputElement>().value(),
+                        ))
                     }));
-                Some(line.child(el("label").text("Key ").child(field)).text(" Each row hashes one more of its characters."))
+                line.child(el("label").text("Key ").child(field))
+                    .text(" Each row hashes one more of its characters.")
             }
         }
     }
@@ -196,6 +209,10 @@ impl Screen {
             .id("hash-hint-toggle")
             .on_click(self.link.callback(|_| Msg::ToggleHint))
         });
+        let onward = self.playground.next_failure().map(|tab| {
+            button_of("btn", format!("See {}", tab.title()))
+                .on_click(self.link.callback(move |_| Msg::Act(Action::Show(tab))))
+        });
         el("section")
             .class("hash-verdict")
             .set("aria-label", "Verdict")
@@ -205,6 +222,6 @@ impl Screen {
                     .child(sentence)
                     .child_some(hint),
             )
-            .child_some(toggle)
+            .child_some(toggle.or(onward))
     }
 }

@@ -17,6 +17,7 @@ const VERSIONS_MAX: usize = 20;
 
 const ADDRESS: &str = "faultline.hash.address";
 const TEXT: &str = "faultline.hash.text";
+const VERSIONS: &str = "faultline.hash.versions";
 const KEYS: &str = "faultline.hash.keys";
 
 pub struct Opening {
@@ -25,12 +26,17 @@ pub struct Opening {
     pub text: String,
     /// The keys that the learner brought last.
     pub own_keys: Option<Rc<[String]>>,
+    /// Whether it goes on from this tab's last visit.
+    pub is_resumed: bool,
     /// What went wrong with the address.
     pub notice: Option<String>,
 }
 
-/// The programs that the learner has run here, oldest first.
+/// The programs that the learner has run here, oldest first. Within a tab, they keep their numbers.
 pub fn versions() -> Vec<Rc<str>> {
+    if let Some(versions) = recall(VERSIONS) {
+        return versions.split('\0').map(Rc::from).collect();
+    }
     let ran = history::versions(&Local, HISTORY)
         .into_iter()
         .filter(|version| version.kind == Kind::Ran);
@@ -43,7 +49,11 @@ pub fn versions() -> Vec<Rc<str>> {
 }
 
 pub fn opening() -> Opening {
+    // The bare address leads back to where this tab was.
     let fragment = dom::fragment();
+    let fragment = recall(ADDRESS)
+        .filter(|_| !fragment.contains('?'))
+        .unwrap_or(fragment);
     let own_keys: Option<Rc<[String]>> =
         recall(KEYS).map(|keys| keys.split('\n').map(str::to_owned).collect());
     let Linked {
@@ -59,15 +69,16 @@ pub fn opening() -> Opening {
         }
         None => return latest(own_keys, None),
     };
-    let is_reload = recall(ADDRESS) == Some(fragment);
+    let is_resumed = recall(ADDRESS) == Some(fragment);
     let mut notice = None;
     match (keys_left_out, &own_keys) {
-        (Some(count), Some(keys)) if is_reload && keys.len() == count as usize => {
+        (Some(count), Some(keys)) if is_resumed && keys.len() == count as usize => {
             setup.keys = Keys::Own(Rc::clone(keys))
         }
         (Some(count), _) => {
             notice = Some(format!(
-                "This link was made with {} that it does not contain, so it shows numbered keys instead.",
+                "This link was made with {} that it does not contain, so it shows numbered keys \
+                 instead.",
                 counted(count.into(), "key", "keys")
             ));
         }
@@ -75,13 +86,14 @@ pub fn opening() -> Opening {
     }
     Opening {
         text: recall(TEXT)
-            .filter(|_| is_reload)
+            .filter(|_| is_resumed)
             .unwrap_or_else(|| setup.code.to_string()),
         own_keys: match &setup.keys {
             Keys::Own(keys) => Some(Rc::clone(keys)),
             Keys::Preset(..) => own_keys,
         },
         setup,
+        is_resumed,
         notice,
     }
 }
@@ -96,6 +108,7 @@ fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
         text: setup.code.to_string(),
         setup,
         own_keys,
+        is_resumed: false,
         notice,
     }
 }
@@ -104,6 +117,10 @@ fn latest(own_keys: Option<Rc<[String]>>, notice: Option<String>) -> Opening {
 pub fn remember_text(text: &str) {
     remember(ADDRESS, &dom::fragment());
     remember(TEXT, text);
+}
+
+pub fn remember_versions(versions: &[Rc<str>]) {
+    remember(VERSIONS, &versions.join("\0"));
 }
 
 pub fn remember_keys(keys: &[String]) {

@@ -68,6 +68,8 @@ pub struct Screen {
     pub shows_hint: bool,
     /// The next slice of work, if there may be more.
     pub work: Option<Timeout>,
+    /// The learner has pressed *Run*, and the program has yet to hash the keys.
+    awaits_success: bool,
     modal: Option<Modal>,
     address_bar: AddressBar,
     address_timer: Option<Timeout>,
@@ -92,6 +94,7 @@ impl Component for Screen {
             keys_note: None,
             shows_hint: false,
             work: None,
+            awaits_success: false,
             modal: None,
             address_bar: AddressBar::new(),
             address_timer: None,
@@ -100,6 +103,9 @@ impl Component for Screen {
                 top::listen_for_keys(link.clone()),
             ],
         };
+        if opening.is_resumed {
+            screen.write_address_soon();
+        }
         screen.advance();
         screen
     }
@@ -183,7 +189,7 @@ impl Screen {
     }
 
     fn run(&mut self) {
-        self.program.note_run();
+        self.awaits_success = true;
         // A new program does not wait for the old one, which may never finish.
         if self.is_edited() && self.runner.is_stuck() {
             self.act(Action::Stop);
@@ -198,9 +204,13 @@ impl Screen {
             _ => {}
         }
         self.playground.apply(action);
+        self.write_address_soon();
+        self.advance();
+    }
+
+    fn write_address_soon(&mut self) {
         self.address_bar.mark_stale();
         self.address_timer = Some(self.later(ADDRESS_DELAY_MS, Msg::WriteAddress));
-        self.advance();
     }
 
     fn advance(&mut self) {
@@ -209,6 +219,14 @@ impl Screen {
         self.work = None;
         while self.work.is_none() && self.playground.work() {
             self.work = (dom::clock_ms() >= deadline).then(|| self.later(0, Msg::Work));
+        }
+        // Only a program that works is offered for comparison on a later visit.
+        if self.awaits_success && self.playground.rows()[0].collisions.is_some() {
+            self.awaits_success = false;
+            resume::remember_versions(self.playground.versions());
+            if !self.is_edited() {
+                self.program.note_run();
+            }
         }
     }
 

@@ -42,7 +42,8 @@ pub fn Share(props: &Props) -> Html {
     let about = match &own {
         None => "The link opens both hashes, with these keys and nodes.".to_owned(),
         Some(keys) if with_keys.is_none() => format!(
-            "The link opens both hashes, but it cannot hold your {keys}. Send those as a file, which can be dropped on the page."
+            "The link opens both hashes, but it cannot hold your {keys}. Send those as a file, \
+             which can be dropped on the page."
         ),
         Some(keys) if *wants_keys => format!(
             "The link opens both hashes, and contains your {keys}. Anyone who has it can read them."

@@ -84,6 +84,20 @@ impl Playground {
         &self.rows
     }
 
+    /// The learner's programs that have worked, oldest first.
+    pub fn versions(&self) -> &[Rc<str>] {
+        &self.versions
+    }
+
+    /// The first test that the learner's hash fails, unless it fails the open tab's.
+    pub fn next_failure(&self) -> Option<Tab> {
+        let fails = |tab: &Tab| self.rows[0].passes(*tab) == Some(false);
+        Tab::TESTS
+            .into_iter()
+            .find(fails)
+            .filter(|_| !fails(&self.setup.tab))
+    }
+
     /// What the other side can be: the well-known hashes, and the learner's versions, newest first.
     pub fn rivals(&self) -> Vec<Function> {
         let versions = self.versions.iter().rev().cloned().map(Function::Program);
@@ -115,6 +129,7 @@ impl Playground {
                 self.setup.keys = keys;
                 self.is_stopped = false;
                 self.refresh(Input::Keys);
+                self.apply(Action::LookUp(self.keys()[self.keys().len() - 1].clone()));
             }
             Action::SetNodes(count) => {
                 let (before, after) = (

@@ -97,6 +97,7 @@ fn each_side_keeps_its_program() {
     assert_eq!(playground.title(1), "Your version 1");
     assert_eq!(playground.version("int"), None);
     assert!(sentence(&playground).ends_with("worse than chance under Avalanche."));
+    assert_eq!(playground.next_failure(), Some(Tab::Avalanche));
 }
 
 #[test]
@@ -185,6 +186,47 @@ fn keys_that_do_not_fit_are_left_out_openly() {
             setup: Setup::default(),
             keys_left_out: Some(100_000)
         }))
+    );
+}
+
+#[test]
+fn stored_links_of_version_8_open() {
+    let links = include_str!("../../../../tests/compat/v8/links.txt").lines();
+    let contents = links.map(|link| {
+        let Linked {
+            setup,
+            keys_left_out,
+        } = Linked::from_address(link).unwrap().unwrap();
+        assert_eq!(&*setup.code, "def hash(key):\n    return len(key)\n");
+        assert_eq!(
+            (setup.change.before, setup.change.after, &*setup.key),
+            (5, 4, "é")
+        );
+        (
+            setup.other,
+            setup.keys.list()[1].clone(),
+            setup.tab,
+            keys_left_out,
+        )
+    });
+    let constant = Function::Program("def hash(key):\n    return 7\n".into());
+    assert_eq!(
+        contents.collect::<Vec<_>>(),
+        [
+            (
+                Function::Known(KnownHash::Crc32),
+                "deucation".into(),
+                Tab::Avalanche,
+                None
+            ),
+            (constant, "<b>".into(), Tab::OneKey, None),
+            (
+                Function::Known(KnownHash::Md5),
+                "key_1".into(),
+                Tab::Spread,
+                Some(70_000)
+            ),
+        ]
     );
 }
 

@@ -144,7 +144,8 @@ impl Playground {
         let tab = self.setup.tab;
         match row.error(tab) {
             Some(error) if tab == Tab::Avalanche => Some(format!(
-                "This test hashes random keys of four characters, which the program does not accept. {}",
+                "This test hashes random keys of four characters, which the program does not \
+                 accept. {}",
                 located(error)
             )),
             Some(error) => Some(located(error)),
@@ -163,7 +164,8 @@ impl Playground {
         let row = &self.rows[0];
         let fallback = row.error_on(Input::Labels).map(|error| {
             format!(
-                "A ring also hashes labels such as \"{}\" to place its nodes. Your hash fails on one at line {}, so {} places the nodes instead.",
+                "A ring also hashes labels such as \"{}\" to place its nodes. Your hash fails on \
+                 one at line {}, so {} places the nodes instead.",
                 self.inputs[Input::Labels as usize][0],
                 error.line,
                 LABEL_FALLBACK.title()

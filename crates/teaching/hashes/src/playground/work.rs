@@ -78,14 +78,12 @@ impl Playground {
 
     /// Takes in the engine's response, unless the learner has moved on from its program or keys.
     pub fn receive(&mut self, response: &HashedBatch) {
-        let is_current =
-            |pending: &Pending| Rc::ptr_eq(&pending.texts, &self.inputs[pending.input as usize]);
         let Some(Pending {
             function,
             input,
             start,
             ..
-        }) = self.pending.take().filter(is_current)
+        }) = self.take_pending()
         else {
             return;
         };
@@ -111,7 +109,7 @@ impl Playground {
 
     /// The engine has broken down on its batch, at a line or else at 0. That ends the program.
     pub fn engine_failed(&mut self, line: u32, message: String) {
-        let Some(pending) = self.pending.take() else {
+        let Some(pending) = self.take_pending() else {
             return;
         };
         let error = ProgramError {
@@ -129,6 +127,12 @@ impl Playground {
         {
             row.hashed[Input::Keys as usize].error = Some(error.clone());
         }
+    }
+
+    /// The batch that the engine had, unless its texts have been replaced.
+    fn take_pending(&mut self) -> Option<Pending> {
+        let pending = self.pending.take()?;
+        Rc::ptr_eq(&pending.texts, &self.inputs[pending.input as usize]).then_some(pending)
     }
 
     /// How much of the programs' work is done, from 0 to 1; none if they are not running.

@@ -10,7 +10,10 @@ use super::collisions::Pattern;
 use super::{Avalanche, Collisions, Rebalance, Spread};
 
 const USE_EVERY_CHARACTER: &str = "Loop over the whole key, and multiply by a large odd number \
-    after each character: `h = ((h ^ ord(char)) * 0x01000193) & 0xFFFFFFFF`.";
+    after each character: `h = ((h ^ ord(char)) * 0x01000193) & 0xFFFFFFFF`. The XOR (^) mixes \
+    the character in, and the mask (&) keeps 32 bits.";
+const USE_32_BITS: &str = "Use all 32 bits: drop any small modulus or mask, and multiply after \
+    each character, as in `h = ((h ^ ord(char)) * 0x01000193) & 0xFFFFFFFF`.";
 const MIX_UPWARDS: &str = "Multiplying by a large odd number carries low bits up to the top. Try \
     `h = (h * 0x85EBCA6B) & 0xFFFFFFFF` just before you return.";
 const MIX_DOWNWARDS: &str = "Multiplying only carries bits upwards. Fold the top half into the \
@@ -73,11 +76,15 @@ impl Spread {
         if self.loads.len() == 1 {
             Verdict::new("With ", "only one node", ", there is no spread to judge.")
         } else if !self.is_conclusive() {
-            let before = format!(
-                "With {} on {} nodes, ",
-                keys(self.total()),
-                self.loads.len()
-            );
+            let before = if Self::new(self.loads.clone(), None).by_chance[0] > 0 {
+                "With so few keys or virtual nodes, ".to_owned()
+            } else {
+                format!(
+                    "With {} on {} nodes, ",
+                    keys(self.total()),
+                    self.loads.len()
+                )
+            };
             Verdict::new(
                 before,
                 "chance alone could leave a node empty",
@@ -203,10 +210,12 @@ impl Collisions {
             Pattern::Anagrams => verdict.and(
                 "The keys that are listed together differ only in the order of their characters.",
             ),
-            Pattern::NarrowRange(largest) => verdict.and(&format!(
-                "None of its results is above {}.",
-                grouped(largest)
-            )),
+            Pattern::NarrowRange(largest) => verdict
+                .and(&format!(
+                    "None of its results is above {}.",
+                    grouped(largest)
+                ))
+                .hinting(USE_32_BITS),
             Pattern::Unknown => verdict,
         }
     }

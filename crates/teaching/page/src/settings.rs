@@ -2,6 +2,7 @@
 
 mod actions;
 mod caveat;
+pub(crate) mod latency;
 mod setting;
 
 use faultline_run::Panes;

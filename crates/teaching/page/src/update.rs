@@ -64,7 +64,7 @@ impl LessonState {
             && extras
                 .main_part
                 .is_some_and(|main| main_steps_done(&known, lesson, main.steps) == main.steps);
-        let is_through = starts_over || known.done.len() + 1 >= lesson.steps.len();
+        let is_through = starts_over || known.steps_done(lesson) + 1 >= lesson.steps.len();
         if !is_through && lesson.story.is_none() {
             walkthrough.guesses = known.guesses;
         }

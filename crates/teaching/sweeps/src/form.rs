@@ -178,6 +178,13 @@ impl Form {
         }
     }
 
+    /// Whether a command sets a parameter from the start, so that its curve would be flat.
+    fn is_overridden(&self, param: &str) -> bool {
+        let mut commands = self.first.run.commands.iter();
+        param == "latency"
+            && commands.any(|command| command.at == 0 && command.text.starts_with("latency "))
+    }
+
     fn vary(&mut self, param: Field, values: Field, text: &str) {
         match text.split_once('=') {
             Some((name, usual)) => {
@@ -215,6 +222,7 @@ impl Form {
         let params = self
             .params()
             .into_iter()
+            .filter(|spec| spec.name == param || !self.is_overridden(spec.name))
             .map(|spec| (spec.name, spec.label));
         let choices: Vec<_> = match field {
             Field::Metric => return self.metrics.clone(),

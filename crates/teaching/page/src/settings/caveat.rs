@@ -4,7 +4,7 @@ use faultline_design::value::value_text;
 use faultline_session::Session;
 use faultline_systems::{Lab, live};
 
-use super::{Key, Setting};
+use super::{Key, Setting, latency};
 
 /// A system, some of its parameters, and the values of another with which it ignores them.
 const UNUSED: &[(&str, &[&str], &str, &[&str])] = &[
@@ -74,6 +74,9 @@ impl Setting {
         let panes = (0..session.pane_count()).filter(|pane| self.panes.contain(*pane));
         let reasons = panes.map(|pane| {
             let lab = session.lab(pane);
+            if spec.name == latency::PARAM {
+                return latency::caveat(lab);
+            }
             why_unused(lab, spec.name).or_else(|| live::overridden(lab, spec.name))
         });
         reasons.collect::<Option<Vec<_>>>()?.pop()

@@ -6,6 +6,7 @@ use faultline_session::Session;
 use faultline_sim::Time;
 use faultline_systems::{ParamKind, ParamSpec, Value, Values, live};
 
+use super::latency;
 use crate::controls::stepper;
 use crate::intent::Intent;
 
@@ -133,13 +134,18 @@ impl Setting {
                 Some((command.at, value))
             })
         });
+        let scripted = (spec.name == latency::PARAM)
+            .then(|| latency::opening(lab))
+            .flatten();
         let value = match key {
-            Key::Param(_) => live::value(lab, spec.name).or(lab.values().get(spec.name))?,
+            Key::Param(_) => scripted
+                .or(live::value(lab, spec.name))
+                .or(lab.values().get(spec.name))?,
             Key::Loss => Value::Float(lab.kernel().network().default_link().loss_percent),
             Key::Size(server) => Value::Float(live::size(lab, &server.to_string())?),
         };
         let original = match key {
-            Key::Param(_) if latest.is_none() => originals[pane].as_ref(),
+            Key::Param(_) if latest.is_none() && scripted.is_none() => originals[pane].as_ref(),
             _ => None,
         };
         let original = original.and_then(|values| values.get(spec.name));
@@ -154,7 +160,12 @@ impl Setting {
             upcoming: upcoming.filter(|(_, next)| *next != value),
             is_live: prefix.is_some()
                 && !matches!(key, Key::Size(_))
-                && live::can_change(lab, spec.name),
+                && live::can_change(lab, spec.name)
+                && !faultline_systems::hosted::lacks_live_method(
+                    lab.info(),
+                    session.code(),
+                    spec.name,
+                ),
         })
     }
 

@@ -7,7 +7,7 @@ use faultline_systems::Value;
 use faultline_view::sentences;
 
 use crate::LessonState;
-use crate::settings::{Change, Key};
+use crate::settings::{Change, Key, latency};
 use crate::state::ViewChoice;
 
 /// What became of the run's commands when a setting changed, and the run that it speaks of.
@@ -41,6 +41,10 @@ impl LessonState {
                 Some(prefix) if is_from_now => self.set_from_now(panes, &prefix, &text),
                 Some(prefix) => self.replay(|session| {
                     let run = with_value_from_start(session, key, panes, &prefix, text, until);
+                    Ok(session.adjust_to(run)?.notice())
+                }),
+                None if key.spec().name == latency::PARAM => self.replay(|session| {
+                    let run = with_latency(session, key, panes, value);
                     Ok(session.adjust_to(run)?.notice())
                 }),
                 None => self.set_parameter(panes, key.spec().name.to_owned(), text),
@@ -150,6 +154,27 @@ fn without_cursor(session: &Session) -> Run {
         at: 0,
         ..session.edits()
     }
+}
+
+/// The run with another latency from the start, which stays constant if a command had made it so.
+fn with_latency(session: &Session, key: Key, panes: Panes, value: Value) -> Run {
+    let start = Some(Time::ZERO);
+    let mut run = with_value_from_start(
+        session,
+        key,
+        panes,
+        latency::PREFIX,
+        value.to_string(),
+        start,
+    );
+    let mut changed = (0..session.pane_count()).filter(|pane| panes.contain(*pane));
+    if let Value::Span(span) = value
+        && changed.any(|pane| latency::opening(session.lab(pane)).is_some())
+    {
+        run.commands
+            .insert(0, latency::opening_command(panes, span));
+    }
+    run
 }
 
 /// The run in which a setting that has a command holds one value from the start up to the cursor,

@@ -50,6 +50,40 @@ fn a_protocols_rate_changes_from_now_on_and_survives_a_restart() {
 }
 
 #[test]
+fn a_copy_of_a_protocol_without_the_method_replays_instead() {
+    let mut tab = Tab::paused("#/fsync");
+    let source = tab.session().system().source();
+    let older = source
+        .replace("    @command(\"Set the write rate\")\n", "")
+        .replace("on_rate_change(", "start_writing(");
+    tab.send(Intent::Code(older)).rest();
+    metric_at(&mut tab, "acknowledged", 4);
+    let session = tab.adjust("rate", "180").rest().session();
+    assert_eq!(session.lab(0).values().get("rate"), Some(Value::Int(180)));
+}
+
+#[test]
+fn the_latency_control_follows_and_changes_a_scripted_latency() {
+    let mut tab = Tab::paused("#/42-clock-skew");
+    for text in ["100ms", "1500us", "2s"] {
+        let span = text.parse().unwrap();
+        tab.adjust("latency", text).rest();
+        assert_eq!(tab.setting("latency", Panes::All).value, Value::Span(span));
+        let link = tab.session().lab(0).kernel().network().default_link();
+        assert_eq!(
+            link.latency,
+            faultline_sim::Latency::Uniform {
+                min: span,
+                max: span
+            }
+        );
+    }
+    tab.send(Intent::Inject("latency 20-80ms".into())).rest();
+    let caveat = tab.setting("latency", Panes::All).caveat(tab.session());
+    assert!(caveat.unwrap().contains("20 to 80 ms"));
+}
+
+#[test]
 fn a_data_centres_traffic_changes_from_now_on_but_a_search_replays() {
     let mut tab = Tab::paused("#/datacenter");
     let before = metric_at(&mut tab, "requests_sent", 1);

@@ -10,6 +10,7 @@ use faultline_page::marks::label;
 use faultline_page::panes;
 use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::{Key, Setting, Settings, failed_commands};
+use faultline_sim::Time;
 use faultline_systems::{ParamKind, Value, live};
 
 use super::{COURSE, Tab, opening};
@@ -219,6 +220,17 @@ fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
 
 fn value_in(session: &Session, pane: usize, key: Key) -> Value {
     let lab = session.lab(pane);
+    let at_start = lab
+        .commands()
+        .into_iter()
+        .filter(|command| command.at == Time::ZERO);
+    let latency = at_start.rev().find_map(|command| {
+        let (least, most) = command.text.strip_prefix("latency ")?.split_once('-')?;
+        (format!("{least}ms") == most).then(|| Value::Span(most.parse().unwrap()))
+    });
+    if let ("latency", Some(latency)) = (key.spec().name, latency) {
+        return latency;
+    }
     match key {
         Key::Param(spec) => live::value(lab, spec.name)
             .or(lab.values().get(spec.name))

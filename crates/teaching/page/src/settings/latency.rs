@@ -1,0 +1,61 @@
+//! The latency setting in a run whose timeline overrides it.
+//!
+//! Many lessons begin with a command such as `latency 300-300ms`, which takes the jitter out of the
+//! network. That command is then what the control shows and changes.
+
+use faultline_run::{Panes, TimedCommand};
+use faultline_sim::{Span, Time};
+use faultline_systems::text::in_seconds;
+use faultline_systems::{Lab, Value};
+
+pub(crate) const PARAM: &str = "latency";
+pub(crate) const PREFIX: &str = "latency ";
+
+/// The constant latency that a command gives the run from its start.
+pub(crate) fn opening(lab: &Lab) -> Option<Value> {
+    let mut commands = lab.commands().into_iter();
+    let command =
+        commands.rfind(|command| command.at == Time::ZERO && command.text.starts_with(PREFIX))?;
+    constant(&command.text).map(Value::Span)
+}
+
+/// Such a command.
+pub(crate) fn opening_command(panes: Panes, latency: Span) -> TimedCommand {
+    let millis = latency.as_nanos() as f64 / 1e6;
+    TimedCommand {
+        panes,
+        ..TimedCommand::new(0, format!("{PREFIX}{millis}-{millis}ms"))
+    }
+}
+
+/// A sentence about the other command that is in force at the cursor, or else the next one.
+pub(super) fn caveat(lab: &Lab) -> Option<String> {
+    let mut commands = lab.commands();
+    commands.retain(|command| {
+        command.text.starts_with(PREFIX)
+            && (command.at > Time::ZERO || constant(&command.text).is_none())
+    });
+    let in_force = commands.iter().rfind(|command| command.at <= lab.now());
+    let command = in_force.or(commands.first())?;
+    let (least, most) = bounds(&command.text)?;
+    let range = if least == most {
+        least.to_owned()
+    } else {
+        format!("{least} to {most}")
+    };
+    Some(format!(
+        "The timeline makes it {range} ms from {}.",
+        in_seconds(command.at)
+    ))
+}
+
+/// A command's least and most milliseconds.
+fn bounds(command: &str) -> Option<(&str, &str)> {
+    let range = command.strip_prefix(PREFIX)?.strip_suffix("ms")?;
+    range.split_once('-')
+}
+
+fn constant(command: &str) -> Option<Span> {
+    let (least, _) = bounds(command).filter(|(least, most)| least == most)?;
+    format!("{least}ms").parse().ok()
+}

@@ -372,7 +372,7 @@ def accepts_edits(cluster: Cluster) -> None:
                 at=asked.time,
             )
         made.remove(edit)
-    if made and not RATE:
+    if made and not RATE and not cluster.commands("on_rate_change"):
         time, node, op, item = made[0]
         raise Violation(
             f"At {time:.1f} s, {node} recorded the edit “{op} {item}”, "

@@ -283,7 +283,7 @@ impl System for RateLimit {
         );
         monitor.always(
             "no_double_burst",
-            "No burst that passes is larger than the capacity",
+            "At most about the capacity passes in a tenth of a window",
             // The server counts in its memory, and by its own clock.
             &[
                 FaultKind::Pause,

@@ -424,6 +424,7 @@ impl System for DataCenter {
                 self.attempts.push(Attempt {
                     rate,
                     lowest_rate: rate,
+                    highest_rate: rate,
                     design: self.changes,
                     entry: match world.node(USERS) {
                         Node::Users(users) => users.entry(),

@@ -38,7 +38,7 @@ use crate::host::message::plain;
 pub use catalogue::install;
 pub use judge::Judge;
 #[doc(hidden)]
-pub use live::{live_value, live_verb};
+pub use live::{lacks_live_method, live_value, live_verb};
 use observer::Observer;
 use process::{Line, Machine, Packet, Setup};
 

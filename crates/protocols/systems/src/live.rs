@@ -60,6 +60,10 @@ pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
             let rate = run.system.programs_rate(run.config())?;
             Some(format!("The program asks for {rate} requests/s instead."))
         }
+        ("breaker", "error_rate_percent") => {
+            let has_outage = lab.commands().iter().any(|command| command.text == "fail");
+            has_outage.then(|| "While the server is failing, every request fails.".into())
+        }
         ("raft", "election_timeout" | "timeout_randomness") => {
             let is_forced = lab
                 .commands()

@@ -245,6 +245,7 @@ pub struct Node {
     /// The last step of the roll-out that A has proposed since it started.
     pub tried_percent: u32,
     next_visitor: Option<TimerId>,
+    is_degraded: bool,
 }
 
 impl Node {
@@ -363,6 +364,7 @@ impl Process for Node {
             asked: 0,
             tried_percent: 0,
             next_visitor: None,
+            is_degraded: false,
         }
     }
 
@@ -423,18 +425,22 @@ impl Process for Node {
         match order {
             Order::RollOut { percent } => self.propose(percent, Why::Asked, out),
             Order::Degrade => {
+                self.is_degraded = true;
                 let (p95, error_rate) = (settings.p95_max_ms, settings.error_rate_max_percent);
                 self.baseline = health(p95 * DEGRADED, error_rate * DEGRADED);
                 self.measure(settings);
                 out.log(format!("Does badly: {}", self.health));
             }
             Order::Recover => {
+                self.is_degraded = false;
                 self.baseline = health(settings.p95_ms, settings.error_rate_percent);
                 self.measure(settings);
                 out.log(format!("Does well again: {}", self.health));
             }
             Order::GoAlone => self.go_alone(out),
             Order::Rate => self.await_visitor(out),
+            // It takes the new rate when it recovers.
+            Order::Errors if self.is_degraded => {}
             Order::Errors => {
                 self.baseline.error_rate = settings.error_rate_percent;
                 self.measure(settings);

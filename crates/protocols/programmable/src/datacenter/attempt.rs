@@ -23,6 +23,7 @@ pub struct Attempt {
     pub rate: f64,
     /// What it counts for, if a command has changed the rate on the way.
     pub lowest_rate: f64,
+    pub highest_rate: f64,
     /// [`DataCenter::changes`] when it began.
     pub design: u32,
     /// The machine that the users send to.
@@ -124,6 +125,17 @@ impl Tally {
 }
 
 impl Attempt {
+    /// Its rate in words, or the range of its rates, as in "5 to 20".
+    pub fn rates(&self) -> String {
+        let [lowest, highest] = [self.lowest_rate, self.highest_rate]
+            .map(|rate| faultline_runtime::text::grouped(rate as u64));
+        if lowest == highest {
+            lowest
+        } else {
+            format!("{lowest} to {highest}")
+        }
+    }
+
     pub fn survived(&self) -> bool {
         self.outcome.is_some_and(|one| one.shortfall.is_none())
     }

@@ -67,7 +67,7 @@ impl<'a> Moment<'a> {
         if let Some(user) = system.looked_up {
             return self.told_by(user);
         }
-        let rate = grouped(attempt.rate as u64);
+        let rate = attempt.rates();
         let failure = failure(self.run, attempt);
         if system.attempts.len() == 1 {
             let words = figure(rate).and("requests/s");

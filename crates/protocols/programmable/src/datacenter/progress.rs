@@ -133,7 +133,7 @@ impl Event {
             }
             Self::Ended(index) => {
                 let attempt = &run.system.attempts[index];
-                let rate = grouped(attempt.rate as u64);
+                let rate = attempt.rates();
                 match failure(run, attempt) {
                     Some(why) => format!("The site fails at {rate} requests/s: {why}."),
                     None => format!("The site keeps up with {rate} requests/s to the end."),

@@ -58,6 +58,7 @@ fn apply(run: &mut Scene<DataCenter>, rate: f64) -> Result<(), CommandError> {
     if let Some(attempt) = run.system.attempts.last_mut() {
         attempt.rate = rate;
         attempt.lowest_rate = attempt.lowest_rate.min(rate);
+        attempt.highest_rate = attempt.highest_rate.max(rate);
     }
     let events = &mut run.system.progress.events;
     events.record(run.world.now(), Event::Began(rate));

@@ -32,11 +32,13 @@ pub fn usage(protocol: &Protocol, command: &Command) -> String {
 
 pub fn read(setup: &Setup, words: &Words, names: Names) -> ReadCommand<Hosted> {
     let mut commands = setup.protocol.commands.iter();
-    let command = commands
-        .find(|command| verb(setup.protocol, command).eq_ignore_ascii_case(words.verb()))?;
-    Some(match live::param(setup.protocol, command) {
-        Some(param) => live::read(setup, command, param, words),
-        None => call(setup, command, words, names),
+    let is_typed = |verb: String| verb.eq_ignore_ascii_case(words.verb());
+    commands.find_map(|command| {
+        if is_typed(command.verb()) {
+            return Some(call(setup, command, words, names));
+        }
+        let param = live::param(setup.protocol, command)?;
+        is_typed(live::verb(param)).then(|| live::read(setup, command, param, words))
     })
 }
 

@@ -29,7 +29,11 @@ pub fn param<'a>(protocol: &'a Protocol, command: &Command) -> Option<&'a Param>
         .strip_prefix("on_")?
         .strip_suffix("_change")?;
     let param = protocol.params.iter().find(|param| param.name == name)?;
-    (command.arguments.len() == 1).then_some(param)
+    let is_taken = protocol
+        .commands
+        .iter()
+        .any(|other| other.verb() == verb(param));
+    (command.arguments.len() == 1 && !is_taken).then_some(param)
 }
 
 pub fn verb(param: &Param) -> String {
@@ -42,6 +46,22 @@ pub fn live_verb(system: &SystemInfo, name: &str) -> Option<&'static str> {
     let changes_it = |command| param(protocol, command).is_some_and(|param| param.name == name);
     let index = protocol.commands.iter().position(changes_it)?;
     system.commands[index].usage.split(' ').next()
+}
+
+/// Whether a program is a copy of the protocol without the method that changes a parameter, such as
+/// one that was saved before the lesson had it.
+pub fn lacks_live_method(system: &SystemInfo, program: &str, name: &str) -> bool {
+    let method = format!("def on_{name}_change");
+    let has_line = |start: &str| {
+        program
+            .lines()
+            .any(|line| line.trim_start().starts_with(start))
+    };
+    let inherits = has_line("import protocol") || has_line("from protocol ");
+    live_verb(system, name).is_some()
+        && has_line("class ")
+        && !inherits
+        && !program.contains(&method)
 }
 
 /// The value of a protocol's parameter at the cursor, if a command has changed it.

@@ -46,6 +46,8 @@ struct Spread {
     progress: Progress,
     /// The current round, or the one in which the last node was informed.
     round: u64,
+    /// The same as a time since the update.
+    elapsed: Span,
     now: Time,
     period: Span,
     /// The length of the tree's axis.
@@ -97,6 +99,7 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
         census,
         progress,
         round: (elapsed.as_nanos().div_ceil(settings.period.as_nanos())).max(1),
+        elapsed,
         now: run.now(),
         period: settings.period,
         rounds: branches::rounds(run),
@@ -225,14 +228,24 @@ impl Spread {
         };
         let at = Point::new(rect.x, rect.y + 0.75 * unit);
         let title = pen.text(&title, at, pen.scaled(1.35, Tone::Ink).bold());
+        let converged = format!("converged in {:.1} s", self.elapsed.as_secs_f64());
         let (note, style) = match self.progress {
-            Progress::Complete => ("converged", pen.small(UPDATE).bold()),
+            Progress::Complete if pen.is_marked("converged") => {
+                ("converged", pen.small(UPDATE).bold())
+            }
+            Progress::Complete => (&*converged, pen.small(UPDATE).bold()),
             Progress::DiedOut => ("rumour died out", pen.small(Tone::Bad).bold()),
             Progress::Lost => ("update lost", pen.small(Tone::Bad).bold()),
             _ => (&*self.rule, pen.small(Tone::Muted)),
         };
         let at = Point::new(title.right() + 0.7 * unit, at.y + 0.15 * unit);
-        pen.text_within(&[note, ""], at, style, (rect.right() - at.x).max(0.0));
+        let short = note.split(" in ").next().unwrap_or_default();
+        pen.text_within(
+            &[note, short, ""],
+            at,
+            style,
+            (rect.right() - at.x).max(0.0),
+        );
         if is_thinned {
             let taken = style.width(note);
             let (end, style) = (

@@ -5,8 +5,8 @@ use faultline_page::Message;
 use faultline_page::narration::StepList;
 use faultline_page::state::Modal;
 use faultline_run::Panes;
-use web_sys::File;
 use futures_util::future::join;
+use web_sys::File;
 use yew::prelude::*;
 
 use super::{

@@ -679,8 +679,7 @@ impl Code {
             editor::Event::Changed(text) => Msg::Text(text),
             _ => Msg::Run,
         });
-        editor::plain(&self.text, &tell)
-            .on_pointer_move(ctx.link().callback(|_| Msg::LoadEditor))
+        editor::plain(&self.text, &tell).on_pointer_move(ctx.link().callback(|_| Msg::LoadEditor))
     }
 
     /// Whether there is something to stop.

@@ -32,7 +32,11 @@ impl KeysFile {
 
     /// Refuses a flag that would save the run without its keys.
     pub fn refuse_saving(&self, flag: &str) -> Result<(), Failure> {
-        self.refuse(flag, "a link or run file cannot hold your keys, and would replay with others; share the file of keys and this command instead")
+        self.refuse(
+            flag,
+            "a link or run file cannot hold your keys, and would replay with others; share the \
+             file of keys and this command instead",
+        )
     }
 
     /// Refuses a flag that would set the number of keys.

@@ -31,7 +31,10 @@ pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), 
         };
         writeln!(out, "{test:<14}{grade}. {text}")?;
     }
-    super::hash_advice::write(session.code(), out)
+    if trial.has_program() {
+        super::hash_advice::write(session.code(), out)?;
+    }
+    Ok(())
 }
 
 /// The grid has a run of its own, because a program that suits the real keys may fail on the grid's.

@@ -12,6 +12,8 @@ mod edit;
 mod exercise;
 pub mod fragment;
 pub mod glossary;
+pub mod hash_batch;
+pub mod hash_use;
 pub mod lead_in;
 mod lesson;
 pub mod option_order;

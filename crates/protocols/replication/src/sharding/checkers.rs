@@ -37,7 +37,7 @@ pub const CHECKERS: &[Checker] = &[
     },
     Checker {
         name: "avalanche-grid",
-        help: "At most `value` percent of the pairs of a key's bit and a hash's bit are biased.",
+        help: "At most `value` percent of the grid is biased, or 48–52% of bits flip on average.",
         check: avalanche_grid,
     },
     Checker {
@@ -51,6 +51,8 @@ pub const CHECKERS: &[Checker] = &[
 const SWAP_DISTANCES: [usize; 2] = [1, 8];
 /// A narrower hash is judged as if it had this many bits.
 const WIDTH_MIN_BITS: u32 = 24;
+/// How precisely 64 keys measure the average share of flipped bits, in percentage points.
+const AVERAGE_POINTS: f64 = 2.0;
 
 /// The run's keys, if the program's `hash` places them.
 fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
@@ -193,7 +195,9 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
 
 fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Violation> {
     let grid = keyspace(lab)?.hasher.avalanche_grid();
-    if grid.is_good() || grid.biased_share() * 100.0 <= percent {
+    // A wide hash can be weak on the grid's short keys, and still mix the run's own keys well.
+    let mixes_stored_keys = avalanche(lab, AVERAGE_POINTS).is_ok();
+    if grid.is_good() || grid.biased_share() * 100.0 <= percent || mixes_stored_keys {
         return Ok(());
     }
     Err(Violation::new(grid.verdict("your hash").to_string()))

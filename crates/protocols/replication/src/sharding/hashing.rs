@@ -152,7 +152,7 @@ impl Placer {
             let replicas = |owner| (0..virtual_nodes(owner)).map(move |replica| (owner, replica));
             let places: Vec<(u32, u32)> = (0..nodes.len() as u32).flat_map(replicas).collect();
             let label =
-                |(owner, replica): &(u32, u32)| format!("{}-{replica}", nodes[*owner as usize]);
+                |(owner, replica): &(u32, u32)| Self::label(&nodes[*owner as usize], *replica);
             let (hashes, _) = hasher.hash_all(&places.iter().map(label).collect::<Vec<_>>());
             let placed = places.into_iter().zip(hashes);
             points.extend(placed.map(|((owner, replica), hash)| Point {
@@ -167,6 +167,29 @@ impl Placer {
             nodes,
             points,
             hasher,
+        }
+    }
+
+    /// The text whose hash is one of a node's virtual nodes.
+    pub(super) fn label(node: &str, replica: u32) -> String {
+        format!("{node}-{replica}")
+    }
+
+    /// A ring whose [labels](Self::label) have been hashed already, node after node.
+    pub(super) fn ring_of(nodes: Vec<String>, virtual_nodes: u32, labels: &[Hash]) -> Self {
+        let point = |(index, hash): (u32, &Hash)| Point {
+            hash: *hash,
+            owner: index / virtual_nodes,
+            replica: index % virtual_nodes,
+        };
+        let indexes = 0..nodes.len() as u32 * virtual_nodes;
+        let mut points: Vec<Point> = indexes.zip(labels).map(point).collect();
+        points.sort_unstable();
+        Self {
+            strategy: Some(Strategy::Ring),
+            nodes,
+            points,
+            hasher: Hasher::Sha256,
         }
     }
 

@@ -2,7 +2,7 @@
 
 use faultline_runtime::text::grouped;
 
-use super::placement::{Placement, StoreId};
+use super::placement::{EQUAL_WEIGHTS, Placement, StoreId};
 
 /// A node is far from even with this multiple of its fair share or more.
 const OVERLOADED: f64 = 1.5;
@@ -13,6 +13,10 @@ const DEVIATIONS: f64 = 3.0;
 
 /// A clause about the node that is furthest from its fair share, if any is far from it.
 pub fn imbalance(nodes: &Placement) -> Option<String> {
+    // A node holds at most one copy of a key, so its share does not follow its weight.
+    if nodes.replication > 1 && nodes.weights != EQUAL_WEIGHTS {
+        return None;
+    }
     let weight = |node| f64::from(nodes.weight(node));
     let per_weight = nodes.copy_count() as f64 / StoreId::all().map(weight).sum::<f64>();
     let outliers = nodes.members.iter().filter_map(|&node| {

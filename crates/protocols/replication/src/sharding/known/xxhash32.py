@@ -24,7 +24,9 @@ def hash(key: str) -> int:
                 x = lanes[n] + word(data, i) * P2
                 lanes[n] = rotate(x, 13) * P1
                 i += 4
-        h = sum(map(rotate, lanes, [1, 7, 12, 18]))
+        a, b, c, d = lanes
+        h = rotate(a, 1) + rotate(b, 7)
+        h += rotate(c, 12) + rotate(d, 18)
     h += len(data)
     # Take in the remaining words, then bytes.
     while i + 4 <= len(data):

@@ -20,6 +20,10 @@ pub fn read<S: System>(
     names: Names,
     find: impl Fn(&Scene<S>) -> Found + 'static,
 ) -> ReadCommand<S> {
+    // A message's id, such as `A.c1`, can look like a role.
+    if matches!(read_fault(words, names), Some(Ok(_))) {
+        return None;
+    }
     let verb = words.verb().to_owned();
     let tail = words.rest()[role(words).len()..].to_owned();
     let text = format!("{verb} {}", words.rest());

@@ -393,7 +393,7 @@ def replicas(cluster: Cluster) -> list[object]:
         title = "What the replicas store"
         caption = "value @ timestamp"
     else:
-        headings = ["", "keeps", "offset", "estimate"]
+        headings = ["", "keeps", "offset", "at last sync"]
         title = "What the replicas know"
         has_estimate = cluster.count("ntp") > 0
         caption = "The dashed line is the true time." if has_estimate else ""

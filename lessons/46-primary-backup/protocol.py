@@ -7,7 +7,14 @@ system("Primary-backup replication", duration=24, latency=0.3)
 SYNC = param("sync", "Synchronous", True, help="Writes wait for the backup.")
 CONFIRM = param("confirm", "Confirm reads", True, help="Reads ask the backup.")
 OFFLOAD = param("offload", "Read from backup", False, help="Not the primary.")
-LAG = param("lag", "Lag", 2.0, (0, 5), unit="s", help="Only if asynchronous.")
+LAG = param(
+    "lag",
+    "Lag if asynchronous",
+    2.0,
+    (0, 5),
+    unit="s",
+    help="How long the primary waits before it replicates a write.",
+)
 AUTO = param("auto", "Keep sending", True, help="Clients act unprompted.")
 
 scenario("Normal operation")

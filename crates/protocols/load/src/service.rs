@@ -569,7 +569,7 @@ impl System for Service {
         );
         monitor.eventually_within(
             "a_request_succeeds",
-            "A request succeeds",
+            "Requests keep succeeding",
             &[],
             |run| run.config().timeout * 2,
             |run| LivenessState::Attempts {

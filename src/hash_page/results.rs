@@ -11,8 +11,7 @@ use super::screen::{Modal, Msg, Screen};
 use crate::app::el::{El, button_of, el};
 use crate::lesson_page::control::select;
 
-const ABOUT_SPREAD: &str =
-    "The hash places the keys (dots) and the arcs that each node, or server, owns.";
+const ABOUT_SPREAD: &str = "The hash places the keys (dots), and the arcs of each node (server).";
 const ABOUT_COLLISIONS: &str =
     "Keys collide when they have the same hash. They then share a node, however many you add.";
 const ABOUT_AVALANCHE: &str =
@@ -92,9 +91,9 @@ impl Screen {
             Tab::Collisions => line.text(ABOUT_COLLISIONS),
             Tab::Avalanche => line
                 .text(ABOUT_AVALANCHE)
-                .child(swatch("hash-swatch", "half of the time, "))
+                .child(swatch("hash-swatch", "half of the time (ideal), "))
                 .child(swatch("hash-swatch rarely", "too rarely, or "))
-                .child(swatch("hash-swatch often", "too often (biased).")),
+                .child(swatch("hash-swatch often", "too often.")),
             Tab::OneKey => {
                 let field = el("input")
                     .id("hash-key")
@@ -192,10 +191,19 @@ impl Screen {
             .child_some(finding)
             .text(after);
         let hint = verdict.hint.filter(|_| self.shows_hint).map(|hint| {
+            let code = &self.playground.setup().code;
+            let has_h = code
+                .split(|character: char| !character.is_alphanumeric())
+                .any(|word| word == "h");
+            let hint = if has_h {
+                hint.to_owned()
+            } else {
+                format!("Keep your number in a variable `h`, and end with `return h`. {hint}")
+            };
             let parts = hint.split('`').zip(["span", "code"].into_iter().cycle());
             el("p")
                 .id("hash-hint")
-                .children(parts.map(|(part, tag)| el(tag).text(part)))
+                .children(parts.map(|(part, tag)| el(tag).text(part.to_owned())))
         });
         let toggle = verdict.hint.map(|_| {
             button_of(

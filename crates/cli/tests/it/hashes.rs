@@ -107,12 +107,7 @@ fn a_file_of_the_default_keys_gives_the_default_run() {
         .collect();
     here.write("keys.txt", format!("\u{feff}{keys}"));
     let run = here.call("run sharding --keys keys.txt --format json");
-    let (mut own, mut default) = (run.json(), here.call("run sharding --format json").json());
-    // This metric leaves the punctuation of a user's keys alone, so its sample differs.
-    let [first, second] =
-        [&mut own, &mut default].map(|run| run["metrics"]["avalanche"].take().as_f64().unwrap());
-    assert!((first - second).abs() < 0.01, "{first} {second}");
-    assert_eq!(own, default);
+    assert_eq!(run.json(), here.call("run sharding --format json").json());
     assert!(
         run.err.contains("2 repeated keys were counted once."),
         "{}",

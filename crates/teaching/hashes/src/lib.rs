@@ -2,6 +2,8 @@
 //!
 //! This crate is internal: it may change in any release.
 
+#![cfg(not(all(target_arch = "wasm32", test)))]
+
 pub mod key_file;
 mod keys;
 mod link;

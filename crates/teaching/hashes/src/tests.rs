@@ -150,7 +150,7 @@ fn one_key_has_its_hash_and_nodes() {
             .iter()
             .map(|prefix| &prefix.hex[..])
             .collect::<Vec<_>>(),
-        ["0x61", "0x1cd"]
+        ["0x00000061", "0x000001cd"]
     );
 }
 

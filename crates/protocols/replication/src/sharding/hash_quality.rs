@@ -63,7 +63,7 @@ fn flipped(text: &str, at: usize) -> Option<String> {
     let mut bytes = text.as_bytes().to_vec();
     bytes[at] ^= 1;
     // A hash for the user's own keys may rely on their separators.
-    if !super::own_keys::installed().is_empty() && text.as_bytes()[at].is_ascii_punctuation() {
+    if !text.starts_with("key_") && text.as_bytes()[at].is_ascii_punctuation() {
         return None;
     }
     String::from_utf8(bytes).ok()

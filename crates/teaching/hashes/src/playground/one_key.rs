@@ -1,13 +1,15 @@
 //! One key's hash and nodes, and how each further character changes the hash.
 
 use faultline_systems::sharding::hashing::Hash;
-use faultline_systems::sharding::quality::short_hex;
+use faultline_systems::text::shortened;
 
 use super::Playground;
 use crate::results::{Input, Results};
 
 /// The most bits that are drawn. A wider hash shows its top ones, which place it on the ring.
 const BITS_MAX: u32 = 64;
+/// Enough for those bits, after "0x".
+const PREFIX_HEX_CHARS: usize = 18;
 
 /// What a function makes of one key.
 #[derive(Debug, PartialEq)]
@@ -46,19 +48,22 @@ impl Playground {
             .map(|hash| hash.bits())
             .fold(hash.bits().max(1), u32::max)
             .next_multiple_of(32);
+        let hex = |hash: Hash| {
+            let digits = hash.hex();
+            format!("0x{}", &digits[digits.len() - width as usize / 4..])
+        };
         let prefix = |(character, hash): (char, Hash)| {
             let bits = (width.saturating_sub(BITS_MAX)..width).rev();
             Prefix {
                 character,
-                hex: short_hex(hash),
+                hex: shortened(&hex(hash), PREFIX_HEX_CHARS),
                 bits: bits
                     .map(|bit| hash.differs_in(Hash::default(), bit as usize))
                     .collect(),
             }
         };
-        let hex = hash.hex();
         Some(Lookup {
-            hex: format!("0x{}", &hex[hex.len() - width as usize / 4..]),
+            hex: hex(hash),
             decimal: (hash.bits() <= 64).then_some(hash.0[3]),
             owners: row
                 .rebalance

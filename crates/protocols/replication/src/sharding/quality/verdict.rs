@@ -18,8 +18,8 @@ const MIX_UPWARDS: &str = "Multiplying by a large odd number carries low bits up
     `h = (h * 0x85EBCA6B) & 0xFFFFFFFF` just before you return.";
 const MIX_DOWNWARDS: &str = "Multiplying only carries bits upwards. Fold the top half into the \
     bottom half with `h ^= h >> 16` just before you return.";
-const MIX_AGAIN: &str = "Add a round of mixing just before you return: `h ^= h >> 15` carries bits \
-    down, and then `h = (h * 0xC2B2AE35) & 0xFFFFFFFF` carries them up.";
+const MIX_AGAIN: &str = "Add a round of mixing just before you return: `h ^= h >> 15` shifts the \
+    top bits down and mixes them in, and then `h = (h * 0xC2B2AE35) & 0xFFFFFFFF` carries bits up.";
 
 /// What a test found, in a sentence or two.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -164,7 +164,9 @@ impl Rebalance {
         } else {
             verdict.and(&format!("{what}.")).hinting(MIX_AGAIN)
         };
-        if self.modulo.is_good() && self.modulo.is_conclusive() {
+        if !self.modulo.is_good() {
+            verdict.and(&self.modulo.verdict("With modulo", "it").to_string())
+        } else if self.modulo.is_conclusive() {
             verdict.and("With modulo, the spread is even.")
         } else {
             verdict
@@ -245,7 +247,10 @@ impl Avalanche {
                 USE_EVERY_CHARACTER,
             ),
             Weakness::UnusedBits(bits) => (
-                format!("the top {bits} bits never change for short keys"),
+                format!(
+                    "the top {bits} of {} bits never change for short keys",
+                    self.bits()
+                ),
                 MIX_UPWARDS,
             ),
             Weakness::Linear => (

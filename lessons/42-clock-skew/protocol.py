@@ -393,10 +393,11 @@ def replicas(cluster: Cluster) -> list[object]:
         title = "What the replicas store"
         caption = "value @ timestamp"
     else:
-        headings = ["", "keeps", "offset", "at last sync"]
+        headings = ["", "keeps", "offset", "estimate"]
         title = "What the replicas know"
         has_estimate = cluster.count("ntp") > 0
-        caption = "The dashed line is the true time." if has_estimate else ""
+        legend = "As of the last sync; dashed: true time."
+        caption = legend if has_estimate else ""
     return [Table(headings, rows, title=title, caption=caption)]
 
 

@@ -465,7 +465,7 @@ impl System for Quorum {
         );
         monitor.eventually_within(
             "a_read_succeeds",
-            "A read succeeds",
+            "Reads keep succeeding",
             &[FaultKind::Duplicate],
             |run| run.config().timeout * 5,
             |run| LivenessState::Attempts {

@@ -281,7 +281,8 @@ fn verdict(quorums: &Quorums) -> (String, &'static str, Tone) {
     let mut both = [&quorums.write, &quorums.read].into_iter();
     match both.find(|one| one.outcome.is_some() && !one.is_quorum && !one.is_available()) {
         Some(one) => {
-            let count = format!("{} reachable, {} needed", one.reachable.len(), one.needed);
+            let (reachable, kind) = (one.reachable.len(), one.name.to_ascii_lowercase());
+            let count = format!("{reachable} reachable, {kind}s need {}", one.needed);
             (count, "unavailable", Tone::Bad)
         }
         None => {

@@ -230,6 +230,9 @@ impl Finding {
     }
 
     /// The part that it blames, if any.
+    // Inlined into a loop, Rust 1.95 can read a backlog's field before it has checked the variant,
+    // at an offset taken from another variant's data, and crash (see rust-lang/rust#159035).
+    #[inline(never)]
     pub fn part(&self) -> Option<usize> {
         match self {
             Self::Outage(Outage { machines, .. })

@@ -250,10 +250,12 @@ def replicas_converge(cluster: Cluster) -> None:
         return  # Each write restarts the deadline.
     if last := top_write(cluster):
         for node in cluster.running(Replica):
-            assert node.disk.get("x") == [last.ts, last.x], (
-                f"{node.id} does not hold x = {last.x}, "
-                f"which {last.node} acknowledged at {last.time:.1f} s."
-            )
+            if node.disk.get("x") != [last.ts, last.x]:
+                raise Violation(
+                    f"{node.id} does not hold x = {last.x}, "
+                    f"which {last.node} acknowledged at {last.time:.1f} s.",
+                    node=node.id,
+                )
 
 
 @metric
@@ -449,7 +451,8 @@ def true_timestamps(cluster: Cluster) -> None:
             raise Violation(
                 f"{e.node} gave the write x = {x} the timestamp {e.ts:.2f} s, "
                 f"but {why}. Does its interval contain the true time?",
-                at=end,
+                at=start if e.ts < start else end,
+                node=e.node,
             )
 
 
@@ -464,6 +467,7 @@ def all_acknowledged(cluster: Cluster, settle: float = 0) -> None:
                 f"C sent the write x = {e.x} to {e.dest} at {e.time:.1f} s, "
                 f"and still had no acknowledgement at {cluster.now:.1f} s.",
                 at=cluster.now,
+                request=e,
             )
 
 
@@ -496,7 +500,8 @@ def short_waits(cluster: Cluster, memory: float) -> None:
                 f"{e.node} received the write x = {x} at {start:.1f} s and "
                 f"waited {end - start:.2f} s, although its exchanges together "
                 f"narrow the time down to an interval of {width:.2f} s.",
-                at=end,
+                at=start,
+                node=e.node,
             )
 
 
@@ -510,4 +515,5 @@ def no_extra_polls(cluster: Cluster) -> None:
                     f"{node} had asked T for the time {earlier + 1} times by "
                     f"{e.time:.1f} s, which is more than once in {POLL:g} s.",
                     at=e.time,
+                    node=node,
                 )

@@ -436,6 +436,7 @@ def keeps_posting(cluster: Cluster) -> None:
                 f"{node} should have posted “{text}” at {time:.1f} s, "
                 "but did not.",
                 at=time,
+                node=node,
             )
 
 
@@ -463,6 +464,7 @@ def genuine_posts(cluster: Cluster) -> None:
         raise Violation(
             f"At {e.time:.1f} s, {e.node} delivered “{e.text}” {why}.",
             at=e.time,
+            node=e.node,
         )
 
 
@@ -474,10 +476,12 @@ def chats_kept(cluster: Cluster) -> None:
         shown = [post["text"] for post in node.chat]
         for place, texts in enumerate(zip_longest(shown, delivered), 1):
             has, due = (f"“{text}”" if text else "nothing" for text in texts)
-            assert has == due, (
-                f"At {cluster.now:.1f} s, {node.id}'s chat has {has} in "
-                f"position {place}, where it delivered {due}."
-            )
+            if has != due:
+                raise Violation(
+                    f"At {cluster.now:.1f} s, {node.id}'s chat has {has} in "
+                    f"position {place}, where it delivered {due}.",
+                    node=node.id,
+                )
 
 
 @checker
@@ -497,6 +501,7 @@ def repaired_in_time(cluster: Cluster, limit: float) -> None:
                     f"{name} still lacks “{e.text}”, which {post.node} posted "
                     f"at {post.time:.1f} s. It is in {e.node}'s chat.",
                     at=deadline,
+                    node=name,
                 )
 
 
@@ -516,4 +521,5 @@ def few_copies(cluster: Cluster, limit: float) -> None:
             f"The first copy over the limit was “{text}”, which {msg.src} "
             f"sent to {msg.dest} at {msg.time:.1f} s.",
             at=msg.time,
+            node=msg.src,
         )

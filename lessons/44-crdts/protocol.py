@@ -370,6 +370,7 @@ def accepts_edits(cluster: Cluster) -> None:
                 f"{asked.node} was asked to {asked.op} {asked.item} at "
                 f"{asked.time:.1f} s, but did not.",
                 at=asked.time,
+                node=asked.node,
             )
         made.remove(edit)
     if made and not RATE and not cluster.commands("on_rate_change"):
@@ -378,6 +379,7 @@ def accepts_edits(cluster: Cluster) -> None:
             f"At {time:.1f} s, {node} recorded the edit “{op} {item}”, "
             "which nobody had asked for.",
             at=time,
+            node=node,
         )
 
 
@@ -393,6 +395,7 @@ def reports_carts(cluster: Cluster) -> None:
                 f"{e.node} did not record its cart after {cause} at "
                 f"{e.time:.1f} s.",
                 at=e.time,
+                node=e.node,
             )
 
 
@@ -412,6 +415,7 @@ def edits_spread(cluster: Cluster, limit: float) -> None:
                     f"{name} has not merged “{edit.op} {edit.item}”, which "
                     f"{edit.node} accepted at {edit.time:.1f} s.",
                     at=deadline,
+                    node=name,
                 )
 
 
@@ -427,9 +431,13 @@ def small_state(cluster: Cluster, limit: float) -> None:
                 f"At {msg.time:.1f} s, {msg.src} sent {msg.dest} a {msg.type} "
                 f"message with {size} characters of state.",
                 at=msg.time,
+                node=msg.src,
             )
     for node in cluster.all(Replica):
         size = len(str(node.disk))
-        assert size <= limit, (
-            f"At {cluster.now:.1f} s, {node.id}'s disk holds {size} characters."
-        )
+        if size > limit:
+            raise Violation(
+                f"At {cluster.now:.1f} s, {node.id}'s disk holds "
+                f"{size} characters.",
+                node=node.id,
+            )

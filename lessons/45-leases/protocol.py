@@ -374,7 +374,7 @@ def writes_under_lease(cluster: Cluster) -> None:
         else:
             continue
         what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
-        raise Violation(f"{what}, but {why}.", at=e.time)
+        raise Violation(f"{what}, but {why}.", at=e.time, node=e.node)
 
 
 @checker
@@ -391,12 +391,14 @@ def cautious_expiry(cluster: Cluster) -> None:
             read = [
                 e.time for e in cluster.received("grant") if e.cause is last
             ]
+            at = read[0] if read else cluster.now
             raise Violation(
                 f"Lock last granted {node.id}'s lease at {last.time:.3f} s, so "
                 f"it expires at {last.time + LEASE:.3f} s, but {node.id} set "
-                f"self.expiry to {expiry:.3f} s. Does it count from when it "
-                "asked, and only after a grant?",
-                at=read[0] if read else cluster.now,
+                f"self.expiry to {expiry:.3f} s by {at:.3f} s. Does it count "
+                "from when it asked, and only after a grant?",
+                at=at,
+                node=node.id,
             )
 
 
@@ -419,7 +421,7 @@ def whole_jobs(cluster: Cluster) -> None:
         else:
             continue
         what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
-        raise Violation(f"{what}, {why}.", at=e.time)
+        raise Violation(f"{what}, {why}.", at=e.time, node=e.node)
 
 
 def require_writes(cluster: Cluster, within: float, since: float) -> None:
@@ -439,6 +441,7 @@ def require_writes(cluster: Cluster, within: float, since: float) -> None:
                 f"{job}. Lock last granted it at {granted[-1].time:.1f} s, "
                 "and no later renewal arrived in time.",
                 at=expired,
+                node=client,
             )
         if end == deadline:
             text = f"At {end:.1f} s, {client} had still not finished {job}."
@@ -447,7 +450,7 @@ def require_writes(cluster: Cluster, within: float, since: float) -> None:
                 f"At {end:.1f} s, {client} gave up {job}, although its lease "
                 "was still running at Lock. Was self.expiry extended in time?"
             )
-        raise Violation(text, at=end)
+        raise Violation(text, at=end, node=client)
 
 
 @checker
@@ -468,10 +471,12 @@ def both_write(cluster: Cluster) -> None:
     since = cluster.last_fault
     accepted = cluster.sent("write_ok", by=Store)
     for client in Client.names:
-        assert any(e.dest == client and e.time > since for e in accepted), (
-            f"Store had accepted no write from {client} since {since:.1f} s "
-            f"when the run ended at {cluster.now:.1f} s."
-        )
+        if not any(e.dest == client and e.time > since for e in accepted):
+            raise Violation(
+                f"Store had accepted no write from {client} since "
+                f"{since:.1f} s when the run ended at {cluster.now:.1f} s.",
+                node=client,
+            )
 
 
 @checker
@@ -493,6 +498,7 @@ def renewals_stop(cluster: Cluster, within: float) -> None:
                     f"but was still sending renewals at {e.time:.1f} s. "
                     "What stops them when the job ends?",
                     at=e.time,
+                    node=client,
                 )
 
 
@@ -507,6 +513,8 @@ def steady_renewals(cluster: Cluster) -> None:
             raise Violation(
                 f"{start.node} sent {len(sent)} renewals for the job that it "
                 f"began at {start.time:.1f} s, but only {usual} for its first. "
-                "Is the first job's timer still running?",
+                "Was the first job's timer still running at "
+                f"{excess[0].time:.1f} s?",
                 at=excess[0].time,
+                node=start.node,
             )

@@ -459,6 +459,7 @@ def expect_response(cluster: Cluster, request: Event, op: dict) -> None:
             f"{request.dest} did not answer the {request.type} that "
             f"{request.src} sent at {request.time:.1f} s within {TIMEOUT} s.",
             at=deadline,
+            request=request,
         )
 
 
@@ -471,6 +472,7 @@ def backup_answers(cluster: Cluster) -> None:
                 f"Reader sent its read at {request.time:.1f} s to "
                 f"{request.dest}, not to the backup.",
                 at=request.time,
+                node=request.src,
             )
         expect_response(cluster, request, op)
 

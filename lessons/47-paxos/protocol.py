@@ -424,6 +424,7 @@ def obeys_promises(cluster: Cluster) -> None:
                 f"{msg.src} proposed {value} in ballot {ballot} "
                 f"at {msg.time:.1f} s, but {why}.",
                 at=msg.time,
+                node=msg.src,
             )
 
 
@@ -435,6 +436,7 @@ def q_stays_quiet(cluster: Cluster) -> None:
             f"Q started ballot {msg.ballot} at {msg.time:.1f} s, "
             "although P was alive.",
             at=msg.time,
+            node="Q",
         )
 
 
@@ -445,6 +447,7 @@ def require_quiet(cluster: Cluster, since: float, within: float) -> None:
                 f"Q started ballot {msg.ballot} at {msg.time:.1f} s, although "
                 f"P had been reachable since {since:.1f} s.",
                 at=msg.time,
+                node="Q",
             )
 
 
@@ -474,6 +477,7 @@ def q_takes_over(cluster: Cluster, within: float = 6) -> None:
         if not any(fault.time <= time <= deadline for time in tries):
             raise Violation(
                 f"P crashed at {fault.time:.1f} s, but Q sent the acceptors "
-                f"nothing in the next {within:g} s.",
+                f"nothing between then and {deadline:.1f} s.",
                 at=deadline,
+                node="Q",
             )

@@ -419,6 +419,7 @@ def no_cycle_commits(cluster: Cluster) -> None:
                 f"{end.kind}, which leaves no serial order ({found.name}): "
                 f"{cycle}.",
                 at=end.time,
+                node=end.node,
             )
 
 
@@ -438,6 +439,7 @@ def no_needless_aborts(cluster: Cluster) -> None:
                 "aborted, although it forms no cycle with the committed "
                 "transactions.",
                 at=end.time,
+                node=end.node,
             )
 
 

@@ -494,25 +494,30 @@ def moments(cluster: Cluster, start: Event, report: Event) -> list[Ledger]:
         f"{bank} reported a balance of {report.balance} for audit "
         f"{start.audit}, but never had that balance during the audit.",
         at=report.time,
+        node=bank,
     )
 
 
-def mismatches(cut: dict[str, Ledger], own: dict[str, Event]) -> list[str]:
+def mismatches(
+    cut: dict[str, Ledger], own: dict[str, Event]
+) -> list[tuple[Event, str]]:
     found = []
     for src in Bank.names:
         for dest in Bank.names:
             true = cut[src].paid[dest] - cut[dest].received[src]
             said = own[dest].channels.get(src, 0)
             if true < 0:
-                found.append(
+                why = (
                     f"{dest}'s balance includes coins that {src} paid after "
                     "recording its own"
                 )
+                found.append((own[dest], why))
             elif said != true:
-                found.append(
+                why = (
                     f"{dest} reported {said} in flight from {src}, but the "
                     f"recorded balances leave {true} on that channel"
                 )
+                found.append((own[dest], why))
     return found
 
 
@@ -528,8 +533,12 @@ def true_snapshots(cluster: Cluster) -> None:
             states = moments(cluster, start, report)
             cuts = [{**cut, bank: state} for cut in cuts for state in states]
         if faults := min((mismatches(cut, own) for cut in cuts), key=len):
-            end = max(e.time for e in own.values())
-            raise Violation(f"In audit {start.audit}, {faults[0]}.", at=end)
+            report, why = faults[0]
+            raise Violation(
+                f"In audit {start.audit}, {why}.",
+                at=report.time,
+                node=report.src,
+            )
 
 
 @checker
@@ -550,7 +559,9 @@ def one_report_each(cluster: Cluster) -> None:
         else:
             seen.add((e.src, e.audit))
             continue
-        raise Violation(f"{e.src}'s report at {e.time:.1f} s {why}.", at=e.time)
+        raise Violation(
+            f"{e.src}'s report at {e.time:.1f} s {why}.", at=e.time, node=e.src
+        )
 
 
 @checker
@@ -565,6 +576,7 @@ def prompt_reports(cluster: Cluster, within: float) -> None:
                 f"Audit {start.audit} began at {start.time:.1f} s, but "
                 f"{min(late)} had not reported on it by {due:.1f} s.",
                 at=due,
+                node=min(late),
             )
 
 
@@ -578,9 +590,11 @@ def business_as_usual(cluster: Cluster) -> None:
             made.remove(payment)
         elif e.amount <= Ledger(cluster, e.node, e.index).balance:
             text = f"{e.node} did not pay {e.to} when told to"
-            raise Violation(f"{text}, at {e.time:.1f} s.", at=e.time)
+            raise Violation(
+                f"{text}, at {e.time:.1f} s.", at=e.time, node=e.node
+            )
     for time, src, dest, _ in made:
-        raise Violation(f"Nobody told {src} to pay {dest}.", at=time)
+        raise Violation(f"Nobody told {src} to pay {dest}.", at=time, node=src)
 
 
 @checker

@@ -414,6 +414,7 @@ def no_needless_backups(cluster: Cluster) -> None:
                 f"{e.node} began {e.task} at {e.time:.1f} s, although the "
                 f"healthy {first.node} had begun it at {first.time:.1f} s.",
                 at=e.time,
+                node=e.node,
             )
         # A worker that degrades during the shuffle then computes slowly.
         if degraded.get(e.node, cluster.now + 1) > e.time + 0.1:

@@ -448,27 +448,34 @@ def true_chain(cluster: Cluster) -> list[str]:
 # The exercise's checkers.
 
 
-def expect_answers(ops: list[dict]) -> None:
+def expect_answers(cluster: Cluster, ops: list[dict]) -> None:
     for op in ops:
         if op["end"] is None:
+            sent = cluster.sent(op["op"])
+            request = next((e for e in sent if e.time == op["start"]), None)
             raise Violation(
                 f"The {op['op']} sent to {op['server']} at {op['start']:.1f} s "
                 "got no answer.",
                 at=op["start"] + TIMEOUT,
+                request=request,
             )
 
 
 @checker
 def reads_answered(cluster: Cluster) -> None:
     """Every read is answered."""
-    expect_answers([op for op in operations(cluster) if op["op"] == "read"])
+    expect_answers(
+        cluster, [op for op in operations(cluster) if op["op"] == "read"]
+    )
 
 
 @checker
 def answers_again(cluster: Cluster, within: float) -> None:
     """Some time after the last fault, every request is answered."""
     since = cluster.last_fault + within
-    expect_answers([op for op in operations(cluster) if op["start"] >= since])
+    expect_answers(
+        cluster, [op for op in operations(cluster) if op["start"] >= since]
+    )
 
 
 # Pictures.

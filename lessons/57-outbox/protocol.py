@@ -431,6 +431,7 @@ def cancelled_in_time(cluster: Cluster) -> None:
                 f"Order {e.order} shipped at {e.time:.1f} s, although the "
                 f"customer had cancelled it at {asked[e.order]:.1f} s.",
                 at=e.time,
+                node=e.node,
             )
 
 

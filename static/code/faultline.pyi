@@ -311,9 +311,15 @@ def checker(function: Any = ..., /) -> Any:
     has ended. It also receives the requirement's `value`, if there is one."""
 
 class Violation(AssertionError):  # noqa: N818
-    """Raised by a checker to say what went wrong, and at what time."""
+    """Raised by a checker to say what went wrong, when and where."""
 
-    def __init__(self, text: str, at: float | None = None) -> None: ...
+    def __init__(
+        self,
+        text: str,
+        at: float | None = None,
+        node: str | None = None,
+        request: Event | None = None,
+    ) -> None: ...
 
 def metric(function: Any = ..., /, unit: str = "") -> Any:
     """Decorates a function of the `Cluster` that returns a number or a string

@@ -66,7 +66,11 @@ fn a_failure_is_shrunk_and_its_link_replays_it() {
     assert_eq!(grade["scenarios"][0]["runs"], json!(["passed", "passed"]));
     let failure = &grade["scenarios"][1]["failure"];
     assert_eq!(failure["expected"], "Every ID is unique.");
-    assert_eq!(failure["found"], "An ID was returned twice.");
+    assert_eq!(
+        failure["found"],
+        "An ID was returned twice. This run leaves out the scenario's node pauses and slow nodes, \
+         and still fails."
+    );
     let commands = failure["schedule"].as_array().unwrap().iter();
     let verbs: Vec<_> = commands.map(|one| &one[1].as_str().unwrap()[..5]).collect();
     assert_eq!(verbs, ["crash", "resta"]);

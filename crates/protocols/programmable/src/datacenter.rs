@@ -33,7 +33,7 @@ use faultline_view::{Label, View};
 use litemap::LiteMap;
 
 use attempt::{Attempt, Overflow, Shortfall, Tally, increment};
-pub use checkers::CHECKERS;
+pub use checkers::{CHECKERS, RULES};
 use process::{CONNECTIONS, Line, Message, Node, Order, Role, Route, Settings, Shard, USERS};
 use program::Kind;
 use progress::{Event, Progress};

@@ -4,6 +4,7 @@
 //! node's state and evaluates the invariants, the metrics and the results. All of their answers are
 //! on the run's tape, so the page replays a protocol as it does any learner's program.
 
+mod blame;
 mod catalogue;
 mod charts;
 mod commands;

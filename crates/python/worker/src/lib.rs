@@ -2,6 +2,7 @@
 //!
 //! `static/code/worker.js` starts it, `src/workspace/code/engine.rs` in the page talks to it.
 
+pub mod debugging;
 mod hashes;
 pub mod live;
 mod suite;
@@ -17,7 +18,7 @@ use faultline_systems::{Lab, find, hosted, protocol, registry};
 use wasm_bindgen::prelude::*;
 
 pub use hashes::hash_batch;
-pub use suite::test;
+pub use suite::{retest, test};
 
 #[global_allocator]
 static ALLOCATOR: faultline_script::memory::Counting = faultline_script::memory::Counting;

@@ -10,29 +10,25 @@ use wasm_bindgen::prelude::*;
 use crate::{NAME, heartbeat_clock, install};
 
 /// Tests a program. `report` gets the results so far, before the first run and after every run.
-/// Those of a pass also have `untested_lines`.
+/// Those of a pass also have `untested_lines`, and every failure has its `evidence`.
 /// `heartbeat` is called while a program makes progress, so that slow is not taken for stuck.
 ///
 /// # Errors
 /// A suite that this version cannot read.
 #[wasm_bindgen]
 pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> Result<(), String> {
-    let suite: Suite = serde_json::from_str(suite).map_err(|why| why.to_string())?;
-    install(&suite.system, &suite.protocol);
+    let suite = load(suite)?;
     let coverage = Coverage::start(&suite.protocol);
     let mut testing = Testing::new(suite, code, &Options::default())?;
-    let python = Python {
-        systems: registry(),
-        name: NAME,
-        limits: Limits {
-            clock: Some(heartbeat_clock(heartbeat)),
-            ..Limits::default()
-        },
-        progress: &|_| {},
-    };
+    let python = engine(heartbeat);
     loop {
         let results = testing.report();
         let mut json = serde_json::to_value(&results).map_err(|why| why.to_string())?;
+        for row in 0..results.rows.len() {
+            if let Some(evidence) = testing.evidence(row) {
+                json["rows"][row]["failure"]["evidence"] = serde_json::json!(evidence);
+            }
+        }
         if results.verdict == Verdict::Passed {
             json["untested_lines"] = coverage.untested_lines().into();
         }
@@ -40,5 +36,41 @@ pub fn test(suite: &str, code: &str, report: &Function, heartbeat: Function) -> 
         if !testing.advance(&python) {
             return Ok(());
         }
+    }
+}
+
+/// Judges one run, an encoded `RecordingRequest`, by the scenario with this name. Returns `null` for
+/// a pass, or else the most serious failure with its `evidence`.
+///
+/// # Errors
+/// The case cannot be read, or is not a fair test of the program.
+#[wasm_bindgen]
+pub fn retest(
+    suite: &str,
+    scenario: &str,
+    request: &[u8],
+    heartbeat: Function,
+) -> Result<String, String> {
+    let request = postcard::from_bytes(request).map_err(|why| why.to_string())?;
+    let finding = faultline_suites::retest(load(suite)?, scenario, &request, &engine(heartbeat))
+        .map_err(|why| why.to_string())?;
+    serde_json::to_string(&finding).map_err(|why| why.to_string())
+}
+
+fn load(suite: &str) -> Result<Suite, String> {
+    let suite: Suite = serde_json::from_str(suite).map_err(|why| why.to_string())?;
+    install(&suite.system, &suite.protocol);
+    Ok(suite)
+}
+
+fn engine(heartbeat: Function) -> Python<'static> {
+    Python {
+        systems: registry(),
+        name: NAME,
+        limits: Limits {
+            clock: Some(heartbeat_clock(heartbeat)),
+            ..Limits::default()
+        },
+        progress: &|_| {},
     }
 }

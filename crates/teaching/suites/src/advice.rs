@@ -124,7 +124,7 @@ impl Adviser {
         let outcome = subject.run(runner, &rows[row].id, &mut case, attempt);
         subject.code = own;
         self.runs += 1;
-        match outcome.failures.first() {
+        match outcome.findings.first() {
             None if self.passes == further_runs => {
                 self.culprit = Some(slip);
                 return None;
@@ -137,7 +137,7 @@ impl Adviser {
                 self.passes = 0;
                 if slip.confidence == Confidence::Certain
                     && outcome.has_started
-                    && other.found != failure.found
+                    && other.failure.found != failure.found
                 {
                     self.culprit.get_or_insert(slip);
                 }

@@ -53,6 +53,19 @@ impl Case {
         })
     }
 
+    /// A case of the same seed and length, with a pane's parameters and commands.
+    pub(crate) fn replaced_by(&self, pane: &RecordingPane) -> Self {
+        let commands = pane.commands.iter().filter(|(at, _)| *at <= self.until);
+        Self {
+            params: pane.params.clone(),
+            events: commands
+                .map(|(at, text)| CaseEvent::single(*at, text))
+                .collect(),
+            nemesis: None,
+            ..*self
+        }
+    }
+
     /// The time of its last fault or repair.
     pub(crate) fn last_fault(&self) -> Time {
         let commands = self.events.iter().flat_map(|event| &event.commands);

@@ -11,13 +11,20 @@
 mod advice;
 mod aftershocks;
 mod case;
+mod evidence;
 mod judge;
 mod nemesis;
 mod occasion;
+mod omitted;
+mod requirement;
+mod retest;
 mod runaway;
 mod shrink;
 mod testing;
 mod timeline;
 
 pub use case::Case;
+pub use evidence::{Evidence, Finding};
+pub use faultline_evidence::StageView;
+pub use retest::{RetestError, retest};
 pub use testing::Testing;

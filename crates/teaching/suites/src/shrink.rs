@@ -1,9 +1,9 @@
 //! Removing the faults that a failure does not need, in the manner of delta debugging.
 
-use faultline_curriculum::suite::{Failure, Kind};
-use faultline_sim::Time;
+use faultline_curriculum::suite::Kind;
 
 use crate::case::Case;
+use crate::evidence::Finding;
 use crate::timeline::CaseEvent;
 
 /// The most runs that shrinking one failure may take.
@@ -22,14 +22,14 @@ pub(crate) struct Shrinking {
 }
 
 impl Shrinking {
-    pub fn new(case: Case, failure: &Failure) -> Self {
+    pub fn new(case: Case, finding: &Finding) -> Self {
         let mut shrinking = Self {
             case,
-            kind: failure.kind,
+            kind: finding.failure.kind,
             from: 0,
             size: 0,
             runs: 0,
-            failed_at: Some(Time::from_millis(failure.at_ms).as_nanos()),
+            failed_at: Some(finding.shows_at),
         };
         shrinking.size = shrinking.removable().len();
         shrinking

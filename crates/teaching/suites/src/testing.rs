@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use faultline_curriculum::suite::{Failure, Kind, Options, Report, Row, SEARCH, Suite, Verdict};
+use faultline_curriculum::suite::{Kind, Options, Report, Row, SEARCH, Suite, Verdict};
 use faultline_run::Runner;
 
 use crate::advice::Adviser;
 use crate::case::Case;
+use crate::evidence::{Evidence, Finding};
 use crate::judge::Subject;
 use crate::shrink::Shrinking;
 
@@ -19,6 +20,8 @@ pub struct Testing {
     fail_fast: bool,
     adviser: Adviser,
     rows: Vec<Row>,
+    /// The evidence for each row's failure, by the row's index.
+    evidence: BTreeMap<usize, Evidence>,
     /// The runs still to be made, each with its row.
     queue: VecDeque<(usize, Case)>,
     shrinking: Option<(usize, Shrinking)>,
@@ -78,6 +81,7 @@ impl Testing {
                 .map(|(_, row, case)| (row, case))
                 .collect(),
             shrinking: None,
+            evidence: BTreeMap::new(),
         })
     }
 
@@ -126,6 +130,12 @@ impl Testing {
         }
     }
 
+    /// The evidence for the failure in the report's row with this index.
+    #[doc(hidden)]
+    pub fn evidence(&self, row: usize) -> Option<&Evidence> {
+        self.evidence.get(&row)
+    }
+
     fn test(&mut self, runner: &dyn Runner) -> bool {
         let Some((index, mut case)) = self.queue.pop_front() else {
             return false;
@@ -134,25 +144,27 @@ impl Testing {
         let attempt = (row.id == SEARCH).then_some(case.seed);
         let outcome = self.subject.run(runner, &row.id, &mut case, attempt);
         for failure in outcome
-            .failures
+            .findings
             .iter()
+            .map(|finding| &finding.failure)
             .filter(|one| one.kind != Kind::Error)
         {
             worsen(&mut self.kinds, failure.kind, failure.verdict);
         }
-        let Some(failure) = outcome.failures.into_iter().next() else {
+        let Some(finding) = outcome.findings.into_iter().next() else {
             row.runs.push(Verdict::Passed);
             return true;
         };
+        let failure = &finding.failure;
         row.runs.push(failure.verdict);
-        self.adviser.note(index, &case, &failure);
+        self.adviser.note(index, &case, failure);
         let (kind, has_failed) = (failure.kind, failure.verdict == Verdict::Failed);
         let is_last = has_failed && self.fail_fast || !outcome.has_started || outcome.is_exhausted;
         if (row.failure.as_ref()).is_none_or(|known| failure.rank() < known.rank()) {
             if has_failed && !is_last {
-                self.shrinking = Some((index, Shrinking::new(case, &failure)));
+                self.shrinking = Some((index, Shrinking::new(case, &finding)));
             }
-            row.failure = Some(failure);
+            self.keep(index, finding);
         }
         // More seeds would repeat an error, and the search has nothing to add to a safety violation.
         let rows = &self.rows;
@@ -171,18 +183,26 @@ impl Testing {
         let Some(mut smaller) = shrinking.next() else {
             return true;
         };
-        let row = &mut self.rows[index];
+        let row = &self.rows[index];
         let outcome = self.subject.run(runner, &row.id, &mut smaller, None);
-        let is_alike = |failure: &Failure| {
+        let is_alike = |Finding { failure, .. }: &Finding| {
             (row.failure.as_ref()).is_some_and(|known| {
                 known.rank() == failure.rank() && known.expected == failure.expected
             })
         };
-        let failure = outcome.failures.into_iter().find(is_alike);
-        shrinking.take(failure.is_some().then_some(smaller));
-        row.failure = failure.or(row.failure.take());
+        // It must stay the most serious, or judging the case again would report another.
+        let finding = outcome.findings.into_iter().next().filter(is_alike);
+        shrinking.take(finding.is_some().then_some(smaller));
+        if let Some(finding) = finding {
+            self.keep(index, finding);
+        }
         self.shrinking = Some((index, shrinking));
         true
+    }
+
+    fn keep(&mut self, row: usize, finding: Finding) {
+        self.rows[row].failure = Some(finding.failure);
+        self.evidence.insert(row, finding.evidence);
     }
 }
 

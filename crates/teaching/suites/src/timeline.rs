@@ -22,6 +22,16 @@ pub(crate) struct CaseEvent {
     pub is_repaired: bool,
 }
 
+impl CaseEvent {
+    /// A command that stays or goes by itself.
+    pub fn single(at: u64, text: &str) -> Self {
+        Self {
+            commands: vec![TimedCommand::new(at, text)],
+            is_repaired: false,
+        }
+    }
+}
+
 /// The events of one run, as far as they have been drawn.
 pub(crate) struct Timeline {
     pub events: Vec<CaseEvent>,
@@ -171,10 +181,7 @@ impl Timeline {
         let window = Time::from_nanos(start)..Time::from_nanos(end);
         self.nemesis = Some(Nemesis::read(&self.fill(&event.command.0[0])?, window)?);
         // Deadlines count from here, whichever of its faults shrinking leaves.
-        self.events.push(CaseEvent {
-            commands: vec![TimedCommand::new(end, "heal")],
-            is_repaired: false,
-        });
+        self.events.push(CaseEvent::single(end, "heal"));
         Ok(end)
     }
 

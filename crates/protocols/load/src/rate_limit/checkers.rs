@@ -3,15 +3,15 @@
 //! The bounds follow from the parameters `capacity` and `refill`. They admit a token bucket, a
 //! sliding log and a sliding window counter, and are measured at the server.
 
+use faultline_evidence::{Breach, Call, StageView, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation, whole_trace};
-use faultline_sim::{Entry, Kind, NodeId, Span, Time};
+use faultline_runtime::checker::whole_trace;
+use faultline_sim::{Entry, Kind, MessageId, NodeId, Span, Time};
 
 use super::RateLimit;
 use super::process::SERVER;
 
-/// The checkers of the system `rate-limit`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "rate-limit",
         help: "In any t seconds, at most capacity + refill × t + `value` of a user's requests pass.",
@@ -45,6 +45,13 @@ const LUCKY_BURSTS_MAX: usize = 2;
 struct Decided {
     at: Time,
     has_passed: bool,
+    response: MessageId,
+}
+
+impl Decided {
+    const fn call(&self) -> Call {
+        Call::sending(self.response, self.at)
+    }
 }
 
 /// A user's name, and the decisions on its requests in order.
@@ -53,14 +60,17 @@ struct User {
     requests: Vec<Decided>,
 }
 
-fn users(lab: &Lab) -> Result<Vec<User>, Violation> {
+fn users(lab: &Lab) -> Result<Vec<User>, Breach> {
     let (run, trace) = (lab.scene::<RateLimit>(), whole_trace(lab)?);
     let user = |client: NodeId| {
         let decided = |entry: &&Entry| match entry.kind {
-            Kind::Sent { to, .. } if entry.node == Some(SERVER) && to == client => Some(Decided {
-                at: entry.time,
-                has_passed: entry.payload.as_ref()?.label() == "OK",
-            }),
+            Kind::Sent { id, to, .. } if entry.node == Some(SERVER) && to == client => {
+                Some(Decided {
+                    at: entry.time,
+                    has_passed: entry.payload.as_ref()?.label() == "OK",
+                    response: id,
+                })
+            }
             _ => None,
         };
         User {
@@ -72,13 +82,13 @@ fn users(lab: &Lab) -> Result<Vec<User>, Violation> {
 }
 
 /// The violation that shows first among all users.
-fn earliest(lab: &Lab, check: impl Fn(&User) -> Option<Violation>) -> Result<(), Violation> {
+fn earliest(lab: &Lab, check: impl Fn(&User) -> Option<Breach>) -> Result<(), Breach> {
     let users = users(lab)?;
     let violations = users.iter().filter_map(check);
     violations.min_by_key(|one| one.at).map_or(Ok(()), Err)
 }
 
-fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
+fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let allowed = |from: Time, to: Time| {
         let earned = quota.per_s * to.since(from).as_secs_f64();
@@ -86,7 +96,8 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
     };
     earliest(lab, |user| {
         let passed = user.requests.iter().filter(|one| one.has_passed);
-        let passed: Vec<Time> = passed.map(|one| one.at).collect();
+        let (passed, calls): (Vec<_>, Vec<_>) =
+            passed.map(|request| (request.at, request.call())).unzip();
         let excess = |first: usize, last: usize| {
             (last - first + 1) as f64 / allowed(passed[first], passed[last]) as f64
         };
@@ -104,11 +115,11 @@ fn rate_limit(lab: &Lab, slack: f64) -> Result<(), Violation> {
         let found = format!(
             "{count} requests from {user} passed {when}. No more than {most} may pass in that time."
         );
-        Some(Violation::new(found).at(to))
+        Some(Breach::new(found).in_call(calls[last]))
     })
 }
 
-fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn burst_limit(lab: &Lab, _: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let mut too_large = Vec::new();
     for User { name, requests } in users(lab)? {
@@ -129,7 +140,13 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
                 let at = seconds(first.at);
                 let found =
                     format!("{when} {name} sent {sent} at once at {at}, and {passed} passed.");
-                too_large.push((extra, Violation::new(found).at(burst[sent - 1].at)));
+                // The first request is the one that refills the allowance.
+                too_large.push((
+                    extra,
+                    Breach::new(found)
+                        .at(burst[sent - 1].at)
+                        .in_call(first.call()),
+                ));
             }
         }
     }
@@ -141,7 +158,7 @@ fn burst_limit(lab: &Lab, _: f64) -> Result<(), Violation> {
     violations.min_by_key(|one| one.at).map_or(Ok(()), Err)
 }
 
-fn fair_share(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn fair_share(lab: &Lab, _: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let period = quota.window() * 2;
     earliest(lab, |User { name, requests }| {
@@ -161,12 +178,12 @@ fn fair_share(lab: &Lab, _: f64) -> Result<(), Violation> {
             };
             let at = seconds(request.at);
             let found = format!("At {at}, a request from {name} was rejected, although {history}.");
-            Some(Violation::new(found).at(request.at))
+            Some(Breach::new(found).in_call(request.call()))
         })
     })
 }
 
-fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Violation> {
+fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Breach> {
     let quota = lab.scene::<RateLimit>().config().quota;
     let window = quota.window().as_secs_f64();
     earliest(lab, |User { name, requests }| {
@@ -179,10 +196,12 @@ fn sustained_rate(lab: &Lab, least_per_s: f64) -> Result<(), Violation> {
         let is_starved = (passed as f64) < least_per_s * (span - window);
         (is_steady && sent as f64 > quota.per_s * span && is_starved).then(|| {
             let rate = passed as f64 / span;
-            Violation::new(format!(
+            Breach::new(format!(
                 "The user {name} sent {sent} requests in {span:.1} s, and only {passed} passed, \
                  which is {rate:.1} per second."
             ))
+            .on_node(SERVER)
+            .in_view(StageView::Results)
         })
     })
 }

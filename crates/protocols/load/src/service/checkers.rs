@@ -1,15 +1,15 @@
 //! What test suites can ask of a balancing policy. Latencies are measured at the load balancer.
 
+use faultline_evidence::{Breach, Call, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation, field, whole_trace};
+use faultline_runtime::checker::{field, whole_trace};
 use faultline_runtime::text::{grouped, pluralise};
-use faultline_sim::{Kind, NodeId, Span, Time};
+use faultline_sim::{Kind, MessageId, NodeId, Span, Time};
 
 use super::Service;
 use super::process::{BALANCER, CLIENT};
 
-/// The checkers of the system `service`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "none-rejected",
         help: "The load balancer rejects no request.",
@@ -29,6 +29,7 @@ pub const CHECKERS: &[Checker] = &[
 
 /// A request that the load balancer forwarded.
 struct Forwarded {
+    id: MessageId,
     number: String,
     server: NodeId,
     sent: Time,
@@ -42,7 +43,7 @@ impl Forwarded {
     }
 }
 
-fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Violation> {
+fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Breach> {
     let timeout = lab.scene::<Service>().config().timeout;
     let mut requests: Vec<Forwarded> = Vec::new();
     let trace = whole_trace(lab)?.into_iter();
@@ -51,7 +52,8 @@ fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Violation> {
             continue;
         };
         match entry.kind {
-            Kind::Sent { to, .. } if to != CLIENT => requests.push(Forwarded {
+            Kind::Sent { id, to, .. } if to != CLIENT => requests.push(Forwarded {
+                id,
                 number,
                 server: to,
                 sent: entry.time,
@@ -68,7 +70,7 @@ fn forwarded(lab: &Lab) -> Result<Vec<Forwarded>, Violation> {
     Ok(requests)
 }
 
-fn none_rejected(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn none_rejected(lab: &Lab, _: f64) -> Result<(), Breach> {
     let mut trace = whole_trace(lab)?.into_iter();
     let rejection = trace.find(|entry| {
         let is_503 = entry
@@ -77,7 +79,7 @@ fn none_rejected(lab: &Lab, _: f64) -> Result<(), Violation> {
             .is_some_and(|one| one.label() == "503");
         entry.node == Some(BALANCER) && matches!(entry.kind, Kind::Sent { .. }) && is_503
     });
-    let Some(first) = rejection else {
+    let Some(first) = rejection.and_then(Call::of) else {
         return Ok(());
     };
     let run = lab.scene::<Service>();
@@ -85,12 +87,12 @@ fn none_rejected(lab: &Lab, _: f64) -> Result<(), Violation> {
     let found = format!(
         "Your policy rejected {rejected} of {sent} requests, the first at {:.1} s. \
          A request is rejected when pick returns None.",
-        first.time.as_secs_f64()
+        first.at.as_secs_f64()
     );
-    Err(Violation::new(found).at(first.time))
+    Err(Breach::new(found).in_call(first))
 }
 
-fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Breach> {
     let (requests, timeout) = (forwarded(lab)?, lab.scene::<Service>().config().timeout);
     let mut late = requests.iter().filter(|one| one.latency() >= timeout);
     let Some(first) = late.next() else {
@@ -99,10 +101,10 @@ fn no_timeouts(lab: &Lab, _: f64) -> Result<(), Violation> {
     let (count, all) = (late.count() + 1, requests.len());
     let choice = choice(lab, &requests, first);
     let found = format!("{count} of {all} requests timed out. Your policy sent the first {choice}");
-    Err(Violation::new(found).at(first.sent))
+    Err(Breach::new(found).in_call(Call::sending(first.id, first.sent)))
 }
 
-fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Violation> {
+fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Breach> {
     let requests = forwarded(lab)?;
     let mut by_latency: Vec<&Forwarded> = requests.iter().collect();
     by_latency.sort_by_key(|one| one.latency());
@@ -115,7 +117,7 @@ fn p95_latency(lab: &Lab, limit_ms: f64) -> Result<(), Violation> {
         grouped(p95.latency().as_millis_f64() as u64),
         choice(lab, &requests, p95)
     );
-    Err(Violation::new(found).at(p95.sent))
+    Err(Breach::new(found).in_call(Call::sending(p95.id, p95.sent)))
 }
 
 /// Where a request was sent, and the best alternative at that moment, as the end of a sentence.

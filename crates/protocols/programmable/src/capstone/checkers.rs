@@ -2,17 +2,16 @@
 
 mod history;
 
+use faultline_evidence::{Breach, Call, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::{excerpt, listed};
 use faultline_sim::{NodeId, Time};
 
 use super::judge::QUORUM;
-use super::process::{MACHINES, name};
+use super::process::{CLIENT, MACHINES, name};
 use history::{Operation, Outcome, Request, RequestKind, operations};
 
-/// The checkers of the system `capstone`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "write-quorum",
         help: "A write returns True only if two replicas have stored it.",
@@ -40,7 +39,7 @@ pub const CHECKERS: &[Checker] = &[
     },
 ];
 
-fn write_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn write_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
     let operations = operations(lab)?;
     for write in operations
         .iter()
@@ -64,7 +63,7 @@ fn write_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
     Ok(())
 }
 
-fn read_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn read_quorum(lab: &Lab, _: f64) -> Result<(), Breach> {
     for read in &operations(lab)? {
         let replied: Vec<_> = read.replies().iter().map(|one| one.replica).collect();
         if let Outcome::Found(value) = &read.outcome
@@ -83,7 +82,7 @@ fn read_quorum(lab: &Lab, _: f64) -> Result<(), Violation> {
     Ok(())
 }
 
-fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Breach> {
     let operations = operations(lab)?;
     for (index, read) in operations.iter().enumerate() {
         let earlier = &operations[..index];
@@ -122,10 +121,10 @@ fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Violation> {
     Ok(())
 }
 
-fn available(lab: &Lab, limit_s: f64) -> Result<(), Violation> {
+fn available(lab: &Lab, limit_s: f64) -> Result<(), Breach> {
     let operations = operations(lab)?;
     if operations.is_empty() {
-        return Err(Violation::new(
+        return Err(Breach::new(
             "The client made no requests. End your program with survive(write_quorum, read_quorum).",
         ));
     }
@@ -156,7 +155,7 @@ fn available(lab: &Lab, limit_s: f64) -> Result<(), Violation> {
     Ok(())
 }
 
-fn read_repair(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn read_repair(lab: &Lab, _: f64) -> Result<(), Breach> {
     let operations = operations(lab)?;
     let is_answered = |one: &&Operation| matches!(one.outcome, Outcome::Found(_));
     for read in operations.iter().filter(is_answered) {
@@ -198,9 +197,14 @@ fn last_stored<'a>(operations: &'a [Operation], key: &str) -> Option<&'a Operati
     all.rfind(|one| one.key == key && one.outcome == Outcome::Stored)
 }
 
-fn violation(lab: &Lab, of: &Operation, found: &str, request: Option<&Request>) -> Violation {
+fn violation(lab: &Lab, of: &Operation, found: &str, request: Option<&Request>) -> Breach {
     let line = request.and_then(|request| request.line(lab));
-    Violation::new(found.trim_end()).at(of.ended).on_line(line)
+    let call = Call {
+        at: of.ended,
+        node: CLIENT,
+        message: request.or(of.requests.last()).map(|request| request.id),
+    };
+    Breach::new(found.trim_end()).in_call(call).on_line(line)
 }
 
 /// "At 3.2 s, the read of test_key_1".

@@ -2,7 +2,7 @@
 
 mod capacity;
 
-use faultline_runtime::checker::{Checker, Violation};
+use faultline_evidence::{Breach, checkers};
 use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::NodeId;
@@ -11,8 +11,7 @@ use super::program::Kind;
 use super::users::{HOT_USER, User};
 use super::{DataCenter, price};
 
-/// The checkers of `datacenter`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "keeps-up",
         help: "The design survives its last simulation, or most of 11 repeats with other traffic. \
@@ -89,14 +88,14 @@ fn workers_of(run: &Run, user: User) -> impl Iterator<Item = NodeId> {
 }
 
 /// A violation that shows when the last simulation ends.
-fn at_end(run: &Run, found: String) -> Violation {
-    Violation {
+fn at_end(run: &Run, found: String) -> Breach {
+    Breach {
         at: run.system.attempts.last().and_then(|one| one.ended),
-        ..Violation::new(found)
+        ..Breach::new(found)
     }
 }
 
-fn rate(lab: &Lab, least: f64) -> Result<(), Violation> {
+fn rate(lab: &Lab, least: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let rates = run.system.attempts.iter().map(|one| one.rate);
     match rates.reduce(f64::max) {
@@ -108,7 +107,7 @@ fn rate(lab: &Lab, least: f64) -> Result<(), Violation> {
     }
 }
 
-fn budget(lab: &Lab, most: f64) -> Result<(), Violation> {
+fn budget(lab: &Lab, most: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let cost = run.system.cost() * 1_000;
     if cost as f64 <= most {
@@ -152,7 +151,7 @@ fn without_replica(run: &Run, user: User) -> Option<(NodeId, NodeId, NodeId)> {
     })
 }
 
-fn complete(lab: &Lab, least: f64) -> Result<(), Violation> {
+fn complete(lab: &Lab, least: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let (system, percent) = (&run.system, run.system.tally.complete_percent());
     let is_enough = percent >= least && system.tally.is_held(HOT_USER, 1);
@@ -189,24 +188,25 @@ fn complete(lab: &Lab, least: f64) -> Result<(), Violation> {
         whereabouts(run, user, all),
         percent.floor(),
     );
-    let line = unreplicated.and_then(|(worker, ..)| lab.line_of(&run.name(worker)));
-    Err(at_end(run, found).on_line(line))
+    let worker = unreplicated.map(|(worker, ..)| worker);
+    let line = worker.and_then(|worker| lab.line_of(&run.name(worker)));
+    Err(at_end(run, found).on_node(worker).on_line(line))
 }
 
-fn replicated(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn replicated(lab: &Lab, _: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let Some((user, all)) = missing_copies(run, 2) else {
         return Ok(());
     };
     let found = whereabouts(run, user, all);
     let single = workers_of(run, user).find_map(|id| match run.system.machine(id).behind[..] {
-        [database] => Some((run.name(id), run.name(database))),
+        [database] => Some((id, run.name(id), run.name(database))),
         _ => None,
     });
     Err(match single {
-        Some((worker, database)) => {
+        Some((id, worker, database)) => {
             let found = format!("{found} {worker} saves only to {database}.");
-            at_end(run, found).on_line(lab.line_of(&worker))
+            at_end(run, found).on_node(id).on_line(lab.line_of(&worker))
         }
         None => at_end(
             run,
@@ -215,7 +215,7 @@ fn replicated(lab: &Lab, _: f64) -> Result<(), Violation> {
     })
 }
 
-fn fails_over(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn fails_over(lab: &Lab, _: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let Some((at, id, user)) = run.system.tally.stranded else {
         return Ok(());
@@ -226,10 +226,13 @@ fn fails_over(lab: &Lab, _: f64) -> Result<(), Violation> {
     };
     let (worker, seconds) = (run.name(id), at.as_secs_f64());
     let found = format!("At {seconds:.1} s, {worker} gave up on {user}'s update, because {why}.");
-    Err(Violation::new(found).at(at).on_line(lab.line_of(&worker)))
+    Err(Breach::new(found)
+        .at(at)
+        .on_node(id)
+        .on_line(lab.line_of(&worker)))
 }
 
-fn shards(lab: &Lab, least: f64) -> Result<(), Violation> {
+fn shards(lab: &Lab, least: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let workers = run.system.tally.received.keys().map(|(worker, _)| *worker);
     let mut used: Vec<_> = workers.map(|id| run.system.machine(id).shard()).collect();
@@ -246,7 +249,7 @@ fn shards(lab: &Lab, least: f64) -> Result<(), Violation> {
     Err(at_end(run, found))
 }
 
-fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     for id in workers_of(run, HOT_USER) {
         let pairs = run.system.tally.received.keys();
@@ -258,7 +261,7 @@ fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Violation> {
                  and that you wrote \"{HOT_USER}\" in lower case.",
                 run.name(id)
             );
-            return Err(at_end(run, found));
+            return Err(at_end(run, found).on_node(id));
         }
     }
     Ok(())

@@ -1,14 +1,16 @@
 //! A protocol's invariants, liveness properties and checkers, as a test suite asks about them.
 
+use faultline_evidence::{Breach, Call, StageView, activity};
 use faultline_runtime::checker::Violation;
 use faultline_runtime::code::Datum;
+use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Span, Time};
 
 use super::liveness::Liveness;
 use super::observer::Observer;
 use super::widgets::Fields;
-use super::{Hosted, text};
+use super::{Hosted, blame, text};
 use crate::sentences::seconds;
 
 /// Judges a protocol's finished run.
@@ -40,15 +42,26 @@ impl<'a> Judge<'a> {
     /// # Errors
     /// What went wrong and when; undecided if there is no such function.
     pub fn check(&mut self, name: &str, limit: Option<f64>) -> Result<(), Violation> {
+        self.examine(name, limit).map_err(Into::into)
+    }
+
+    /// [`check`](Self::check), with evidence.
+    #[doc(hidden)]
+    pub fn examine(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
+        self.ask(name, limit).map_err(|breach| {
+            let node = breach.clue.node.or_else(|| blame::only_suspect(self.lab));
+            breach.on_node(node).in_view(StageView::Cluster)
+        })
+    }
+
+    fn ask(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
         let mut liveness = self.observer.liveness.iter();
         if let Some(property) = liveness.find(|one| one.declared.name == name) {
             return self.is_in_time(property, limit.map_or(property.within, span));
         }
         let mut properties = self.lab.properties().into_iter();
         match properties.find(|one| one.name == name).map(|one| one.state) {
-            Some(PropertyState::Violated { at }) => {
-                Err(dated(self.observer.violation(name).unwrap_or_default(), at))
-            }
+            Some(PropertyState::Violated { at }) => Err(self.violated(name, at)),
             // Only the last sample, which the judge took, may have found it violated.
             Some(_) => match self.observer.violation(name) {
                 Some(why) => Err(dated(why, self.lab.now())),
@@ -58,7 +71,29 @@ impl<'a> Judge<'a> {
         }
     }
 
-    fn is_in_time(&self, property: &Liveness, within: Span) -> Result<(), Violation> {
+    /// Blames the step that violated an invariant.
+    fn violated(&self, invariant: &str, at: Time) -> Breach {
+        let why = self.observer.violation(invariant).unwrap_or_default();
+        let next = self.observer.entry_after(invariant);
+        let trigger = Call::triggers(self.lab, at)
+            .take_while(|entry| Some(entry.id) < next)
+            .last();
+        // Any step since the previous sample may have been the one.
+        let Some(trigger) = trigger.filter(|_| self.observer.settings.interval.is_none()) else {
+            return dated(why, at);
+        };
+        let is_learners = trigger
+            .node
+            .is_some_and(|node| blame::is_replaceable(self.lab, node));
+        let breach = match activity(trigger, Names(&self.lab.node_names())).filter(|_| is_learners)
+        {
+            Some(activity) => Breach::new(format!("{why} At {}, {activity}.", seconds(at))).at(at),
+            None => dated(why, at),
+        };
+        blame::at_trigger(breach, self.lab, trigger)
+    }
+
+    fn is_in_time(&self, property: &Liveness, within: Span) -> Result<(), Breach> {
         let Some(overdue) = property.overdue(self.last_fault, self.lab.now(), within) else {
             return Ok(());
         };
@@ -75,10 +110,12 @@ impl<'a> Judge<'a> {
             format!(", after a wait of {waited}")
         };
         let found = format!("{reason} The deadline passed at {deadline}{start}.");
-        Err(Violation::new(found).at(overdue.deadline))
+        Err(Breach::new(found)
+            .at(overdue.deadline)
+            .on_node(overdue.node))
     }
 
-    fn ask_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Violation> {
+    fn ask_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
         let (setup, end) = (&self.lab.scene::<Hosted>().system.setup, self.lab.now());
         let limit = match limit {
             Some(limit) if limit.fract() == 0.0 => Datum::Int(limit as i64),
@@ -91,12 +128,19 @@ impl<'a> Judge<'a> {
             Some(Datum::Bool(true)) => Ok(()),
             Some(answer @ Datum::List(_)) => {
                 let answer = Fields::of(&answer);
-                let at = answer.number(1).map_or(end, |at| Time::ZERO + span(at));
-                Err(dated(answer.text(0), at.min(end)))
+                let [at, sent] =
+                    [1, 4].map(|index| Some(end.min(Time::ZERO + span(answer.number(index)?))));
+                let [node, sender] = [2, 3].map(|index| setup.find(answer.text(index)));
+                let breach = dated(answer.text(0), at.unwrap_or(end));
+                if let (Some(sender), Some(node), Some(sent)) = (sender, node, sent) {
+                    return Err(blame::at_receipt(breach, self.lab, [sender, node], sent));
+                }
+                Err(match at.and_then(|at| blame::trigger(self.lab, at, node)) {
+                    Some(trigger) => blame::at_trigger(breach, self.lab, trigger),
+                    None => breach.on_node(node),
+                })
             }
-            _ => Err(Violation::undecided(format!(
-                "The run has no checker {name}."
-            ))),
+            _ => Err(Breach::undecided(format!("The run has no checker {name}."))),
         }
     }
 }
@@ -106,7 +150,7 @@ fn span(seconds: f64) -> Span {
 }
 
 /// A violation whose text says when it happened.
-fn dated(found: &str, at: Time) -> Violation {
+fn dated(found: &str, at: Time) -> Breach {
     let lower = found.to_lowercase();
     let words: Vec<_> = lower.split_whitespace().collect();
     let states_time = words.windows(3).any(|words| {
@@ -118,5 +162,5 @@ fn dated(found: &str, at: Time) -> Violation {
         true => found.to_owned(),
         false => format!("{found} That was at {}.", seconds(at)),
     };
-    Violation::new(found).at(at)
+    Breach::new(found).at(at)
 }

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_runtime::protocol::Invariant;
 use faultline_sim::property::LivenessState;
-use faultline_sim::{Span, Time};
+use faultline_sim::{NodeId, Span, Time};
 
 #[derive(Clone)]
 pub struct Liveness {
@@ -21,6 +21,7 @@ struct State {
     /// When the goal last changed. A new reason alone is not progress.
     since: Time,
     reason: Rc<str>,
+    node: Option<NodeId>,
 }
 
 /// A deadline that has passed.
@@ -30,6 +31,8 @@ pub struct Overdue<'a> {
     pub deadline: Time,
     /// What was being waited for at the deadline; it may be empty.
     pub reason: &'a str,
+    /// The node that was being waited for, if the property names one.
+    pub node: Option<NodeId>,
 }
 
 impl Liveness {
@@ -47,13 +50,14 @@ impl Liveness {
             .map_or(LivenessState::Idle, |state| state.goal)
     }
 
-    pub fn note(&mut self, at: Time, goal: LivenessState, reason: &str) {
+    pub fn note(&mut self, at: Time, goal: LivenessState, reason: &str, node: Option<NodeId>) {
         let unchanged = self.states.last().filter(|state| state.goal == goal);
         let state = State {
             at,
             goal,
             since: unchanged.map_or(at, |state| state.since),
             reason: reason.into(),
+            node,
         };
         Rc::make_mut(&mut self.states).push(state);
     }
@@ -69,6 +73,7 @@ impl Liveness {
                 since,
                 deadline,
                 reason: &state.reason,
+                node: state.node,
             })
         })
     }
@@ -114,7 +119,7 @@ mod tests {
         ] {
             let mut property = Liveness::new(Box::leak(Box::default()), Span::from_secs(10));
             for &(second, goal, reason) in states {
-                property.note(Time::from_secs(second), goal, reason);
+                property.note(Time::from_secs(second), goal, reason, None);
             }
             let [from, end] = [last_fault, 30].map(Time::from_secs);
             let found = property.overdue(from, end, property.within);

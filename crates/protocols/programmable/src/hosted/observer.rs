@@ -9,7 +9,7 @@ use faultline_runtime::journal::Journal;
 use faultline_runtime::protocol::Invariant;
 use faultline_runtime::{MetricValue, Metrics};
 use faultline_sim::property::LivenessState;
-use faultline_sim::{NodeId, Span, Status, Time, World};
+use faultline_sim::{EntryId, NodeId, Span, Status, Time, World};
 
 use super::charts::Charts;
 use super::liveness::Liveness;
@@ -46,6 +46,8 @@ pub struct Observer {
     pub journal: Journal,
     /// Each violated invariant's name, and what happened.
     violations: Vec<(String, String)>,
+    /// For each of those, the trace's next entry when it was found.
+    found_before: Vec<EntryId>,
     turn: Turn,
     seen: Vec<Seen>,
     /// How many lost messages it has been told of.
@@ -69,6 +71,7 @@ impl Observer {
             has_narration: false,
             journal: Journal::default(),
             violations: Vec::new(),
+            found_before: Vec::new(),
             turn: Turn {
                 node: ProtocolRun::OBSERVER,
                 life: Time::ZERO,
@@ -96,6 +99,15 @@ impl Observer {
     pub fn violation(&self, invariant: &str) -> Option<&str> {
         let found = self.violations.iter().find(|(name, _)| name == invariant);
         found.map(|(_, why)| why.as_str())
+    }
+
+    /// The first entry of the trace after the step that violated an invariant.
+    pub fn entry_after(&self, invariant: &str) -> Option<EntryId> {
+        let index = self
+            .violations
+            .iter()
+            .position(|(name, _)| name == invariant)?;
+        Some(self.found_before[index])
     }
 
     /// The invariant that was violated first, and what happened.
@@ -217,6 +229,7 @@ impl Observer {
                 self.journal
                     .tell(now, format!("The invariant “{words}” is violated."));
                 self.violations.push((plain(name), plain(why)));
+                self.found_before.push(world.next_entry());
             }
         }
         for change in Fields::of(&progress).each() {
@@ -226,7 +239,12 @@ impl Observer {
                     .number(1)
                     .map(|count| LivenessState::Ongoing(count.to_bits()));
                 let goal = count.unwrap_or(LivenessState::met_if(change.flag(1)));
-                property.note(now, goal, change.text(2));
+                property.note(
+                    now,
+                    goal,
+                    change.text(2),
+                    world.config().find(change.text(3)),
+                );
             }
         }
         if let Datum::Dict(metrics) = metrics {

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::code::Datum;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Maelstrom;
+use crate::host::calls::at_request;
 use crate::host::finding::{Category, Finding, OUT_OF_BUDGET, Safety};
 use crate::host::history::{History, Request, describe, seconds, transaction_name};
 use crate::host::message::items;
@@ -15,8 +16,7 @@ use crate::host::settings::Settings;
 use crate::host::workload::kafka::{log_words, offset_of};
 use crate::host::{schema, workload};
 
-/// The checkers of the system `maelstrom`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "valid-responses",
         help: "Every response has the type and the fields that its request calls for, and no others.",
@@ -73,7 +73,7 @@ pub const CHECKERS: &[Checker] = &[
     },
 ];
 
-type Checked = Result<(), Violation>;
+type Checked = Result<(), Breach>;
 
 /// Turns what a rule finds into a violation that quotes the requests involved.
 fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) -> Checked {
@@ -99,9 +99,14 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
         };
         found += &format!(" {line}.");
     }
-    Err(Violation {
+    let breach = Breach {
         at: finding.at,
-        ..Violation::new(found).on_line(finding.line)
+        ..Breach::new(found).on_line(finding.line)
+    };
+    Err(match finding.blamed {
+        Some(place) => at_request(breach, lab, &history[place]),
+        None if finding.category == Category::Storm => breach.on_node(finding.node),
+        None => breach,
     })
 }
 
@@ -109,7 +114,7 @@ fn correct_responses(lab: &Lab) -> Checked {
     let run = lab.scene::<Maelstrom>();
     match workload::safety(&run.system.judge.history, run.config(), run) {
         Safety::Kept => Ok(()),
-        Safety::Undecided => Err(Violation::undecided(OUT_OF_BUDGET)),
+        Safety::Undecided => Err(Breach::undecided(OUT_OF_BUDGET)),
         Safety::Violated(finding) => report(lab, |_, _| Some(finding)),
     }
 }
@@ -119,7 +124,7 @@ fn converges(lab: &Lab) -> Checked {
     report(lab, workload::silence)?;
     match lab.scene::<Maelstrom>().system.judge.is_over() {
         true => Ok(()),
-        false => Err(Violation::undecided(
+        false => Err(Breach::undecided(
             "The run ended before every node had answered its final read.",
         )),
     }

@@ -8,12 +8,13 @@ mod orders;
 mod retries;
 mod trace;
 
+use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::grouped;
 
 use super::OwnNodes;
 use super::wording::Wording;
+use crate::host::calls::at_request;
 use crate::host::finding::Category;
 use crate::host::history::Outcome;
 use crate::host::judge::Judge;
@@ -21,8 +22,7 @@ use crate::host::workload::Workload;
 use crate::sentences::seconds;
 use trace::Trace;
 
-/// The lab's checkers, apart from those for Raft.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "valid-responses",
         help: "Every response has the type and the fields that its request calls for.",
@@ -130,9 +130,9 @@ pub const CHECKERS: &[Checker] = &[
     },
 ];
 
-type Checked = Result<(), Violation>;
+type Checked = Result<(), Breach>;
 
-fn no_mistake(judge: &Judge, category: Category) -> Checked {
+fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
     let Some((finding, place)) = judge
         .mistake(category)
         .and_then(|one| Some((one, one.blamed?)))
@@ -140,15 +140,9 @@ fn no_mistake(judge: &Judge, category: Category) -> Checked {
         return Ok(());
     };
     let (request, settings) = (&judge.history[place], &judge.settings);
-    let (node, client) = (
-        settings.name(request.responder),
-        settings.name(request.client),
-    );
+    let node = settings.name(request.responder);
     let (kind, at) = (request.body.kind(), request.end.unwrap_or(request.start));
-    let (sentence, time) = (Wording::of(finding, judge).sentence, seconds(at));
-    let mut found = format!(
-        "{sentence} The response from {node} to {client}'s {kind} request arrived at {time}."
-    );
+    let mut found = Wording::of(finding, judge).sentence.to_string();
     // A text that is passed to `reply` without a name becomes the response's type.
     if let (Outcome::Invalid(response, _), "echo" | "generate") = (&request.outcome, kind)
         && let Some(field) = settings.workload.field(kind).map(|field| field.name)
@@ -156,7 +150,7 @@ fn no_mistake(judge: &Judge, category: Category) -> Checked {
         && response.get(field).is_none()
     {
         found = format!(
-            "At {time}, {node}'s response has the type {:?} instead of {kind}_ok. The second \
+            "{node}'s response has the type {:?} instead of {kind}_ok. The second \
              argument of reply() sets the type. To send a field, name it: \
              self.reply(msg, {field}=...).",
             response.kind()
@@ -168,18 +162,26 @@ fn no_mistake(judge: &Judge, category: Category) -> Checked {
         Outcome::Ok(response) if settings.workload != Workload::LinKv => response.1,
         _ => None,
     };
-    Err(Violation::new(found).at(at).on_line(line))
+    Err(at_request(
+        Breach::new(found).at(at).on_line(line),
+        lab,
+        request,
+    ))
 }
 
 fn valid_responses(lab: &Lab) -> Checked {
-    no_mistake(&lab.scene::<OwnNodes>().system.judge, Category::Invalid)
+    no_mistake(
+        lab,
+        &lab.scene::<OwnNodes>().system.judge,
+        Category::Invalid,
+    )
 }
 
 fn correct_responses(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
     match run.config().workload {
         Workload::LinKv => Ok(()),
-        _ => no_mistake(&run.system.judge, Category::Incorrect),
+        _ => no_mistake(lab, &run.system.judge, Category::Incorrect),
     }
 }
 
@@ -191,8 +193,8 @@ fn linearizable(lab: &Lab, _: f64) -> Checked {
         judge.check::<OwnNodes>(run);
     }
     match run.config().workload {
-        _ if judge.gave_up => Err(Violation::undecided(Wording::undecided().sentence)),
-        Workload::LinKv => no_mistake(&judge, Category::Incorrect),
+        _ if judge.gave_up => Err(Breach::undecided(Wording::undecided().sentence)),
+        Workload::LinKv => no_mistake(lab, &judge, Category::Incorrect),
         _ => Ok(()),
     }
 }
@@ -203,10 +205,17 @@ fn converges(lab: &Lab) -> Checked {
     if let Some(node) = run.system.silent {
         let (name, at) = (run.name(node), settings.final_reads());
         let found = format!("{name} did not answer the final read at {}.", seconds(at));
-        return Err(Violation::new(found).at(at));
+        let breach = Breach::new(found).at(at).on_node(node);
+        let mut requests = judge.history.iter();
+        return Err(
+            match requests.find(|request| request.is_final && request.node == node) {
+                Some(read) => at_request(breach, lab, read),
+                None => breach,
+            },
+        );
     }
     if !judge.is_over() {
-        return Err(Violation::undecided(
+        return Err(Breach::undecided(
             "The run ended before every node had answered its final read.",
         ));
     }
@@ -236,14 +245,17 @@ fn no_storm(lab: &Lab) -> Checked {
         let (kind, to) = (message.kind(), run.name(message.to));
         found += &format!(" It sent the same {kind} message to {to} {times} times.");
     }
-    Err(Violation::new(found).at(at).on_line(storm.line))
+    Err(Breach::new(found)
+        .at(at)
+        .on_node(storm.node)
+        .on_line(storm.line))
 }
 
 /// A storm silences its node, so it is the real cause of whatever fails to happen afterwards.
 fn unless_storm(lab: &Lab, checked: Checked) -> Checked {
     checked.map_err(|violation| match no_storm(lab) {
         Ok(()) => violation,
-        Err(storm) => Violation {
+        Err(storm) => Breach {
             found: format!(
                 "{} The likely cause is a message storm. {}",
                 violation.found, storm.found

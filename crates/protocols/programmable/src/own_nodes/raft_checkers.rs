@@ -10,15 +10,14 @@ mod log;
 mod period;
 mod store;
 
+use faultline_evidence::{Breach, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation};
 use faultline_sim::NodeId;
 
 use crate::host::history::seconds;
 use history::{Attributes, History};
 
-/// The checkers, for the catalogue.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "raft-election-safety",
         help: "No term has two leaders, a leader's term has reached a majority, and no node's \
@@ -103,7 +102,7 @@ pub const CHECKERS: &[Checker] = &[
     },
 ];
 
-type Checked = Result<(), Violation>;
+type Checked = Result<(), Breach>;
 
 /// Excuses a program whose attributes cannot be read.
 fn optional(lab: &Lab, attributes: Attributes, checked: Checked) -> Checked {

@@ -3,8 +3,8 @@
 //! Some checkers call the function on keys of their own. They start from the keys that the
 //! scenario looks up, so a suite chooses its sample keys with `lookup` commands.
 
+use faultline_evidence::{Breach, StageView, checkers};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Checker, Violation};
 use faultline_runtime::text::grouped;
 use faultline_sim::Time;
 
@@ -13,8 +13,7 @@ use super::placement::{KeyId, Keyspace};
 use super::quality::{Collisions, short_hex};
 use super::{Sharding, loads, max_over_mean};
 
-/// The checkers of the system `sharding`.
-pub const CHECKERS: &[Checker] = &[
+checkers![
     Checker {
         name: "deterministic",
         help: "A key gets the same hash in any order, when it is repeated, and after a restart.",
@@ -55,17 +54,22 @@ const WIDTH_MIN_BITS: u32 = 24;
 const AVERAGE_POINTS: f64 = 2.0;
 
 /// The run's keys, if the program's `hash` places them.
-fn keyspace(lab: &Lab) -> Result<&Keyspace, Violation> {
+fn keyspace(lab: &Lab) -> Result<&Keyspace, Breach> {
     let keys = lab.scene::<Sharding>().config();
     match keys.hasher {
         Hasher::Learner(_) => Ok(keys),
-        Hasher::Router(_) => Err(Violation::new(
+        Hasher::Router(_) => Err(Breach::new(
             "Your program defines get_node, which replaces the hash function. Define only hash(key).",
         )),
-        Hasher::Sha256 | Hasher::Known(_) => Err(Violation::undecided(
+        Hasher::Sha256 | Hasher::Known(_) => Err(Breach::undecided(
             "This run uses a built-in hash instead of the program.",
         )),
     }
+}
+
+/// A hash is judged by where the keys end up, not by the messages of a lookup.
+fn in_results(found: String) -> Breach {
+    Breach::new(found).in_view(StageView::Results)
 }
 
 /// The keys that the scenario looks up, and when.
@@ -75,7 +79,7 @@ fn samples(lab: &Lab) -> Vec<(Time, String)> {
     keys.collect()
 }
 
-fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn deterministic(lab: &Lab, _: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     let looked_up = samples(lab).into_iter().map(|(_, key)| key);
     let stored = (0..keyspace.hashes.len()).map(|number| KeyId(number).to_string());
@@ -98,17 +102,18 @@ fn deterministic(lab: &Lab, _: f64) -> Result<(), Violation> {
     ] {
         if let Some(index) = (0..count).find(|index| first[*index] != again[*index]) {
             let [before, after] = [first, again].map(|hashes| short_hex(hashes[index]));
-            return Err(Violation::new(format!(
+            return Err(in_results(format!(
                 "hash({:?}) returned {before} at first, but {after} {when}. A lookup would go to \
                  the wrong node.",
                 keys[index]
-            )));
+            ))
+            .for_key(&keys[index]));
         }
     }
     Ok(())
 }
 
-fn whole_key(lab: &Lab, _: f64) -> Result<(), Violation> {
+fn whole_key(lab: &Lab, _: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     for (at, key) in samples(lab) {
         let (mut texts, changes): (Vec<_>, Vec<_>) = variants(&key).into_iter().unzip();
@@ -119,7 +124,7 @@ fn whole_key(lab: &Lab, _: f64) -> Result<(), Violation> {
             let (other, change) = (&texts[index], &changes[index]);
             let hash = short_hex(original);
             let found = format!("{key:?} and {other:?} both hash to {hash}, although {change}.");
-            return Err(Violation::new(found).at(at));
+            return Err(in_results(found).at(at).for_key(&key));
         }
     }
     Ok(())
@@ -152,7 +157,7 @@ fn variants(key: &str) -> Vec<(String, String)> {
     variants
 }
 
-fn collisions(lab: &Lab, most: f64) -> Result<(), Violation> {
+fn collisions(lab: &Lab, most: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     let Collisions {
         count,
@@ -161,19 +166,19 @@ fn collisions(lab: &Lab, most: f64) -> Result<(), Violation> {
         ..
     } = Collisions::new(keyspace.names(), &keyspace.hashes);
     match groups.first() {
-        Some(group) if count as f64 > most => Err(Violation::new(format!(
+        Some(group) if count as f64 > most => Err(in_results(format!(
             "{} of the {} keys collide with an earlier one. For example, {} and {} both hash to {}.",
             grouped(count as u64),
             grouped(total as u64),
             group.keys[0],
             group.keys[1],
             short_hex(group.hash)
-        ))),
+        )).for_key(&group.keys[1])),
         _ => Ok(()),
     }
 }
 
-fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
+fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     // The ring is rounded up to a power of two, but a hash such as SHA-1 need not fill it.
     let used = keyspace.hashes.iter().map(|hash| hash.bits()).max();
@@ -185,7 +190,7 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
     let bias = |bit: &usize| (bits[*bit] - 0.5).abs();
     let worst = (0..bits.len()).max_by(|one, other| bias(one).total_cmp(&bias(other)));
     let worst = worst.unwrap_or_default();
-    Err(Violation::new(format!(
+    Err(in_results(format!(
         "Flipping a character's lowest bit flipped {percent:.1}% of the hash's {} bits. \
          Bit {worst} is the worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
         bits.len(),
@@ -193,21 +198,21 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Violation> {
     )))
 }
 
-fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Violation> {
+fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
     let grid = keyspace(lab)?.hasher.avalanche_grid();
     // A wide hash can be weak on the grid's short keys, and still mix the run's own keys well.
     let mixes_stored_keys = avalanche(lab, AVERAGE_POINTS).is_ok();
     if grid.is_good() || grid.biased_share() * 100.0 <= percent || mixes_stored_keys {
         return Ok(());
     }
-    Err(Violation::new(grid.verdict("your hash").to_string()))
+    Err(in_results(grid.verdict("your hash").to_string()))
 }
 
-fn even_load(lab: &Lab, limit: f64) -> Result<(), Violation> {
+fn even_load(lab: &Lab, limit: f64) -> Result<(), Breach> {
     let (keyspace, run) = (keyspace(lab)?, lab.scene::<Sharding>());
     let ratio = max_over_mean(run);
     match loads(run).into_iter().max_by_key(|(_, keys)| *keys) {
-        Some((node, keys)) if ratio >= limit => Err(Violation::new(format!(
+        Some((node, keys)) if ratio >= limit => Err(in_results(format!(
             "Node {node} holds {} of the {} keys, which is {ratio:.2} times its share.",
             grouped(keys.into()),
             grouped(keyspace.count().into())

@@ -467,7 +467,7 @@ class Observer:
                     continue
                 progress = _progress(name, one)
             except AssertionError as error:
-                progress = [name, False, str(error)]
+                progress = [name, False, str(error), *_clue(error)]
             if progress != self.progress.get(name):
                 self.progress[name] = progress
                 changed.append(progress)
@@ -485,7 +485,8 @@ class Observer:
         try:
             _require(function(cluster, *limits), "checker", name)
         except AssertionError as error:
-            return [_reason(error, function), getattr(error, "at", None)]
+            at = getattr(error, "at", None)
+            return [_reason(error, function), at, *_clue(error)]
         return True
 
     def new_metrics(self) -> object:
@@ -559,6 +560,10 @@ def _require(value: object, role: str, name: str) -> None:
 
 def _reason(error: AssertionError, function: Any) -> str:
     return str(error) or f"Violated: {_sentence(function)}."
+
+
+def _clue(error: AssertionError) -> list[object]:
+    return getattr(error, "_clue", [])
 
 
 def _progress(name: str, one: Watched) -> list[object]:

@@ -118,9 +118,23 @@ def checker(function: Any = "", /) -> Any:
 
 
 class Violation(AssertionError):  # noqa: N818
-    def __init__(self, text: str, at: float | None = None) -> None:
+    def __init__(
+        self,
+        text: str,
+        at: float | None = None,
+        node: str | None = None,
+        request: Any = None,
+    ) -> None:
         super().__init__(text)
+        if node is not None and not any(node in v for v in CLASSES.values()):
+            raise ValueError(f"node= takes a node's name, not {node!r}")
         self.at = at
+        # The node to look at, then the sender and the time of its request.
+        self._clue: list[object] = [node]
+        if request is not None:
+            if getattr(request, "kind", None) != "send":
+                raise TypeError("request= takes an event from cluster.sent()")
+            self._clue = [request.dest, request.src, request.time]
 
 
 def metric(function: Any = "", /, unit: str = "") -> Any:

@@ -1,7 +1,8 @@
 //! The client's reads and writes with the messages that each exchanged, read from the trace.
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::{Violation, field, whole_trace};
+use faultline_runtime::checker::{field, whole_trace};
 use faultline_runtime::commands::Names;
 use faultline_sim::{Entry, EntryId, Kind, MessageId, NodeId, Time};
 
@@ -36,7 +37,7 @@ pub enum Outcome {
 /// A message from the client to a replica.
 #[derive(Clone)]
 pub struct Request {
-    id: MessageId,
+    pub id: MessageId,
     pub replica: NodeId,
     pub kind: RequestKind,
     sent: Time,
@@ -77,7 +78,7 @@ impl Operation {
 }
 
 /// Every operation of a finished run, in order.
-pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Violation> {
+pub fn operations(lab: &Lab) -> Result<Vec<Operation>, Breach> {
     let (requests, mut operations) = (requests(lab)?, calls(lab));
     // `alive()` notices a recovery only at the next ping, so a replica counts a little later.
     let timeout = lab.scene::<Capstone>().config().timeout;
@@ -137,7 +138,7 @@ fn calls(lab: &Lab) -> Vec<Operation> {
 }
 
 /// Everything that the client sent, with what became of it.
-fn requests(lab: &Lab) -> Result<Vec<Request>, Violation> {
+fn requests(lab: &Lab) -> Result<Vec<Request>, Breach> {
     let timeout = lab.scene::<Capstone>().config().timeout;
     let trace = whole_trace(lab)?;
     let mut requests: Vec<Request> = Vec::new();

@@ -6,8 +6,8 @@
 
 use std::rc::Rc;
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_runtime::code::{ProgramCommand, TapePlayer};
 use faultline_sim::{NodeId, Span, Time};
 
@@ -20,10 +20,10 @@ use crate::datacenter::{DESIGN_VERBS, DataCenter, crashes};
 /// The repeats end when this many have had the same result: a majority of 11.
 const MAJORITY: u64 = 6;
 
-pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Violation> {
+pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Breach> {
     let run = lab.scene::<DataCenter>();
     let Some(last) = run.system.attempts.last() else {
-        return Err(Violation::new(
+        return Err(Breach::new(
             "No simulation ran. End your program with sim.run().",
         ));
     };
@@ -34,7 +34,7 @@ pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Violation> {
     let attempt = attempts.min_by(|a, b| a.rate.total_cmp(&b.rate));
     let attempt = attempt.unwrap_or(last);
     let Some(ended) = attempt.ended else {
-        return Err(Violation::new(
+        return Err(Breach::new(
             "The last simulation was still running when the test ended. Remove the earlier ones.",
         ));
     };
@@ -61,7 +61,7 @@ pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Violation> {
         survived + failed
     );
     let line = machine.and_then(|id| lab.line_of(&run.name(id)));
-    Err(Violation::new(found).at(ended).on_line(line))
+    Err(Breach::new(found).at(ended).on_node(machine).on_line(line))
 }
 
 /// Builds the same design in a new run, and simulates it with the same rate and faults.

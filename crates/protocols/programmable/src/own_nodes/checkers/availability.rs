@@ -1,12 +1,13 @@
 //! Whether clients get their responses.
 
-use faultline_runtime::checker::Violation;
+use faultline_evidence::Breach;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
 use super::Checked;
-use super::trace::{Exchange, Trace, span};
+use super::trace::{Exchange, Message, Trace, span};
+use crate::host::calls::at_request;
 use crate::host::history::Request;
 use crate::sentences::seconds;
 
@@ -36,7 +37,10 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
                 && one.number("in_reply_to").is_none()
         });
         let (outcome, shown) = match (response, unmatched) {
-            _ if in_time.is_some() => ("and replied with an error.".into(), response),
+            (Some(error), _) if in_time.is_some() => (
+                format!("and replied with an error at {}.", seconds(error.sent.at)),
+                response,
+            ),
             (Some(one), _) => (
                 format!("but did not reply until {}.", seconds(one.sent.at)),
                 response,
@@ -51,7 +55,9 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
             (None, None) => ("but never replied.".into(), None),
         };
         let found = format!("{node} received {client}'s {kind} request at {at}, {outcome}");
-        let violation = Violation::new(found).at(shown.map_or(deadline, |one| one.sent.at));
+        let violation = Breach::new(found).at(shown.map_or(deadline, |one| one.sent.at));
+        let error = in_time.map(Message::sending);
+        let violation = violation.in_call(error.unwrap_or(request.handling()));
         return Err(violation.on_line(shown.and_then(|one| one.line())));
     }
     Ok(())
@@ -82,11 +88,11 @@ pub fn available(lab: &Lab, limit: f64) -> Checked {
              {network}",
             request.kind()
         );
-        return Err(Violation::new(found).at(at));
+        return Err(at_request(Breach::new(found).at(at), lab, failure));
     }
     match late.any(|one| one.is_ok()) {
         true => Ok(()),
-        false => Err(Violation::undecided(format!(
+        false => Err(Breach::undecided(format!(
             "No request after {} was completed, so availability could not be checked.",
             seconds(from)
         ))),

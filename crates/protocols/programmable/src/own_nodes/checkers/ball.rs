@@ -1,7 +1,7 @@
 //! Two nodes that play catch with a message of type `ball`.
 
+use faultline_evidence::{Breach, StageView};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_sim::Time;
 
 use super::Checked;
@@ -26,7 +26,9 @@ pub fn one_ball(lab: &Lab) -> Checked {
                 trace.run.name(old.from),
                 seconds(old.sent.at)
             );
-            return Err(Violation::new(found).at(new.sent.at).on_line(new.line()));
+            return Err(Breach::new(found)
+                .in_call(new.sending())
+                .on_line(new.line()));
         }
     }
     Ok(())
@@ -54,7 +56,7 @@ pub fn returns_ball(lab: &Lab, limit: f64) -> Checked {
         };
         let (name, at) = (trace.run.name(ball.to), seconds(caught.at));
         let found = format!("{name} caught the ball at {at}, but {outcome}.");
-        return Err(Violation::new(found).at(deadline));
+        return Err(Breach::new(found).at(deadline).in_call(ball.handling()));
     }
     Ok(())
 }
@@ -65,7 +67,9 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> Checked {
     if (throws.first()).is_none_or(|first| first.sent.at > Time::ZERO + span(limit)) {
         let found = format!("Nobody threw a ball in the first {limit} s.");
         let deadline = Time::ZERO + span(limit);
-        return Err(Violation::new(found).at(deadline.min(lab.now())));
+        return Err(Breach::new(found)
+            .at(deadline.min(lab.now()))
+            .in_view(StageView::Cluster));
     }
     for (place, ball) in throws.iter().enumerate() {
         let next = throws.get(place + 1).map(|next| next.sent.at);
@@ -73,7 +77,11 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> Checked {
             continue;
         }
         let fate = match ball.delivered {
-            Some(_) => format!("{} kept it", trace.run.name(ball.to)),
+            Some(caught) => format!(
+                "{} kept it from {}",
+                trace.run.name(ball.to),
+                seconds(caught.at)
+            ),
             None => trace.fate(ball),
         };
         let sequel = match next {
@@ -82,7 +90,9 @@ pub fn keeps_playing(lab: &Lab, limit: f64) -> Checked {
         };
         let (name, at) = (trace.run.name(ball.from), seconds(ball.sent.at));
         let found = format!("{name} threw the ball at {at}, but {fate}. {sequel}");
-        return Err(Violation::new(found).at(ball.sent.at).on_line(ball.line()));
+        return Err(Breach::new(found)
+            .in_call(ball.handling())
+            .on_line(ball.line()));
     }
     Ok(())
 }

@@ -1,9 +1,9 @@
 //! Whether, and how quickly, broadcast values reach every node.
 
+use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_runtime::text::listed;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Span};
 
 use super::super::OwnNodes;
 use super::super::replicas::Broadcast;
@@ -14,35 +14,42 @@ use crate::sentences::seconds;
 /// More nodes than this are counted instead of named.
 const NAMED_MAX: usize = 4;
 
+/// What makes the stage follow a value.
+pub fn mark(value: i64) -> String {
+    format!("value {value}")
+}
+
 pub fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
     match run.system.replicas.first_missing(run.config()) {
-        Some((sent, lacking)) => Err(explain(&Trace::of(lab)?, sent, &lacking)),
+        Some((sent, lacking)) => {
+            Err(explain(&Trace::of(lab)?, sent, &lacking).marking(mark(sent.value)))
+        }
         None => Ok(()),
     }
 }
 
 /// Follows a value to the point where it was lost.
-fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Violation {
+fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
     let (run, value) = (trace.run, sent.value);
     let is_attempt = |one: &&Message| lacking.contains(&one.to) && one.mentions(value);
     let attempts: Vec<_> = trace.messages.iter().filter(is_attempt).collect();
     let final_reads = run.config().final_reads();
     let arrival = attempts.iter().find_map(|one| {
         let at = one.delivered?.at;
-        (at < final_reads).then_some((one.to, at))
+        (at < final_reads).then_some(one.handling())
     });
-    if let Some((node, at)) = arrival {
+    if let Some(call @ Call { node, at, .. }) = arrival {
         let (name, received) = (run.name(node), seconds(at));
         return match trace.interruption(node, at, final_reads) {
-            Some(crash) => Violation::new(format!(
+            Some(crash) => Breach::new(format!(
                 "{name} received {value} at {received}, but no longer had it after its crash at {}.",
                 seconds(crash)
-            )).at(crash),
-            None => Violation::new(format!(
+            )).at(crash).in_call(call),
+            None => Breach::new(format!(
                 "{name} received {value} at {received}, but its final read does not include it."
             ))
-            .at(at),
+            .in_call(call),
         };
     }
     let names = match lacking.len() {
@@ -57,7 +64,10 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Violation {
             run.name(late.to),
             seconds(late.sent.at)
         );
-        return Violation::new(found).at(final_reads).on_line(late.line());
+        return Breach::new(found)
+            .at(final_reads)
+            .in_call(late.sending())
+            .on_line(late.line());
     }
     match attempts.last() {
         Some(last) => {
@@ -65,16 +75,19 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Violation {
             let found = format!(
                 "{names} never received {value}. Your code last sent it at {at}, but {fate}."
             );
-            Violation::new(found).at(last.sent.at).on_line(last.line())
+            Breach::new(found)
+                .in_call(last.sending())
+                .on_line(last.line())
         }
-        None => Violation::new(format!(
+        None => Breach::new(format!(
             "{names} never received {value}. {} got it from a client at {}, but no node sent it to \
              {}.",
             run.name(sent.origin),
             seconds(sent.received),
             if lacking.len() == 1 { &names } else { "them" }
         ))
-        .at(sent.received),
+        .at(sent.received)
+        .on_node(sent.origin),
     }
 }
 
@@ -93,7 +106,7 @@ pub fn median_latency(lab: &Lab, limit: f64) -> Checked {
         median.as_millis_f64(),
         example.found
     );
-    Err(Violation { found, ..example })
+    Err(Breach { found, ..example })
 }
 
 pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
@@ -109,15 +122,23 @@ pub fn max_latency(lab: &Lab, limit: f64) -> Checked {
     Err(too_slow(lab, sent))
 }
 
-fn too_slow(lab: &Lab, sent: &Broadcast) -> Violation {
+fn too_slow(lab: &Lab, sent: &Broadcast) -> Breach {
     let run = lab.scene::<OwnNodes>();
+    // Just before it arrives, so that the stage shows the node without it.
+    let at = sent
+        .received
+        .max(sent.received + sent.latency() - Span::from_millis(1));
     let found = format!(
-        "{} got {} from a client at {}, but {} was still without it {:.0} ms later.",
+        "{} got {} from a client at {}, but {} was still without it {:.0} ms later, at {}.",
         run.name(sent.origin),
         sent.value,
         seconds(sent.received),
         run.name(sent.straggler),
-        sent.latency().as_millis_f64()
+        sent.latency().as_millis_f64(),
+        seconds(at)
     );
-    Violation::new(found).at(sent.received + sent.latency().scaled(0.99))
+    Breach::new(found)
+        .at(at)
+        .on_node(sent.straggler)
+        .marking(mark(sent.value))
 }

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
-use faultline_sim::{Fault, Time};
+use faultline_sim::{Fault, Span, Time};
 
 use super::super::OwnNodes;
 use super::Checked;
@@ -24,8 +24,55 @@ fn read<'a>(exchange: &Exchange<'a>) -> Option<(&'a Message, i64)> {
 }
 
 fn wrong_read(found: String, response: &Message) -> Checked {
-    let violation = Violation::new(found).at(response.sent.at);
+    let violation = Breach::new(found).in_call(response.sending());
     Err(violation.on_line(response.line()))
+}
+
+/// The first of these additions that a node acknowledged without storing it or passing it on.
+/// `count` is what the read that lacks them returned.
+fn ignored_addition<'a>(
+    lab: &Lab,
+    trace: &Trace,
+    exchanges: impl Iterator<Item = &'a Exchange<'a>>,
+    count: i64,
+) -> Option<Breach> {
+    let mut replay = lab.clone();
+    let mut had_effect = |exchange: &Exchange, ack: &Message| {
+        let [before, after] = [exchange.received.at - Span::from_nanos(1), ack.sent.at].map(|at| {
+            replay.seek(at, u64::MAX);
+            let run = replay.scene::<OwnNodes>();
+            (
+                run.node(ack.from).state().clone(),
+                run.disk(ack.from).entries.clone(),
+            )
+        });
+        let passes_on = |message: &Message| {
+            message.from == ack.from
+                && !trace.is_client(message.to)
+                && (exchange.received.at..=ack.sent.at).contains(&message.sent.at)
+        };
+        before != after || trace.messages.iter().any(passes_on)
+    };
+    let additions = exchanges.filter_map(|exchange| {
+        let (ack, delta) = (success(exchange, "add")?, exchange.request.number("delta")?);
+        // An earlier acknowledgement answered a copy of the request.
+        (delta > 0 && ack.sent > exchange.received).then_some((exchange, ack, delta))
+    });
+    let (stored, ignored): (Vec<_>, Vec<_>) =
+        additions.partition(|(exchange, ack, _)| had_effect(exchange, ack));
+    // The program may count in a place that its state does not show, such as a global variable.
+    if stored.is_empty() && count > 0 {
+        return None;
+    }
+    let (exchange, ack, delta) = ignored.first()?;
+    let found = format!(
+        "{} received {}'s addition of {delta} at {} and acknowledged it, but its state did not \
+         change.",
+        trace.run.name(ack.from),
+        trace.run.name(ack.to),
+        seconds(exchange.received.at)
+    );
+    Some(Breach::new(found).in_call(exchange.request.handling()))
 }
 
 pub fn own_additions(lab: &Lab) -> Checked {
@@ -47,6 +94,12 @@ pub fn own_additions(lab: &Lab) -> Checked {
                 "{name} returned {count} at {at}, although it had acknowledged additions of {own} \
                  itself."
             );
+            let earlier = exchanges
+                .iter()
+                .filter(|other| other.request.to == node && other.received < exchange.received);
+            if let Some(ignored) = ignored_addition(lab, &trace, earlier, count) {
+                return Err(ignored.and(&found).at(response.sent.at));
+            }
             if let Some(crash) = trace.interruption(node, Time::ZERO, response.sent.at) {
                 found += &format!(" It had crashed at {}.", seconds(crash));
             }
@@ -99,13 +152,18 @@ pub fn converges(lab: &Lab) -> Checked {
          {added}.",
         seconds(read_at)
     );
+    if let Some(ignored) = ignored_addition(lab, &trace, trace.exchanges().iter(), count) {
+        return Err(ignored.and(&found).at(read_at));
+    }
     let mut inbound = trace.messages.iter();
     match inbound.rfind(|one| one.to == node && !trace.is_client(one.from)) {
         None => found += &format!(" No other node sent {name} anything."),
         Some(last) if last.dropped.is_some() => {
             let (at, fate) = (seconds(last.sent.at), trace.fate(last));
             found += &format!(" Your code last sent {name} an update at {at}, but {fate}.");
-            return Err(Violation::new(found).at(last.sent.at).on_line(last.line()));
+            return Err(Breach::new(found)
+                .in_call(last.sending())
+                .on_line(last.line()));
         }
         Some(_) => {
             let crash = trace.faults.iter().find_map(|(at, fault)| match fault {
@@ -117,5 +175,5 @@ pub fn converges(lab: &Lab) -> Checked {
             }
         }
     }
-    Err(Violation::new(found).at(read_at))
+    Err(Breach::new(found).at(read_at).on_node(node))
 }

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Checked;
@@ -28,7 +28,7 @@ fn orders<'a>(trace: &'a Trace) -> impl Iterator<Item = (&'a Message, String)> {
 }
 
 fn blame(message: &Message, found: String) -> Checked {
-    let violation = Violation::new(found).at(message.sent.at);
+    let violation = Breach::new(found).in_call(message.sending());
     Err(violation.on_line(message.line()))
 }
 
@@ -132,7 +132,7 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
     let latest = || orders(&trace).last();
     let Some((_, order)) = lost.or_else(latest) else {
         let found = format!("n1 had not sent any order by {}.", seconds(lab.now()));
-        return Err(Violation::new(found));
+        return Err(Breach::new(found).on_node(CLIENT));
     };
     let is_it = |one: &&Message, kind| number(one, kind).as_ref() == Some(&order);
     if let Some(&at) = acknowledgements(&trace).get(&order) {
@@ -140,7 +140,7 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
             "{count} n1 sent no new order after order {order} was acknowledged at {}.",
             seconds(at)
         );
-        return Err(Violation::new(found).at(at));
+        return Err(Breach::new(found).at(at).on_node(CLIENT));
     }
     let attempts = orders(&trace).filter(|(_, number)| *number == order);
     // An attempt that is still under way at the end explains nothing.

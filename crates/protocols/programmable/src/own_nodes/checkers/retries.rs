@@ -5,11 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Span, Time};
 
 use super::Checked;
+use super::broadcast::mark;
 use super::trace::{Message, Trace, span};
 use crate::sentences::seconds;
 
@@ -109,7 +110,7 @@ fn is_anti_entropy(carriers: &[Carrier], last: &Message, period: Span) -> bool {
     known.is_subset(&sent)
 }
 
-fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Violation {
+fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Breach {
     let message = resend.carrier.message;
     let (from, to) = (trace.run.name(message.from), trace.run.name(message.to));
     let kind = message.kind();
@@ -125,6 +126,8 @@ fn explain(trace: &Trace, resend: &Resend, is_ignored: bool) -> Violation {
         seconds(message.sent.at),
         seconds(resend.arrived)
     );
-    let violation = Violation::new(found).at(message.sent.at);
-    violation.on_line(message.line())
+    let violation = Breach::new(found).in_call(message.sending());
+    violation
+        .on_line(message.line())
+        .marking(mark(resend.carrier.values[0]))
 }

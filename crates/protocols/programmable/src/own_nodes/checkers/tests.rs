@@ -6,7 +6,7 @@ use super::*;
 
 fn check(name: &str, limit: f64, set: &str, faults: &str) -> Checked {
     let lab = play::<OwnNodes>(set, faults, "12s", 1);
-    let checker = CHECKERS.iter().find(|one| one.name == name).unwrap();
+    let checker = RULES.iter().find(|one| one.name == name).unwrap();
     (checker.check)(&lab, limit)
 }
 
@@ -33,6 +33,6 @@ fn a_history_is_checked_even_if_a_client_never_finishes() {
     // Acknowledging every compare-and-set cannot be linearizable.
     let found = check("linearizable", 0.0, "workload=lin-kv", "9s crash c1").unwrap_err();
     assert!(found.found.starts_with("Not linearizable"), "{found:?}");
-    let when = format!("request arrived at {}.", seconds(found.at.unwrap()));
+    let when = format!("request at {:.2} s.", found.clue.at.unwrap().as_secs_f64());
     assert!(found.found.ends_with(&when), "{found:?}");
 }

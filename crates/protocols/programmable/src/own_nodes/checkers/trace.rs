@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use faultline_runtime::checker::Violation;
+use faultline_evidence::{Breach, Call};
 use faultline_runtime::{Lab, Scene};
-use faultline_sim::{Described, DropReason, EntryId, Fault, Kind, NodeId, Payload, Span, Time};
+use faultline_sim::{
+    Described, DropReason, EntryId, Fault, Kind, MessageId, NodeId, Payload, Span, Time,
+};
 
 use super::super::OwnNodes;
 use crate::sentences::seconds;
@@ -20,6 +22,9 @@ pub struct Moment {
 /// A message and what became of it. A duplicate counts as a message of its own.
 #[derive(Clone)]
 pub struct Message {
+    id: MessageId,
+    /// The message that the program sent, of which this may be a copy.
+    original: MessageId,
     pub from: NodeId,
     pub to: NodeId,
     pub sent: Moment,
@@ -30,6 +35,20 @@ pub struct Message {
 }
 
 impl Message {
+    /// The call that sent it.
+    pub const fn sending(&self) -> Call {
+        Call::sending(self.original, self.sent.at)
+    }
+
+    /// The call that handled it, or the one that sent it if it never arrived.
+    pub fn handling(&self) -> Call {
+        self.delivered.map_or(self.sending(), |delivered| Call {
+            at: delivered.at,
+            node: self.to,
+            message: Some(self.id),
+        })
+    }
+
     pub fn kind(&self) -> String {
         self.payload.label().into_owned()
     }
@@ -90,9 +109,9 @@ pub struct Trace<'a> {
 impl<'a> Trace<'a> {
     /// # Errors
     /// Undecided, if the run was so busy that the start of its trace is gone.
-    pub fn of(lab: &'a Lab) -> Result<Self, Violation> {
+    pub fn of(lab: &'a Lab) -> Result<Self, Breach> {
         if (lab.entries(0, 1).next()).is_some_and(|first| first.id > EntryId(1)) {
-            return Err(Violation::undecided(
+            return Err(Breach::undecided(
                 "The run has too many messages and timers to be checked.",
             ));
         }
@@ -107,6 +126,8 @@ impl<'a> Trace<'a> {
                 (Kind::Sent { id, to, .. }, Some(payload)) => {
                     places.insert(*id, messages.len());
                     messages.push(Message {
+                        id: *id,
+                        original: *id,
                         from: id.from,
                         to: *to,
                         sent: now,
@@ -120,6 +141,7 @@ impl<'a> Trace<'a> {
                     if let Some(place) = places.get(original).copied() {
                         places.insert(*id, messages.len());
                         messages.push(Message {
+                            id: *id,
                             is_duplicate: true,
                             ..messages[place].clone()
                         });

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_runtime::text::listed;
 use faultline_sim::NodeId;
 
-use super::history::{Attributes, History, Moment};
+use super::history::{Attributes, History, LEADER, Moment, TERM};
 use super::period::working_periods;
 use super::{is_majority, name, names, seconds};
 
-pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Violation> {
+pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
     let mut leaders = BTreeMap::new();
     for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
         let (node, term, old) = (name(moment.node), moment.after().term, moment.before.term);
-        let fail = |found: String| Err(Violation::new(found).at(moment.at));
+        let fail = |found: String| Err(moment.breach(found).comparing(TERM));
         let when = seconds(moment.at);
         if term < old {
             let cause = match moment.after().life == moment.before.life {
@@ -50,7 +50,7 @@ pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Violation> {
     Ok(())
 }
 
-pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Violation> {
+pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
     let history = History::of(lab, Attributes::Election)?;
     let (periods, limit) = working_periods(lab, limit);
     for period in periods {
@@ -75,12 +75,24 @@ pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Violation> {
             seconds(deadline),
             listed(period.majority.iter().map(belief), "and")
         );
-        return Err(Violation::new(found).at(deadline));
+        // The latest candidate is the node that should have won, or have been told who did.
+        let leaderless = period
+            .majority
+            .iter()
+            .copied()
+            .filter(|node| moment.of(*node).leader.is_none());
+        let node = leaderless
+            .max_by_key(|node| moment.of(*node).term)
+            .or(period.majority.first().copied());
+        return Err(Breach::new(found)
+            .at(deadline)
+            .on_node(node)
+            .comparing(LEADER));
     }
     Ok(())
 }
 
-pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Violation> {
+pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
     let mut agreed = None;
     for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
         let all: Vec<_> = moment.nodes().collect();
@@ -93,7 +105,7 @@ pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Violation> {
                 name(moment.node),
                 seconds(moment.at)
             );
-            return Err(Violation::new(found).at(moment.at));
+            return Err(moment.breach(found).comparing(TERM));
         }
     }
     Ok(())

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_runtime::checker::Violation;
+use faultline_evidence::Breach;
 use faultline_runtime::code::{Datum, Entries};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
@@ -10,6 +10,11 @@ use faultline_sim::{NodeId, Time};
 use super::super::OwnNodes;
 use super::name;
 use crate::host::process::Node;
+
+/// The attributes that the task prescribes.
+pub const TERM: &str = "term";
+pub const LEADER: &str = "leader";
+pub const LOG: &str = "entries";
 
 #[derive(Clone, PartialEq)]
 pub struct Entry {
@@ -36,6 +41,11 @@ pub struct Moment {
 }
 
 impl Moment {
+    /// A breach in the call that made this change.
+    pub fn breach(&self, found: String) -> Breach {
+        Breach::new(found).at(self.at).on_node(self.node)
+    }
+
     pub fn of(&self, node: NodeId) -> &State {
         &self.states[node.index()]
     }
@@ -69,7 +79,7 @@ impl History {
     ///
     /// # Errors
     /// An attribute is missing or has the wrong type.
-    pub fn of(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
+    pub fn of(lab: &Lab, attributes: Attributes) -> Result<Self, Breach> {
         let mut replay = lab.clone();
         replay.seek(Time::ZERO, u64::MAX);
         let nodes = lab.scene::<OwnNodes>().config().nodes as usize;
@@ -92,8 +102,11 @@ impl History {
                     continue;
                 }
                 let is_first = seen[node.index()].replace(kept.map(Rc::clone)).is_none();
-                let state = read(run, node, kept.map(|one| &**one), attributes)
-                    .map_err(|why| Violation::new(format!("On {}, {why}.", name(node))).at(at))?;
+                let state = read(run, node, kept.map(|one| &**one), attributes).map_err(|why| {
+                    Breach::new(format!("On {}, {why}.", name(node)))
+                        .at(at)
+                        .on_node(node)
+                })?;
                 if is_first || state != *states[node.index()] {
                     let before = std::mem::replace(&mut states[node.index()], Rc::new(state));
                     let states = states.clone();
@@ -110,14 +123,14 @@ impl History {
             }
         }
         match moments.is_empty() {
-            true => Err(Violation::new("No node has the attribute term.")),
+            true => Err(Breach::new("No node has the attribute term.")),
             false => Ok(Self(moments)),
         }
     }
 
     /// For a safety checker: state that cannot be read proves no violation.
-    pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Violation> {
-        Self::of(lab, attributes).map_err(|why| Violation {
+    pub fn or_undecided(lab: &Lab, attributes: Attributes) -> Result<Self, Breach> {
+        Self::of(lab, attributes).map_err(|why| Breach {
             is_undecided: true,
             ..why
         })
@@ -159,20 +172,20 @@ fn read(
         other => Err(wrong(name, other, "an integer from 0")),
     };
     let mut state = State {
-        term: number("term")?,
+        term: number(TERM)?,
         life: run.life(node),
         ..State::default()
     };
-    let leader = get("leader")?;
+    let leader = get(LEADER)?;
     let is_leader = |id: &NodeId| matches!(leader, Datum::Text(text) if *text == *run.name(*id));
     state.leader = run.config().servers().find(is_leader);
     if state.leader.is_none() && *leader != Datum::None {
-        return Err(wrong("leader", leader, "a node's id or None"));
+        return Err(wrong(LEADER, leader, "a node's id or None"));
     }
     if attributes == Attributes::Log {
-        state.log = match get("entries")? {
+        state.log = match get(LOG)? {
             Datum::List(items) => items.iter().map(entry).collect::<Result<_, _>>()?,
-            other => return Err(wrong("entries", other, "a list")),
+            other => return Err(wrong(LOG, other, "a list")),
         };
         state.committed = number("committed")? as usize;
     }

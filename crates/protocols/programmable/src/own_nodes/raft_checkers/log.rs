@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Time};
 
-use super::history::{Attributes, Entry, History, Moment};
+use super::history::{Attributes, Entry, History, LOG, Moment};
 use super::period::working_periods;
 use super::{is_majority, name, names, seconds};
 
-pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Violation> {
+pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
     let history = History::or_undecided(lab, Attributes::Log)?;
     // By induction, it is enough that an index and a term decide the entry and the term before it.
     let mut known = BTreeMap::new();
@@ -30,7 +30,7 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Violation> {
                     seconds(moment.at),
                     name(moment.node)
                 );
-                return Err(Violation::new(found).at(moment.at));
+                return Err(moment.breach(found).comparing(LOG));
             }
             previous = term;
         }
@@ -46,7 +46,7 @@ struct Commit<'a> {
     at: Time,
 }
 
-pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Violation> {
+pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Breach> {
     let history = History::or_undecided(lab, Attributes::Log)?;
     let mut commits = Vec::new();
     for moment in &history.0 {
@@ -59,7 +59,7 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Violation> {
                 state.committed,
                 state.log.len()
             );
-            return Err(Violation::new(found).at(at));
+            return Err(moment.breach(found).comparing(LOG));
         };
         let new = committed.iter().skip(commits.len());
         commits.extend(new.map(|entry| Commit {
@@ -77,7 +77,7 @@ pub fn commits_last(lab: &Lab, _: f64) -> Result<(), Violation> {
                     commit.entry.term,
                     seconds(commit.at)
                 );
-                return Err(Violation::new(found).at(at));
+                return Err(moment.breach(found).comparing(LOG));
             }
         }
     }
@@ -119,7 +119,7 @@ fn threat(moment: &Moment, place: usize, commit: &Commit) -> Option<String> {
     ))
 }
 
-pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Violation> {
+pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
     let history = History::of(lab, Attributes::Log)?;
     let (periods, limit) = working_periods(lab, limit);
     for period in periods {
@@ -152,7 +152,10 @@ pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Violation> {
                 known + 1,
                 end.of(node).log.len()
             );
-            return Err(Violation::new(found).at(from + limit));
+            return Err(Breach::new(found)
+                .at(from + limit)
+                .on_node(node)
+                .comparing(LOG));
         }
     }
     Ok(())

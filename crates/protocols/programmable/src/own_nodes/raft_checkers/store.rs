@@ -1,16 +1,18 @@
 //! What the clients of a replicated store see, apart from linearizability.
 
+use faultline_evidence::{Breach, StageView};
 use faultline_linearizability::{Action, Operation};
 use faultline_runtime::Lab;
-use faultline_runtime::checker::Violation;
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
 use super::period::{periods, working_periods};
 use super::{names, seconds};
+use crate::host::calls::at_request;
+use crate::host::history::Request;
 use crate::host::workload::register::letter;
 
-pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Violation> {
+pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Breach> {
     for period in periods(lab).iter().filter(|one| one.majority.is_empty()) {
         for operation in lab.shared_operations() {
             let is_write = matches!(
@@ -26,14 +28,16 @@ pub fn needs_majority(lab: &Lab, _: f64) -> Result<(), Violation> {
                     seconds(end),
                     seconds(period.from)
                 );
-                return Err(Violation::new(found).at(end));
+                return Err(at_first(Breach::new(found).at(end), lab, |request| {
+                    request.client == NodeId(operation.client as u32) && request.end == Some(end)
+                }));
             }
         }
     }
     Ok(())
 }
 
-pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Violation> {
+pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
     // The history records a rejected request as a compare-and-set that failed.
     let operations = lab.shared_operations().iter();
     let served = operations.filter(|one| !matches!(one.action, Action::Cas { changed: false, .. }));
@@ -50,11 +54,24 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Violation> {
                     seconds(from),
                     seconds(to)
                 );
-                return Err(Violation::new(found).at(to));
+                return Err(at_first(Breach::new(found).at(to), lab, |request| {
+                    period.majority.contains(&request.node)
+                        && request.received.is_some_and(|at| (from..to).contains(&at))
+                        && !request.is_ok()
+                }));
             }
         }
     }
     Ok(())
+}
+
+/// Points at the first such request.
+fn at_first(breach: Breach, lab: &Lab, is_wanted: impl Fn(&Request) -> bool) -> Breach {
+    let mut requests = lab.scene::<OwnNodes>().system.judge.history.iter();
+    match requests.find(|request| is_wanted(request)) {
+        Some(request) => at_request(breach, lab, request),
+        None => breach.in_view(StageView::Cluster),
+    }
 }
 
 fn start(operation: &Operation) -> Time {

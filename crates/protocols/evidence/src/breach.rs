@@ -1,0 +1,152 @@
+//! A violation together with its clue.
+
+use faultline_runtime::checker::Violation;
+use faultline_sim::{MessageId, NodeId, Time};
+use serde::{Deserialize, Serialize};
+
+use crate::Call;
+
+/// Why a run does not satisfy a checker, and where to look for the mistake.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Breach {
+    /// What happened, in whole sentences that name the clue's node and moment.
+    pub found: String,
+    /// When the violation shows; none for the end of the run.
+    pub at: Option<Time>,
+    /// The program's line that is involved, from 1.
+    pub line: Option<u32>,
+    /// The checker could not tell, which is neither a pass nor a failure.
+    pub is_undecided: bool,
+    /// Where to look.
+    pub clue: Box<Clue>,
+}
+
+/// What a checker knows about where a mistake can be seen.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Clue {
+    /// The moment to look at, if that is not when the violation shows.
+    pub at: Option<Time>,
+    /// The node whose code is concerned.
+    pub node: Option<NodeId>,
+    /// A message that the node handled or sent then.
+    pub message: Option<MessageId>,
+    /// The argument of a function that is called in batches, such as a hash.
+    pub key: Option<String>,
+    /// A variable that is worth comparing across the nodes.
+    pub variable: Option<&'static str>,
+    /// The view that shows it. A clue with a node defaults to the cluster.
+    pub view: Option<StageView>,
+    /// What the stage should highlight, such as "value 17".
+    pub marks: Vec<String>,
+}
+
+/// One of the stage's two views.
+#[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum StageView {
+    /// The nodes and their messages.
+    Cluster,
+    /// The charts and figures.
+    Results,
+}
+
+impl Breach {
+    /// A breach that shows at the end of the run.
+    pub fn new(found: impl Into<String>) -> Self {
+        Violation::new(found).into()
+    }
+
+    /// A run that the checker cannot judge, and why.
+    pub fn undecided(why: impl Into<String>) -> Self {
+        Violation::undecided(why).into()
+    }
+
+    /// Adds a sentence.
+    #[must_use]
+    pub fn and(mut self, sentence: &str) -> Self {
+        self.found.extend([" ", sentence]);
+        self
+    }
+
+    /// Sets the time at which it shows.
+    #[must_use]
+    pub fn at(mut self, at: Time) -> Self {
+        self.at = Some(at);
+        self
+    }
+
+    /// Points at a line of the program, if one is known.
+    #[must_use]
+    pub fn on_line(mut self, line: Option<u32>) -> Self {
+        self.line = line;
+        self
+    }
+
+    /// Points at a node, if one is known.
+    #[must_use]
+    pub fn on_node(mut self, node: impl Into<Option<NodeId>>) -> Self {
+        self.clue.node = node.into();
+        self
+    }
+
+    /// Points at a call, which is also when it shows unless that has been set.
+    #[must_use]
+    pub fn in_call(mut self, call: Call) -> Self {
+        self.at.get_or_insert(call.at);
+        self.clue.at = Some(call.at);
+        self.clue.node = Some(call.node);
+        self.clue.message = call.message;
+        self
+    }
+
+    /// Points at the call of a batch function with this argument.
+    #[must_use]
+    pub fn for_key(mut self, key: &str) -> Self {
+        self.clue.key = Some(key.to_owned());
+        self
+    }
+
+    /// Suggests comparing a variable across the nodes.
+    #[must_use]
+    pub fn comparing(mut self, variable: &'static str) -> Self {
+        self.clue.variable = Some(variable);
+        self
+    }
+
+    /// Chooses the view.
+    #[must_use]
+    pub fn in_view(mut self, view: StageView) -> Self {
+        self.clue.view = Some(view);
+        self
+    }
+
+    /// Has the stage highlight something.
+    #[must_use]
+    pub fn marking(mut self, mark: String) -> Self {
+        self.clue.marks.push(mark);
+        self
+    }
+}
+
+impl From<Violation> for Breach {
+    fn from(violation: Violation) -> Self {
+        Self {
+            found: violation.found,
+            at: violation.at,
+            line: violation.line,
+            is_undecided: violation.is_undecided,
+            clue: Box::default(),
+        }
+    }
+}
+
+impl From<Breach> for Violation {
+    fn from(breach: Breach) -> Self {
+        Self {
+            found: breach.found,
+            at: breach.clue.at.or(breach.at),
+            line: breach.line,
+            is_undecided: breach.is_undecided,
+        }
+    }
+}

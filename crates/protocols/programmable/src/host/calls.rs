@@ -1,0 +1,49 @@
+//! Pointing a breach at the call in which a node received or answered a client's request.
+
+use faultline_evidence::{Breach, Call};
+use faultline_runtime::Lab;
+use faultline_runtime::checker::field;
+use faultline_sim::{Entry, Kind};
+
+use super::history::{Request, seconds};
+
+/// Whether a field of an entry's message holds the request's ID.
+fn refers_to(entry: &Entry, name: &str, request: &Request) -> bool {
+    field(entry, name).and_then(|id| id.parse().ok()) == request.body.number("msg_id")
+}
+
+/// The call that received a request, at the last node that the client tried.
+fn receipt(lab: &Lab, request: &Request) -> Option<Call> {
+    Call::of(lab.entries(0, usize::MAX).find(|entry| {
+        matches!(entry.kind, Kind::Delivered { from, .. } if from == request.client)
+            && entry.node == Some(request.node)
+            && refers_to(entry, "msg_id", request)
+    })?)
+}
+
+/// The call that answered a request. A node may have rejected it before, so the response that
+/// completed it comes first.
+fn response(lab: &Lab, request: &Request) -> Option<Call> {
+    let responses = lab.entries(0, usize::MAX).filter(|entry| {
+        matches!(entry.kind, Kind::Sent { to, .. } if to == request.client)
+            && entry.node == Some(request.responder)
+            && refers_to(entry, "in_reply_to", request)
+    });
+    Call::of(responses.min_by_key(
+        |entry| !matches!(entry.kind, Kind::Sent { arrives, .. } if arrives == request.end),
+    )?)
+}
+
+/// Points at the call that answered a request, or else at the one that received it, and says so.
+pub fn at_request(breach: Breach, lab: &Lab, request: &Request) -> Breach {
+    let answered = response(lab, request).map(|call| (call, "answered"));
+    let Some((call, verb)) = answered.or_else(|| Some((receipt(lab, request)?, "received"))) else {
+        return breach.on_node(request.node);
+    };
+    let names = lab.node_names();
+    let (node, client) = (&names[call.node.index()], &names[request.client.index()]);
+    let (kind, at) = (request.body.kind(), seconds(call.at));
+    breach
+        .in_call(call)
+        .and(&format!("{node} {verb} {client}'s {kind} request at {at}."))
+}

@@ -1,0 +1,93 @@
+//! Finding the call of the learner's code behind a protocol's violation.
+
+use std::iter::successors;
+
+use faultline_evidence::{Breach, Call};
+use faultline_runtime::Lab;
+use faultline_sim::{Entry, EntryId, Kind, NodeId, Time};
+
+use super::Hosted;
+use crate::sentences::{quoted, seconds};
+
+/// Whether a learner's program may replace a node's class.
+pub fn is_replaceable(lab: &Lab, node: NodeId) -> bool {
+    !lab.scene::<Hosted>().system.setup.class(node).is_fixed
+}
+
+/// The node that runs the learner's code, if only one does.
+pub fn only_suspect(lab: &Lab) -> Option<NodeId> {
+    let mut nodes = lab.kernel().ids().filter(|node| is_replaceable(lab, *node));
+    nodes.next().filter(|_| nodes.next().is_none())
+}
+
+/// The entry that begins the call which a checker means by a time, and perhaps a node. Checkers
+/// mostly judge messages, so a call that sent one comes first.
+pub fn trigger(lab: &Lab, at: Time, node: Option<NodeId>) -> Option<&Entry> {
+    let triggers = Call::triggers(lab, at).filter(|entry| node.is_none() || entry.node == node);
+    let mut triggers: Vec<_> = triggers.collect();
+    let has_sent = |trigger: &&Entry| {
+        let mut effects = lab
+            .entries(trigger.id.0, usize::MAX)
+            .take_while(|entry| entry.time == at);
+        effects
+            .any(|entry| entry.cause == Some(trigger.id) && matches!(entry.kind, Kind::Sent { .. }))
+    };
+    if triggers.iter().any(has_sent) {
+        triggers.retain(has_sent);
+    }
+    let last = triggers.pop()?;
+    triggers
+        .iter()
+        .all(|other| other.node == last.node)
+        .then_some(last)
+}
+
+/// Points at the call that an entry begins. A fixed node only reacts, so from there it follows the
+/// causes back to a message of the learner's.
+pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
+    let entry = |id: EntryId| lab.entries(id.0, 1).find(|entry| entry.id == id);
+    let mut causes = successors(Some(trigger), |effect| entry(effect.cause?));
+    let origin = causes.find(|cause| {
+        cause.node.is_some_and(|node| is_replaceable(lab, node))
+            && (cause.id == trigger.id || matches!(cause.kind, Kind::Sent { .. }))
+    });
+    let Some((origin, call)) = origin.and_then(|origin| Some((origin, Call::of(origin)?))) else {
+        return breach;
+    };
+    let (Kind::Sent { to, .. }, Some(payload)) = (&origin.kind, &origin.payload) else {
+        return breach.in_call(call);
+    };
+    let run = lab.scene::<Hosted>();
+    breach.in_call(call).and(&format!(
+        "This goes back to the {} that {} sent to {} at {}.",
+        quoted(&payload.label()),
+        run.name(call.node),
+        run.name(*to),
+        seconds(call.at)
+    ))
+}
+
+/// Points at the call that received what one node sent to another at a time.
+pub fn at_receipt(
+    breach: Breach,
+    lab: &Lab,
+    [sender, receiver]: [NodeId; 2],
+    sent: Time,
+) -> Breach {
+    let mut entries = lab.entries(0, usize::MAX);
+    let request = entries.find_map(|entry| match entry.kind {
+        Kind::Sent { id, to, .. } if (id.from, to, entry.time) == (sender, receiver, sent) => {
+            Some(id)
+        }
+        _ => None,
+    });
+    let delivery = entries
+        .find(|entry| matches!(entry.kind, Kind::Delivered { id, .. } if Some(id) == request));
+    let name = lab.scene::<Hosted>().name(receiver);
+    match delivery.and_then(Call::of) {
+        Some(call) => breach
+            .in_call(call)
+            .and(&format!("{name} received it at {}.", seconds(call.at))),
+        None => breach.on_node(receiver),
+    }
+}

@@ -1,0 +1,71 @@
+//! Where *Show me* opens a failed run.
+
+use faultline_curriculum::suite::Failure;
+use faultline_evidence::{Breach, Call, StageView};
+use faultline_systems::Lab;
+use faultline_systems::commands::Names;
+use serde::{Deserialize, Serialize};
+
+/// The request, node and moment that a failure names, and how to show them.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct Evidence {
+    /// The exact time, in nanoseconds.
+    pub at: u64,
+    /// The end of the test's run, in nanoseconds.
+    pub until: u64,
+    /// The name of the node whose code should be looked at.
+    pub node: Option<String>,
+    /// The ID of the message concerned, as `Lab::message` takes it.
+    pub message: Option<String>,
+    /// The argument concerned, for a function that is called in batches, such as a hash.
+    pub key: Option<String>,
+    /// The name of a variable, in memory or on disk, that is worth comparing across the nodes.
+    pub variable: Option<String>,
+    /// The view that shows it; none for the step's own.
+    pub view: Option<StageView>,
+    /// What the stage should highlight, such as "value 17".
+    pub marks: Vec<String>,
+}
+
+/// A failure with its evidence, which that released type cannot hold itself.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct Finding {
+    /// What went wrong.
+    #[serde(flatten)]
+    pub failure: Failure,
+    /// Where to look.
+    pub evidence: Evidence,
+    /// When the violation shows, in nanoseconds, which may be long after its cause.
+    #[serde(skip)]
+    pub(crate) shows_at: u64,
+}
+
+impl Evidence {
+    pub(crate) fn new(breach: &Breach, names: Names, until: u64) -> Self {
+        let clue = &breach.clue;
+        Self {
+            at: clue.at.or(breach.at).map_or(until, |at| at.as_nanos()),
+            until,
+            node: clue.node.map(|node| names.of(node).to_string()),
+            message: clue.message.map(|id| names.message(id)),
+            key: clue.key.clone(),
+            variable: clue.variable.map(str::to_owned),
+            view: clue.view.or(clue.node.map(|_| StageView::Cluster)),
+            marks: clue.marks.clone(),
+        }
+    }
+}
+
+/// Adds the message that a breach's node was handling, if only one call can be meant.
+pub(crate) fn with_message(breach: Breach, lab: &Lab) -> Breach {
+    let (Some(at), Some(node), None) = (breach.at, breach.clue.node, breach.clue.at) else {
+        return breach;
+    };
+    let mut calls = Call::triggers(lab, at)
+        .filter_map(Call::of)
+        .filter(|call| call.node == node);
+    match (calls.next(), calls.next()) {
+        (Some(call), None) => breach.in_call(call),
+        _ => breach,
+    }
+}

@@ -1,0 +1,100 @@
+//! Holding a finished run against one requirement.
+
+use faultline_curriculum::suite::{Kind, Requirement};
+use faultline_curriculum::{Check, Found, Readings};
+use faultline_evidence::{Breach, Call, StageView};
+use faultline_sim::Time;
+use faultline_systems::commands::Names;
+use faultline_systems::{Lab, PropertyState, hosted, number, rule};
+
+use crate::evidence::with_message;
+
+pub(crate) fn check(
+    requirement: &Requirement,
+    lab: &Lab,
+    readings: &Readings,
+    protocol: Option<&mut hosted::Judge>,
+) -> Result<(), Breach> {
+    let Requirement {
+        checker,
+        metric,
+        value,
+        ..
+    } = requirement;
+    if let Some(judge) = protocol.filter(|_| !checker.is_empty()) {
+        return judge.examine(checker, number::read(&value.0));
+    }
+    if !checker.is_empty() {
+        let known = rule(lab.info().name, checker);
+        let missing = || Breach::undecided(format!("There is no checker named {checker}."));
+        let limit = number::read(&value.0).unwrap_or_default();
+        return (known.ok_or_else(missing)?.check)(lab, limit)
+            .map_err(|breach| with_message(breach, lab));
+    }
+    let comparison = Check {
+        metric: metric.clone(),
+        is: requirement.is,
+        value: value.0.clone(),
+        ..Check::default()
+    };
+    if readings.holds(&comparison) {
+        return Ok(());
+    }
+    let mut violation = Breach::new(described(requirement, readings.find(metric)));
+    violation.is_undecided = requirement.kind != Kind::Efficiency
+        && !metric.starts_with("property.")
+        && readings.find("undecided") == Some(Found::Number(1.0));
+    Err(locate(violation, lab, metric))
+}
+
+/// A property is violated by one step, and a variable belongs to one node. Any other metric sums up
+/// the whole run.
+fn locate(breach: Breach, lab: &Lab, metric: &str) -> Breach {
+    if let Some((node, _)) = metric
+        .strip_prefix("state.")
+        .and_then(|rest| rest.split_once(':'))
+    {
+        return breach.on_node(Names(&lab.node_names()).node(node).ok());
+    }
+    let property = metric.strip_prefix("property.");
+    let Some(at) = property.and_then(|name| violated_at(lab, name)) else {
+        return breach.in_view(StageView::Results);
+    };
+    // A client only notices the mistake of the node that has answered it.
+    let targets = lab.fault_targets();
+    let calls = Call::triggers(lab, at)
+        .filter_map(Call::of)
+        .filter_map(|call| {
+            let mut suspects = [call.node]
+                .into_iter()
+                .chain(call.message.map(|id| id.from));
+            let node = suspects.find(|node| targets.contains(node))?;
+            Some(Call { node, ..call })
+        });
+    match calls.last() {
+        Some(call) => breach.in_call(call),
+        None => breach.at(at),
+    }
+}
+
+fn violated_at(lab: &Lab, property: &str) -> Option<Time> {
+    let mut properties = lab.properties().into_iter();
+    match properties.find(|one| one.name == property)?.state {
+        PropertyState::Violated { at } => Some(at),
+        _ => None,
+    }
+}
+
+/// What a metric came to, in the requirement's words if it has any.
+fn described(requirement: &Requirement, found: Option<Found>) -> String {
+    let rounded = |number: f64| ((number * 100.0).round() / 100.0).to_string();
+    let (plain, percent) = match found {
+        Some(Found::Number(number)) => (rounded(number), format!("{:.1}%", number * 100.0)),
+        Some(Found::Text(text)) => (text.clone(), text),
+        None => return format!("The run has no value for {}.", requirement.metric),
+    };
+    match requirement.found.as_str() {
+        "" => format!("{} was {plain}.", requirement.metric),
+        template => template.replace("{%}", &percent).replace("{}", &plain),
+    }
+}

@@ -2,7 +2,7 @@
 
 mod demo;
 mod imports;
-mod instrument;
+pub mod instrument;
 pub mod legacy;
 mod names;
 pub mod probes;
@@ -25,6 +25,9 @@ use crate::text::{Source, Text, span};
 use crate::{corrections, coverage, messages, panic};
 use legacy::Dialect;
 pub use names::Names;
+
+/// Inserts the tracer's probes into a tree that has its step checks.
+type Tracing<'a> = &'a dyn Fn(&mut Mod, &Text);
 
 /// A compiled program.
 pub struct Code {
@@ -53,30 +56,37 @@ impl Code {
             LAST.set(Some(code.clone()));
             return Ok(code);
         }
+        let code = Rc::new(Self::compile(source, None)?);
+        LAST.set(Some(code.clone()));
+        Ok(code)
+    }
+
+    /// Compiles a program afresh.
+    pub fn compile(source: Source<'_>, tracing: Option<Tracing<'_>>) -> Result<Self, CodeError> {
         let text = Text::new(source);
-        let mut tree = parse(&text, Mode::Exec)?;
+        let mut tree = parse(&text, Mode::Exec, None)?;
         let names = Names::of(&tree);
         let dialect = legacy::adapt(&mut tree, &names, source.name);
         imports::defer(&mut tree);
         let returns = returns::mark(&mut tree);
-        coverage::prepare(&mut tree, &text, &names);
+        if tracing.is_none() {
+            coverage::prepare(&mut tree, &text, &names);
+        }
         let without_demo = (!names.demo.is_empty()).then(|| tree.clone());
-        let generate = |tree| generate(tree, &text, text.file(), Mode::Exec);
+        let generate = |tree| generate(tree, &text, text.file(), Mode::Exec, tracing);
         let bytecode = generate(tree)?;
         let without_demo = without_demo.map(|mut tree| {
             demo::leave_out(&mut tree);
             generate(tree)
         });
-        let code = Rc::new(Self {
+        Ok(Self {
             bytecode,
             without_demo: without_demo.transpose()?,
             text,
             names,
             dialect,
             returns,
-        });
-        LAST.set(Some(code.clone()));
-        Ok(code)
+        })
     }
 
     /// Has the next program compiled afresh, even if it is the same as the last.
@@ -105,7 +115,7 @@ impl Code {
 
 /// Compiles the text given to `eval`, `exec` or `compile`, under the same rules as a program.
 pub fn dynamic(text: &str, mode: Mode) -> Result<CodeObject, CodeError> {
-    apart("<string>", text, mode)
+    apart("<string>", text, mode, None)
 }
 
 /// Compiles a lesson's `protocol.py`, whose lines are not the program's.
@@ -120,10 +130,20 @@ pub fn protocol(text: &str) -> Result<Rc<CodeObject>, CodeError> {
     })
 }
 
-fn apart(name: &str, text: &str, mode: Mode) -> Result<CodeObject, CodeError> {
+/// The same for the tracer.
+pub fn probed_protocol(text: &str, tracing: Tracing<'_>) -> Result<CodeObject, CodeError> {
+    apart(PROTOCOL_FILE, text, Mode::Exec, Some(tracing))
+}
+
+fn apart(
+    name: &str,
+    text: &str,
+    mode: Mode,
+    tracing: Option<Tracing<'_>>,
+) -> Result<CodeObject, CodeError> {
     let file = ruff_source_file::SourceFileBuilder::new(name, text).finish();
     let text = Text::new(Source { name, text });
-    generate(parse(&text, mode)?, &text, file, mode)
+    generate(parse(&text, mode)?, &text, file, mode, tracing)
 }
 
 pub fn parse(text: &Text, mode: Mode) -> Result<Mod, CodeError> {
@@ -153,9 +173,13 @@ fn generate(
     text: &Text,
     file: ruff_source_file::SourceFile,
     mode: Mode,
+    tracing: Option<Tracing<'_>>,
 ) -> Result<CodeObject, CodeError> {
     imports::restrict(&mut tree);
     instrument::instrument(&mut tree);
+    if let Some(insert_probes) = tracing {
+        insert_probes(&mut tree, text);
+    }
     corrections::correct_syntax(&mut tree);
     let options = CompileOpts {
         optimize: 0,

@@ -18,6 +18,7 @@ use rustpython_vm::bytecode::{CO_FAST_CELL, CO_FAST_HIDDEN};
 use rustpython_vm::{PyResult, VirtualMachine};
 
 pub use syntax::correct as correct_syntax;
+pub use syntax::nodes::At;
 
 /// Corrects the built-in types and functions. The guards come later, and wrap the corrected ones.
 pub fn install(vm: &VirtualMachine) -> PyResult<()> {

@@ -15,6 +15,7 @@ use crate::drive::{EVENTS_MAX, too_many_events};
 use crate::protocol::Audience;
 use crate::record::Options;
 use crate::text::Text;
+use crate::trace::{Origin, hooks};
 use crate::{CodeError, Kind, Limits, Source, Stats, cause, messages, slips, vm};
 
 /// Events of a run between two looks at whether its program has failed.
@@ -47,6 +48,44 @@ pub struct Diagnosis {
     pub cause: ErrorCause,
     /// A parameter that the program needs the run to turn on.
     pub missing_parameter: Option<&'static str>,
+}
+
+/// What a pane's run came to, even if its program failed.
+pub(crate) struct Attempt<R> {
+    /// What was read from the lab. It is missing only if there is a diagnosis.
+    pub reading: Option<R>,
+    pub tape: Tape,
+    pub stats: Stats,
+    pub diagnosis: Option<Diagnosis>,
+    /// Why the program was running, if it failed in a call.
+    pub failed_in: Option<Origin>,
+}
+
+/// How a run advances.
+#[derive(Clone, Copy)]
+pub(crate) enum Pace {
+    /// Many events at once, which may take it past a failure.
+    Quick,
+    /// An instant at a time, so that it ends with the one in which its program fails.
+    Exact,
+}
+
+impl Pace {
+    /// Runs some events, and says whether it has reached `stop`.
+    fn advance(self, lab: &mut Lab, stop: Time, program: &dyn Program) -> bool {
+        if let Self::Quick = self {
+            return lab.seek(stop, EVENTS_AT_ONCE).reached;
+        }
+        let enough = lab.events() + EVENTS_AT_ONCE;
+        while lab.events() < enough && !program.ended() {
+            let next = lab.next_time().map_or(stop, |next| next.min(stop));
+            hooks::advance(next);
+            if lab.seek(next, EVENTS_AT_ONCE).reached && next == stop {
+                return true;
+            }
+        }
+        false
+    }
 }
 
 impl From<CodeError> for Diagnosis {
@@ -200,6 +239,24 @@ impl Python<'_> {
         stop: Option<Time>,
         read: impl FnOnce(&mut Lab) -> R,
     ) -> Result<(R, Tape, Stats), Diagnosis> {
+        let attempt = self.attempt(recording, pane, audience, stop, Pace::Quick, read);
+        if let Some(diagnosis) = attempt.diagnosis {
+            return Err(diagnosis);
+        }
+        let reading = attempt.reading.expect("a run without an error is read");
+        Ok((reading, attempt.tape, attempt.stats))
+    }
+
+    /// The same, with what is left of a run that fails.
+    pub(crate) fn attempt<R>(
+        &self,
+        recording: &RecordingRequest,
+        pane: usize,
+        audience: Audience,
+        stop: Option<Time>,
+        pace: Pace,
+        read: impl FnOnce(&mut Lab) -> R,
+    ) -> Attempt<R> {
         let source = Source {
             name: self.name,
             text: &recording.code,
@@ -228,7 +285,7 @@ impl Python<'_> {
             let share = recording.panes.len().max(1) as f64;
             while !program.ended()
                 && let Some(stop) = stop
-                && !lab.seek(stop, EVENTS_AT_ONCE).reached
+                && !pace.advance(&mut lab, stop, &*program)
             {
                 if lab.events() > EVENTS_MAX {
                     cause::note(ErrorCause::Events);
@@ -236,6 +293,10 @@ impl Python<'_> {
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
                 (self.progress)((pane as f64 + done.min(1.0)) / share);
+            }
+            if matches!(pace, Pace::Exact) && program.ended() {
+                // A replay runs the whole of the last instant.
+                lab.seek(lab.now(), EVENTS_MAX);
             }
             Ok(read(&mut lab))
         };
@@ -247,25 +308,31 @@ impl Python<'_> {
             keeps_tape: true,
             protocol: protocol.map(|protocol| (&*protocol.source, audience)),
         };
-        let mut missing_parameter = None;
-        let recorded = options.run(source, |recorder| {
+        let (mut reading, mut missing_parameter, mut origin) = (None, None, Origin::Load(None));
+        let (result, tape, stats) = options.attempt(source, |recorder| {
             let result = work(recorder.clone());
-            missing_parameter = recorder.missing_parameter.get();
-            result
+            (missing_parameter, origin) = (recorder.missing_parameter.get(), recorder.origin.get());
+            result.map(|read| reading = Some(read))
         });
-        let diagnose = |error: CodeError| Diagnosis {
+        let failed_in = result.is_err().then_some(origin);
+        let result = result.and_then(|result| {
+            result.map_err(|message| {
+                let fault = self.fault_of_all(message);
+                vm::with(|_| messages::advised(fault, None, &Text::new(source)))
+            })
+        });
+        let diagnosis = result.err().map(|error| Diagnosis {
             error: error.into(),
             cause: cause::latest(),
             missing_parameter,
-        };
-        let (result, tape, stats) = recorded.map_err(diagnose)?;
-        let result = result.map_err(|message| {
-            let fault = self.fault_of_all(message);
-            diagnose(vm::with(|_| {
-                messages::advised(fault, None, &Text::new(source))
-            }))
-        })?;
-        Ok((result, tape, stats))
+        });
+        Attempt {
+            reading,
+            tape,
+            stats,
+            diagnosis,
+            failed_in,
+        }
     }
 }
 

@@ -79,7 +79,7 @@ impl HashRunner<'_> {
     }
 
     /// The time of the start also seeds the program's random numbers.
-    fn load_and_hash(
+    pub(crate) fn load_and_hash(
         &self,
         source: Source<'_>,
         keys: &[String],

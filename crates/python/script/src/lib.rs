@@ -13,6 +13,7 @@
 //! 6. `slips` looks for that error's cause in the program's structure.
 //!
 //! `corrections` holds all that we change because RustPython differs from CPython.
+//! `trace` records what a program does, for the debugger.
 
 pub mod backstop;
 mod cause;
@@ -40,6 +41,8 @@ mod slips;
 mod stack;
 mod system;
 mod text;
+#[doc(hidden)]
+pub mod trace;
 mod vm;
 
 #[doc(hidden)]

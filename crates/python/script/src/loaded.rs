@@ -4,7 +4,7 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
 use faultline_run::{ErrorCause, ProgramError};
-use faultline_runtime::code::{Answers, Builtin, Datum, FunctionSpec};
+use faultline_runtime::code::{Answers, Builtin, Datum, FunctionSpec, Turn};
 use faultline_sim::{Stream, Time};
 use ruff_text_size::TextRange;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyFunction};
@@ -19,6 +19,7 @@ use crate::hashing::HASH;
 use crate::protocol::Hosting;
 use crate::realm::Realm;
 use crate::runaway::TimerWatch;
+use crate::trace::{File, Origin, hooks};
 use crate::vm::import;
 use crate::{cause, data, messages, meter, panic, stack, system, vm};
 
@@ -73,10 +74,10 @@ impl Drop for Loaded {
 }
 
 impl Loaded {
-    /// Loads a program, for a node or for none: runs what stands outside of its functions.
+    /// Loads a program, for a node's turn or for none: runs what stands outside of its functions.
     pub fn new(
         shared: &Rc<Shared>,
-        node: Option<u32>,
+        turn: Option<Turn>,
         random: Stream,
         names: Names,
     ) -> Result<Self, CodeError> {
@@ -85,7 +86,10 @@ impl Loaded {
                 vm::with(|vm| Realm::new(shared.clone(), random.clone(), vm)),
                 RefCell::new(TimerWatch::new(shared.protocol.is_some())),
             );
-            loaded.run("", |vm| loaded.load(node, &names, vm))?;
+            let node = turn.map(|turn| turn.node);
+            hooks::call(Origin::Load(turn), &loaded.0, || {
+                loaded.run("", |vm| loaded.load(node, &names, vm))
+            })?;
             Ok(loaded)
         };
         let steps = meter::steps();
@@ -137,7 +141,7 @@ impl Loaded {
             _ => &code.bytecode,
         };
         // The VM specialises bytecode as it runs, so each realm gets a copy.
-        let bytecode = vm.ctx.new_code(bytecode.clone());
+        let bytecode = hooks::code(File::Program, bytecode, realm, vm);
         let scope = Scope::with_builtins(None, realm.globals.clone(), vm);
         if let Err(error) = vm.run_code_obj(bytecode, scope)
             && !is_successful_exit(&error, vm)
@@ -165,7 +169,7 @@ impl Loaded {
     /// Asks a pure function for one text.
     pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, CodeError> {
         returns::take_latest();
-        let value = self.ask(function, &[Datum::Text(text.to_owned())])?;
+        let value = self.ask(Origin::Batch, function, &[Datum::Text(text.to_owned())])?;
         if function == HASH && !matches!(value, Datum::Int(0..) | Datum::Large(_)) {
             let shared = &self.0.shared;
             let place = || shared.code.returns.get(returns::take_latest()?).copied();
@@ -175,7 +179,16 @@ impl Loaded {
     }
 
     /// Asks a function.
-    pub fn ask(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, CodeError> {
+    pub fn ask(
+        &self,
+        origin: Origin,
+        function: &'static str,
+        arguments: &[Datum],
+    ) -> Result<Datum, CodeError> {
+        hooks::call(origin, &self.0, || self.answer(function, arguments))
+    }
+
+    fn answer(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, CodeError> {
         let (realm, shared) = (&self.0, &self.0.shared);
         shared.questions.set(shared.questions.get() + 1);
         let answer = self.run(function, |vm| {
@@ -259,6 +272,7 @@ impl Loaded {
             let hint = Cell::new(None);
             // Describing an exception may run its `__str__`, so that is metered too.
             let explain = |error: PyBaseExceptionRef| {
+                hooks::raised(&error, vm);
                 let (mut fault, guess) = messages::exception(code, function, &error, vm);
                 hint.set(guess);
                 if let Some(line) = stack::protocol_line(&error) {

@@ -59,6 +59,19 @@ pub(crate) fn set_ceiling(bytes: isize) {
     CEILING.set(bytes);
 }
 
+/// Leaves what `work` takes or frees out of the count, and returns that amount.
+pub(crate) fn uncounted(work: impl FnOnce()) -> isize {
+    let (taken, ceiling) = (TAKEN.get(), CEILING.replace(isize::MAX));
+    work();
+    CEILING.set(ceiling);
+    TAKEN.replace(taken) - taken
+}
+
+/// Takes memory out of the count, or puts it back before it is freed.
+pub(crate) fn adjust(bytes: isize) {
+    TAKEN.set(TAKEN.get() + bytes);
+}
+
 fn before_taking(bytes: usize) {
     if TAKEN.get().saturating_add_unsigned(bytes) > CEILING.get() {
         CEILING.set(isize::MAX);

@@ -13,6 +13,7 @@ use rustpython_vm::{PyResult, VirtualMachine};
 use crate::error::Kind;
 use crate::limits::Limits;
 use crate::stack::{self, Frame};
+use crate::trace::hooks;
 use crate::{backstop, cause, memory};
 
 /// Steps between two looks at the clock.
@@ -159,6 +160,11 @@ pub fn steps() -> u64 {
     COUNTERS.with(|counters| counters.steps.get())
 }
 
+/// The steps that the current call may still take.
+pub fn steps_left() -> u64 {
+    STATE.with_borrow(|state| state.deadline.saturating_sub(steps()))
+}
+
 /// Takes back the steps since [`steps`] gave this count, for work that has been discarded.
 pub fn refund_since(steps: u64) {
     COUNTERS.with(|counters| counters.steps.set(steps));
@@ -225,6 +231,29 @@ pub fn muted(free: impl FnOnce()) {
         state.is_muted = was_muted;
         state.count_memory(counted);
     });
+}
+
+/// Runs a built-in operation free of charge. A Python function that it calls fails on entry.
+pub fn natively<R>(operation: impl FnOnce() -> R) -> R {
+    let set_muted =
+        |is_muted| STATE.with_borrow_mut(|state| std::mem::replace(&mut state.is_muted, is_muted));
+    COUNTERS.with(|counters| {
+        let (steps, items) = (counters.steps.get(), counters.items.get());
+        // This still bounds the work, since a look fails while the meter is muted.
+        let look_at_steps = counters
+            .look_at_steps
+            .replace(steps.saturating_add(STEPS_PER_LOOK));
+        let look_at_bytes = counters.look_at_bytes.replace(isize::MAX);
+        let (frames_max, was_muted) = (counters.frames_max.replace(0), set_muted(true));
+        let result = operation();
+        set_muted(was_muted);
+        counters.steps.set(steps);
+        counters.items.set(items);
+        counters.look_at_steps.set(look_at_steps);
+        counters.look_at_bytes.set(look_at_bytes);
+        counters.frames_max.set(frames_max);
+        result
+    })
 }
 
 fn collect() {
@@ -410,6 +439,9 @@ pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBa
 
 /// The same, for a caller that knows more about the cause.
 pub fn trip_with(trip: Trip, vm: &VirtualMachine) -> PyBaseExceptionRef {
+    if STATE.with_borrow(|state| !state.is_muted) {
+        hooks::tripped(vm);
+    }
     STATE.with_borrow_mut(|state| {
         if !state.is_muted {
             state.trip.get_or_insert(trip);
@@ -426,6 +458,7 @@ fn interrupt(vm: &VirtualMachine) -> PyBaseExceptionRef {
 
 /// Adds to the program's output.
 pub fn print(text: &str) {
+    hooks::print(text);
     STATE.with_borrow_mut(|state| {
         for piece in text.split_inclusive('\n') {
             if !state.is_line_open {

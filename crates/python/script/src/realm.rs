@@ -14,6 +14,7 @@ use rustpython_vm::builtins::PyDictRef;
 use rustpython_vm::{PyObjectRef, PyResult, VirtualMachine};
 
 use crate::loaded::Shared;
+use crate::trace::hooks;
 use crate::vm::identity::Ids;
 use crate::{meter, vm};
 
@@ -40,6 +41,8 @@ pub struct Realm {
     /// What built-ins were told during this call.
     pub told: RefCell<Vec<Datum>>,
     pub kept: RefCell<LiteMap<&'static str, Kept>>,
+    /// The memory of the tracer's probes, which is left out of the count.
+    pub probe_bytes: Cell<isize>,
 }
 
 thread_local! {
@@ -65,6 +68,7 @@ impl Realm {
             functions: RefCell::default(),
             told: RefCell::default(),
             kept: RefCell::default(),
+            probe_bytes: Cell::new(0),
         })
     }
 
@@ -81,6 +85,7 @@ impl Realm {
     /// references alone would leave everything to the cycle collector.
     pub fn clear(&self) {
         meter::muted(|| {
+            hooks::clear(self);
             self.globals.clear();
             for module in self.modules.values_vec() {
                 module.dict().inspect(|dict| dict.clear());

@@ -17,6 +17,7 @@ use crate::limits::Limits;
 use crate::loaded::{Loaded, Names, Shared};
 use crate::protocol::{Audience, Hosting};
 use crate::text::Source;
+use crate::trace::{Origin, hooks};
 use crate::vm::import;
 use crate::{cause, messages, meter, vm};
 
@@ -154,23 +155,36 @@ impl Options<'_> {
         source: Source<'_>,
         work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
+        let (result, tape, stats) = self.attempt(source, work);
+        Ok((result?, tape, stats))
+    }
+
+    /// Like [`run`](Self::run), but keeps the tape of a program that fails.
+    pub fn attempt<R>(
+        &self,
+        source: Source<'_>,
+        work: impl FnOnce(Rc<Recorder>) -> R,
+    ) -> (Result<R, CodeError>, Tape, Stats) {
         vm::with(|_| {
-            let recorder = self.begin(source)?;
+            let recorder = match self.begin(source) {
+                Ok(recorder) => recorder,
+                Err(fault) => return (Err(fault), Tape::default(), Stats::default()),
+            };
             let result = recorder.try_loading().map(|()| work(recorder.clone()));
             let steps = meter::steps();
             let (printed, memory_bytes) = recorder.end();
-            match recorder.fault.take().map_or(result, Err) {
-                Ok(result) => {
-                    let stats = Stats {
-                        steps,
-                        questions: recorder.shared.questions.get(),
-                        memory_bytes,
-                        printed,
-                    };
-                    Ok((result, recorder.tape.take(), stats))
-                }
-                Err(fault) => Err(CodeError { printed, ..fault }),
-            }
+            let result = recorder.fault.take().map_or(result, Err);
+            let result = result.map_err(|fault| CodeError {
+                printed: printed.clone(),
+                ..fault
+            });
+            let stats = Stats {
+                steps,
+                questions: recorder.shared.questions.get(),
+                memory_bytes,
+                printed,
+            };
+            (result, recorder.tape.take(), stats)
         })
     }
 
@@ -211,6 +225,7 @@ impl Options<'_> {
             tape: RefCell::new(tape),
             fault: RefCell::default(),
             missing_parameter: Cell::new(None),
+            origin: Cell::new(Origin::Load(None)),
             printed_by_loads: RefCell::default(),
             ended: Cell::new(false),
         })
@@ -230,6 +245,8 @@ pub(crate) struct Recorder {
     pub fault: RefCell<Option<CodeError>>,
     /// The parameter that would have prevented that fault, if there is one.
     pub missing_parameter: Cell<Option<&'static str>>,
+    /// Why the program was last asked.
+    pub origin: Cell<Origin>,
     printed_by_loads: RefCell<Vec<Vec<String>>>,
     ended: Cell<bool>,
 }
@@ -260,6 +277,7 @@ impl Recorder {
         let mut earlier = self.printed_by_loads.borrow_mut();
         if earlier.iter().any(|known| known.starts_with(&lines)) {
             meter::truncate_printed(start);
+            hooks::forget_prints();
         } else {
             earlier.push(lines);
         }
@@ -282,6 +300,7 @@ impl Recorder {
         if !self.drives && self.shared.protocol.is_none() {
             self.load(Stream::derive(self.seed, Purpose::Code, 0), Names::new())?;
             meter::take_printed();
+            hooks::forget_calls();
         }
         Ok(())
     }
@@ -298,7 +317,7 @@ impl Recorder {
         let of_node =
             Stream::derive(self.seed, Purpose::Code, 1 + u64::from(turn.node)).range(0, u64::MAX);
         let random = Stream::derive(of_node, Purpose::Code, turn.life.0);
-        let loaded = Loaded::new(&self.shared, Some(turn.node), random, Names::new());
+        let loaded = Loaded::new(&self.shared, Some(turn), random, Names::new());
         let loaded = Rc::new(loaded?);
         let life = (turn.life, loaded.clone());
         self.nodes.borrow_mut().insert(turn.node, life);
@@ -335,6 +354,7 @@ impl Program for Recorder {
         if self.over() {
             return None;
         }
+        self.origin.set(Origin::Batch);
         let question = question(function, context, arguments);
         if let Some(answers) = self.tape.borrow().each.get(&question) {
             return Some(answers.clone());
@@ -362,9 +382,10 @@ impl Program for Recorder {
         if let Some(answer) = self.tape.borrow().turns.get(&turn) {
             return Some(answer.clone());
         }
+        self.origin.set(Origin::Turn(turn));
         let arguments = arguments();
         let answer = self.node(turn).and_then(|loaded| {
-            let answer = loaded.ask(function, &arguments)?;
+            let answer = loaded.ask(Origin::Turn(turn), function, &arguments)?;
             // Without a tape, the program is a real process that may run for ever.
             if self.keeps_tape {
                 loaded.watch_timers(function, &arguments, &answer)?;
@@ -421,12 +442,13 @@ impl Program for Recorder {
             is_over: false,
             is_restarting: false,
         }));
+        self.origin.set(Origin::Driver);
         let (main, mut restarts) = (FunctionSpec::MAIN.name(), 0);
         let done = loop {
             let random = Stream::derive(self.seed, Purpose::Code, u64::MAX - restarts);
             let done = self.load(random, Names::new()).and_then(|loaded| {
                 if self.defines(main) {
-                    loaded.ask(main, &[])?;
+                    loaded.ask(Origin::Driver, main, &[])?;
                 }
                 Ok(())
             });

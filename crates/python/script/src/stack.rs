@@ -6,6 +6,7 @@ use rustpython_vm::builtins::{PyBaseExceptionRef, PyCode};
 use rustpython_vm::{Py, VirtualMachine};
 
 use crate::text::PROGRAM_FILE;
+use crate::trace::hooks;
 
 /// What the code outside all functions is called in a frame.
 pub const TOP_LEVEL: &str = "<module>";
@@ -18,11 +19,22 @@ pub struct Frame {
     pub end: SourceLocation,
 }
 
+/// Where an instruction begins and ends in the source.
+pub fn location(code: &Py<PyCode>, instruction: usize) -> Option<(SourceLocation, SourceLocation)> {
+    let so_far = code.locations.get(..=instruction)?;
+    // Many instructions inherit the range of the one before. If that is a probe, whose range is
+    // empty, they get the one that they would have had without it.
+    let written = so_far
+        .iter()
+        .rfind(|(start, end)| start != end || !hooks::is_tracing());
+    written.or(so_far.last()).copied()
+}
+
 fn frame(code: &Py<PyCode>, instruction: usize) -> Option<Frame> {
     if code.source_path.as_str() != PROGRAM_FILE {
         return None;
     }
-    let (start, end) = *code.locations.get(instruction)?;
+    let (start, end) = location(code, instruction)?;
     Some(Frame {
         function: code.obj_name.to_string(),
         start,
@@ -69,6 +81,6 @@ pub fn protocol_line(exception: &PyBaseExceptionRef) -> Option<usize> {
     let written = entries.filter(|entry| files.contains(&entry.frame.code.source_path.as_str()));
     let innermost = written.last()?;
     let code = &innermost.frame.code;
-    let (start, _) = code.locations.get(innermost.lasti as usize / 2)?;
+    let (start, _) = location(code, innermost.lasti as usize / 2)?;
     (code.source_path.as_str() == PROTOCOL_FILE).then(|| start.line.get())
 }

@@ -20,6 +20,7 @@ use crate::data::{self, Reader};
 use crate::drive::{DrivenRun, Halt};
 use crate::error::Kind;
 use crate::realm::{self, Realm};
+use crate::trace::hooks;
 use crate::{loaded, messages, meter, stack};
 
 /// Why a built-in refuses a program that is about to be loaded afresh.
@@ -165,7 +166,11 @@ fn call(
         vm,
         failure: None,
     };
-    match function(&mut caller, &arguments) {
+    let given = function(&mut caller, &arguments);
+    if !matches!(given, Err(Refusal::Ended)) {
+        hooks::returned(vm);
+    }
+    match given {
         Ok(datum) => data::value(&datum, realm, vm),
         Err(Refusal::Misused(why)) => Err(vm.new_value_error(why)),
         Err(Refusal::Ended) => Err(caller
@@ -298,7 +303,8 @@ impl Caller for Calling<'_> {
             .iter()
             .map(|datum| data::value(datum, realm, vm))
             .collect();
-        let answer = self.or_ended(values.and_then(|values| function.call(values, vm)))?;
+        let call = |values| hooks::callback(realm, vm, || function.call(values, vm));
+        let answer = self.or_ended(values.and_then(call))?;
         Ok(data::datum(&answer, Reader::Builtin(realm), vm))
     }
 
@@ -307,6 +313,7 @@ impl Caller for Calling<'_> {
     }
 
     fn tell(&mut self, what: Datum) {
+        hooks::told(&what, self.vm);
         self.realm.told.borrow_mut().push(what);
     }
 
@@ -316,7 +323,9 @@ impl Caller for Calling<'_> {
 
     fn command(&mut self, text: &str) -> Result<(), Refusal> {
         let line = self.line();
-        self.drive(|run| run.command(text, line))?
+        self.drive(|run| run.command(text, line))??;
+        hooks::command(text, self.vm);
+        Ok(())
     }
 
     fn restart(&mut self) -> Refusal {
@@ -329,7 +338,9 @@ impl Caller for Calling<'_> {
         most: Span,
         look: &mut dyn FnMut(&Lab) -> Option<Datum>,
     ) -> Result<Option<Datum>, Refusal> {
-        match self.drive(|run| run.wait(most, look, self.vm))? {
+        let (found, now) = self.drive(|run| (run.wait(most, look, self.vm), run.lab.now()))?;
+        hooks::advance(now);
+        match found {
             Ok(found) => Ok(found),
             Err(Halt::Over) => Err(Refusal::Ended),
             Err(Halt::Failed(exception)) => self.or_ended(Err(exception)),

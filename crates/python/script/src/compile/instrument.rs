@@ -154,7 +154,8 @@ fn after(check: Expr, value: Expr) -> Expr {
     or(never, value)
 }
 
-fn or(first: Expr, second: Expr) -> Expr {
+/// `first or second`
+pub fn or(first: Expr, second: Expr) -> Expr {
     Expr::BoolOp(ast::ExprBoolOp {
         node_index: Default::default(),
         range: second.range(),

@@ -1,7 +1,8 @@
 //! Inserts the probes for [coverage](crate::coverage) into a syntax tree.
 //!
 //! The probe of line 7 is the statement `...[:7]`, which takes the same way into the engine as the
-//! checks of `instrument.rs`.
+//! checks of `instrument.rs`. The [tracer](crate::trace) numbers its probes instead, and passes
+//! values through them: `...[value:7]`.
 
 use std::collections::BTreeSet;
 use std::mem;
@@ -40,7 +41,7 @@ impl Probes<'_> {
             if !is_declaration(&stmt) && !self.is_exempt(&stmt) {
                 let line = file.to_source_code().line_index(stmt.start()).get() as u32;
                 self.lines.insert(line);
-                body.push(probe(line, stmt.range()));
+                body.push(statement(probe(line, None, stmt.range())));
                 for block in blocks(&mut stmt) {
                     self.add_to(block);
                 }
@@ -60,7 +61,7 @@ impl Probes<'_> {
 
 /// Whether it only informs a reader or a tool. Docstrings and imports from `__future__` would also
 /// lose their meaning behind a probe.
-fn is_declaration(stmt: &Stmt) -> bool {
+pub fn is_declaration(stmt: &Stmt) -> bool {
     match stmt {
         Stmt::Expr(it) => it.value.is_literal_expr(),
         Stmt::AnnAssign(it) => it.value.is_none(),
@@ -95,17 +96,18 @@ fn blocks(stmt: &mut Stmt) -> Vec<&mut Vec<Stmt>> {
     }
 }
 
-fn probe(line: u32, range: TextRange) -> Stmt {
-    let line = Expr::NumberLiteral(ast::ExprNumberLiteral {
+/// `...[value:number]`, which evaluates to the value.
+pub fn probe(number: u32, value: Option<Expr>, range: TextRange) -> Expr {
+    let number = Expr::NumberLiteral(ast::ExprNumberLiteral {
         node_index: Default::default(),
         range,
-        value: ast::Number::Int(line.into()),
+        value: ast::Number::Int(number.into()),
     });
-    statement(check(Expr::Slice(ast::ExprSlice {
+    check(Expr::Slice(ast::ExprSlice {
         node_index: Default::default(),
         range,
-        lower: None,
-        upper: Some(Box::new(line)),
+        lower: value.map(Box::new),
+        upper: Some(Box::new(number)),
         step: None,
-    })))
+    }))
 }

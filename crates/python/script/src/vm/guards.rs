@@ -16,6 +16,7 @@ use super::patch::{wrap_method, wrap_slot};
 use super::{floats, import};
 use crate::compile::returns;
 use crate::error::Kind;
+use crate::trace::hooks;
 use crate::{coverage, meter};
 
 /// How much of a string a built-in gets through in about the time of one step.
@@ -99,9 +100,14 @@ fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
     } else if let size @ Size::Bytes(_) = Size::of(what) {
         size.allocate(vm)?;
     } else if let Some(slice) = what.downcast_ref::<PySlice>() {
-        if let Some(line) = count(&slice.stop) {
-            coverage::reach(line);
-            return Ok(vm.ctx.none());
+        if let Some(probe) = count(&slice.stop) {
+            let value = slice.start.as_deref().unwrap_or(vm.ctx.none.as_object());
+            if hooks::is_tracing() {
+                hooks::reach(probe, value, vm);
+            } else {
+                coverage::reach(probe);
+            }
+            return Ok(value.to_owned());
         }
         let value = vm.unwrap_or_none(slice.start.clone());
         match slice.step.as_deref().and_then(count) {

@@ -13,6 +13,7 @@ use rustpython_vm::{Py, PyObjectRef, PyPayload as _, PyResult, VirtualMachine};
 use super::host;
 use crate::meter;
 use crate::realm::{self, Realm};
+use crate::trace::{File, hooks};
 
 /// The modules that a program may import.
 pub const AVAILABLE: [&str; 24] = [
@@ -208,13 +209,13 @@ pub fn load(name: &str, realm: &Realm, vm: &VirtualMachine) -> PyResult {
     names.set_item("__builtins__", realm.builtins.clone().into(), vm)?;
     let run = |code| {
         let scope = Scope::with_builtins(None, names.clone(), vm);
-        vm.run_code_obj(vm.ctx.new_code(code), scope)
+        vm.run_code_obj(code, scope)
     };
     let executed = match (found, protocol) {
-        (Some(found), _) => meter::excused(|| run(found.code())),
-        (_, protocol) => {
-            protocol.map_or(Ok(vm.ctx.none()), |it| run(CodeObject::clone(&it.bytecode)))
-        }
+        (Some(found), _) => meter::excused(|| run(vm.ctx.new_code(found.code()))),
+        (_, protocol) => protocol.map_or(Ok(vm.ctx.none()), |it| {
+            run(hooks::code(File::Protocol, &it.bytecode, realm, vm))
+        }),
     };
     if let Err(error) = executed {
         realm.modules.pop_item(name, vm)?;

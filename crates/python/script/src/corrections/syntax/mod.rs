@@ -10,7 +10,7 @@
 mod comprehensions;
 mod finally;
 mod globals;
-mod nodes;
+pub mod nodes;
 mod search;
 mod variables;
 

@@ -1,0 +1,252 @@
+//! What the engine tells the thread's tracer. Without one, each of these only reads a flag.
+
+use std::cell::{Cell, RefCell};
+use std::iter;
+use std::rc::Rc;
+
+use faultline_runtime::code::Datum;
+use faultline_sim::Time;
+use rustpython_compiler::CodeObject;
+use rustpython_vm::builtins::{PyBaseExceptionRef, PyCode};
+use rustpython_vm::{PyObject, PyRef, PyResult, VirtualMachine};
+
+use super::history::History;
+use super::tracer::Tracer;
+use super::{EffectKind, File, Origin, Text, frames};
+use crate::realm::Realm;
+use crate::{memory, meter, vm};
+
+/// Bytes that are kept of a name or a command.
+const NAME_BYTES: usize = 500;
+
+thread_local! {
+    static IS_TRACING: Cell<bool> = const { Cell::new(false) };
+    static TRACER: RefCell<Option<Tracer>> = const { RefCell::new(None) };
+}
+
+#[inline]
+pub fn is_tracing() -> bool {
+    IS_TRACING.get()
+}
+
+/// Has a tracer watch `run`.
+pub(super) fn install<R>(tracer: Tracer, run: impl FnOnce() -> R) -> (R, Tracer) {
+    struct Installed;
+    impl Drop for Installed {
+        fn drop(&mut self) {
+            IS_TRACING.set(false);
+        }
+    }
+    TRACER.set(Some(tracer));
+    IS_TRACING.set(true);
+    let _installed = Installed;
+    let result = run();
+    let tracer = TRACER.take().expect("traces do not nest");
+    // It will be subtracted when the trace is freed.
+    memory::adjust(tracer.bytes);
+    (result, tracer)
+}
+
+#[inline]
+fn with(mut work: impl FnMut(&mut Tracer)) {
+    if is_tracing() {
+        enter(&mut work);
+    }
+}
+
+fn enter(work: &mut dyn FnMut(&mut Tracer)) {
+    TRACER.with(|cell| {
+        let mut released = None;
+        if let Ok(Some(tracer)) = cell.try_borrow_mut().as_deref_mut() {
+            tracer.bytes += memory::uncounted(|| work(tracer));
+            released = tracer.released.pop();
+        }
+        while let Some(object) = released {
+            drop(object);
+            released = cell
+                .borrow_mut()
+                .as_mut()
+                .and_then(|tracer| tracer.released.pop());
+        }
+    });
+}
+
+/// A file's code object for a realm, with probes if it is traced.
+pub fn code(file: File, plain: &CodeObject, realm: &Realm, vm: &VirtualMachine) -> PyRef<PyCode> {
+    let mut probed = None;
+    with(|tracer| probed = Some(tracer.code.clone()).filter(|_| !tracer.is_hidden));
+    let probed = probed
+        .as_ref()
+        .and_then(|code| match (file, realm.shared.demo_fault.get()) {
+            (File::Protocol, _) => code.protocol.as_ref(),
+            (File::Program, Some(_)) => code.without_demo.as_ref(),
+            (File::Program, None) => Some(&code.program),
+        });
+    let code = vm.ctx.new_code(plain.clone());
+    let Some(probed) = probed else {
+        return code;
+    };
+    // The program pays for the code that it would have had.
+    let due = memory::taken();
+    drop(code);
+    let code = vm.ctx.new_code(probed.clone());
+    let excess = memory::taken() - due;
+    memory::adjust(-excess);
+    realm.probe_bytes.update(|bytes| bytes + excess);
+    code
+}
+
+/// A realm is being freed.
+pub fn clear(realm: &Realm) {
+    memory::adjust(realm.probe_bytes.take());
+    with(|tracer| tracer.abandon_all(realm));
+}
+
+/// Traces the loading of a program, or its answer to the system.
+pub fn call<T, E>(
+    origin: Origin,
+    realm: &Rc<Realm>,
+    run: impl FnOnce() -> Result<T, E>,
+) -> Result<T, E> {
+    with(|tracer| vm::with(|vm| tracer.begin(origin, realm.clone(), vm)));
+    let result = run();
+    if is_tracing() {
+        end(result.is_err());
+    }
+    result
+}
+
+fn end(has_failed: bool) {
+    vm::with(|vm| meter::muted(|| with(|tracer| tracer.end(has_failed, vm))));
+    with(|tracer| tracer.history.trim(tracer.bytes));
+}
+
+/// Traces a function that a built-in calls. That of a driver gets a call of its own.
+pub fn callback(realm: &Realm, vm: &VirtualMachine, run: impl FnOnce() -> PyResult) -> PyResult {
+    if is_tracing() && realm.shared.run.borrow().is_some() {
+        call(Origin::Driver, &crate::realm::current(vm)?, run)
+    } else {
+        run()
+    }
+}
+
+/// The run has reached a time, for which a driver may have been waiting.
+pub fn advance(now: Time) {
+    with(|tracer| {
+        if now > tracer.now && !tracer.activities.is_empty() {
+            tracer.history.trim(tracer.bytes);
+            vm::with(|vm| tracer.suspend_driver(vm));
+        }
+        tracer.now = now;
+    });
+}
+
+/// A built-in returns to the program, which may have been waiting for it.
+pub fn returned(vm: &VirtualMachine) {
+    with(|tracer| {
+        tracer.ensure_call(vm);
+    });
+}
+
+pub fn reach(probe: u64, value: &PyObject, vm: &VirtualMachine) {
+    with(|tracer| tracer.reach(probe as usize, value, vm));
+}
+
+pub fn print(text: &str) {
+    with(|tracer| {
+        vm::with(|vm| {
+            if tracer.ensure_call(vm) {
+                let place = tracer.place(vm);
+                tracer.call.print(place, text, !tracer.is_hidden);
+            }
+        });
+    });
+}
+
+/// The program was loaded only to see that it can be.
+pub fn forget_calls() {
+    with(|tracer| tracer.history = History::new(tracer.focus));
+}
+
+/// The latest call only repeated what an earlier one printed.
+pub fn forget_prints() {
+    with(|tracer| {
+        if let Some(last) = tracer.history.calls.len().checked_sub(1) {
+            tracer.history.drop_prints(last);
+            tracer.history.calls[last].omitted_prints = 0;
+        }
+    });
+}
+
+/// A built-in has told the system what the node does.
+pub fn told(what: &Datum, vm: &VirtualMachine) {
+    with(|tracer| add_effect(tracer, effect(what), vm));
+}
+
+pub fn command(text: &str, vm: &VirtualMachine) {
+    with(|tracer| add_effect(tracer, Some(EffectKind::Command(name(text))), vm));
+}
+
+fn add_effect(tracer: &mut Tracer, kind: Option<EffectKind>, vm: &VirtualMachine) {
+    if let Some(kind) = kind
+        && tracer.ensure_call(vm)
+    {
+        let place = tracer.place(vm);
+        tracer.call.effect(place, kind);
+    }
+}
+
+fn name(text: &str) -> Text {
+    match text.split_at(text.floor_char_boundary(NAME_BYTES)) {
+        (whole, "") => whole.into(),
+        (start, _) => format!("{start}…").into(),
+    }
+}
+
+fn effect(told: &Datum) -> Option<EffectKind> {
+    use Datum::{Dict, Float, List, Text};
+    let send = |to, body: &[(Datum, Datum)]| {
+        let kind = body.iter().find_map(|entry| match entry {
+            (Text(key), Text(kind)) if key == "type" => Some(name(kind)),
+            _ => None,
+        })?;
+        Some(EffectKind::Send { to, kind })
+    };
+    let List(parts) = told else { return None };
+    let [Text(verb), rest @ ..] = &parts[..] else {
+        return None;
+    };
+    match (verb.as_str(), rest) {
+        ("send", [Text(to), Dict(body), ..]) => send(Some(name(to)), body),
+        ("broadcast", [Dict(body), ..]) => send(None, body),
+        ("set_timer", [Text(timer), Float(ms)]) => Some(EffectKind::SetTimer {
+            name: name(timer),
+            seconds: ms / 1_000.0,
+        }),
+        ("cancel_timer", [Text(timer)]) => Some(EffectKind::CancelTimer(name(timer))),
+        _ => None,
+    }
+}
+
+/// An exception has ended the call.
+pub fn raised(error: &PyBaseExceptionRef, vm: &VirtualMachine) {
+    with(|tracer| {
+        let entries = iter::successors(error.__traceback__(), |entry| entry.next.lock().clone());
+        // A traceback counts bytes, two for each instruction.
+        let stack: Vec<_> = entries
+            .map(|entry| (entry.frame.clone(), entry.lasti / 2))
+            .collect();
+        tracer.fail(&stack, vm);
+    });
+}
+
+/// The program has exceeded a limit, or its run is over.
+pub fn tripped(vm: &VirtualMachine) {
+    with(|tracer| {
+        let running = frames::running(0, vm);
+        let stack: Vec<_> = running
+            .map(|frame| (frame.clone(), frame.lasti().saturating_sub(1)))
+            .collect();
+        tracer.fail(&stack, vm);
+    });
+}

@@ -1,0 +1,199 @@
+//! The runs that the debugger asks the engine for.
+
+use faultline_run::{ErrorCause, ProgramError, Recorded, RecordedPane, RecordingRequest, designs};
+use faultline_runtime::Lab;
+use faultline_runtime::code::Datum;
+use faultline_sim::Time;
+
+use super::tracer::Tracer;
+use super::{Call, Failure, Focus, Origin, RunTrace, hooks, insert};
+use crate::engine::{Attempt, Pace};
+use crate::hashing::HASH;
+use crate::protocol::Audience;
+use crate::{HashRunner, Python, Source, meter, vm};
+
+impl Python<'_> {
+    /// Runs a pane as the stage shows it, and records all that its program does.
+    #[doc(hidden)]
+    pub fn trace(&self, request: &RecordingRequest, pane: usize, focus: Focus) -> RunTrace {
+        let source = Source {
+            name: self.name,
+            text: &request.code,
+        };
+        let protocol = request.system(self.systems).and_then(|info| info.protocol);
+        traced(
+            source,
+            protocol.map(|protocol| &*protocol.source),
+            focus,
+            &|| {
+                let attempt = self.stage(request, pane);
+                let trace = RunTrace {
+                    tape: attempt.tape,
+                    fingerprint: attempt.reading.map_or(0, |end| end.fingerprint),
+                    steps: attempt.stats.steps,
+                    failure: attempt.diagnosis.map(|diagnosis| failure(diagnosis.error)),
+                    ..RunTrace::default()
+                };
+                (trace, attempt.failed_in.is_some())
+            },
+        )
+    }
+
+    /// Traces the hash playground's function on one key, which is the last call.
+    #[doc(hidden)]
+    pub fn trace_hash(&self, code: &str, key: &str) -> RunTrace {
+        let mut specs = self.systems.iter().filter_map(|info| info.code.as_ref());
+        let Some(spec) = specs.find(|spec| {
+            spec.functions
+                .iter()
+                .any(|function| function.name() == HASH)
+        }) else {
+            return failed(
+                self.fault_of_all("no system here calls hash(key)".into())
+                    .into(),
+            );
+        };
+        let runner = HashRunner {
+            spec,
+            read: check_hash,
+            clock: self.limits.clock.clone(),
+        };
+        let source = Source {
+            name: self.name,
+            text: code,
+        };
+        traced(source, None, Focus::Call(0), &|| {
+            let hashed = runner.load_and_hash(source, &[key.to_owned()], Time::ZERO);
+            let failure = hashed.err().map(|error| failure(error.into()));
+            (
+                RunTrace {
+                    steps: meter::steps(),
+                    failure,
+                    ..RunTrace::default()
+                },
+                true,
+            )
+        })
+    }
+
+    /// Records all panes up to the instant at which the program first fails. Gives nothing if it
+    /// does not fail, or fails at the start, in a batch or because of the engine.
+    #[doc(hidden)]
+    pub fn record_until_error(&self, request: &RecordingRequest) -> Option<Recorded> {
+        vm::exclusively(|| {
+            let mut request = request.clone();
+            let (mut attempts, mut has_failed) = (Vec::new(), false);
+            for pane in 0..request.panes.len() {
+                let attempt = self.stage(&request, pane);
+                if let Some(diagnosis) = &attempt.diagnosis {
+                    let at = attempt.reading.as_ref()?.at;
+                    let is_repeatable =
+                        !matches!(diagnosis.cause, ErrorCause::Engine | ErrorCause::Time);
+                    if at == Time::ZERO || attempt.failed_in? == Origin::Batch || !is_repeatable {
+                        return None;
+                    }
+                    (request.until, has_failed) = (at.as_nanos(), true);
+                }
+                attempts.push((request.until, attempt));
+            }
+            let mut panes = Vec::new();
+            for (pane, (until, mut attempt)) in attempts.into_iter().enumerate() {
+                if until > request.until {
+                    attempt = self.stage(&request, pane);
+                }
+                let end = attempt.reading?;
+                panes.push(RecordedPane {
+                    tape: attempt.tape,
+                    fingerprint: end.fingerprint,
+                    steps: attempt.stats.steps,
+                    printed: attempt.stats.printed,
+                    figures: end.figures,
+                });
+            }
+            has_failed.then_some(Recorded {
+                until: request.until,
+                panes,
+            })
+        })
+    }
+
+    fn stage(&self, request: &RecordingRequest, pane: usize) -> Attempt<End> {
+        let read = |lab: &mut Lab| End {
+            at: lab.now(),
+            fingerprint: lab.fingerprint(),
+            figures: designs::figures(lab),
+        };
+        let stop = Some(Time::from_nanos(request.until));
+        self.attempt(request, pane, Audience::Stage, stop, Pace::Exact, read)
+    }
+}
+
+/// Where a run ended.
+struct End {
+    at: Time,
+    fingerprint: u64,
+    figures: Vec<f64>,
+}
+
+/// Adds the calls to what `run` returns, which also says whether a call caused its failure.
+fn traced(
+    source: Source<'_>,
+    protocol: Option<&str>,
+    focus: Focus,
+    run: &dyn Fn() -> (RunTrace, bool),
+) -> RunTrace {
+    vm::exclusively(|| {
+        let code = match insert::compile(source, protocol) {
+            Ok(code) => code,
+            Err(error) => return failed(error.into()),
+        };
+        let ((mut trace, is_from_call), tracer) = hooks::install(Tracer::new(code, focus), run);
+        let failure = trace.failure.as_mut().filter(|_| is_from_call);
+        (trace.calls, trace.omitted_calls) = tracer.history.finish(failure.is_some());
+        if let Some(failure) = failure {
+            failure.frames = tracer.failure.unwrap_or_default();
+            let refused =
+                refused_call(&trace.calls, &failure.error).filter(|_| failure.frames.is_empty());
+            failure.call = refused.or(trace.calls.len().checked_sub(1));
+        }
+        trace
+    })
+}
+
+/// A system refuses an answer only after the whole batch, but names the argument.
+fn refused_call(calls: &[Call], error: &ProgramError) -> Option<usize> {
+    let start = calls
+        .iter()
+        .rposition(|call| call.origin != Origin::Batch)?
+        + 1;
+    (start..calls.len()).find(|index| {
+        let key = calls[*index].arguments.split('"').nth(1);
+        key.is_some_and(|key| error.message.contains(&format!("\"{key}\"")))
+    })
+}
+
+/// The trace shows the hash, so only its type matters here.
+fn check_hash(value: &Datum, key: &str) -> Result<[u64; 4], String> {
+    match value {
+        Datum::Int(0..) | Datum::Large(_) => Ok([0; 4]),
+        _ => Err(format!(
+            "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is {}",
+            value.describe()
+        )),
+    }
+}
+
+fn failure(error: ProgramError) -> Failure {
+    Failure {
+        error,
+        call: None,
+        frames: Vec::new(),
+    }
+}
+
+fn failed(error: ProgramError) -> RunTrace {
+    RunTrace {
+        failure: Some(failure(error)),
+        ..RunTrace::default()
+    }
+}

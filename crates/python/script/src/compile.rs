@@ -64,7 +64,7 @@ impl Code {
     /// Compiles a program afresh.
     pub fn compile(source: Source<'_>, tracing: Option<Tracing<'_>>) -> Result<Self, CodeError> {
         let text = Text::new(source);
-        let mut tree = parse(&text, Mode::Exec, None)?;
+        let mut tree = parse(&text, Mode::Exec)?;
         let names = Names::of(&tree);
         let dialect = legacy::adapt(&mut tree, &names, source.name);
         imports::defer(&mut tree);
@@ -123,7 +123,7 @@ pub fn protocol(text: &str) -> Result<Rc<CodeObject>, CodeError> {
     LAST_PROTOCOL.with_borrow_mut(|last| match last {
         Some((known, code)) if known == text => Ok(code.clone()),
         _ => {
-            let code = Rc::new(apart(PROTOCOL_FILE, text, Mode::Exec)?);
+            let code = Rc::new(apart(PROTOCOL_FILE, text, Mode::Exec, None)?);
             *last = Some((text.to_owned(), code.clone()));
             Ok(code)
         }

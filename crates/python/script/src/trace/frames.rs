@@ -21,8 +21,11 @@ pub fn depth(vm: &VirtualMachine) -> usize {
 /// The running frames from a depth on, outermost first.
 #[expect(unsafe_code, reason = "the VM lists its frames as raw pointers")]
 pub fn running(from: usize, vm: &VirtualMachine) -> impl DoubleEndedIterator<Item = FrameRef> {
-    // SAFETY: the VM keeps a frame alive for as long as it is in this list.
-    (from..depth(vm)).map(|index| unsafe { vm.frames.borrow()[index].as_ref() }.to_owned())
+    (from..depth(vm)).map(|index| {
+        let frames = vm.frames.borrow();
+        // SAFETY: the VM keeps a frame alive for as long as it is in this list.
+        unsafe { frames[index].as_ref() }.to_owned()
+    })
 }
 
 pub fn name(frame: &Frame) -> &str {

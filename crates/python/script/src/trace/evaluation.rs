@@ -86,7 +86,14 @@ impl Tracer {
 
     fn evaluate(&mut self, id: ProbeId, probe: &Probe, value: &PyObject, vm: &VirtualMachine) {
         let (place, depth) = (probe.place, frames::depth(vm));
+        let is_entry = matches!(probe.kind, ProbeKind::Enter { .. });
+        self.finaliser_depth
+            .take_if(|start| depth < *start + usize::from(is_entry));
         match &probe.kind {
+            ProbeKind::Line | ProbeKind::LoopHeader if self.finaliser_depth.is_some() => {
+                self.line(place, depth)
+            }
+            _ if self.finaliser_depth.is_some() => {}
             ProbeKind::Enter { last_line } => self.enter(place, *last_line, vm),
             ProbeKind::Line => self.line(place, depth),
             ProbeKind::Clause => self.call.push(place, EventKind::Line),
@@ -144,15 +151,26 @@ impl Tracer {
             ProbeKind::Owner(name) => {
                 self.before_store(id, value.to_owned(), name.clone().map(Part::Attribute), vm)
             }
-            ProbeKind::Key { owner } => {
+            ProbeKind::Key {
+                owner,
+                is_attribute,
+            } => {
                 if let Some(Held::Owner(object, ..)) = self.take(*owner, depth) {
-                    self.before_store(*owner, object, Some(Part::Item(value.to_owned())), vm);
+                    let part = match objects::as_str(value) {
+                        Some(name) if *is_attribute => Part::Attribute(name.into()),
+                        _ => Part::Item(value.to_owned()),
+                    };
+                    self.before_store(*owner, object, Some(part), vm);
                 }
             }
             ProbeKind::Stored { owner, target } => self.after_store(*owner, target, place, vm),
             ProbeKind::Container => {
-                // An instance's methods have probes of their own.
-                if !matches!(objects::shape(value, vm), Shape::Scalar | Shape::Object) {
+                // The methods of the program's classes have probes of their own.
+                let shape = objects::shape(value, vm);
+                if shape != Shape::Scalar
+                    && (shape != Shape::Object
+                        || objects::is_from_module(value.class(), "_load", vm))
+                {
                     let contents = self.writes.contents(value, vm);
                     self.hold(id, depth, Held::Container(value.to_owned(), contents));
                 }
@@ -192,6 +210,7 @@ impl Tracer {
     fn enter(&mut self, place: Place, last_line: u32, vm: &VirtualMachine) {
         self.is_hidden = frames::is_drawing(vm);
         if let Some(frame) = vm.current_frame().filter(|_| !self.is_hidden) {
+            self.finaliser_depth = (frames::name(&frame) == "__del__").then(|| frames::depth(vm));
             let arguments = if self.is_hurried {
                 "…".into()
             } else {
@@ -249,8 +268,9 @@ impl Tracer {
                 if *old != Some(writes::digest(&new, vm)) {
                     self.writes.note(writes::address(owner), slot, place);
                 }
-                if let Part::Item(key) = part {
-                    target.extend(["[", &repr::short(key, vm), "]"]);
+                match part {
+                    Part::Attribute(name) => target.extend([".", name]),
+                    Part::Item(key) => target.extend(["[", &repr::short(key, vm), "]"]),
                 }
                 self.assigned(place, target.into(), &new, vm);
             } else if old.is_some() {

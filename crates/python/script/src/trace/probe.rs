@@ -77,8 +77,9 @@ pub enum ProbeKind {
     },
     /// An object of which this attribute, or else an item, is about to be assigned.
     Owner(Option<Text>),
-    /// The key of that item.
+    /// The key of that item, or the name that `setattr` is given.
     Key {
+        is_attribute: bool,
         owner: ProbeId,
     },
     /// That assignment has happened.

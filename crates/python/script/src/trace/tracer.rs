@@ -63,6 +63,9 @@ pub struct Tracer {
     pub is_hidden: bool,
     /// Whether the call has become so long that its lines go without their values.
     pub is_hurried: bool,
+    /// The depth of a running `__del__`. Its values are not read, because the VM may have locked the
+    /// list that dropped the object.
+    pub finaliser_depth: Option<usize>,
     pub pending: Vec<Pending>,
     /// Suspended coroutines, by the address of the outermost frame.
     pub waiting: BTreeMap<usize, Waiting>,
@@ -87,6 +90,7 @@ impl Tracer {
             writes: Writes::default(),
             is_hidden: false,
             is_hurried: false,
+            finaliser_depth: None,
             pending: Vec::new(),
             waiting: BTreeMap::new(),
             released: Vec::new(),
@@ -129,7 +133,7 @@ impl Tracer {
             return;
         };
         let (call, writes) = (mem::take(&mut self.call), mem::take(&mut self.writes));
-        self.is_hurried = false;
+        (self.is_hurried, self.finaliser_depth) = (false, None);
         if activity.is_observer() && !has_failed && !call.has_printed() {
             return;
         }

@@ -117,16 +117,18 @@ impl Writes {
     pub fn contents(&self, container: &PyObject, vm: &VirtualMachine) -> Contents {
         let length = objects::length(container, vm);
         let parts = (length <= COMPARED_MAX && self.count < DETAILED_MAX).then(|| {
+            let shape = objects::shape(container, vm);
             let mut parts = Vec::with_capacity(length);
-            objects::all_parts(
-                container,
-                objects::shape(container, vm),
-                vm,
-                &mut |key, part| {
-                    parts.push((Slot::of(key, part, vm), identity(part)));
-                    true
-                },
-            );
+            objects::all_parts(container, shape, vm, &mut |key, part| {
+                // A library's instance changes its attributes in place, where there are no probes.
+                let mark = if shape == Shape::Object {
+                    digest(part, vm)
+                } else {
+                    identity(part)
+                };
+                parts.push((Slot::of(key, part, vm), mark));
+                true
+            });
             parts
         });
         Contents { length, parts }

@@ -12,9 +12,9 @@ use crate::trace::probe::{Piece, ProbeKind, Scope};
 /// Methods that have changed their container only if its length has changed.
 const RESIZING_METHODS: &str = "add clear difference_update discard insert intersection_update \
     pop popitem popleft remove setdefault";
-/// Appending to a full deque keeps its length.
+/// Appending to a full deque keeps its length. The last three belong to a protocol's queues.
 const OTHER_METHODS: &str = "append appendleft extend extendleft reverse rotate sort subtract \
-    symmetric_difference_update update";
+    symmetric_difference_update update answer expire resize";
 /// Functions that change their first argument.
 const FUNCTIONS: &str = "heapify heappop heappush heappushpop heapreplace insort \
     insort_left insort_right shuffle";
@@ -52,8 +52,7 @@ impl Inserter<'_> {
                     .for_each(|part| self.target(part, false, after));
             }
             Expr::Attribute(it) => {
-                let mut target = self.path(&mut it.value);
-                target.push(Piece::Source(format!(".{}", it.attr)));
+                let target = self.path(&mut it.value);
                 let name = self.mangled(&it.attr).into();
                 let owner = self.watch(&mut it.value, ProbeKind::Owner(Some(name)));
                 ProbeKind::Stored { owner, target }
@@ -66,7 +65,13 @@ impl Inserter<'_> {
                 let target = self.path(&mut it.value);
                 let owner = self.watch(&mut it.value, ProbeKind::Owner(None));
                 self.visit_expr(&mut it.slice);
-                self.watch(&mut it.slice, ProbeKind::Key { owner });
+                self.watch(
+                    &mut it.slice,
+                    ProbeKind::Key {
+                        owner,
+                        is_attribute: false,
+                    },
+                );
                 ProbeKind::Stored { owner, target }
             }
             _ => return,
@@ -125,6 +130,23 @@ impl Inserter<'_> {
             Expr::Name(function) => (function.id.as_str(), None),
             _ => return None,
         };
+        if let ("setattr", [object, name, value]) = (name, &mut *call.arguments.args)
+            && !object.is_starred_expr()
+            && !name.is_starred_expr()
+        {
+            let target = self.path(object);
+            let owner = self.watch(object, ProbeKind::Owner(None));
+            self.visit_expr(name);
+            self.watch(
+                name,
+                ProbeKind::Key {
+                    owner,
+                    is_attribute: true,
+                },
+            );
+            self.visit_expr(value);
+            return Some(ProbeKind::Stored { owner, target });
+        }
         let is_among = |names: &str| names.split(' ').any(|known| known == name);
         if is_among(FUNCTIONS) {
             let (first, others) = call.arguments.args.split_first_mut()?;

@@ -230,10 +230,11 @@ def decided_value(cluster: Cluster) -> None:
 @eventually(within=30, survives="crash pause partition latency loss duplicate")
 def value_chosen(cluster: Cluster) -> None:
     """Once the proposers have started, a value is chosen."""
-    if AUTO or cluster.sent("prepare", last=1):
-        assert chosen(cluster), (
+    if (AUTO or cluster.sent("prepare", last=1)) and not chosen(cluster):
+        raise Violation(
             f"No value has been chosen: {describe_progress(cluster, 'P')}, "
-            f"and {describe_progress(cluster, 'Q')}."
+            f"and {describe_progress(cluster, 'Q')}.",
+            node=next((node.id for node in cluster.running(Proposer)), None),
         )
 
 

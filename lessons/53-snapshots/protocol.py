@@ -291,7 +291,10 @@ def unfinished(starts: dict[int, Event], new: NewEvents) -> None:
 def audits_finish(cluster: Cluster) -> None:
     """Every audit gets a report from every bank."""
     for audit in unfinished(cluster):
-        raise AssertionError(f"Audit {audit} still lacks a report.")
+        sent = {e.src for e in in_audit(cluster, audit, "report")}
+        bank = min(set(Bank.names) - sent, default=None)
+        whose = f"{bank}'s" if bank else "a"
+        raise Violation(f"Audit {audit} still lacks {whose} report.", node=bank)
 
 
 @metric
@@ -601,8 +604,13 @@ def business_as_usual(cluster: Cluster) -> None:
 def few_messages(cluster: Cluster, limit: float) -> None:
     """Apart from payments and reports, an audit takes only a few messages."""
     sent = cluster.sent(by=Bank)
-    count = sum(e.type not in ("coins", "report") for e in sent)
+    sent = [e for e in sent if e.type not in ("coins", "report")]
     allowed = limit * cluster.count("started", by=Auditor)
-    assert count <= allowed, (
-        f"The banks sent {count} such messages, and may send {allowed:g}."
-    )
+    if len(sent) > allowed:
+        e = sent[int(allowed)]
+        raise Violation(
+            f"The banks sent {len(sent)} such messages, and may send "
+            f"{allowed:g}. {e.src} went over the limit at {e.time:.1f} s.",
+            at=e.time,
+            node=e.src,
+        )

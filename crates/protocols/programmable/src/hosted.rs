@@ -35,7 +35,7 @@ use faultline_runtime::{
 use faultline_sim::{Fault, Flight, Monitor, NodeId, Time, World};
 use faultline_view::{Label, View};
 
-use crate::host::message::plain;
+use crate::host::message::{plain, readable};
 pub use catalogue::install;
 pub use judge::Judge;
 #[doc(hidden)]
@@ -196,10 +196,10 @@ impl System for Hosted {
 
     fn inspect(run: &Scene<Self>, id: NodeId, into: &mut NodeState) {
         for (name, value) in run.node(id).handlers.state.iter() {
-            into.state(&plain(name), value);
+            into.state(&plain(name), &readable(value));
         }
         for (name, value) in run.disk(id).iter() {
-            into.disk(&plain(name), value);
+            into.disk(&plain(name), &readable(value));
         }
     }
 

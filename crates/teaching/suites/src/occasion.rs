@@ -2,6 +2,7 @@
 
 use faultline_evidence::{Breach, Call, activity};
 use faultline_run::ProgramError;
+use faultline_run::explore::is_driven;
 use faultline_sim::Time;
 use faultline_systems::Lab;
 use faultline_systems::commands::Names;
@@ -14,6 +15,10 @@ pub(crate) fn locate(
     until: Time,
     events_max: u64,
 ) -> Breach {
+    // A program that drives its run has left it where it failed.
+    if is_driven(lab) {
+        return breach.at(lab.now());
+    }
     let mut last_step = None;
     while !lab.has_program_ended() {
         last_step = Some(lab.last_entry() + 1);

@@ -2,7 +2,7 @@
 
 mod capacity;
 
-use faultline_evidence::{Breach, checkers};
+use faultline_evidence::{Breach, StageView, checkers};
 use faultline_runtime::text::{grouped, listed, pluralise};
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::NodeId;
@@ -91,7 +91,7 @@ fn workers_of(run: &Run, user: User) -> impl Iterator<Item = NodeId> {
 fn at_end(run: &Run, found: String) -> Breach {
     Breach {
         at: run.system.attempts.last().and_then(|one| one.ended),
-        ..Breach::new(found)
+        ..Breach::new(found).in_view(StageView::Cluster)
     }
 }
 
@@ -102,7 +102,8 @@ fn rate(lab: &Lab, least: f64) -> Result<(), Breach> {
         Some(most) if most < least => Err(at_end(
             run,
             format!("Your program sends only {most} requests/s. Try a higher number in sim.run()."),
-        )),
+        )
+        .in_view(StageView::Results)),
         _ => Ok(()),
     }
 }
@@ -120,7 +121,7 @@ fn budget(lab: &Lab, most: f64) -> Result<(), Breach> {
     });
     let items = listed(items.into_iter().flatten(), "and");
     let found = format!("Your design costs ${}: {items}.", grouped(cost));
-    Err(at_end(run, found))
+    Err(at_end(run, found).in_view(StageView::Results))
 }
 
 /// The most active user of whose profile there are fewer complete copies than this.
@@ -190,7 +191,10 @@ fn complete(lab: &Lab, least: f64) -> Result<(), Breach> {
     );
     let worker = unreplicated.map(|(worker, ..)| worker);
     let line = worker.and_then(|worker| lab.line_of(&run.name(worker)));
-    Err(at_end(run, found).on_node(worker).on_line(line))
+    Err(at_end(run, found)
+        .on_node(worker)
+        .for_key(&user.to_string())
+        .on_line(line))
 }
 
 fn replicated(lab: &Lab, _: f64) -> Result<(), Breach> {
@@ -261,7 +265,9 @@ fn hot_key_alone(lab: &Lab, _: f64) -> Result<(), Breach> {
                  and that you wrote \"{HOT_USER}\" in lower case.",
                 run.name(id)
             );
-            return Err(at_end(run, found).on_node(id));
+            return Err(at_end(run, found)
+                .on_node(id)
+                .for_key(&HOT_USER.to_string()));
         }
     }
     Ok(())

@@ -120,6 +120,30 @@ pub(crate) fn plain(key: &Datum) -> String {
     }
 }
 
+/// A node's variable for display. `Datum` writes a stored message only as "a record", so each
+/// becomes a dictionary of its fields.
+pub(crate) fn readable(value: &Datum) -> Datum {
+    match value {
+        Datum::List(items) => Datum::List(items.iter().map(readable).collect()),
+        Datum::Dict(entries) => Datum::Dict(
+            entries
+                .iter()
+                .map(|(key, value)| (key.clone(), readable(value)))
+                .collect(),
+        ),
+        Datum::Record(fields) => {
+            // The body repeats the other fields.
+            let fields = fields.iter().filter(|(name, _)| name != "body");
+            Datum::Dict(
+                fields
+                    .map(|(name, value)| (Datum::Text(name.clone()), readable(value)))
+                    .collect(),
+            )
+        }
+        other => other.clone(),
+    }
+}
+
 pub(crate) fn brief(value: &Datum) -> String {
     shortened(&plain(value), 24)
 }

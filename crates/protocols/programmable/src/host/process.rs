@@ -12,7 +12,7 @@ use faultline_view::Label;
 use super::Profile;
 use super::client::Client;
 use super::history::Outcome;
-use super::message::{Body, plain, size_of_entries};
+use super::message::{Body, plain, readable, size_of_entries};
 use super::server::Server;
 use super::services::{Service, Store};
 use super::settings::{Role, Settings};
@@ -164,10 +164,10 @@ pub fn inspect<P: Profile>(run: &Scene<P>, id: NodeId, into: &mut NodeState) {
     match run.node(id) {
         Node::Server(server) => {
             for (name, value) in server.handlers.state.iter() {
-                into.state(&plain(name), value);
+                into.state(&plain(name), &readable(value));
             }
             for (name, value) in run.disk(id).entries.iter() {
-                into.disk(&plain(name), value);
+                into.disk(&plain(name), &readable(value));
             }
         }
         Node::Client(client) => into.state("requests", &client.requests),

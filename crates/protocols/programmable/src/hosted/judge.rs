@@ -87,7 +87,7 @@ impl<'a> Judge<'a> {
             .is_some_and(|node| blame::is_replaceable(self.lab, node));
         let breach = match activity(trigger, Names(&self.lab.node_names())).filter(|_| is_learners)
         {
-            Some(activity) => Breach::new(format!("{why} At {}, {activity}.", seconds(at))).at(at),
+            Some(activity) => Breach::new(format!("{why} {activity} at {}.", seconds(at))).at(at),
             None => dated(why, at),
         };
         blame::at_trigger(breach, self.lab, trigger)

@@ -103,7 +103,13 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
         at: finding.at,
         ..Breach::new(found).on_line(finding.line)
     };
-    Err(match finding.blamed {
+    // If a rejected request took effect, the mistake was to reject it.
+    let rejected = finding
+        .requests
+        .iter()
+        .copied()
+        .find(|place| history[*place].is_rejected());
+    Err(match rejected.or(finding.blamed) {
         Some(place) => at_request(breach, lab, &history[place]),
         None if finding.category == Category::Storm => breach.on_node(finding.node),
         None => breach,
@@ -150,8 +156,8 @@ fn responds(lab: &Lab, limit: f64) -> Checked {
                 None => "never replied".into(),
             };
             let (node, kind) = (settings.name(request.node), request.body.kind());
-            let received = seconds(received);
-            let text = format!("{node} received a {kind} request at {received}, but {outcome}");
+
+            let text = format!("{node} received a {kind} request, but {outcome}");
             Some(Finding {
                 at: Some(request.replied.as_ref().map_or(deadline, |reply| reply.0)),
                 ..Finding::new("Unavailable", text, history, &[place])

@@ -12,7 +12,7 @@ use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Maelstrom;
-use crate::host::message::{abridged, plain};
+use crate::host::message::{abridged, plain, readable};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::{Cables, Role};
 use crate::host::stage::{self, style};
@@ -80,7 +80,7 @@ fn holder(run: &Scene<Maelstrom>, id: NodeId) -> Option<Holder> {
                 false => Rc::clone(&server.handlers.state),
             };
             for (name, value) in disk.entries.iter().chain(memory.iter()) {
-                holder.unfold(&plain(name), value);
+                holder.unfold(&plain(name), &readable(value));
             }
         }
         Node::Service(service) if run.system.judge.used[*service as usize] => {

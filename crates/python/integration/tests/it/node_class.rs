@@ -308,3 +308,16 @@ fn advice_is_given_once() {
     let error = error_of("self.send('n2', 'ping', seen={1})").unwrap();
     assert_eq!(error.matches("sorted(").count(), 1, "{error}");
 }
+
+#[test]
+fn a_stored_message_is_inspected_by_its_fields() {
+    let methods = "
+    def on_start(self): self.broadcast('ping', round=7)
+    def on_ping(self, msg): self.waiting = {msg.src: [msg]}";
+    let report = run(methods, &[]).unwrap().lab(0).inspect("n1").unwrap();
+    let shown = format!("{report:?}").replace(['\\', '"'], "");
+    assert!(
+        shown.contains("{n2: [{type: ping, round: 7, src: n2, dest: n1}]}"),
+        "{shown}"
+    );
+}

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use faultline_evidence::Breach;
+use faultline_evidence::{Breach, StageView};
 use faultline_runtime::Lab;
 use faultline_runtime::code::{ProgramCommand, TapePlayer};
 use faultline_sim::{NodeId, Span, Time};
@@ -60,8 +60,13 @@ pub fn keeps_up(lab: &Lab, least: f64) -> Result<(), Breach> {
         attempt.rate,
         survived + failed
     );
+    let view = machine.map_or(StageView::Results, |_| StageView::Cluster);
     let line = machine.and_then(|id| lab.line_of(&run.name(id)));
-    Err(Breach::new(found).at(ended).on_node(machine).on_line(line))
+    Err(Breach::new(found)
+        .at(ended)
+        .on_node(machine)
+        .in_view(view)
+        .on_line(line))
 }
 
 /// Builds the same design in a new run, and simulates it with the same rate and faults.

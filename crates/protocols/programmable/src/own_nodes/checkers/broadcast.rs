@@ -58,9 +58,10 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
     };
     if let Some(late) = attempts.iter().find(|one| one.dropped.is_none()) {
         let found = format!(
-            "{names} had not received {value} by the final read at {}. Your code sent it to {} at \
+            "{names} had not received {value} by the final read at {}. {} sent it to {} at \
              {}, which was too late.",
             seconds(final_reads),
+            run.name(late.from),
             run.name(late.to),
             seconds(late.sent.at)
         );
@@ -73,7 +74,8 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
         Some(last) => {
             let (at, fate) = (seconds(last.sent.at), trace.fate(last));
             let found = format!(
-                "{names} never received {value}. Your code last sent it at {at}, but {fate}."
+                "{names} never received {value}. {} last sent it at {at}, but {fate}.",
+                run.name(last.from)
             );
             Breach::new(found)
                 .in_call(last.sending())

@@ -53,7 +53,16 @@ fn ignored_addition<'a>(
         };
         before != after || trace.messages.iter().any(passes_on)
     };
-    let additions = exchanges.filter_map(|exchange| {
+    // A node may rightly ignore a late request that its client has given up on.
+    let was_counted = |exchange: &&Exchange| {
+        let mut requests = trace.run.system.judge.history.iter();
+        requests.any(|request| {
+            request.is_ok()
+                && (request.client, request.start)
+                    == (exchange.request.from, exchange.request.sent.at)
+        })
+    };
+    let additions = exchanges.filter(was_counted).filter_map(|exchange| {
         let (ack, delta) = (success(exchange, "add")?, exchange.request.number("delta")?);
         // An earlier acknowledgement answered a copy of the request.
         (delta > 0 && ack.sent > exchange.received).then_some((exchange, ack, delta))
@@ -160,7 +169,8 @@ pub fn converges(lab: &Lab) -> Checked {
         None => found += &format!(" No other node sent {name} anything."),
         Some(last) if last.dropped.is_some() => {
             let (at, fate) = (seconds(last.sent.at), trace.fate(last));
-            found += &format!(" Your code last sent {name} an update at {at}, but {fate}.");
+            let sender = run.name(last.from);
+            found += &format!(" {sender} last sent {name} an update at {at}, but {fate}.");
             return Err(Breach::new(found)
                 .in_call(last.sending())
                 .on_line(last.line()));

@@ -156,7 +156,6 @@ pub fn orders_arrive(lab: &Lab, limit: f64) -> Checked {
         None => "no response came".into(),
     };
     let (gateway, at) = (trace.run.name(last.to), seconds(last.sent.at));
-    let found =
-        format!("{count} Your code last sent order {order} at {at}, to {gateway}, but {fate}.");
+    let found = format!("{count} n1 last sent order {order} at {at}, to {gateway}, but {fate}.");
     blame(last, found)
 }

@@ -8,7 +8,7 @@ use faultline_sim::NodeId;
 use super::super::OwnNodes;
 use super::payload;
 use crate::caption::seconds;
-use crate::host::message::{Body, plain};
+use crate::host::message::{Body, plain, readable};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::Cables;
 use crate::host::workload::{Workload, register};
@@ -107,7 +107,7 @@ fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Sourc
                 cells,
             });
         }
-        fields[place].cells[id.index()] = Some(wordings(value));
+        fields[place].cells[id.index()] = Some(wordings(&readable(value)));
     }
 }
 

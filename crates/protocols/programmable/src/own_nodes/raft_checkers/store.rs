@@ -1,6 +1,6 @@
 //! What the clients of a replicated store see, apart from linearizability.
 
-use faultline_evidence::{Breach, StageView};
+use faultline_evidence::Breach;
 use faultline_linearizability::{Action, Operation};
 use faultline_runtime::Lab;
 use faultline_sim::{NodeId, Time};
@@ -54,7 +54,8 @@ pub fn is_available(lab: &Lab, limit: f64) -> Result<(), Breach> {
                     seconds(from),
                     seconds(to)
                 );
-                return Err(at_first(Breach::new(found).at(to), lab, |request| {
+                let breach = Breach::new(found).at(to).on_node(period.majority[0]);
+                return Err(at_first(breach, lab, |request| {
                     period.majority.contains(&request.node)
                         && request.received.is_some_and(|at| (from..to).contains(&at))
                         && !request.is_ok()
@@ -70,7 +71,7 @@ fn at_first(breach: Breach, lab: &Lab, is_wanted: impl Fn(&Request) -> bool) -> 
     let mut requests = lab.scene::<OwnNodes>().system.judge.history.iter();
     match requests.find(|request| is_wanted(request)) {
         Some(request) => at_request(breach, lab, request),
-        None => breach.in_view(StageView::Cluster),
+        None => breach,
     }
 }
 

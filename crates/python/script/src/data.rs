@@ -70,6 +70,7 @@ fn kept(name: &'static str, first: &Entries, realm: &Realm, vm: &VirtualMachine)
     let kept = Kept {
         dict: dict(first, realm, vm)?,
         before: first.clone(),
+        has_changed: true,
     };
     let dict = kept.dict.clone();
     realm.kept.borrow_mut().insert(name, kept);

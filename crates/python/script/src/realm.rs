@@ -23,6 +23,8 @@ pub struct Kept {
     pub dict: PyDictRef,
     /// What it held after the last call.
     pub before: Entries,
+    /// Whether that call changed it.
+    pub has_changed: bool,
 }
 
 pub struct Realm {

@@ -141,7 +141,9 @@ pub fn outcome(
                 Datum::Dict(entries) => entries,
                 other => vec![(Datum::None, other)],
             };
-            outcome.push(changes(&kept.before, &now));
+            let changes = changes(&kept.before, &now);
+            kept.has_changed = changes != Datum::List(Vec::new());
+            outcome.push(changes);
             kept.before = now;
         }
     }

@@ -5,7 +5,7 @@ use rustpython_vm::{AsObject as _, PyObject, PyObjectRef, VirtualMachine};
 
 use super::probe::{Piece, Probe, ProbeId, ProbeKind, Scope};
 use super::tracer::Tracer;
-use super::writes::{self, Contents, Slot};
+use super::writes::{self, Contents, Slot, Writes};
 use super::{EventKind, Place, Shape, Text, frames, objects, repr};
 use crate::meter;
 
@@ -106,8 +106,11 @@ impl Tracer {
                     self.line(place, depth);
                 }
             }
-            ProbeKind::Operand | ProbeKind::Condition(_) | ProbeKind::Return if self.is_hurried => {
+            ProbeKind::Await if objects::is_unfinished_call(value, vm) => {
+                self.suspend_coroutines(vm)
             }
+            ProbeKind::Await | ProbeKind::Awaited => {}
+            _ if self.is_hurried => {}
             ProbeKind::Operand => {
                 let mut text = String::new();
                 repr::write(&mut text, value, repr::SHORT, vm);
@@ -194,10 +197,6 @@ impl Tracer {
             ProbeKind::Return => self
                 .call
                 .push(place, EventKind::Return(repr::short(value, vm))),
-            ProbeKind::Await if objects::is_unfinished_call(value, vm) => {
-                self.suspend_coroutines(vm)
-            }
-            ProbeKind::Await | ProbeKind::Awaited => {}
             ProbeKind::Catch => {
                 if let Ok(error) = vm.call_method(vm.sys_module.as_object(), "exception", ()) {
                     self.call
@@ -233,19 +232,16 @@ impl Tracer {
         self.discard_pending(depth);
         self.is_hurried =
             self.call.omitted_lines > HURRY_AFTER_LINES && meter::steps_left() > LAST_STEPS;
+        if self.is_hurried && !self.writes.is_empty() {
+            // They may be overwritten unnoticed.
+            self.writes = Writes::default();
+        }
         self.call.push(place, EventKind::Line);
     }
 
     fn assigned(&mut self, place: Place, target: Text, value: &PyObject, vm: &VirtualMachine) {
-        if !self.is_hurried {
-            self.call.push(
-                place,
-                EventKind::Assign {
-                    target,
-                    value: repr::short(value, vm),
-                },
-            );
-        }
+        let value = repr::short(value, vm);
+        self.call.push(place, EventKind::Assign { target, value });
     }
 
     fn before_store(

@@ -137,7 +137,14 @@ impl Inserter<'_> {
 
     /// Passes an expression's value through a new probe.
     fn watch(&self, expr: &mut Expr, kind: ProbeKind) -> ProbeId {
-        let (id, range) = (self.register(kind), TextRange::empty(expr.start()));
+        let id = self.register(kind);
+        // A constant is folded into its probe, and leaves no instruction with its own range.
+        let range = if expressions::is_constant(expr) {
+            let last = expr.as_tuple_expr().and_then(|tuple| tuple.elts.last());
+            last.unwrap_or(expr).range()
+        } else {
+            TextRange::empty(expr.start())
+        };
         wrap(expr, |value| probes::probe(id as u32, Some(value), range));
         id
     }

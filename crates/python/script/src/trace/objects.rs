@@ -152,10 +152,12 @@ pub fn attributes(
             return fields().all(|(name, field)| visit(name, field));
         }
         // A message's body repeats its other fields, and its destination is the node itself.
-        let kind = fields().filter(|(name, _)| *name == "type");
+        let first = ["type", "src"]
+            .into_iter()
+            .filter_map(|wanted| fields().find(|(name, _)| *name == wanted));
         let others =
-            fields().filter(|(name, _)| !matches!(name.as_str(), "type" | "body" | "dest"));
-        return kind.chain(others).all(|(name, field)| visit(name, field));
+            fields().filter(|(name, _)| !matches!(name.as_str(), "type" | "src" | "body" | "dest"));
+        return first.chain(others).all(|(name, field)| visit(name, field));
     }
     if let Some(class) = value.downcast_ref::<PyType>() {
         let attributes = class.attributes.read();

@@ -31,13 +31,18 @@ pub struct OpenCall {
 }
 
 impl OpenCall {
+    pub fn add_line(&mut self, place: Place) {
+        if let Err(index) = self.lines.binary_search(&place) {
+            self.lines.insert(index, place);
+        }
+    }
+
     pub fn push(&mut self, place: Place, kind: EventKind) {
         if matches!(
             kind,
             EventKind::Line | EventKind::Enter { .. } | EventKind::Resume { .. }
-        ) && let Err(index) = self.lines.binary_search(&place)
-        {
-            self.lines.insert(index, place);
+        ) {
+            self.add_line(place);
         }
         if self.first_events.len() < EVENTS_PER_END {
             return self.first_events.push(Event { place, kind });

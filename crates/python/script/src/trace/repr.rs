@@ -95,9 +95,6 @@ fn both_ends(out: &mut String, items: &PyObject, length: usize, room: usize, vm:
     let (end, mut gap) = (out.len() + room, out.len());
     let mut text = String::new();
     for count in 0..length {
-        if count >= 2 && out.len() >= end {
-            return out.insert_str(gap, "…, ");
-        }
         let is_from_start = count % 2 == 1;
         let index = if is_from_start {
             count / 2
@@ -107,6 +104,9 @@ fn both_ends(out: &mut String, items: &PyObject, length: usize, room: usize, vm:
         text.clear();
         if let Some(item) = objects::item_at(items, index, vm) {
             write(&mut text, &item, end.saturating_sub(out.len()), vm);
+        }
+        if count >= 2 && (out.len() >= end || text.contains('…')) {
+            return out.insert_str(gap, "…, ");
         }
         if count > 0 {
             text.push_str(", ");

@@ -152,9 +152,14 @@ impl<'a> Snapshot<'a> {
             if own.place.is_none() && previous.is_none_or(|(_, old)| old.shape == Shape::Scalar) {
                 own = written(Slot::Unknown);
             }
-            let (mut copy, inner) = self.copy(part, previous.map(|(_, old)| old), write.max(own));
-            if let Some(copy) = Rc::get_mut(&mut copy).filter(|_| inner.is_some()) {
-                copy.changed.place = copy.changed.place.or(written(Slot::Layout).place);
+            let (mut copy, mut inner) =
+                self.copy(part, previous.map(|(_, old)| old), write.max(own));
+            if inner == Some(Write::default())
+                && let Some(copy) = Rc::get_mut(&mut copy)
+            {
+                // An operator such as `|=` does not say which parts it wrote.
+                inner = Some(written(Slot::Layout));
+                copy.changed.place = written(Slot::Layout).place;
             }
             change = change.max(inner);
             let name = previous.map_or_else(|| self.key(key).into(), |(name, _)| name.clone());

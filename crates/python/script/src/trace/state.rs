@@ -40,6 +40,7 @@ impl Variables {
         realm: &Realm,
         call: usize,
         writes: &Writes,
+        has_failed: bool,
         vm: &VirtualMachine,
     ) -> usize {
         let mut snapshot = Snapshot::new(call, writes, vm);
@@ -52,10 +53,13 @@ impl Variables {
             })
         };
         if let (Some(memory), Some(disk)) = (kept.get("node.state"), kept.get("node.disk")) {
-            self.disk
-                .update(disk.dict.as_object(), &mut snapshot, &|key| {
-                    format!("{}.disk[{key}]", if is_class() { "self" } else { "node" })
-                });
+            // The run compares the disk too, after every call that succeeds.
+            if disk.has_changed || has_failed || call <= self.loaded_in + 1 {
+                self.disk
+                    .update(disk.dict.as_object(), &mut snapshot, &|key| {
+                        format!("{}.disk[{key}]", if is_class() { "self" } else { "node" })
+                    });
+            }
             self.memory
                 .update(memory.dict.as_object(), &mut snapshot, &|key| {
                     if is_class() {

@@ -143,7 +143,13 @@ impl Tracer {
             call.state = Some(variables.state.clone());
         } else if self.compared < COMPARED_MAX || has_failed || self.history.is_near_focus(self.now)
         {
-            let parts = variables.update(&activity.realm, self.history.next_index(), &writes, vm);
+            let parts = variables.update(
+                &activity.realm,
+                self.history.next_index(),
+                &writes,
+                has_failed,
+                vm,
+            );
             if activity.realm.kept.borrow().is_empty() {
                 self.compared += parts as u64;
             }

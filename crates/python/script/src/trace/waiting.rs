@@ -9,6 +9,7 @@ use super::evaluation::Pending;
 use super::tracer::Tracer;
 use super::{EventKind, Origin, Place, frames};
 use crate::realm::Realm;
+use crate::stack::TOP_LEVEL;
 
 /// A chain of coroutines that await each other.
 pub struct Waiting {
@@ -52,6 +53,12 @@ impl Tracer {
             self.call.resumes = Some(call);
         }
         let (first_line, last_line) = self.code.probes.function_at(place);
+        if frame.is_none_or(|frame| frames::name(frame) != TOP_LEVEL) {
+            self.call.add_line(Place {
+                line: first_line,
+                ..place
+            });
+        }
         let locals = frame
             .map(|frame| frames::listed(frame, usize::MAX, vm))
             .unwrap_or_default();

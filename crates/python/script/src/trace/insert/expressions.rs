@@ -142,7 +142,7 @@ fn is_size_check(expr: &Expr) -> bool {
         .is_some_and(|check| check.value.is_ellipsis_literal_expr())
 }
 
-fn is_constant(expr: &Expr) -> bool {
+pub fn is_constant(expr: &Expr) -> bool {
     match expr {
         Expr::List(items) => items.iter().all(is_constant),
         Expr::Set(items) => items.iter().all(is_constant),

@@ -146,12 +146,7 @@ impl Inserter<'_> {
     /// Returns the probe that goes before the loop.
     fn for_loop(&self, it: &mut ast::StmtFor) -> Stmt {
         let header = self.register(ProbeKind::LoopHeader);
-        let range = it.iter.range();
         self.visit_expr(&mut it.iter);
-        // A value that cannot be iterated is reported at this range.
-        if let Expr::Subscript(probe) = &mut *it.iter {
-            probe.range = range;
-        }
         let mut opening = Vec::new();
         self.target(&mut it.target, false, &mut opening);
         let outer = self.has_continue.replace(false);

@@ -140,7 +140,11 @@ impl<'a> Snapshot<'a> {
                 new.items.push(old_items[found].clone());
                 return true;
             }
-            let mut own = written(Slot::of(key, part, vm));
+            let slot = Slot::of(key, part, vm);
+            let mut own = written(slot.at(index));
+            if own.place.is_none() {
+                own = written(slot);
+            }
             if is_ordered && !may_have_moved {
                 found = Some(index);
             } else if is_ordered && own.place.is_none() {

@@ -42,11 +42,20 @@ pub enum Slot {
     Index(usize),
     /// The item of a list or a set that has this identity.
     Item(u64),
+    /// The same at an index, which tells equal items apart unless they have moved since.
+    ItemAt(u64, usize),
 }
 
 impl Slot {
     pub fn named(name: &str) -> Self {
         Self::Key(hash(name.as_bytes()))
+    }
+
+    pub fn at(self, index: usize) -> Self {
+        match self {
+            Self::Item(identity) => Self::ItemAt(identity, index),
+            other => other,
+        }
     }
 
     pub fn of(key: Key<'_>, part: &PyObject, vm: &VirtualMachine) -> Self {
@@ -152,11 +161,11 @@ impl Writes {
                     .zip(new)
                     .take_while(|(old, new)| old == new)
                     .count();
-                for (slot, _) in new[same..]
-                    .iter()
-                    .filter(|part| !old[same..].contains(part))
-                {
-                    self.note(address, *slot, place);
+                for (index, part @ (slot, _)) in new.iter().enumerate().skip(same) {
+                    if !old[same..].contains(part) {
+                        self.note(address, *slot, place);
+                        self.note(address, slot.at(index), place);
+                    }
                 }
             }
             _ if resizes && before.length == after.length => return false,

@@ -9,25 +9,34 @@ use serde_json::Value;
 
 use crate::python::output;
 
-const GENERATE: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/tests/differential/generate.py"
-);
+const SCRIPTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/differential");
+
+/// What one of the scripts prints, unless CPython is not installed.
+pub fn from_cpython(script: &str, args: &[&str]) -> Option<Value> {
+    let python = env::var("FAULTLINE_PYTHON").unwrap_or_else(|_| "python3".to_owned());
+    let script = format!("{SCRIPTS}/{script}");
+    let generated = match Command::new(&python)
+        .args(["-B", &script])
+        .args(args)
+        .output()
+    {
+        // Building and testing Faultline needs only Rust, but CI must not miss this test.
+        Err(why) if why.kind() == ErrorKind::NotFound && env::var_os("CI").is_none() => {
+            eprintln!("skipped: {python} is not installed");
+            return None;
+        }
+        generated => generated.unwrap(),
+    };
+    let complaint = String::from_utf8_lossy(&generated.stderr);
+    assert!(generated.status.success(), "{complaint}");
+    Some(serde_json::from_slice(&generated.stdout).unwrap())
+}
 
 fn agree_with_cpython(kind: &str) {
-    let python = env::var("FAULTLINE_PYTHON").unwrap_or_else(|_| "python3".to_owned());
     for seed in seeds(3, 200) {
-        let args = ["-B", GENERATE, kind, &seed.to_string()];
-        let generated = match Command::new(&python).args(args).output() {
-            // Building and testing Faultline needs only Rust, but CI must not miss this test.
-            Err(why) if why.kind() == ErrorKind::NotFound && env::var_os("CI").is_none() => {
-                return eprintln!("skipped: {python} is not installed");
-            }
-            generated => generated.unwrap(),
+        let Some(case) = from_cpython("generate.py", &[kind, &seed.to_string()]) else {
+            return;
         };
-        let complaint = String::from_utf8_lossy(&generated.stderr);
-        assert!(generated.status.success(), "{complaint}");
-        let case: Value = serde_json::from_slice(&generated.stdout).unwrap();
         let program = case["program"].as_str().unwrap();
         let expected: Vec<String> = serde_json::from_value(case["printed"].clone()).unwrap();
         let printed = output("test.py", program);

@@ -14,6 +14,7 @@ mod python;
 mod recording;
 mod reference;
 mod shifts;
+mod trace;
 
 use faultline_script::memory::Counting;
 

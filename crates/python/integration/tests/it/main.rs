@@ -1,8 +1,10 @@
 //! The course and the page's logic, where a run has a program or its protocol is in Python.
 
 mod algorithms;
+mod debugger;
 mod driving;
 mod engine;
+mod evidence;
 mod failover_incidents;
 mod format5;
 mod goals;

@@ -83,6 +83,7 @@ const CRATES: [&str; 26] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/design",
+    "protocols/evidence",
     "protocols/load",
     "protocols/programmable",
     "protocols/replication",

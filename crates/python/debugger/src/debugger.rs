@@ -1,0 +1,291 @@
+//! The selection, and how each action changes it.
+
+use std::collections::BTreeMap;
+
+use faultline_script::Python;
+use faultline_script::trace::{Focus, Origin};
+use faultline_sim::{MessageId, Time};
+
+use crate::history::History;
+use crate::{Action, Filter, Line, Moment, Step, Subject, View, passes};
+
+/// A traced run, and what the learner is looking at in it.
+pub struct Debugger {
+    pub(crate) subject: Subject,
+    pub(crate) history: History,
+    /// The call around which the run was last traced again, because it is too large to keep whole.
+    refocused: Option<usize>,
+    pub(crate) filter: Filter,
+    /// The calls that match it.
+    pub(crate) matches: Vec<usize>,
+    pub(crate) cursor: Moment,
+    /// The number of calls that have run by then.
+    pub(crate) elapsed: usize,
+    pub(crate) selected: Option<usize>,
+    /// How far the learner has stepped through the selected call's lines.
+    pub(crate) pass: Option<usize>,
+    /// The line that a link has led to.
+    pub(crate) pointed: Option<Line>,
+    /// Whether the last action selected a call, so that the page's cursor should follow.
+    pub(crate) has_moved: bool,
+    /// The message that is selected on the stage.
+    pub(crate) message: Option<MessageId>,
+    /// The node whose state is shown, if not the selected call's.
+    pub(crate) inspected: Option<String>,
+    /// How many parts of each open value are shown, by its path.
+    pub(crate) expanded: BTreeMap<Vec<String>, usize>,
+    pub(crate) compared: Option<Vec<String>>,
+}
+
+impl Debugger {
+    /// Traces a subject. What the learner had chosen in an `earlier` run is kept where it applies.
+    pub fn open(python: &Python, subject: Subject, cursor: Moment, earlier: Option<Self>) -> Self {
+        // This also frees the earlier trace before the next is made.
+        let (mut filter, expanded, compared, earlier_call) = earlier
+            .map(|old| (old.filter, old.expanded, old.compared, old.selected))
+            .unwrap_or_default();
+        let history = History::new(python, &subject, Focus::Time(Time::from_nanos(cursor.at)));
+        filter.line = None;
+        if filter.apply(&history).is_empty() {
+            filter = Filter::default();
+        }
+        let mut debugger = Self {
+            subject,
+            matches: filter.apply(&history),
+            history,
+            refocused: None,
+            filter,
+            cursor,
+            elapsed: 0,
+            selected: None,
+            pass: None,
+            pointed: None,
+            has_moved: false,
+            message: None,
+            inspected: None,
+            expanded,
+            compared,
+        };
+        debugger.follow(cursor);
+        if let Some(fatal) = debugger.history.fatal_call() {
+            debugger.select(fatal);
+        } else if debugger.history.is_timeless {
+            let same = earlier_call.filter(|index| debugger.matches.contains(index));
+            debugger.select_some(same.or(debugger.matches.first().copied()));
+        }
+        debugger
+    }
+
+    /// Does what an action says. Only in a very large run does that need the engine again.
+    pub fn update(&mut self, python: &Python, action: Action) -> View {
+        self.has_moved = false;
+        match action {
+            Action::Cursor(moment) => self.follow(moment),
+            Action::Begin => self.select_some(self.selected.or_else(|| self.nearest())),
+            Action::Call(step) => self.select_some(self.neighbour(step)),
+            Action::Number(number) => {
+                self.select_some(self.matches.iter().take(number.max(1)).next_back().copied());
+            }
+            Action::Line(step) => self.step_line(step),
+            Action::Pass(pass) => self.pass = pass.filter(|pass| *pass < self.pass_count()),
+            Action::Select { call, line } => {
+                self.select_some(self.history.indices().contains(&call).then_some(call));
+                self.pointed = line;
+            }
+            Action::OnlyNode(node) => self.only_node(node),
+            Action::OnlyHandler(handler) => {
+                (self.filter.handler, self.filter.line) = (handler, None);
+                self.refilter();
+            }
+            Action::OnlyLine(line) => self.only_line(line),
+            Action::Message(name) => {
+                self.message = name.and_then(|name| self.history.message(&name));
+            }
+            Action::Evidence {
+                at,
+                node,
+                message,
+                key,
+                variable,
+            } => {
+                self.show_evidence(at, node, message.as_deref(), key.as_deref());
+                self.compared = variable.and_then(|word| self.variable_named(&word));
+            }
+            Action::Inspect(node) => self.inspected = Some(node),
+            Action::Expand(path, count) => _ = self.expanded.insert(path, count),
+            Action::Compare(path) => self.compared = path,
+        }
+        if self.has_moved {
+            self.refocus(python);
+        }
+        self.view()
+    }
+
+    /// The call that a step would select.
+    pub(crate) fn neighbour(&self, step: Step) -> Option<usize> {
+        let mut matches = self.matches.iter().copied();
+        match step {
+            Step::Previous => matches.rfind(|index| Some(*index) < self.selected),
+            Step::Next => matches.find(|index| Some(*index) > self.selected),
+        }
+    }
+
+    /// The number of lines that the selected call ran, as far as they were kept.
+    pub(crate) fn pass_count(&self) -> usize {
+        self.selected
+            .map_or(0, |index| passes::of(self.history.call(index), None).len())
+    }
+
+    fn follow(&mut self, cursor: Moment) {
+        // Several calls can share a moment, and the cursor cannot say which is meant.
+        let is_on_selected = self.selected.is_some_and(|index| {
+            let moment = self.history.moments[index];
+            self.elapsed == index + 1
+                && moment.at == cursor.at
+                && (moment.entry.is_none() || moment.entry == cursor.entry)
+        });
+        self.cursor = cursor;
+        if !is_on_selected && !self.history.is_timeless {
+            self.elapsed = self.history.count_until(cursor);
+            let latest = self.latest();
+            if latest != self.selected {
+                (self.selected, self.pass, self.pointed) = (latest, None, None);
+            }
+        }
+    }
+
+    /// The last matching call that has run by the cursor.
+    fn latest(&self) -> Option<usize> {
+        let mut matches = self.matches.iter().copied();
+        matches.rfind(|index| *index < self.elapsed)
+    }
+
+    fn nearest(&self) -> Option<usize> {
+        self.latest().or(self.matches.first().copied())
+    }
+
+    fn select(&mut self, index: usize) {
+        self.filter.admit(&self.history, index);
+        self.matches = self.filter.apply(&self.history);
+        (self.selected, self.elapsed) = (Some(index), index + 1);
+        (self.pass, self.pointed) = (None, self.filter.line);
+        (self.inspected, self.message) = (None, None);
+        (self.cursor, self.has_moved) = (self.history.moments[index], true);
+    }
+
+    fn select_some(&mut self, index: Option<usize>) {
+        if let Some(index) = index {
+            self.select(index);
+        }
+    }
+
+    fn refilter(&mut self) {
+        self.matches = self.filter.apply(&self.history);
+        (self.selected, self.pass, self.pointed) = (None, None, None);
+        self.select_some(self.nearest());
+    }
+
+    fn only_node(&mut self, node: Option<String>) {
+        self.filter.node = node;
+        if self.filter.apply(&self.history).is_empty() {
+            self.filter.handler = None;
+        }
+        self.refilter();
+    }
+
+    fn only_line(&mut self, line: Option<Line>) {
+        // A line that only other nodes ran would otherwise seem never to have run.
+        if line.is_some() {
+            self.filter = Filter::default();
+        }
+        self.filter.line = line;
+        self.refilter();
+    }
+
+    /// Beyond either end of its lines lies the call as a whole.
+    fn step_line(&mut self, step: Step) {
+        let count = self.pass_count();
+        let pass = match step {
+            Step::Previous => self.pass.unwrap_or(count).checked_sub(1),
+            Step::Next => Some(self.pass.map_or(0, |pass| pass + 1)),
+        };
+        self.pass = pass.filter(|pass| *pass < count);
+    }
+
+    fn show_evidence(
+        &mut self,
+        at: u64,
+        node: Option<String>,
+        message: Option<&str>,
+        key: Option<&str>,
+    ) {
+        let history = &self.history;
+        self.filter = Filter {
+            node: node.filter(|node| history.nodes().contains(&node.as_str())),
+            ..Filter::default()
+        };
+        self.matches = self.filter.apply(history);
+        let moment = Moment { at, entry: None };
+        self.elapsed = history.count_until(moment);
+        let of_message = message.and_then(|name| {
+            let id = history.message(name)?;
+            let calls = [history.handler(id), history.sender(id).map(|from| from.0)];
+            let mut calls = calls.into_iter().flatten();
+            calls.find(|index| {
+                let node = self.filter.node.as_deref();
+                history.moments[*index].at <= at
+                    && node.is_none_or(|node| node == history.node(*index))
+            })
+        });
+        let of_key = key.and_then(|key| {
+            let argument = format!("={key:?}");
+            let mut calls = history.trace.calls.iter();
+            calls.position(|call| {
+                call.origin == Origin::Batch && call.arguments.ends_with(&argument)
+            })
+        });
+        let fatal = history.fatal_call();
+        let fatal = fatal.filter(|index| history.moments[*index].at <= at);
+        let first = self.matches.first().filter(|_| history.is_timeless);
+        // The operation that a driver finished then comes before any that it went on to begin.
+        let resumed = history.indices().find(|index| {
+            history.call(*index).origin == Origin::Driver && history.moments[*index].at == at
+        });
+        let named = of_message.or(of_key).or(first.copied()).or(resumed);
+        let (call, elapsed) = (fatal.or(named).or(self.latest()), self.elapsed);
+        self.selected = None;
+        self.select_some(call);
+        // Without a call of its own, the failure shows best at its moment, which may be much later.
+        if call.is_none() || self.cursor.at < at && fatal.or(named).is_none() {
+            (self.cursor, self.elapsed, self.has_moved) = (moment, elapsed, true);
+        }
+    }
+
+    /// The path of the largest variable whose name has this word in it, or is that word.
+    fn variable_named(&self, word: &str) -> Option<Vec<String>> {
+        let state = self.history.call(self.selected?).state.as_ref()?;
+        let variables = state.disk.iter().chain(state.memory.iter());
+        let is_exact = |name: &str| name.split(['.', '"']).any(|part| part == word);
+        let (name, _) = variables
+            .filter(|(name, _)| name.contains(word))
+            .max_by_key(|(name, value)| (is_exact(name), value.items.len()))?;
+        Some(vec![name.to_string()])
+    }
+
+    fn refocus(&mut self, python: &Python) {
+        let Some(index) = self.selected.filter(|index| self.refocused != Some(*index)) else {
+            return;
+        };
+        let call = self.history.call(index);
+        if call.events.is_some() && (call.omitted_prints == 0 || !call.prints.is_empty()) {
+            return;
+        }
+        self.refocused = Some(index);
+        // Two traces would not fit in memory together.
+        self.history = History::default();
+        self.history = History::new(python, &self.subject, Focus::Call(index));
+        self.matches = self.filter.apply(&self.history);
+        self.selected = self.history.indices().contains(&index).then_some(index);
+        self.elapsed = self.elapsed.min(self.history.indices().len());
+    }
+}

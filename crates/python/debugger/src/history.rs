@@ -1,0 +1,222 @@
+//! A traced run, in which each call has its node, its moment and its messages.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_run::RecordingRequest;
+use faultline_runtime::code::Turn;
+use faultline_runtime::commands::Names;
+use faultline_script::Python;
+use faultline_script::trace::{Call, EffectKind, File, Focus, Origin, Place, RunTrace, State};
+use faultline_sim::{Entry, Kind, MessageId};
+
+use crate::Moment;
+use crate::replay::{Occasion, Replay};
+
+/// What is being debugged.
+#[derive(Clone, Debug)]
+pub enum Subject {
+    /// A run, and the index of one of its panes.
+    Run(RecordingRequest, usize),
+    /// A hash function at work on one key.
+    Hash {
+        /// The program.
+        code: String,
+        /// The key.
+        key: String,
+    },
+}
+
+impl Subject {
+    pub(crate) fn source(&self, file: File) -> &str {
+        match (self, file) {
+            (Self::Run(request, _), File::Program) => &request.code,
+            (Self::Run(request, _), File::Protocol) => &request.protocol,
+            (Self::Hash { code, .. }, _) => code,
+        }
+    }
+}
+
+#[derive(Default)]
+pub struct History {
+    pub trace: RunTrace,
+    pub replay: Replay,
+    /// The moment after each call.
+    pub moments: Vec<Moment>,
+    /// The calls are those of a pure function, which have nothing to do with the cursor.
+    pub is_timeless: bool,
+    /// The call that sent each message, and the index of its effect.
+    senders: BTreeMap<MessageId, (usize, usize)>,
+    handlers: BTreeMap<MessageId, usize>,
+}
+
+impl History {
+    pub fn new(python: &Python, subject: &Subject, focus: Focus) -> Self {
+        let (trace, replay) = match subject {
+            Subject::Hash { code, key } => (python.trace_hash(code, key), Replay::default()),
+            Subject::Run(request, pane) => {
+                let mut trace = python.trace(request, *pane, focus);
+                let tape = std::mem::take(&mut trace.tape);
+                (trace, Replay::new(request, *pane, python.systems, tape))
+            }
+        };
+        let mut history = Self {
+            is_timeless: trace.calls.iter().any(|call| call.origin == Origin::Batch),
+            trace,
+            replay,
+            ..Self::default()
+        };
+        for index in history.indices() {
+            history.locate(index);
+        }
+        history
+    }
+
+    fn locate(&mut self, index: usize) {
+        let call = self.call(index);
+        let occasion = turn_of(call).and_then(|turn| self.replay.turns.get(&turn));
+        let instant = Moment {
+            at: call.at.as_nanos(),
+            entry: None,
+        };
+        self.moments
+            .push(occasion.map_or(instant, |occasion| occasion.moment));
+        if let Some(id) = self.received(index) {
+            self.handlers.entry(id).or_insert(index);
+        }
+        let sent = self.sent(index).into_iter();
+        let sent = sent.filter_map(|(effect, entry)| Some((entry.kind.message_id()?, effect)));
+        for (id, effect) in sent.collect::<Vec<_>>() {
+            self.senders.insert(id, (index, effect));
+        }
+    }
+
+    pub fn indices(&self) -> std::ops::Range<usize> {
+        0..self.trace.calls.len()
+    }
+
+    pub fn call(&self, index: usize) -> &Call {
+        &self.trace.calls[index]
+    }
+
+    pub fn names(&self) -> Names<'_> {
+        Names(&self.replay.names)
+    }
+
+    /// The name of a call's node; empty for a program that runs on none.
+    pub fn node(&self, index: usize) -> &str {
+        turn_of(self.call(index))
+            .and_then(|turn| self.replay.names.get(turn.node as usize))
+            .map_or("", |name| name)
+    }
+
+    /// The nodes that ran any Python.
+    pub fn nodes(&self) -> Vec<&str> {
+        let turns = self.trace.calls.iter().filter_map(turn_of);
+        let ids: BTreeSet<_> = turns.map(|turn| turn.node as usize).collect();
+        let names = ids.into_iter().filter_map(|id| self.replay.names.get(id));
+        names.map(|name| &**name).collect()
+    }
+
+    fn occasion(&self, index: usize) -> Option<&Occasion> {
+        match self.call(index).origin {
+            Origin::Turn(turn) => self.replay.turns.get(&turn),
+            _ => None,
+        }
+    }
+
+    pub fn trigger(&self, index: usize) -> Option<&Entry> {
+        self.occasion(index)?.trigger.as_ref()
+    }
+
+    /// The message that a call handled.
+    pub fn received(&self, index: usize) -> Option<MessageId> {
+        match self.trigger(index)?.kind {
+            Kind::Delivered { id, .. } => Some(id),
+            _ => None,
+        }
+    }
+
+    /// The messages that a call sent, each with the index of its effect.
+    pub fn sent(&self, index: usize) -> Vec<(usize, &Entry)> {
+        let entries = self.occasion(index).map_or(&[][..], |turn| &turn.sent);
+        let effects = self.call(index).effects.iter().enumerate();
+        let sends: Vec<_> = effects
+            .filter_map(|(position, effect)| match &effect.kind {
+                EffectKind::Send { to, .. } => Some((position, to.is_none())),
+                _ => None,
+            })
+            .collect();
+        // All the broadcasts of one node have the same receivers.
+        let broadcasts = sends.iter().filter(|(_, is_to_all)| *is_to_all).count();
+        let peers = entries.len().saturating_sub(sends.len() - broadcasts) / broadcasts.max(1);
+        let effects = sends.into_iter().flat_map(|(position, is_to_all)| {
+            std::iter::repeat_n(position, if is_to_all { peers } else { 1 })
+        });
+        effects.zip(entries).collect()
+    }
+
+    /// The call and the line that sent a message, or its original.
+    pub fn sender(&self, id: MessageId) -> Option<(usize, Option<Place>)> {
+        let (index, effect) = *self.senders.get(&self.replay.original(id))?;
+        Some((index, self.call(index).effects[effect].place))
+    }
+
+    pub fn handler(&self, id: MessageId) -> Option<usize> {
+        self.handlers.get(&id).copied()
+    }
+
+    /// The message with this name, if the program sent or handled it.
+    pub fn message(&self, name: &str) -> Option<MessageId> {
+        let mut ids = self.handlers.keys().chain(self.senders.keys()).copied();
+        ids.find(|id| self.names().message(*id) == name)
+    }
+
+    /// The number of calls that have run by a moment.
+    pub fn count_until(&self, moment: Moment) -> usize {
+        let limit = Moment {
+            entry: moment.entry.or(Some(u64::MAX)),
+            ..moment
+        };
+        let last = self.moments.iter().rposition(|moment| *moment <= limit);
+        last.map_or(0, |index| index + 1)
+    }
+
+    /// A node's calls among the first `count`, the latest first.
+    pub fn calls_of<'a>(&'a self, node: &'a str, count: usize) -> impl Iterator<Item = usize> + 'a {
+        (0..count)
+            .rev()
+            .filter(move |index| self.node(*index) == node)
+    }
+
+    /// The variables as a call found them.
+    pub fn state_before(&self, index: usize) -> Option<&State> {
+        let previous = self.calls_of(self.node(index), index).next()?;
+        self.call(previous).state.as_ref()
+    }
+
+    /// The call and the line that last set a node's timer, among the first `count` calls. A
+    /// periodic timer leads to the line that started it.
+    pub fn timer_origin(&self, node: &str, timer: &str, count: usize) -> Option<(usize, Place)> {
+        self.calls_of(node, count).find_map(|index| {
+            let mut effects = self.call(index).effects.iter().rev();
+            effects.find_map(|effect| match &effect.kind {
+                EffectKind::SetTimer { name, .. } if **name == *timer => {
+                    Some((index, effect.place?))
+                }
+                _ => None,
+            })
+        })
+    }
+
+    /// The call in which the program failed.
+    pub fn fatal_call(&self) -> Option<usize> {
+        self.trace.failure.as_ref()?.call
+    }
+}
+
+fn turn_of(call: &Call) -> Option<Turn> {
+    match call.origin {
+        Origin::Turn(turn) | Origin::Load(Some(turn)) => Some(turn),
+        _ => None,
+    }
+}

@@ -1,0 +1,191 @@
+//! Replaying a tape one event at a time, to learn when and why each turn was asked for.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use faultline_run::RecordingRequest;
+use faultline_runtime::code::{Answers, Datum, Program, Tape, TapePlayer, Turn};
+use faultline_runtime::{Lab, NodeReport, SystemInfo};
+use faultline_sim::{DropReason, Entry, Fault, Kind, MessageId, Time};
+use faultline_view::Label;
+
+use crate::Moment;
+
+/// A run without its engine.
+#[derive(Default)]
+pub struct Replay {
+    lab: Option<RefCell<Lab>>,
+    pub names: Vec<Label>,
+    pub turns: BTreeMap<Turn, Occasion>,
+    /// What became of each message that is no longer in flight at the end.
+    pub fates: BTreeMap<MessageId, Fate>,
+    /// The message that each duplicate is a copy of.
+    originals: BTreeMap<MessageId, MessageId>,
+}
+
+/// A turn's place in the run.
+pub struct Occasion {
+    pub moment: Moment,
+    /// The delivery, timer, command or start that the node was handling.
+    pub trigger: Option<Entry>,
+    pub sent: Vec<Entry>,
+}
+
+#[derive(Clone, Copy)]
+pub enum Fate {
+    Delivered(Time),
+    Dropped(DropReason),
+}
+
+impl Replay {
+    /// Replays a pane to the end of its run or its tape.
+    pub fn new(
+        request: &RecordingRequest,
+        pane: usize,
+        systems: &[&'static SystemInfo],
+        tape: Tape,
+    ) -> Self {
+        let program = Rc::new(Listener {
+            player: TapePlayer::new(Rc::new(tape)),
+            asked: RefCell::new(Some(Vec::new())),
+        });
+        let mut replay = Self::default();
+        let Ok(mut lab) = request.start(systems, pane, Some(program.clone())) else {
+            return replay;
+        };
+        let until = Time::from_nanos(request.until);
+        program.drive(&mut lab, until);
+        let mut first_entry = 1;
+        loop {
+            let asked = program.asked.replace(Some(Vec::new()));
+            replay.note_step(&lab, first_entry, &asked.unwrap_or_default());
+            first_entry = lab.last_entry() + 1;
+            if program.ended() || lab.next_time().is_none_or(|next| next > until) || !lab.step() {
+                break;
+            }
+        }
+        program.asked.take();
+        replay.names = lab.node_names();
+        replay.lab = Some(RefCell::new(lab));
+        replay
+    }
+
+    fn note_step(&mut self, lab: &Lab, first_entry: u64, asked: &[Turn]) {
+        let entries: Vec<_> = lab.entries(first_entry, usize::MAX).collect();
+        for entry in &entries {
+            match entry.kind {
+                Kind::Delivered { id, .. } => {
+                    self.fates.insert(id, Fate::Delivered(entry.time));
+                }
+                Kind::Dropped { id, why, .. } => {
+                    self.fates.insert(id, Fate::Dropped(why));
+                }
+                Kind::Duplicated { id, original, .. } => {
+                    self.originals.insert(id, self.original(original));
+                }
+                _ => {}
+            }
+        }
+        for (index, turn) in asked.iter().enumerate() {
+            // A node that resumes after a pause can have several turns in one step.
+            let earlier = asked[..index]
+                .iter()
+                .filter(|other| other.node == turn.node);
+            let triggers = entries.iter().filter(|entry| is_trigger(entry, *turn));
+            let trigger = triggers.take(earlier.count() + 1).last().copied();
+            let sent = entries.iter().copied().filter(|entry| {
+                matches!(entry.kind, Kind::Sent { .. })
+                    && trigger.is_some_and(|trigger| entry.cause == Some(trigger.id))
+            });
+            self.turns.entry(*turn).or_insert_with(|| Occasion {
+                moment: Moment {
+                    at: lab.now().as_nanos(),
+                    // The page's cursor cannot stand inside the first instant.
+                    entry: (lab.now() > Time::ZERO).then(|| lab.last_entry()),
+                },
+                trigger: trigger.cloned(),
+                sent: sent.cloned().collect(),
+            });
+        }
+    }
+
+    /// The message that was really sent, if this one is a duplicate.
+    pub fn original(&self, id: MessageId) -> MessageId {
+        self.originals.get(&id).copied().unwrap_or(id)
+    }
+
+    /// A node's status and timers at a moment.
+    pub fn node_at(&self, name: &str, moment: Moment) -> Option<NodeReport> {
+        let mut lab = self.lab.as_ref()?.borrow_mut();
+        let (at, entry) = (Time::from_nanos(moment.at), moment.entry);
+        if lab.now() > at || entry.is_some_and(|entry| lab.last_entry() > entry) {
+            lab.seek(Time::from_nanos(moment.at.saturating_sub(1)), u64::MAX);
+        }
+        while lab.next_time().is_some_and(|next| next <= at)
+            && entry.is_none_or(|entry| lab.last_entry() < entry)
+            && lab.step()
+        {}
+        lab.inspect(name)
+    }
+}
+
+fn is_trigger(entry: &Entry, turn: Turn) -> bool {
+    entry.node.is_some_and(|node| node.0 == turn.node)
+        && matches!(
+            entry.kind,
+            Kind::Started
+                | Kind::Delivered { .. }
+                | Kind::TimerFired { .. }
+                | Kind::Commanded
+                | Kind::Faulted {
+                    fault: Fault::Restart { .. }
+                }
+        )
+}
+
+/// Plays a tape, and notes which turns are asked for.
+struct Listener {
+    player: TapePlayer,
+    /// None once the first pass is over.
+    asked: RefCell<Option<Vec<Turn>>>,
+}
+
+impl Program for Listener {
+    fn defines(&self, function: &str) -> bool {
+        self.player.defines(function)
+    }
+
+    fn each(
+        &self,
+        function: &'static str,
+        context: &[(&'static str, Vec<String>)],
+        arguments: &[String],
+    ) -> Option<Rc<Answers>> {
+        self.player.each(function, context, arguments)
+    }
+
+    fn ask(
+        &self,
+        function: &'static str,
+        turn: Turn,
+        arguments: &dyn Fn() -> Vec<Datum>,
+    ) -> Option<Datum> {
+        if let Some(asked) = &mut *self.asked.borrow_mut() {
+            asked.push(turn);
+        }
+        self.player.ask(function, turn, arguments)
+    }
+
+    fn refuse(&self, function: &'static str, what: &str) {
+        self.player.refuse(function, what);
+    }
+
+    fn ended(&self) -> bool {
+        self.player.ended()
+    }
+
+    fn drive(&self, lab: &mut Lab, until: Time) {
+        self.player.drive(lab, until);
+    }
+}

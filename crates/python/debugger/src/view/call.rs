@@ -1,0 +1,201 @@
+//! The selected call: what triggered it, what it changed and what it sent.
+
+use faultline_runtime::text::grouped;
+use faultline_script::trace::{EventKind, File, Origin, State};
+use faultline_sim::{Entry, Kind, MessageId};
+use serde::Serialize;
+
+use super::{LineView, Link, lines, words};
+use crate::filter::runs_program;
+use crate::history::History;
+use crate::replay::Fate;
+use crate::{Debugger, Line, passes, values};
+
+const CHANGES_MAX: usize = 20;
+
+/// One call in full.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CallView {
+    /// Its index in the run.
+    pub index: usize,
+    /// Its node; empty for none.
+    pub node: String,
+    /// Its node, time and trigger.
+    pub heading: String,
+    /// The fields of its message, or its arguments.
+    pub input: String,
+    /// The lines that sent its message or set its timer, and the other parts of an `async` handler.
+    pub related: Vec<Link>,
+    /// How it changed the program's variables; none if that is not known.
+    pub changes: Option<Vec<String>>,
+    /// Its messages.
+    pub sent: Vec<MessageView>,
+    /// The lines that ran.
+    pub lines: Vec<LineView>,
+    /// The first and the last line of each function that ran.
+    pub functions: Vec<(Line, u32)>,
+    /// The line to bring into view.
+    pub focus: Option<Line>,
+    /// Whether that line is what the learner asked for, and is to be highlighted.
+    pub is_pointed: bool,
+    /// How far the learner has stepped through its lines.
+    pub pass: Option<usize>,
+    /// How many such steps there are.
+    pub passes: usize,
+}
+
+/// A message, with the way to both of its ends.
+#[derive(Debug, Serialize)]
+pub struct MessageView {
+    /// Its type and receiver.
+    pub title: String,
+    /// Its fields.
+    pub fields: String,
+    /// The line that sent it, if the program did.
+    pub sender: Option<Link>,
+    /// The call that handled it, or what else became of it.
+    pub fate: Link,
+}
+
+impl Debugger {
+    pub(super) fn call_view(&self, index: usize) -> CallView {
+        let (history, call) = (&self.history, self.history.call(index));
+        let passes = passes::of(call, self.pass);
+        let stepped = self.pass.and(passes.last()).map(|pass| pass.place.into());
+        let pointed = stepped.or(self.pointed);
+        let mut places = passes.iter().map(|pass| pass.place);
+        let first = places.find(|place| place.file == File::Program || !runs_program(call));
+        let first = lines::fatal_place(history, index)
+            .or(first)
+            .or(call.lines.first().copied());
+        let sent = history.sent(index).into_iter();
+        CallView {
+            index,
+            node: history.node(index).to_owned(),
+            heading: words::heading(history, index),
+            input: input(history, index),
+            related: related(history, index),
+            changes: changes(history, index),
+            sent: sent
+                .filter_map(|(_, entry)| described(history, entry))
+                .collect(),
+            lines: lines::of(history, index, &passes, self.pass.is_none()),
+            functions: lines::functions(&passes),
+            focus: pointed.or(first.map(Into::into)),
+            is_pointed: pointed.is_some(),
+            pass: self.pass,
+            passes: self.pass_count(),
+        }
+    }
+}
+
+/// What a call was given, beyond what its trigger says.
+pub fn input(history: &History, index: usize) -> String {
+    match history.trigger(index) {
+        Some(entry) if matches!(entry.kind, Kind::Delivered { .. } | Kind::Commanded) => {
+            words::fields(entry)
+        }
+        Some(_) => history.call(index).arguments.to_string(),
+        None => String::new(),
+    }
+}
+
+fn related(history: &History, index: usize) -> Vec<Link> {
+    let sender = history.received(index).and_then(|id| sender(history, id));
+    let timer = history.trigger(index).and_then(|entry| {
+        let name = words::timer_name(entry)?;
+        let (call, place) = history.timer_origin(history.node(index), &name, index)?;
+        let text = format!("set by {}", words::line(place));
+        Some(Link::to(text, call, Some(place)))
+    });
+    let earlier = history.call(index).resumes.map(|call| {
+        let mut events = history.call(call).events.iter().flatten();
+        let wait = events.find(|event| event.kind == EventKind::Suspend);
+        Link::to("before the wait", call, wait.map(|event| event.place))
+    });
+    let later = continuation(history, index).map(|call| Link::to("after the wait", call, None));
+    [sender, timer, earlier, later]
+        .into_iter()
+        .flatten()
+        .collect()
+}
+
+/// The call in which a function goes on that was suspended in this one.
+pub fn continuation(history: &History, index: usize) -> Option<usize> {
+    let mut later = history.indices().skip(index);
+    later.find(|later| history.call(*later).resumes == Some(index))
+}
+
+fn changes(history: &History, index: usize) -> Option<Vec<String>> {
+    let (call, empty) = (history.call(index), State::default());
+    let after = call.state.as_ref()?;
+    let before = match history.state_before(index) {
+        None if matches!(call.origin, Origin::Turn(turn) if turn.number > 0) => return None,
+        before => before.unwrap_or(&empty),
+    };
+    let mut changes = Vec::new();
+    for (old, new) in [(&before.disk, &after.disk), (&before.memory, &after.memory)] {
+        for (name, value) in new.iter().filter(|(_, value)| value.changed.call == index) {
+            let earlier = values::at(old, &[name.to_string()]);
+            values::describe_changes(name, earlier, Some(value), &mut changes);
+        }
+        for (name, value) in old.iter() {
+            if new.iter().all(|(kept, _)| kept != name) {
+                values::describe_changes(name, Some(value), None, &mut changes);
+            }
+        }
+    }
+    Some(abridged(changes, CHANGES_MAX))
+}
+
+/// The first items of a list, and the number of the others.
+pub fn abridged(mut items: Vec<String>, most: usize) -> Vec<String> {
+    if items.len() > most {
+        let rest = items.split_off(most).len();
+        items.push(format!("and {} more", grouped(rest as u64)));
+    }
+    items
+}
+
+/// A message that the program sent or handled.
+pub fn message(history: &History, id: MessageId) -> Option<MessageView> {
+    if let Some(handler) = history.handler(id) {
+        return described(history, history.trigger(handler)?);
+    }
+    let mut sent = history.sent(history.sender(id)?.0).into_iter();
+    let (_, entry) = sent.find(|(_, entry)| entry.kind.message_id() == Some(id))?;
+    described(history, entry)
+}
+
+/// The message of a sending or a delivery.
+pub fn described(history: &History, entry: &Entry) -> Option<MessageView> {
+    let (id, to) = match entry.kind {
+        Kind::Sent { id, to, .. } => (id, to),
+        Kind::Delivered { id, .. } => (id, entry.node?),
+        _ => return None,
+    };
+    let fate = match (history.handler(id), history.replay.fates.get(&id)) {
+        (Some(call), _) => {
+            let text = format!("handled at {}", words::time_of(history, call));
+            Link::to(text, call, None)
+        }
+        (_, Some(Fate::Delivered(at))) => {
+            Link::plain(format!("arrived at {}", words::time(at.as_nanos())))
+        }
+        (_, Some(Fate::Dropped(why))) => Link::plain(format!("never arrived ({why})")),
+        (_, None) => Link::plain("still in flight when the run ends"),
+    };
+    Some(MessageView {
+        title: format!("{} to {}", words::label(entry), history.names().of(to)),
+        fields: words::fields(entry),
+        sender: sender(history, id),
+        fate,
+    })
+}
+
+fn sender(history: &History, id: MessageId) -> Option<Link> {
+    let (call, place) = history.sender(id)?;
+    let by = place.map_or_else(|| history.node(call).to_owned(), words::line);
+    Some(Link::to(format!("sent by {by}"), call, place))
+}

@@ -1,0 +1,153 @@
+//! One variable on every node, part by part.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use faultline_runtime::text::grouped;
+use faultline_script::trace::{Shape, Value};
+use serde::Serialize;
+
+use super::state::{PAGE, PREVIEW_CHARS};
+use super::{Link, words};
+use crate::{Action, Debugger, values};
+
+/// The length at which a part is cut short if it can be opened.
+const CELL_CHARS: usize = 24;
+
+/// A table with a column for each node.
+#[derive(Debug, Serialize)]
+pub struct Comparison {
+    /// The variable and the moment.
+    pub title: String,
+    /// Compares the value that it is a part of.
+    pub parent: Option<Link>,
+    /// The nodes that have it, or are down.
+    pub nodes: Vec<String>,
+    /// Its parts, or the variable alone if it has none.
+    pub rows: Vec<ComparedRow>,
+    /// Reveals more of them, or says that they were left out.
+    pub more: Option<Link>,
+}
+
+/// One part on every node.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ComparedRow {
+    /// Its index or key, which compares its own parts if it has any.
+    pub name: Link,
+    /// Its value on each node, which leads to its last change; none where it is missing.
+    pub cells: Vec<Option<Link>>,
+    /// Whether the nodes disagree about it, or some lack it.
+    pub differs: bool,
+}
+
+impl Debugger {
+    pub(super) fn comparison(&self) -> Option<Comparison> {
+        let path = self.compared.as_ref()?;
+        let (nodes, wholes): (Vec<_>, Vec<_>) = self.holders(path).into_iter().unzip();
+        let known = || wholes.iter().flatten().copied();
+        let is_set = known().all(|value| value.shape == Shape::Set);
+        let parts: Vec<BTreeMap<_, _>> = wholes
+            .iter()
+            .map(|whole| whole.iter().copied().flat_map(values::parts).collect())
+            .collect();
+        let mut seen = BTreeSet::new();
+        let mut names: Vec<_> = known().flat_map(values::parts).map(|part| part.0).collect();
+        names.retain(|name| seen.insert(name.clone()));
+        // Only values of one shape line up, so that `None` is not taken for an empty list.
+        if !known()
+            .zip(known().skip(1))
+            .all(|(left, right)| left.shape == right.shape)
+        {
+            names.clear();
+        }
+
+        let shown = self
+            .expanded
+            .get(path)
+            .map_or(PAGE, |count| PAGE.max(*count));
+        let mut rows: Vec<_> = names
+            .iter()
+            .take(shown)
+            .map(|name| {
+                let cells: Vec<_> = parts.iter().map(|parts| parts.get(name).copied()).collect();
+                let has_parts = cells.iter().flatten().any(|cell| !cell.items.is_empty());
+                let inside = [path, std::slice::from_ref(name)].concat();
+                let name = Link {
+                    text: if is_set { String::new() } else { name.clone() },
+                    action: (has_parts && !is_set).then_some(Action::Compare(Some(inside))),
+                };
+                row(name, &cells, known().count())
+            })
+            .collect();
+        if rows.is_empty() {
+            rows.push(row(Link::default(), &wholes, known().count()));
+        }
+        let more = if names.len() > shown {
+            let text = format!("{} more", grouped((names.len() - shown) as u64));
+            Some(Link::new(text, Action::Expand(path.clone(), shown + PAGE)))
+        } else {
+            let is_cut_short = known().any(|value| value.omitted > 0);
+            is_cut_short.then(|| Link::plain("The rest is left out: too large"))
+        };
+        let parent = path.split_last().map(|(_, parent)| parent);
+        Some(Comparison {
+            title: format!("{} at {}", path.concat(), words::time(self.cursor.at)),
+            parent: parent
+                .filter(|parent| !parent.is_empty())
+                .map(|parent| Link::new("Up", Action::Compare(Some(parent.to_vec())))),
+            nodes,
+            rows,
+            more,
+        })
+    }
+
+    /// Each node that has or had the variable of a path, with the value there.
+    fn holders(&self, path: &[String]) -> Vec<(String, Option<&Value>)> {
+        let holder = |node: &str| {
+            let snapshot = self.snapshot(node);
+            let variable = path.get(..1)?;
+            let has_it = self
+                .history
+                .calls_of(node, self.history.indices().len())
+                .any(|index| {
+                    let state = self.history.call(index).state.iter();
+                    let mut kept = state.flat_map(|state| [&state.disk, &state.memory]);
+                    kept.any(|variables| values::at(variables, variable).is_some())
+                });
+            let name = if snapshot.is_down() {
+                format!("{node} (down)")
+            } else if snapshot.state.is_none() && snapshot.last_call.is_some() {
+                format!("{node} (not loaded)")
+            } else {
+                node.to_owned()
+            };
+            let value = values::at(snapshot.disk(), path);
+            has_it.then(|| (name, value.or_else(|| values::at(snapshot.memory(), path))))
+        };
+        self.history
+            .nodes()
+            .into_iter()
+            .filter_map(holder)
+            .collect()
+    }
+}
+
+/// A row of which `expected` cells should have a value.
+fn row(name: Link, cells: &[Option<&Value>], expected: usize) -> ComparedRow {
+    let present: Vec<_> = cells.iter().flatten().collect();
+    let mut pairs = present.windows(2);
+    let chars = if name.action.is_some() {
+        CELL_CHARS
+    } else {
+        PREVIEW_CHARS
+    };
+    let cell = |value: &Value| {
+        let changed = value.changed;
+        Link::to(values::written(value, chars), changed.call, changed.place)
+    };
+    ComparedRow {
+        name,
+        cells: cells.iter().map(|value| value.map(cell)).collect(),
+        differs: present.len() < expected || pairs.any(|pair| !values::are_equal(pair[0], pair[1])),
+    }
+}

@@ -1,0 +1,239 @@
+//! The notes that stand beside the lines of a call.
+
+use std::collections::BTreeMap;
+
+use faultline_runtime::text::{counted, shortened};
+use faultline_script::trace::{Call, EffectKind, EventKind, File, Place};
+use faultline_sim::Kind;
+use serde::Serialize;
+
+use super::{Link, call, words};
+use crate::Line;
+use crate::history::History;
+use crate::passes::Pass;
+use crate::replay::Fate;
+
+/// A comprehension can have a condition for each of its items.
+const NOTES_MAX: usize = 12;
+const TEXT_CHARS: usize = 160;
+
+/// A line that ran.
+#[derive(Debug, Serialize)]
+pub struct LineView {
+    /// Which one.
+    pub line: Line,
+    /// Each time that it ran, as far as that was kept.
+    pub passes: Vec<PassView>,
+}
+
+/// One execution of a line.
+#[derive(Debug, Serialize)]
+pub struct PassView {
+    /// Its position among those of the whole call.
+    pub index: usize,
+    /// What happened.
+    pub notes: Vec<Note>,
+}
+
+/// Something that a line did.
+#[derive(Debug, Serialize)]
+pub struct Note {
+    /// What sort of thing.
+    pub kind: NoteKind,
+    /// The phrases that say it.
+    pub parts: Vec<Link>,
+}
+
+/// The kind of a [`Note`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum NoteKind {
+    /// An argument, an assignment or a result.
+    Value,
+    /// A condition, whose last part is its outcome.
+    Condition,
+    /// A message, a timer, a wait or a print.
+    Effect,
+    /// An exception.
+    Error,
+    /// A notice that something is left out.
+    Omission,
+}
+
+impl Note {
+    fn new(kind: NoteKind, text: impl Into<String>) -> Self {
+        let parts = vec![Link::plain(text)];
+        Self { kind, parts }
+    }
+
+    /// All its words.
+    pub fn text(&self) -> String {
+        self.parts.iter().map(|part| part.text.as_str()).collect()
+    }
+}
+
+/// The lines of these passes, which are the whole call or its beginning.
+pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> Vec<LineView> {
+    let mut lines = BTreeMap::<Place, Vec<PassView>>::new();
+    for (position, pass) in passes.iter().enumerate() {
+        lines.entry(pass.place).or_default().push(PassView {
+            index: position,
+            notes: notes(history, index, pass),
+        });
+    }
+    if is_whole {
+        for place in history.call(index).lines.iter() {
+            lines.entry(*place).or_default();
+        }
+        if let Some(place) = fatal_place(history, index)
+            && let Some(failure) = &history.trace.failure
+            && let Some((_, passes)) = lines.range_mut(..=place).next_back()
+            && let Some(last) = passes.last_mut()
+        {
+            let message = shortened(&failure.error.message, TEXT_CHARS);
+            last.notes.push(Note::new(NoteKind::Error, message));
+        }
+    }
+    let view = |(place, passes): (Place, _)| LineView {
+        line: place.into(),
+        passes,
+    };
+    lines.into_iter().map(view).collect()
+}
+
+/// The line at which the program failed, if it did so in this call.
+pub fn fatal_place(history: &History, index: usize) -> Option<Place> {
+    let failure = history.trace.failure.as_ref()?;
+    let reported = Place {
+        file: File::Program,
+        line: failure.error.line,
+    };
+    let place = failure.frames.last().map_or(reported, |frame| frame.place);
+    (failure.call == Some(index)).then_some(place)
+}
+
+/// The first and the last line of each function in these passes.
+pub fn functions(passes: &[Pass]) -> Vec<(Line, u32)> {
+    let spans = passes.iter().filter_map(|pass| match pass.events[0] {
+        EventKind::Enter { last_line, .. } => Some((pass.place, *last_line)),
+        &EventKind::Resume {
+            first_line: line,
+            last_line,
+            ..
+        } => Some((Place { line, ..pass.place }, last_line)),
+        _ => None,
+    });
+    let spans = spans.collect::<BTreeMap<_, _>>().into_iter();
+    spans.map(|(first, last)| (first.into(), last)).collect()
+}
+
+/// The number of a call's lines that were left out.
+pub fn omitted(call: &Call) -> u64 {
+    let events = call.events.iter().flatten();
+    let counts = events.map(|event| match event.kind {
+        EventKind::Omitted(count) => count,
+        _ => 0,
+    });
+    counts.sum()
+}
+
+/// What one pass of a call did.
+pub fn notes(history: &History, index: usize, pass: &Pass) -> Vec<Note> {
+    let events = pass.events.iter();
+    let mut notes: Vec<_> = events
+        .filter_map(|event| note(history, index, event))
+        .collect();
+    if notes.len() > NOTES_MAX {
+        let middle = NOTES_MAX / 2..notes.len() - NOTES_MAX / 2;
+        let notice = Note::new(NoteKind::Omission, format!("{} more", middle.len()));
+        notes.splice(middle, [notice]);
+    }
+    notes
+}
+
+fn note(history: &History, index: usize, event: &EventKind) -> Option<Note> {
+    use NoteKind::{Condition, Effect, Error, Omission, Value};
+    Some(match event {
+        EventKind::Line => return None,
+        EventKind::Enter { arguments, .. } if arguments.is_empty() => return None,
+        EventKind::Enter { arguments, .. } => Note::new(Value, &**arguments),
+        EventKind::Resume { locals, .. } if locals.is_empty() => Note::new(Effect, "goes on"),
+        EventKind::Resume { locals, .. } => Note::new(Effect, format!("goes on with {locals}")),
+        EventKind::Condition { operands, holds } => {
+            let outcome = if *holds { "True" } else { "False" };
+            let operands = (**operands != *outcome).then(|| format!("{operands} \u{2192} "));
+            let parts = operands.into_iter().chain([outcome.to_owned()]);
+            Note {
+                kind: Condition,
+                parts: parts.map(Link::plain).collect(),
+            }
+        }
+        EventKind::Assign { target, value } => Note::new(Value, format!("{target} = {value}")),
+        EventKind::Return(value) => Note::new(Value, format!("gave {value}")),
+        EventKind::Suspend => match call::continuation(history, index) {
+            Some(later) => Note {
+                kind: Effect,
+                parts: vec![
+                    Link::plain("waits until "),
+                    Link::to(words::time_of(history, later), later, None),
+                ],
+            },
+            None => Note::new(Effect, "waits"),
+        },
+        EventKind::Catch(exception) => Note::new(Error, format!("caught {exception}")),
+        EventKind::Effect(effect) => Note {
+            kind: Effect,
+            parts: effect_parts(history, index, *effect)?,
+        },
+        EventKind::Print(print) => {
+            let text = &history.call(index).prints.get(*print)?.text;
+            Note::new(Effect, format!("printed {}", shortened(text, TEXT_CHARS)))
+        }
+        EventKind::Omitted(count) => {
+            let lines = counted(*count, "line", "lines");
+            Note::new(Omission, format!("{lines} left out"))
+        }
+    })
+}
+
+fn effect_parts(history: &History, index: usize, effect: usize) -> Option<Vec<Link>> {
+    let text = match &history.call(index).effects.get(effect)?.kind {
+        EffectKind::Send { kind, .. } => return Some(sending(history, index, effect, kind)),
+        EffectKind::SetTimer { name, seconds } => {
+            let seconds = (seconds * 1e3).round() / 1e3;
+            format!("set timer {name} for {seconds}\u{a0}s")
+        }
+        EffectKind::CancelTimer(name) => format!("cancelled timer {name}"),
+        EffectKind::Command(command) => shortened(command, TEXT_CHARS),
+    };
+    Some(vec![Link::plain(text)])
+}
+
+/// "sent counts to n1, n2 (lost): total=4", in which a receiver leads to its handler.
+fn sending(history: &History, index: usize, effect: usize, kind: &str) -> Vec<Link> {
+    let mut sent = history.sent(index);
+    sent.retain(|(position, _)| *position == effect);
+    let Some((_, first)) = sent.first() else {
+        return vec![Link::plain(format!("{kind} went to nobody"))];
+    };
+    let mut parts = vec![Link::plain(format!("sent {kind} to "))];
+    for (_, entry) in &sent {
+        let Kind::Sent { id, to, .. } = entry.kind else {
+            continue;
+        };
+        if parts.len() > 1 {
+            parts.push(Link::plain(", "));
+        }
+        let to = history.names().of(to);
+        parts.push(match (history.handler(id), history.replay.fates.get(&id)) {
+            (Some(handler), _) => Link::to(to, handler, None),
+            (_, Some(Fate::Dropped(why))) => Link::plain(format!("{to} ({why})")),
+            _ => Link::plain(to),
+        });
+    }
+    let fields = words::fields(first);
+    if !fields.is_empty() {
+        parts.push(Link::plain(format!(": {}", shortened(&fields, TEXT_CHARS))));
+    }
+    parts
+}

@@ -1,0 +1,49 @@
+//! What the program printed, around the cursor.
+
+use faultline_runtime::text::counted;
+use faultline_script::trace::Print;
+
+use super::{Link, Page};
+use crate::Debugger;
+
+/// The lines that are shown on each side of the selected call's own.
+const REACH: usize = 100;
+
+enum Printed<'a> {
+    Line(&'a Print),
+    /// The number of lines in a row that the trace had no room for.
+    Gap(u64),
+}
+
+impl Debugger {
+    pub(super) fn output(&self) -> Page {
+        let mut all = Vec::new();
+        for (index, call) in self.history.trace.calls.iter().enumerate() {
+            all.extend(call.prints.iter().map(|line| (index, Printed::Line(line))));
+            match (call.omitted_prints, all.last_mut()) {
+                (0, _) => {}
+                (count, Some((nearest, Printed::Gap(total)))) => {
+                    *total += count;
+                    if index < self.elapsed {
+                        *nearest = index;
+                    }
+                }
+                (count, _) => all.push((index, Printed::Gap(count))),
+            }
+        }
+        let first = all.partition_point(|(index, _)| index + 1 < self.elapsed);
+        let last = all.partition_point(|(index, _)| *index < self.elapsed);
+        let range = first.saturating_sub(REACH)..last + REACH;
+        Page::new(all.len(), range, "line", &|position| {
+            let (index, printed) = &all[position];
+            let link = match printed {
+                Printed::Line(line) => Link::to(&*line.text, *index, line.place),
+                Printed::Gap(count) => {
+                    let lines = counted(*count, "line", "lines");
+                    Link::to(format!("\u{2026} {lines} left out"), *index, None)
+                }
+            };
+            self.listed(*index, link)
+        })
+    }
+}

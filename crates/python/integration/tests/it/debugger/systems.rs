@@ -1,0 +1,64 @@
+//! Wherever Python runs.
+
+use faultline_debugger::{Action, Step, Subject};
+use faultline_suites::Case;
+
+use super::Learner;
+use crate::shipped::course;
+
+#[test]
+fn every_exercises_solution_can_be_stepped_through_in_the_order_of_time() {
+    for lesson in &course().lessons {
+        let Some(suite) = lesson.suites.last() else {
+            continue;
+        };
+        let solution = suite.specimens(lesson).swap_remove(0).code;
+        let case = Case::new(suite, &suite.scenarios[0], 1).unwrap();
+        let mut learner = Learner::new(Subject::Run(case.request(suite, &solution), 0), 0);
+        assert!(learner.view.failure.is_none(), "{}", lesson.slug);
+        let mut last_moment = learner.act(Action::Number(1)).view.seek;
+        for _ in 1..learner.view.count.min(5) {
+            learner.act(Action::Call(Step::Next));
+            let at = |moment: Option<faultline_debugger::Moment>| moment.map(|moment| moment.at);
+            assert!(at(learner.view.seek) >= at(last_moment), "{}", lesson.slug);
+            last_moment = learner.view.seek;
+        }
+        let mut lines = learner.call().lines.iter();
+        assert!(
+            lines.any(|ran| !ran.line.in_protocol && !ran.passes.is_empty()),
+            "{}",
+            lesson.slug
+        );
+    }
+}
+
+fn built(body: &str, key: &str) -> Vec<String> {
+    let (code, key) = (format!("def hash(key):\n{body}"), key.to_owned());
+    let rows = Learner::new(Subject::Hash { code, key }, 0)
+        .view
+        .hash
+        .into_iter();
+    rows.map(|row| format!("{} {}", row.label, row.value.unwrap_or_default()))
+        .collect()
+}
+
+#[test]
+fn one_key_shows_the_hash_after_each_character() {
+    let by_character = " h = 1\n for c in key:\n  h *= 2\n  h += ord(c)\n h ^= 1\n return h % 100";
+    assert_eq!(
+        built(by_character, "ab"),
+        [
+            "line 2 1",
+            "\"a\" 99",
+            "\"b\" 296",
+            "line 6 297",
+            "result 97"
+        ]
+    );
+    let by_bit =
+        " h = 0\n for b in key.encode():\n  h += b\n  for _ in range(2):\n   h *= 2\n return h";
+    assert_eq!(built(by_bit, "é")[1..3], ["\"é\" 780", "\"é\" 3796"]);
+    let by_index = " i = h = 0\n while i < len(key):\n  h += ord(key[i])\n  i += 1\n return h";
+    assert_eq!(built(by_index, "ab")[1..3], ["pass 1 97", "pass 2 195"]);
+    assert!(built(" return sum(key.encode())", "ab").is_empty());
+}

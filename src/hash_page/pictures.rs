@@ -14,6 +14,7 @@ use faultline_view::theme::Theme;
 use yew::prelude::*;
 
 use crate::app::el::{El, el};
+use crate::workspace::code::editor::debugger_part;
 use crate::workspace::picture::{Paintable, Still};
 
 /// The open tab's picture for one of the two sides, once its results are there.
@@ -43,7 +44,7 @@ pub fn of(playground: &Playground, row: usize, theme: &'static Theme) -> Option<
         }
         Tab::Collisions => scrolling(collisions(results.collisions.as_ref()?)),
         Tab::Avalanche => canvas(Drawn::Grid(results.avalanche.clone()?)),
-        Tab::OneKey => scrolling(lookup(playground.lookup(results)?)),
+        Tab::OneKey => scrolling(lookup(playground.lookup(results)?, row == 0)),
     })
 }
 
@@ -124,7 +125,8 @@ fn collisions(collisions: &Collisions) -> El {
         .child(el("p").class("muted").text(rest))
 }
 
-fn lookup(lookup: Lookup) -> El {
+/// A traced function that loops over its key shows its passes in place of the prefixes.
+fn lookup(lookup: Lookup, is_traced: bool) -> El {
     let row = |prefix: Prefix| {
         let bit = |is_set: bool| el("i").flag("data-set", is_set);
         let bits = el("span")
@@ -147,9 +149,11 @@ fn lookup(lookup: Lookup) -> El {
                 .text(decimal.unwrap_or_default()),
         )
         .child(el("p").text(owners.unwrap_or_default()))
+        .child_some(is_traced.then(|| debugger_part("hash")))
         .child(
             el("table")
                 .class("hash-prefixes")
+                .child(el("caption").text("Each row hashes one more character of the key."))
                 .child(el("tbody").children(lookup.prefixes.into_iter().map(row))),
         )
 }

@@ -126,6 +126,13 @@ impl Program {
             self.marked_error = error.cloned();
         }
     }
+
+    /// Tells the debugger which program has run, and on which key to trace it.
+    pub fn trace(&self, code: &str, key: &str) {
+        if let Some(editor) = &self.editor {
+            editor.debugging().set_key(code, key);
+        }
+    }
 }
 
 fn now_ms() -> u64 {
@@ -138,7 +145,12 @@ fn on_event(link: &Scope<Screen>) -> Callback<Event> {
         Event::Run => Some(Msg::Run),
         Event::Opened(Ok(code)) => Some(Msg::StartFrom(code)),
         Event::Opened(Err(refusal)) => Some(Msg::Edit(Edit::Refused(refusal))),
-        Event::Tested(..) | Event::Show(_) | Event::Continue | Event::Download => None,
+        Event::Tested(..)
+        | Event::Show(_)
+        | Event::Judged(_)
+        | Event::Debugger(_)
+        | Event::Continue
+        | Event::Download => None,
     })
 }
 
@@ -185,6 +197,7 @@ impl Screen {
             .id("code-run")
             .set("title", "Run (Ctrl+Enter)")
             .on_click(self.link.callback(|_| Msg::Run));
+        let is_traced = self.playground.setup().tab == Tab::OneKey;
         let field = editor::plain(&self.program.text, &on_event(&self.link));
         el("section")
             .class("hash-program")
@@ -203,6 +216,7 @@ impl Screen {
                     .node(&self.program.host)
                     .child(field),
             )
+            .child_some(is_traced.then(|| editor::debugger_part("bar")))
             .child_some(self.output())
             .child(self.status())
             .child_some(self.progress())

@@ -109,7 +109,6 @@ impl Screen {
                         ))
                     }));
                 line.child(el("label").text("Key ").child(field))
-                    .text(" Each row hashes one more of its characters.")
             }
         }
     }

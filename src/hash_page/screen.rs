@@ -179,6 +179,8 @@ impl Component for Screen {
         let error = self.playground.rows()[0].error(Tab::Spread);
         let error = error.filter(|error| error.line > 0 && !self.is_edited());
         self.program.sync(error, &self.link);
+        let setup = self.playground.setup();
+        self.program.trace(&setup.code, &setup.key);
     }
 }
 

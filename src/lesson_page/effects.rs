@@ -115,6 +115,11 @@ impl LessonPage {
                 }),
                 None => {}
             },
+            Effect::Debug(evidence) => {
+                if let Some(tools) = self.code_tools {
+                    (tools.debug)(*evidence);
+                }
+            }
             Effect::RunEditor => match self.code_tools {
                 Some(tools) => (tools.run)(),
                 // No program has had to be recorded yet.
@@ -152,7 +157,7 @@ impl LessonPage {
                 if let Ok(reader) = link::load().await
                     && let Some(feedback) = (reader.feedback)(&code)
                 {
-                    page.send_message(Message::Graded(code, Box::new(feedback)));
+                    page.send_message(Message::Graded(Box::new(feedback)));
                 }
             }),
 

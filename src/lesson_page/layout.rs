@@ -210,6 +210,7 @@ impl PageView<'_> {
             .class("event")
             .child(heading.id("event").text(self.state.heading()))
             .child_some(has_switch.then(|| self.view_switch()))
+            .child_some(self.case_note())
             .into()
     }
 

@@ -16,11 +16,13 @@ impl PageView<'_> {
             true if state.is_coding() => Layout::Workspace,
             expands => Layout::Beside { expands },
         };
+        let case = state.test_case();
         let content = Callback::from(move |tools: &'static CodeTools| {
             (tools.code)(code::Props {
                 workspace: workspace.clone(),
                 lesson,
                 layout,
+                case: case.clone(),
             })
         });
         let class = match state.is_coding() {
@@ -36,6 +38,11 @@ impl PageView<'_> {
             .flag("hidden", layout == Layout::Closed)
             .set("aria-label", "Your program")
             .child(html! { <Part<CodeTools> {content} /> })
+    }
+
+    pub(super) fn case_note(&self) -> Option<Html> {
+        let (case, tools) = (self.state.test_case()?, self.component.code_tools?);
+        Some((tools.case)(&case, &self.workspace))
     }
 
     /// Says over the stage that its picture is out of date, or has yet to come.

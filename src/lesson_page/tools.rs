@@ -3,6 +3,7 @@
 use faultline_curriculum::Lesson;
 use faultline_page::Message;
 use faultline_page::narration::StepList;
+use faultline_page::program::case::{Evidence, TestCase};
 use faultline_page::state::Modal;
 use faultline_run::Panes;
 use futures_util::future::join;
@@ -128,6 +129,10 @@ pub struct CodeTools {
     pub run: fn(),
     /// What a protocol's stage is waiting for.
     pub waiting: fn() -> Html,
+    /// Opens the editor's debugger on a failure.
+    pub debug: fn(Evidence),
+    /// What the test's case on the stage has come to.
+    pub case: fn(&TestCase, &Workspace) -> Html,
     /// What any other stage says while a development server builds the engine.
     pub awaiting_build: fn() -> Html,
 }
@@ -138,6 +143,8 @@ lazy! { code_tools:
             code: code::content,
             record: code::record,
             run: code::run,
+            debug: code::debug,
+            case: code::case_note,
             waiting: code::waiting,
             awaiting_build: code::awaiting_build,
         })
@@ -163,6 +170,7 @@ fn panel(props: &PanelProps) -> Html {
         Panel::Inspect(Tab::Charts) => charts::content(workspace),
         Panel::Inspect(Tab::Figures) => figures::content(props),
         Panel::Code => code::content(code::Props {
+            case: None,
             workspace: workspace.clone(),
             lesson: props.lesson,
             layout: code::Layout::Column,

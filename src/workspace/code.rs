@@ -3,10 +3,13 @@
 //! The page's own program carries no engine. A run with a program is recorded by a Web Worker
 //! ([`engine`]), and the session plays what comes back (`faultline_session::Session::play`).
 
+mod case;
+mod debugging;
 mod designs;
 pub mod editor;
 mod engine;
 mod exercise;
+mod fields;
 mod file;
 mod history;
 mod kept;
@@ -22,11 +25,13 @@ mod waiting;
 pub mod wire;
 
 use faultline_page::program;
+use faultline_page::program::case::{Evidence, TestCase};
 use faultline_page::program::origin::Origin;
 use faultline_run::ProgramError;
 use faultline_session::Session;
 use faultline_storage::draft::Draft;
 use gloo_timers::callback::Timeout;
+use wasm_bindgen::JsValue;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -38,10 +43,13 @@ use crate::app::storage::{self, Local};
 use crate::app::{dom, progress_dialog};
 use crate::content::{self, LessonRef};
 use crate::lesson_page::tools::Tools;
+pub use case::note as case_note;
+use debugging::DebuggerState;
 use editor::Editor;
 use engine::Doing;
 use file::File;
 pub use history::dialog as history_dialog;
+pub use kept::debug;
 use measures::Measures;
 pub use recording::record;
 use recording::worded;
@@ -99,6 +107,8 @@ pub struct Props {
     pub lesson: LessonRef,
     /// Where the editor stands.
     pub layout: Layout,
+    /// The test's case that is on the stage.
+    pub case: Option<TestCase>,
 }
 
 /// The editor with its buttons.
@@ -145,6 +155,7 @@ struct Code {
     rest: Option<Timeout>,
     /// Recent designs, rankings, and runs with other seeds.
     measures: Measures,
+    debugger: DebuggerState,
 }
 
 enum Msg {
@@ -159,6 +170,8 @@ enum Msg {
     /// What is wrong with it.
     Checked(Option<ProgramError>),
     Run,
+    /// Runs the text in the case on the stage, without the other tests.
+    RunCase,
     Stop,
     /// Another text: by its place in the menu.
     Load(usize),
@@ -188,7 +201,13 @@ enum Msg {
     /// The tests' outcome: whether they passed, and a summary.
     Tested(bool, String),
     /// A failed test is to be shown.
-    Show(String),
+    Show(JsValue),
+    /// The case on the stage has been judged.
+    Judged(JsValue),
+    /// The debugger is to open, on a failure or at the cursor.
+    Debug(Option<Evidence>),
+    /// The debugger asks for something.
+    Debugger(JsValue),
     Continue,
     /// Something did not load.
     Unloaded,
@@ -206,6 +225,7 @@ impl Component for Code {
         let doing = engine::watch(link.callback(Msg::Doing));
         kept::watch(link.callback(|()| Msg::Came));
         kept::on_run(link.callback(|()| Msg::Run));
+        kept::on_debug(link.callback(|evidence| Msg::Debug(Some(evidence))));
         let Props {
             workspace,
             lesson,
@@ -263,6 +283,7 @@ impl Component for Code {
             last,
             rest: None,
             measures: Measures::default(),
+            debugger: DebuggerState::default(),
         }
     }
 
@@ -284,6 +305,9 @@ impl Component for Code {
             self.switch(file, &running);
         } else if is_brought && self.file.takes(&running) {
             self.show(running);
+        }
+        if has_moved || ctx.props().layout == Layout::Closed {
+            self.close_debugger();
         }
         if has_moved {
             (self.tab, self.tab_before_error) = (tabs::TASK, None);
@@ -313,6 +337,8 @@ impl Component for Code {
                 editor::Event::Opened(file) => Msg::Opened(file),
                 editor::Event::Tested(has_passed, summary) => Msg::Tested(has_passed, summary),
                 editor::Event::Show(test) => Msg::Show(test),
+                editor::Event::Judged(result) => Msg::Judged(result),
+                editor::Event::Debugger(request) => Msg::Debugger(request),
                 editor::Event::Continue => Msg::Continue,
                 editor::Event::Download => Msg::Download,
             });
@@ -321,6 +347,7 @@ impl Component for Code {
             takes_focus = *layout == Layout::Column;
             self.mark();
             self.marked = None;
+            self.forget_debugged_run();
             if self.editor.is_none() {
                 link.send_message(Msg::Editor(false));
             }
@@ -343,26 +370,26 @@ impl Component for Code {
         if takes_focus {
             editor.focus();
         }
+        self.sync_debugger(ctx);
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let Props {
-            workspace, lesson, ..
-        } = ctx.props();
+        let workspace = &ctx.props().workspace;
         let is_replaced = matches!(
             msg,
             Msg::Load(_) | Msg::Design(_) | Msg::Restore(_) | Msg::Reset | Msg::Solution
         );
-        if is_replaced || matches!(msg, Msg::Run) {
+        let is_run = matches!(msg, Msg::Run | Msg::RunCase);
+        if is_replaced || is_run {
             self.rest = None;
         }
         // The editor also reports a text that we have just given it.
         let is_edit = matches!(&msg, Msg::Text(text) if *text != self.text);
-        if is_replaced || is_edit || matches!(msg, Msg::Run) {
+        if is_replaced || is_edit || is_run {
             self.is_from_link = false;
             (self.refused, self.is_resumed) = (None, false);
         }
-        if is_replaced || matches!(msg, Msg::Run | Msg::Opened(_) | Msg::GoTo(..)) {
+        if is_replaced || is_run || matches!(msg, Msg::Opened(_) | Msg::GoTo(..)) {
             self.reads_protocol = false;
         }
         if is_replaced && let Some(editor) = &self.editor {
@@ -422,33 +449,8 @@ impl Component for Code {
                     self.mark();
                 }
             }
-            Msg::Run => {
-                storage::report(self.draft.run(&Local, now_ms()));
-                let is_same = workspace
-                    .player
-                    .read(|session| session.code() == self.text && !session.needs_recording());
-                // In a lesson on programs it may be what the step waits for.
-                if is_same && !lesson.0.shows_program() && self.exercise(ctx).is_none() {
-                    self.last = kept::Last::said(
-                        "This program has already run. Edit it, then run it again.",
-                    );
-                } else {
-                    if !self.file.is_protocol {
-                        kept::attempt(&self.text);
-                    }
-                    self.awaits_run = true;
-                    if self.exercise(ctx).is_some() {
-                        self.run_tests(ctx);
-                        if is_same && self.last.fault.is_some() {
-                            kept::came(kept::Last::default());
-                        }
-                    } else if is_same {
-                        let words = "This program has already run. Edit it, or press Solution.";
-                        kept::came(kept::Last::said(words));
-                    }
-                    workspace.intend(Intent::Code(self.text.clone()));
-                }
-            }
+            Msg::Run => self.run(ctx, self.exercise(ctx).is_some()),
+            Msg::RunCase => self.run(ctx, false),
             Msg::Stop => {
                 self.measures.stop();
                 self.editor.iter().for_each(Editor::stop_tests);
@@ -488,7 +490,10 @@ impl Component for Code {
                 workspace.intend(Intent::Saw(self.text.clone()));
             }
             Msg::GoTo(line, column) => self.editor.iter().for_each(|one| one.go_to(line, column)),
-            Msg::Tab(tab) => (self.tab, self.tab_before_error) = (tab, None),
+            Msg::Tab(tab) => {
+                (self.tab, self.tab_before_error) = (tab, None);
+                self.debugger.is_open |= tabs::DEBUGGER.contains(&tab);
+            }
             Msg::Maximise => match ctx.props().layout {
                 Layout::Beside { expands: true } if !self.is_maximised => {
                     workspace.intend(Intent::Show(Panel::Code));
@@ -510,6 +515,13 @@ impl Component for Code {
             }
             Msg::Tested(has_passed, summary) => self.tested(ctx, has_passed, summary),
             Msg::Show(test) => self.show_test(ctx, test),
+            Msg::Judged(judged) => {
+                let failure = fields::field(&judged, "failure");
+                let result = case::result(fields::text(&judged, "code"), &failure);
+                workspace.intend(Intent::CaseJudged(Box::new(result)));
+            }
+            Msg::Debug(evidence) => self.open_debugger(ctx, evidence),
+            Msg::Debugger(request) => self.serve_debugger(ctx, &request),
             Msg::Continue => workspace.intend(Intent::Onward),
             Msg::Unloaded => self.refused = Some(UNLOADED.to_owned()),
             Msg::Measure(msg) => {
@@ -566,6 +578,7 @@ impl Component for Code {
             .child(self.toolbar(ctx))
             .child(field)
             .child(protocol.map(Html::from).unwrap_or_default())
+            .child_some(self.debugger.is_open.then(|| editor::debugger_part("bar")))
             .child(self.status_bar(ctx))
             .child_some(history);
         // editor.js defines this element.
@@ -593,6 +606,39 @@ impl Component for Code {
 }
 
 impl Code {
+    fn run(&mut self, ctx: &Context<Self>, with_tests: bool) {
+        let (workspace, lesson) = (&ctx.props().workspace, ctx.props().lesson);
+        storage::report(self.draft.run(&Local, now_ms()));
+        let (is_same, has_raised) = workspace.player.read(|session| {
+            let is_same = session.code() == self.text && !session.needs_recording();
+            (is_same, is_same && session.failed_at().is_some())
+        });
+        let is_exercise = self.exercise(ctx).is_some();
+        // In a lesson on programs it may be what the step waits for.
+        if is_same && !has_raised && !lesson.0.shows_program() && !is_exercise {
+            self.last =
+                kept::Last::said("This program has already run. Edit it, then run it again.");
+            return;
+        }
+        if !self.file.is_protocol {
+            kept::attempt(&self.text);
+        }
+        self.awaits_run = true;
+        if with_tests {
+            self.run_tests(ctx);
+        }
+        if has_raised {
+            // An edit that was undone may have cleared the error, so it is reported again.
+            workspace.player.change(Session::forget_recording);
+        } else if is_same && !is_exercise {
+            let words = "This program has already run. Edit it, or press Solution.";
+            kept::came(kept::Last::said(words));
+        } else if is_same && self.last.fault.is_some() {
+            kept::came(kept::Last::default());
+        }
+        workspace.intend(Intent::Code(self.text.clone()));
+    }
+
     /// Opens the lesson's other file. It gets a new editor, whose undo cannot bring this one back.
     fn switch(&mut self, file: File, running: &str) {
         let text = file.first_text(running);

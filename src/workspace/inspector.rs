@@ -362,7 +362,11 @@ fn timers(timers: &[TimerReport], now: Time) -> El {
             .fields
             .iter()
             .map(|(name, value)| format!(" {name} {}", clock::abridged(value)));
-        let name = format!("{}{}", timer.name, carried.collect::<String>());
+        let name = match &timer.fields[..] {
+            // A Python program's timer goes by the name that the program gave it.
+            [(field, name)] if &**field == "name" => name.to_string(),
+            _ => format!("{}{}", timer.name, carried.collect::<String>()),
+        };
         let left = match timer.due.since(now).as_nanos() {
             0 => "due".to_owned(),
             left => format!("in {:.2} s", left as f64 / 1e9),

@@ -2,8 +2,8 @@
 // at build time if there is one, and otherwise with the engine (crates/python/worker).
 //
 // The page (src/workspace/code/wire.rs) sends `{ id, bytes }`, or `{}` to have the engine loaded in
-// the background. Only the latest request is answered. A bare number is the time of the page's
-// cursor, in nanoseconds. The worker sends:
+// the background (`{ isUrgent }` for at once). Only the latest request is answered. A bare number
+// is the time of the page's cursor, in nanoseconds. The worker sends:
 //
 //   { loading }            how much of the engine has arrived, from 0 to 1; null when that is over
 //   { …, awaitsBuild }     with `loading`: a development server is still building the engine
@@ -20,6 +20,11 @@
 //   { id, report }         the results so far, as JSON; the last report says `is_over`
 //
 // The hash playground sends `{ id, batch }`, a program with keys to hash, and gets `bytes` in reply.
+// So does `{ id, failed }`, which asks for a run whose program has failed, up to that moment.
+//
+// The debugger (static/debugger/engine.js) has a worker of its own too. It sends `{ id, debug }`, and gets:
+//
+//   { id, json }           the debugger's view, or the verdict on one case
 
 /**
  * @typedef {object} Exports
@@ -28,6 +33,11 @@
  * @property {(request: Uint8Array, progress: (done: number) => void) => Uint8Array<ArrayBuffer>} answer
  * @property {(suite: string, code: string, report: (json: string) => void, heartbeat: () => void) => void} test
  * @property {(batch: Uint8Array, heartbeat: () => void) => Uint8Array<ArrayBuffer>} hash_batch
+ * @property {(request: Uint8Array, progress: (done: number) => void) => Uint8Array<ArrayBuffer>} record_failed
+ * @property {(suite: string, scenario: string, request: Uint8Array, heartbeat: () => void) => string} retest
+ * @property {(request: Uint8Array, pane: number, cursor: string, progress: (done?: number) => void) => string} debug_run
+ * @property {(code: string, key: string, progress: (done?: number) => void) => string} debug_hash
+ * @property {(action: string, progress: (done?: number) => void) => string} debug_act
  */
 
 /** @typedef {Exports & { live: import("./live.js").LiveRecorder }} Engine */
@@ -235,16 +245,36 @@ function test(id, suite, code) {
 }
 
 /**
+ * Answers a request that the engine does in one go.
  * @param {number} id
- * @param {Uint8Array} batch
+ * @param {(engine: Engine, progress: (done?: number) => void) => Uint8Array<ArrayBuffer> | string} work
  */
-function hash(id, batch) {
+function compute(id, work) {
   latestId = id;
   answered = undefined;
   return withEngine(id, (engine) => {
-    const bytes = engine.hash_batch(batch, () => postMessage({ id, done: 0 }));
-    postMessage({ id, bytes }, { transfer: [bytes.buffer] });
+    const reply = work(engine, (done = 0) => postMessage({ id, done }));
+    if (typeof reply === "string") postMessage({ id, json: reply });
+    else postMessage({ id, bytes: reply }, { transfer: [reply.buffer] });
   });
+}
+
+/**
+ * @param {Engine} engine
+ * @param {import("../debugger/engine.js").Job} job
+ * @param {(done?: number) => void} progress
+ */
+function serveDebugger(engine, job, progress) {
+  if ("action" in job) return engine.debug_act(JSON.stringify(job.action), progress);
+  if ("key" in job) return engine.debug_hash(job.code, job.key, progress);
+  if ("pane" in job) return engine.debug_run(job.request, job.pane, JSON.stringify(job.cursor), progress);
+  try {
+    return engine.retest(JSON.stringify(job.suite), job.scenario, job.request, progress);
+  } catch (error) {
+    // A sentence says why the case cannot be judged; anything else is a crash.
+    if (typeof error !== "string") throw error;
+    return JSON.stringify({ verdict: "undecided", found: error });
+  }
 }
 
 /**
@@ -276,12 +306,15 @@ function preload() {
 }
 
 addEventListener("message", ({ data }) => {
-  const { id, bytes, suite, code, batch } = data;
+  const { id, bytes, suite, code, batch, failed, debug } = data;
   if (typeof data === "number") {
     cursor = data;
     follow();
   } else if (bytes) answer(id, bytes);
   else if (suite) test(id, suite, code);
-  else if (batch) hash(id, batch);
+  else if (batch) compute(id, (engine, progress) => engine.hash_batch(batch, progress));
+  else if (failed) compute(id, (engine, progress) => engine.record_failed(failed, progress));
+  else if (debug) compute(id, (engine, progress) => serveDebugger(engine, debug, progress));
+  else if (data.isUrgent) ensureEngine();
   else preload();
 });

@@ -16,11 +16,12 @@ import {
   highlightActiveLine,
   highlightActiveLineGutter,
   keymap,
-  lineNumbers,
 } from "@codemirror/view";
 
 import { make } from "../../../static/shared/dom.js";
+import { annotations } from "./editor/annotations.js";
 import { loadApi } from "./editor/api.js";
+import { DebugPart, Debugging, debuggedLines } from "./editor/debugging.js";
 import { PaneDivider } from "./editor/divider.js";
 import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
@@ -37,7 +38,7 @@ import { wrap } from "./editor/wrap.js";
 
 const KEYS =
   "Press Escape to leave the editor, Ctrl+Enter to run the program, Ctrl+Space for completions, " +
-  "or F8 to go to the error.";
+  "F8 to go to the error, or F9 to find the calls that ran this line.";
 
 /**
  * Puts an editor into an element, over the plain field in it, whose text and cursor it takes over.
@@ -45,7 +46,7 @@ const KEYS =
  * @param {string} text
  * @param {string} system Whose API is completed.
  * @param {number} maxBytes The largest file that can be opened.
- * @param {(what: string, text: string) => void} tell See `Event` in editor.rs.
+ * @param {(what: string, value: string | object) => void} tell See `Event` in editor.rs.
  */
 function mount(host, text, system, maxBytes, tell) {
   const plain = /** @type {HTMLTextAreaElement} */ (host.querySelector("textarea"));
@@ -77,7 +78,8 @@ function mount(host, text, system, maxBytes, tell) {
       doc: text,
       selection: isWriting ? { anchor, head } : undefined,
       extensions: [
-        lineNumbers(),
+        debuggedLines(false),
+        annotations,
         linter(null),
         lit,
         untestedMarks,
@@ -172,7 +174,8 @@ function mount(host, text, system, maxBytes, tell) {
     view.focus();
   };
   const setUntested = (/** @type {number[]} */ lines) => view.dispatch({ effects: markUntested.of(lines) });
-  const tests = new Tests({ text: () => view.state.doc.toString(), light: setLit, setUntested, goTo, tell });
+  const tests = new Tests({ text: () => view.state.doc.toString(), setUntested, goTo, tell });
+  const debugging = new Debugging(view, tell, () => tests.suite());
 
   // In an exercise, the shortcut works outside the editor too.
   const runAnywhere = (/** @type {KeyboardEvent} */ event) => {
@@ -191,6 +194,7 @@ function mount(host, text, system, maxBytes, tell) {
     setFault(/** @type {Fault | null} */ fault) {
       view.dispatch(setDiagnostics(view.state, fault ? [diagnostic(view.state.doc, fault)] : []));
     },
+    debugging,
     setLit,
     goTo,
     setExercise: tests.setExercise.bind(tests),
@@ -202,6 +206,7 @@ function mount(host, text, system, maxBytes, tell) {
     destroy() {
       document.removeEventListener("keydown", runAnywhere);
       tests.destroy();
+      debugging.destroy();
       view.destroy();
     },
   };
@@ -213,5 +218,6 @@ if (!("codeEditor" in globalThis)) {
   customElements.define("source-view", SourceView);
   customElements.define("test-results", TestResults);
   customElements.define("test-count", TestCount);
+  customElements.define("debug-part", DebugPart);
   Object.assign(globalThis, { codeEditor: { mount } });
 }

@@ -23,8 +23,12 @@ pub enum Event {
     Opened(Result<String, String>),
     /// The tests' outcome for the text as it stands: whether they passed, and a summary.
     Tested(bool, String),
-    /// A failed test is to be shown: its address, a heading and its finding, on a line each.
-    Show(String),
+    /// A failed test is to be shown: its `scenario`, `title` and `failure`.
+    Show(JsValue),
+    /// The case on the stage has been judged: the `code`, and its `failure` if any.
+    Judged(JsValue),
+    /// What the debugger asks of the page; see `Request` in `editor/debugging.js`.
+    Debugger(JsValue),
     Continue,
     Download,
 }
@@ -65,25 +69,48 @@ extern "C" {
     fn focus(this: &Mounted);
     #[wasm_bindgen(method)]
     fn destroy(this: &Mounted);
+    #[wasm_bindgen(method, getter)]
+    fn debugging(this: &Mounted) -> Debugging;
+
+    /// The editor's link to the debugger, whose methods `editor/debugging.js` describes.
+    pub type Debugging;
+
+    #[wasm_bindgen(method, js_name = setRun)]
+    pub fn set_run(this: &Debugging, request: &[u8], pane: usize, code: &str, is_staged: bool);
+    #[wasm_bindgen(method, js_name = setKey)]
+    pub fn set_key(this: &Debugging, code: &str, key: &str);
+    #[wasm_bindgen(method, js_name = clearRun)]
+    pub fn clear_run(this: &Debugging, is_coming: bool);
+    #[wasm_bindgen(method, js_name = setCursor)]
+    pub fn set_cursor(this: &Debugging, at: f64, entry: f64, is_playing: bool);
+    #[wasm_bindgen(method, js_name = setSelection)]
+    pub fn set_selection(this: &Debugging, node: &str, message: &str);
+    #[wasm_bindgen(method, js_name = setUnjudged)]
+    pub fn set_unjudged(this: &Debugging, scenario: &str);
+    #[wasm_bindgen(method)]
+    pub fn open(this: &Debugging, evidence: &str);
 }
 
 /// An editor in the page.
 pub struct Editor {
     mounted: Mounted,
     host: Element,
-    _tell: Closure<dyn FnMut(String, String)>,
+    _tell: Closure<dyn FnMut(String, JsValue)>,
 }
 
 impl Editor {
     /// Puts an editor into an element; none where its script has not loaded.
     pub fn new(host: &Element, text: &str, system: &str, tell: Callback<Event>) -> Option<Self> {
-        let tell = Closure::new(move |what: String, text: String| {
+        let tell = Closure::new(move |what: String, value: JsValue| {
+            let text = value.as_string().unwrap_or_default();
             tell.emit(match what.as_str() {
                 "changed" => Event::Changed(text),
                 "run" => Event::Run,
                 "opened" => Event::Opened(Ok(text)),
                 "passed" | "tested" => Event::Tested(what == "passed", text),
-                "show" => Event::Show(text),
+                "show" => Event::Show(value),
+                "judged" => Event::Judged(value),
+                "debugger" => Event::Debugger(value),
                 "continue" => Event::Continue,
                 "download" => Event::Download,
                 _ => Event::Opened(Err(text)),
@@ -160,6 +187,11 @@ impl Editor {
         self.mounted.go_to(line, column);
     }
 
+    /// Its link to the debugger.
+    pub fn debugging(&self) -> Debugging {
+        self.mounted.debugging()
+    }
+
     /// Gives it the focus.
     pub fn focus(&self) {
         self.mounted.focus();
@@ -170,6 +202,11 @@ impl Drop for Editor {
     fn drop(&mut self) {
         self.mounted.destroy();
     }
+}
+
+/// A place for a part of the debugger, which loads when the first of them is on the page.
+pub fn debugger_part(name: &'static str) -> El {
+    el("debug-part").set("name", name)
 }
 
 /// The plain field that the editor takes over. It reports only changes, and the shortcut to run.

@@ -17,6 +17,8 @@ use crate::app::{dom, warm_up};
 
 /// A recording that has taken this long is ended when a newer one is wanted.
 const PATIENCE_MS: f64 = 700.0;
+/// A run that took longer than this to fail is not repeated for the stage.
+const REPEAT_MAX_MS: f64 = 10_000.0;
 
 /// What came of a recording.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,6 +27,8 @@ pub enum Outcome {
     Recorded(Recorded, f64),
     /// What is wrong with the program.
     Fault(ProgramError),
+    /// The same, with the run up to that moment.
+    Raised(ProgramError, Recorded),
     /// The reader stopped it.
     Stopped,
     /// The engine did not answer; why not.
@@ -46,8 +50,12 @@ struct Job {
     id: u32,
     recording: RecordingRequest,
     since_ms: f64,
+    /// When the engine began it, which may be long after it was asked for.
+    began_ms: Option<f64>,
     done: f64,
     tell: Callback<Outcome>,
+    /// Its error, while the run up to that is being recorded.
+    fault: Option<ProgramError>,
     /// A copy of the run, on which the recording is first played up to this time.
     rehearsal: Option<(Session, Time)>,
 }
@@ -199,7 +207,7 @@ fn finish(outcome: Outcome) {
             client.start(recording, tell);
             return None;
         }
-        if !matches!(outcome, Outcome::Recorded(..)) {
+        if !matches!(outcome, Outcome::Recorded(..) | Outcome::Raised(..)) {
             client.failed = Some(job.recording);
         }
         Some(job.tell)
@@ -220,7 +228,10 @@ fn heard(said: Heard) {
             client.loading = loading;
         }),
         Heard::Done(done) => CLIENT.with_borrow_mut(|client| {
-            client.job.iter_mut().for_each(|job| job.done = done);
+            if let Some(job) = &mut client.job {
+                job.done = done;
+                job.began_ms.get_or_insert_with(dom::clock_ms);
+            }
         }),
         Heard::EngineReply(id, EngineReply::Recorded(result)) => recorded(id, result),
         Heard::EngineReply(id, EngineReply::Checked(fault)) => checked(id, fault),
@@ -236,15 +247,26 @@ fn recorded(id: u32, result: Result<Recorded, ProgramError>) {
         let rehearsal = job.rehearsal.take();
         Some((
             job.since_ms,
+            job.fault.take(),
             rehearsal.map(|one| (one, job.recording.clone())),
         ))
     });
-    let Some((since_ms, rehearsal)) = job else {
+    let Some((since_ms, fault, rehearsal)) = job else {
         return;
     };
+    if let Some(fault) = fault {
+        return finish(match result {
+            Ok(recorded) => Outcome::Raised(fault, recorded),
+            Err(_) => Outcome::Fault(fault),
+        });
+    }
     let took_ms = dom::clock_ms() - since_ms;
     match (result, rehearsal) {
-        (Err(fault), _) => finish(Outcome::Fault(fault)),
+        (Err(fault), _) => {
+            if !CLIENT.with_borrow_mut(|client| client.record_until(&fault)) {
+                finish(Outcome::Fault(fault));
+            }
+        }
         (Ok(recorded), None) => finish(Outcome::Recorded(recorded, took_ms)),
         (Ok(recorded), Some(((mut copy, until), asked))) => spawn_local(async move {
             dom::yield_to_browser().await;
@@ -322,10 +344,25 @@ impl Client {
             id: id.unwrap_or_default(),
             recording,
             since_ms: dom::clock_ms(),
+            began_ms: None,
             done: 0.0,
             tell,
+            fault: None,
             rehearsal: None,
         });
+    }
+
+    /// Asks for the failed job's run up to its error; false if that is not worth the wait.
+    fn record_until(&mut self, fault: &ProgramError) -> bool {
+        let (Some(job), Some(wire), None) = (&mut self.job, &mut self.wire, &self.next) else {
+            return false;
+        };
+        let is_quick = |began_ms| dom::clock_ms() - began_ms < REPEAT_MAX_MS;
+        if job.began_ms.is_some_and(is_quick) {
+            job.id = wire.send_as("failed", &job.recording);
+            job.fault = Some(fault.clone());
+        }
+        job.fault.is_some()
     }
 
     fn end_worker(&mut self) {

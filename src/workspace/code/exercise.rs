@@ -1,10 +1,13 @@
 //! The page's side of the Tests tab. `editor/tests.js` runs the suite and draws its results, so that
 //! a first visit loads none of that.
 
+use faultline_page::program::case::TestCase;
+use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::{Code, Msg, editor, kept, tabs};
+use super::fields::{field, text};
+use super::{Code, Msg, case, editor, kept, tabs};
 use crate::app::dom;
 use crate::content;
 use crate::workspace::intent::{Intent, Tested};
@@ -43,22 +46,22 @@ impl Code {
     }
 
     /// Puts a failed test on the stage; see [`editor::Event::Show`].
-    pub(super) fn show_test(&self, ctx: &Context<Self>, test: String) {
+    pub(super) fn show_test(&self, ctx: &Context<Self>, test: JsValue) {
         let (workspace, lesson) = (ctx.props().workspace.clone(), ctx.props().lesson);
         let link = ctx.link().clone();
         spawn_local(async move {
-            let (address, heading) = test.split_once('\n').unwrap_or_default();
-            let (heading, found) = heading.split_once('\n').unwrap_or((heading, ""));
-            let Ok(Some(run)) = content::run_in(address, lesson).await else {
+            let failure = field(&test, "failure");
+            let Ok(Some(run)) = content::run_in(&text(&failure, "link"), lesson).await else {
                 return link.send_message(Msg::Unloaded);
             };
             // The text may have been edited since the test, and must stay.
             kept::brought(&run.code);
-            workspace.intend(Intent::Counterexample(
-                Box::new(run),
-                heading.to_owned(),
-                found.to_owned(),
-            ));
+            let case = TestCase {
+                scenario: text(&test, "scenario"),
+                title: text(&test, "title"),
+                result: Some(case::result(run.code.clone(), &failure)),
+            };
+            workspace.intend(Intent::Counterexample(Box::new(run), Box::new(case)));
         });
     }
 }

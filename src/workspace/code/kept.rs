@@ -3,8 +3,9 @@
 
 use std::cell::{Cell, RefCell};
 
-use faultline_run::ProgramError;
+use faultline_page::program::case::Evidence;
 use faultline_run::designs::Design;
+use faultline_run::{ProgramError, RecordingRequest};
 use yew::Callback;
 
 /// How the last run of a program went.
@@ -12,7 +13,9 @@ use yew::Callback;
 pub struct Last {
     /// What is wrong with it.
     pub fault: Option<ProgramError>,
-    /// The same, or how it went, in a sentence.
+    /// The run that failed, if the stage cannot show it.
+    pub unstaged: Option<RecordingRequest>,
+    /// The error, or how it went, in a sentence.
     pub said: String,
     /// What it printed.
     pub printed: Vec<String>,
@@ -34,6 +37,7 @@ thread_local! {
     static LAST: RefCell<Last> = RefCell::default();
     static WATCHER: RefCell<Callback<()>> = RefCell::new(Callback::noop());
     static RUN: RefCell<Callback<()>> = RefCell::new(Callback::noop());
+    static DEBUG: RefCell<Callback<Evidence>> = RefCell::new(Callback::noop());
     static ATTEMPTED: Cell<bool> = const { Cell::new(false) };
     /// What the reader has asked to be run.
     static ASKED: RefCell<String> = RefCell::default();
@@ -79,6 +83,17 @@ pub fn on_run(run: Callback<()>) {
 pub fn run() {
     let run = RUN.with_borrow(Clone::clone);
     run.emit(());
+}
+
+/// The editor opens its debugger when it is asked to.
+pub fn on_debug(debug: Callback<Evidence>) {
+    DEBUG.set(debug);
+}
+
+/// Asks the editor to open its debugger on a failure.
+pub fn debug(evidence: Evidence) {
+    let debug = DEBUG.with_borrow(Clone::clone);
+    debug.emit(evidence);
 }
 
 /// The reader has run a program of their own.

@@ -23,7 +23,8 @@ thread_local! {
     static IS_FIRST: Cell<bool> = const { Cell::new(true) };
 }
 
-/// Has the run recorded if it needs that, and plays it then. What fails is taken back and said.
+/// Has the run recorded if it needs that, and plays it then. A run that fails is played up to its
+/// error, or else taken back.
 pub fn record(workspace: &Workspace) {
     let player = &workspace.player;
     engine::follow(player.read(Session::opens_at).as_nanos());
@@ -77,6 +78,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             let figures = recorded.panes.last().map(|pane| pane.figures.clone());
             let last = kept::Last {
                 fault: None,
+                unstaged: None,
                 design: designs::of_run(player, figures.unwrap_or_default()),
                 said: match steps {
                     0 => format!("Ran in {}.", span(took_ms)),
@@ -99,15 +101,24 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 kept::came(kept::Last::said(&said));
             }
         }
-        Outcome::Fault(fault) => {
-            let said = format!("Line {}", worded(&fault));
-            kept::came(kept::Last {
-                printed: fault.printed.clone(),
-                fault: Some(fault),
-                said: said.clone(),
-                design: None,
-            });
-            give_up(player, on_intent, said);
+        Outcome::Raised(fault, recorded) if player.read(Session::can_end_early) => {
+            player.pause();
+            if let Err(error) = player.change(|session| session.play_until_failure(recorded)) {
+                on_intent.emit(Intent::Refuse(error.to_string()));
+            }
+            let last = failure(fault);
+            kept::came(last.clone());
+            report_failure(on_intent, last.said);
+        }
+        Outcome::Fault(fault) | Outcome::Raised(fault, _) => {
+            // A syntax error leaves nothing to debug.
+            let has_run = !fault.traceback.is_empty() || !fault.printed.is_empty();
+            let last = kept::Last {
+                unstaged: player.read(Session::wanted_recording).filter(|_| has_run),
+                ..failure(fault)
+            };
+            kept::came(last.clone());
+            give_up(player, on_intent, last.said);
         }
         Outcome::Stopped => {
             kept::came(kept::Last::said(STOPPED));
@@ -126,6 +137,15 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
                 on_intent.emit(Intent::Refuse(why));
             }
         }
+    }
+}
+
+fn failure(fault: ProgramError) -> kept::Last {
+    kept::Last {
+        said: format!("Line {}", worded(&fault)),
+        printed: fault.printed.clone(),
+        fault: Some(fault),
+        ..kept::Last::default()
     }
 }
 
@@ -168,6 +188,10 @@ fn give_up(player: &Player, on_intent: &Callback<Intent>, said: String) {
             on_intent.emit(Intent::StandIn);
         }
     }
+    report_failure(on_intent, said);
+}
+
+fn report_failure(on_intent: &Callback<Intent>, said: String) {
     // Where the editor is open, that says it.
     let tab = dom::document().get_element_by_id("code-said");
     if tab.is_none() && !said.is_empty() {

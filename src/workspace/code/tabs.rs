@@ -6,7 +6,8 @@ use faultline_run::slip::with_stop;
 use faultline_session::Session;
 use yew::prelude::*;
 
-use super::{Code, Layout, Msg};
+use super::editor::debugger_part;
+use super::{Code, Layout, Msg, kept};
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
 
@@ -21,23 +22,35 @@ pub const TASK: Tab = "tab-task";
 pub const API: Tab = "tab-api";
 pub const OUTPUT: Tab = "tab-output";
 pub const TESTS: Tab = "tab-tests";
+pub const CALLS: Tab = "tab-calls";
+pub const STATE: Tab = "tab-state";
+/// The tabs that open the debugger.
+pub const DEBUGGER: [Tab; 2] = [CALLS, STATE];
 
 /// Each tab with its name and the id of its panel.
-const ALL: [(Tab, &str, &str); 4] = [
+const ALL: [(Tab, &str, &str); 6] = [
     (TASK, "Task", "task"),
     (API, "API", "code-api"),
     (OUTPUT, "Output", "code-out"),
     (TESTS, "Tests", "code-tests"),
+    (CALLS, "Calls", "code-calls"),
+    (STATE, "State", "code-state"),
 ];
 
 impl Code {
-    fn offered(&self, ctx: &Context<Self>) -> &'static [(Tab, &'static str, &'static str)] {
-        match ctx.props().layout {
-            Layout::Workspace if self.exercise(ctx).is_some() => &ALL,
-            Layout::Workspace => &ALL[..3],
-            Layout::Column => &ALL[1..3],
-            Layout::Beside { .. } | Layout::Closed => &[],
-        }
+    fn offered(&self, ctx: &Context<Self>) -> Vec<(Tab, &'static str, &'static str)> {
+        let (layout, is_debugging) = (ctx.props().layout, self.debugger.is_open);
+        let is_offered = |tab: Tab| match (layout, tab) {
+            (Layout::Closed, _) => false,
+            (Layout::Beside { .. }, _) if !is_debugging => false,
+            (_, TASK) => layout == Layout::Workspace,
+            (_, TESTS) => layout != Layout::Column && self.exercise(ctx).is_some(),
+            (_, CALLS) | (Layout::Column, STATE) => is_debugging,
+            _ => true,
+        };
+        ALL.into_iter()
+            .filter(|entry| is_offered(entry.0))
+            .collect()
     }
 
     /// The chosen tab if the layout has it, and otherwise the output. Without tabs, test results
@@ -57,6 +70,7 @@ impl Code {
         let mut badge = match self.last.printed.len() {
             _ if self.has_failed() => Some(el("small").class("fault").text("error")),
             0 => None,
+            PRINTED_MAX.. => Some(el("small").text(format!("{PRINTED_MAX}+"))),
             lines => Some(el("small").text(lines.to_string())),
         };
         let tab = |&(id, name, panel): &(Tab, &'static str, &'static str)| {
@@ -76,6 +90,7 @@ impl Code {
                 .on_click(link.callback(move |_| Msg::Tab(id)))
                 .child_some(badge.take_if(|_| id == OUTPUT))
         };
+        let buttons: Vec<_> = tabs.iter().map(tab).collect();
         let keys = link.batch_callback(move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
                 "ArrowRight" => index + 1,
@@ -93,7 +108,7 @@ impl Code {
             .set("role", "tablist")
             .set("aria-label", "Workspace")
             .on_key_down(keys)
-            .children(tabs.iter().map(tab));
+            .children(buttons);
         let to_code = button_of("btn jump", "Code ↓")
             .id("code-to-editor")
             .on_click(Callback::from(|_| dom::reveal(".code-body")));
@@ -106,7 +121,7 @@ impl Code {
         )
     }
 
-    pub(super) fn panels(&self, ctx: &Context<Self>) -> [El; 3] {
+    pub(super) fn panels(&self, ctx: &Context<Self>) -> [El; 5] {
         let (link, workspace) = (ctx.link(), &ctx.props().workspace);
         let (player, shown) = (&workspace.player, self.shown_tab(ctx));
         let info = player.read(Session::system);
@@ -133,14 +148,27 @@ impl Code {
             el("p").class("muted").text(words)
         });
         let [luck, designs] = self.measures.figures(info, link);
+        let has_locals =
+            self.has_failed() && fault.is_some_and(|fault| !fault.traceback.is_empty());
+        // A lesson that only shows its own program's output is no reason to trace it.
+        let is_traced = shown == OUTPUT && (has_tabs || kept::attempted());
+        let traced = (is_traced && (has_locals || !self.last.printed.is_empty()))
+            .then(|| debugger_part("output"));
         let output = panel(ALL[2])
             .child_some(error.map(|fault| self.error(ctx, fault)))
+            .child_some(traced)
             .child_some(self.printed())
             .child_some(self.measures.ranks(workspace, link))
             .child_some(luck)
             .child_some(designs)
             .child_some(hint);
-        [panel(ALL[1]).child_some(reference), output, tests]
+        [
+            panel(ALL[1]).child_some(reference),
+            output,
+            tests,
+            panel(ALL[4]).child_some((shown == CALLS).then(|| debugger_part("calls"))),
+            panel(ALL[5]).child_some((shown == STATE).then(|| debugger_part("state"))),
+        ]
     }
 
     /// An error with its traceback, in which each frame leads to its line.
@@ -161,11 +189,15 @@ impl Code {
         let skipped = fault.traceback.len().saturating_sub(FRAMES_MAX);
         let frames = fault.traceback[skipped..].iter();
         let frames = frames.map(|one| frame(one.line, &one.function));
+        let player = &ctx.props().workspace.player;
+        let is_staged =
+            player.read(|session| session.failed_at().is_some() && session.code() == self.text);
         let heading = (fault.traceback.len() > 1)
             .then(|| el("small").text("Traceback (most recent call last)"));
         el("div")
             .class_if("code-error", self.has_failed(), "failed")
             .id("code-error")
+            .flag("data-staged", is_staged)
             .child(el("p").text(with_stop(&fault.message)))
             .child_some(heading)
             .child(
@@ -175,6 +207,7 @@ impl Code {
             )
     }
 
+    /// The first lines of the output, until the debugger has them all with their nodes and times.
     fn printed(&self) -> Option<El> {
         let lines = &self.last.printed;
         let shown = &lines[..lines.len().min(PRINTED_MAX)];

@@ -64,6 +64,10 @@ impl Code {
         let words = self.exercise(ctx).map_or("Run", |_| "Run tests");
         let run = button("code-run", words, title, || Msg::Run)
             .child(el("small").set("aria-hidden", "true").text("Ctrl+Enter"));
+        let run_case = ctx.props().case.as_ref().map(|_| {
+            let title = "Run your program in the case on the stage, without the other tests";
+            button("code-run-case", "Run this case", title, || Msg::RunCase)
+        });
         let to_task = button_of("btn jump", "Task ↑")
             .id("code-to-task")
             .on_click(Callback::from(|_| dom::reveal(".lesson > .event")));
@@ -80,6 +84,7 @@ impl Code {
             .child_some(self.examples(ctx))
             .child(reset)
             .child_some(solution)
+            .child_some(run_case)
             .child(run)
     }
 
@@ -158,6 +163,16 @@ impl Code {
                 .set("title", "Repeat the run with different random seeds")
                 .on_click(link.callback(|_| Msg::Measure(measures::Msg::Luck)))
         });
+        let has_run = player.read(|session| !session.code().is_empty());
+        let debug = (has_run && !self.debugger.is_open).then(|| {
+            button_of("why", "Debug")
+                .id("code-debug")
+                .set(
+                    "title",
+                    "Step through the calls of your program in this run",
+                )
+                .on_click(link.callback(|_| Msg::Debug(None)))
+        });
         // The style sheet shows it where the toolbar has no room for the icon.
         let download = button_of("why", "Download")
             .id("code-save")
@@ -170,6 +185,7 @@ impl Code {
             .child_some(staged)
             .child_some(restore)
             .child_some(seeds)
+            .child_some(debug)
             .child(download)
     }
 

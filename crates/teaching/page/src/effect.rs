@@ -5,6 +5,7 @@ use std::fmt;
 use faultline_storage::progress::LessonProgress;
 
 use crate::panel::Panel;
+use crate::program::case::Evidence;
 
 /// Something for the browser to do, in the order given.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,6 +56,8 @@ pub enum Effect {
     PrepareRecorder,
     /// Runs the program in the editor.
     RunEditor,
+    /// Opens the debugger on a failure.
+    Debug(Box<Evidence>),
     /// Loads the [`LessonGoals`](crate::goal::LessonGoals), and answers with
     /// [`Message::ActivityLoaded`](crate::Message::ActivityLoaded).
     LoadGoals,

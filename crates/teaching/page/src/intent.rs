@@ -8,6 +8,7 @@ use faultline_view::Selection;
 use faultline_view::display::Rect;
 
 use crate::panel::Panel;
+use crate::program::case::{CaseResult, TestCase};
 use crate::settings::Change;
 
 /// What the reader wants, whichever part of the workspace it was said to.
@@ -59,8 +60,23 @@ pub enum Intent {
     Code(String),
     /// The outcome of an exercise's tests has changed.
     Tested(Box<Tested>),
-    /// A failed test on the stage, with its heading and what the test found.
-    Counterexample(Box<Run>, String, String),
+    /// A failed test on the stage.
+    Counterexample(Box<Run>, Box<TestCase>),
+    /// The engine has judged a program in that case.
+    CaseJudged(Box<CaseResult>),
+    /// The moment at which that case fails.
+    ShowEvidence,
+    /// The lesson's own run again.
+    LeaveCase,
+    /// The moment of a call in the debugger.
+    ShowCall {
+        /// Its pane, and its node if it has one.
+        node: Selected,
+        /// Its time, in nanoseconds.
+        at: u64,
+        /// The last trace entry of its event; none for the whole instant.
+        entry: Option<u64>,
+    },
     /// A program could not be run, and the editor says why.
     ProgramFailed,
     /// A link's program has raised an error, so the lesson's own runs instead.

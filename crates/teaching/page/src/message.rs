@@ -77,8 +77,8 @@ pub enum Message {
     Room(String),
     /// The closing questions have loaded, or have failed to.
     QuestionsLoaded(Option<Vec<Question>>),
-    /// The grader's feedback in the address, as it stands there and decoded.
-    Graded(String, Box<Feedback>),
+    /// What the address says about its test.
+    Graded(Box<Feedback>),
 }
 
 impl From<Press> for Message {

@@ -118,8 +118,14 @@ impl LessonState {
     /// What stands above the stage.
     pub fn heading(&self) -> String {
         let (lesson, session) = (self.lesson(), self.session());
-        if let Some(heading) = self.exercise.failed_test(session) {
-            return heading.to_owned();
+        if let Some(case) = self.test_case() {
+            return case.heading();
+        }
+        if let Some(graded) = self.exercise.graded(session) {
+            return format!("{}: the program has an error", graded.feedback.scenario);
+        }
+        if session.failed_at().is_some() {
+            return "This run ends at an error in the program".to_owned();
         }
         let step = lesson.steps.get(session.step_index());
         let is_task = self.awaits_goal() || step.is_some_and(|step| step.by_code);

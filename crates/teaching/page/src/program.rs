@@ -1,5 +1,6 @@
 //! What the editor knows about the learner's program.
 
+pub mod case;
 pub mod luck;
 pub mod origin;
 pub mod unrun;

@@ -2,6 +2,7 @@
 
 pub(crate) mod address;
 mod comparison;
+mod debugging;
 mod deeper;
 mod editor;
 mod ending;
@@ -262,7 +263,7 @@ impl LessonState {
             Message::FullScreenChanged => self.request_presenting(Request::ScreenChanged),
             Message::SpeakerConnected => self.set_presenting(true),
             Message::SpeakerPress(press) => self.press_from_speaker(press),
-            Message::Graded(code, feedback) => self.show_graded_test(code, *feedback),
+            Message::Graded(feedback) => self.show_graded_test(*feedback),
             // Every update ends by asking for the recording that it needs.
             Message::RecorderLoaded => {}
             // These mean something only to an activity.

@@ -25,6 +25,8 @@ pub(crate) struct Played {
     from: Time,
     /// Up to when.
     until: Time,
+    /// Whether the program failed then, so that the run has nothing later.
+    has_failed: bool,
     /// What each pane's program printed.
     printed: Vec<Vec<String>>,
 }
@@ -97,7 +99,9 @@ impl Session {
 
     pub(crate) fn is_recorded(&self, until: Time) -> bool {
         let played = self.played.as_ref();
-        played.is_some_and(|played| played.until >= until && played.run == self.recorded_run())
+        played.is_some_and(|played| {
+            (played.has_failed || played.until >= until) && played.run == self.recorded_run()
+        })
     }
 
     /// The run apart from what does not matter to a program.
@@ -230,6 +234,7 @@ impl Session {
             from,
             run: self.recorded_run(),
             until,
+            has_failed: false,
             printed,
         });
         match self.opening.take() {
@@ -237,6 +242,42 @@ impl Session {
             None => self.return_to(cursor),
         }
         Ok(())
+    }
+
+    /// Plays a run up to the failure of its program, and leaves the cursor there. The timeline ends
+    /// at that moment until the run is changed.
+    ///
+    /// # Errors
+    /// As [`Session::play`].
+    #[doc(hidden)]
+    pub fn play_until_failure(&mut self, recorded: Recorded) -> Result<(), RunError> {
+        self.opening = Some((Time::from_nanos(recorded.until), 0));
+        self.play(recorded)?;
+        if let Some(played) = &mut self.played {
+            played.has_failed = true;
+        }
+        Ok(())
+    }
+
+    /// Has the run recorded afresh.
+    #[doc(hidden)]
+    pub fn forget_recording(&mut self) {
+        if let Some(played) = &mut self.played {
+            (played.has_failed, played.until) = (false, Time::ZERO);
+        }
+    }
+
+    /// When the run's program failed, if it did.
+    #[doc(hidden)]
+    pub fn failed_at(&self) -> Option<Time> {
+        let played = self.played.as_ref()?;
+        (played.has_failed && played.run == self.recorded_run()).then_some(played.until)
+    }
+
+    /// Whether a run may end where its program fails. A goal needs the whole of its period.
+    #[doc(hidden)]
+    pub fn can_end_early(&self) -> bool {
+        self.window.is_none()
     }
 
     /// A pane's run with other parameters, at its start with its commands placed. If it asks a

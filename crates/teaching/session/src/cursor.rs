@@ -64,6 +64,7 @@ impl Session {
                 reached: true,
             };
         };
+        let to = to.min(self.failed_at().unwrap_or(Time::MAX));
         self.within_instant = false;
         let share = (max_events / self.panes.len() as u64).max(1);
         let mut all = Progress {
@@ -144,13 +145,25 @@ impl Session {
         }
     }
 
+    /// Moves the cursor to just after the event that wrote one of a pane's trace entries, or else
+    /// after all the events of that time.
+    #[doc(hidden)]
+    pub fn seek_entry(&mut self, pane: usize, at: Time, entry: Option<u64>) {
+        let Some(entry) = entry else {
+            return self.return_to(at);
+        };
+        self.return_to(Time::from_nanos(at.as_nanos().saturating_sub(1)));
+        while self.lab(pane).last_entry() < entry && self.next_time() == Some(at) && self.step() {}
+    }
+
     /// Lets the next event or command of any pane happen, and moves the cursor to its time;
     /// false when there is none.
     pub fn step(&mut self) -> bool {
         if !self.settle(self.events_at_once()).reached {
             return false;
         }
-        let Some(at) = self.next_time() else {
+        let last = self.failed_at().unwrap_or(Time::MAX);
+        let Some(at) = self.next_time().filter(|at| *at <= last) else {
             return false;
         };
         // Of panes with events at the same time, the first one steps.

@@ -328,6 +328,9 @@ impl Session {
         if let Some((_, end)) = self.window {
             return end;
         }
+        if let Some(failure) = self.failed_at() {
+            return failure;
+        }
         let reached = self.panes.iter().map(|pane| pane.lab.furthest());
         let placed = self.placed.last().map(|placed| placed.at);
         let end = (Time::ZERO + self.duration()).max(self.extended);
@@ -348,6 +351,9 @@ impl Session {
     /// Makes the timeline longer by the lesson's duration, up to [`MAX_END`]; false where it is
     /// that long already.
     pub fn extend(&mut self) -> bool {
+        if self.failed_at().is_some() {
+            return false;
+        }
         let end = self.end();
         self.extended = (end + self.duration()).min(MAX_END);
         self.extended > end
@@ -357,8 +363,14 @@ impl Session {
     #[doc(hidden)]
     pub fn extend_to(&mut self, moment: Time) {
         if self.window.is_none() && moment > self.end() {
-            self.extended = moment.min(MAX_END);
+            self.keep_until(moment);
         }
+    }
+
+    /// Has the timeline reach a moment from now on, even after a change that restarts the run.
+    #[doc(hidden)]
+    pub fn keep_until(&mut self, moment: Time) {
+        self.extended = self.extended.max(moment.min(MAX_END));
     }
 
     /// Takes back every extension of the timeline, and puts the cursor at its start.

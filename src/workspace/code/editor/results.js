@@ -258,8 +258,8 @@ function explanation(id, { verdict: outcome, kind, expected, found, line, traceb
     isError ? frames(traceback, attempt?.code ?? "") : make("p", {}, make("span.muted", {}, "Expected: "), unbroken(expected)),
     commands.length > 0 && make("p.muted.schedule", {}, `Timeline: ${commands.join("; ")}`),
   );
-  // A run that ends in an exception has no picture, but it has what the program printed.
-  const show = link && !(isError && isStale) && button("button.show", "show", isError ? "Show output" : "Show me", { "data-row": id });
+  // An error would be marked in the edited text, where its line may have moved.
+  const show = link && !(isError && isStale) && button("button.show", "show", "Show me", { "data-row": id });
   return make("div.explanation", {}, words, show);
 }
 

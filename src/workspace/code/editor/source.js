@@ -2,8 +2,10 @@
 
 import { pythonLanguage } from "@codemirror/lang-python";
 import { EditorState } from "@codemirror/state";
-import { EditorView, lineNumbers } from "@codemirror/view";
+import { EditorView } from "@codemirror/view";
 
+import { annotations } from "./annotations.js";
+import { debuggedLines } from "./debugging.js";
 import { help } from "./help.js";
 import { theme } from "./theme.js";
 import { wrap } from "./wrap.js";
@@ -19,6 +21,10 @@ export class SourceView extends HTMLElement {
     this.addEventListener("keydown", (event) => event.ctrlKey || event.metaKey || event.stopPropagation());
   }
 
+  get view() {
+    return this.#view;
+  }
+
   connectedCallback() {
     // The page may add the text after the element.
     queueMicrotask(() => {
@@ -30,7 +36,8 @@ export class SourceView extends HTMLElement {
         extensions: [
           EditorState.readOnly.of(true),
           EditorView.contentAttributes.of({ "aria-label": "protocol.py", inputmode: "none", tabindex: "0" }),
-          lineNumbers(),
+          debuggedLines(true),
+          annotations,
           pythonLanguage,
           help("protocol"),
           theme,

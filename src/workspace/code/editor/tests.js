@@ -2,7 +2,7 @@
 // <test-results> is the tab's panel, and <test-count> stands beside the tabs.
 
 import { keepKeys } from "./keep-keys.js";
-import { patch } from "./patch.js";
+import { patch } from "../../../../static/shared/patch.js";
 import { keepAttempt, keptAttempt } from "./last-attempt.js";
 import { outcome } from "./outcome.js";
 import { count, results, summary } from "./results.js";
@@ -20,10 +20,9 @@ import { untestedLines } from "./untested.js";
  * What the tests need of the editor.
  * @typedef {object} Editor
  * @property {() => string} text
- * @property {(line: number, note: string) => void} light Highlights a line; 0 for none.
  * @property {(lines: number[]) => void} setUntested Marks the lines that no test ran.
  * @property {(line: number) => void} goTo
- * @property {(what: "tested" | "passed" | "show" | "run" | "continue" | "download", text: string) => void} tell
+ * @property {(what: "tested" | "passed" | "show" | "run" | "continue" | "download", value: string | object) => void} tell
  */
 /**
  * @typedef {object} Exercise
@@ -70,13 +69,18 @@ export class Tests {
     return Boolean(this.#exercise);
   }
 
+  /** The open exercise's suite. */
+  async suite() {
+    const exercise = this.#exercise;
+    return exercise && (exercise.suite ?? loadSuite(exercise.address, exercise.step));
+  }
+
   /** @param {string} address Of the lesson's suites. @param {string} step Empty for no exercise. */
   setExercise(address, step) {
     if (step === (this.#exercise?.step ?? "")) return;
     this.stop();
     this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, suite: null, attempt: keptAttempt(address, step) }) : undefined;
     this.#told = "";
-    this.#editor.light(0, "");
     if (this.#exercise) {
       this.#exercises.set(step, this.#exercise);
       this.#load(this.#exercise);
@@ -92,7 +96,6 @@ export class Tests {
     exercise.isWanted = !exercise.suite;
     if (exercise.suite) {
       Object.assign(exercise, { attempt: this.#tester.start(exercise.suite, code), open: "", staged: "", isChosen: false, isExpanded: false });
-      this.#editor.light(0, "");
       for (const view of views) view.reveal(".top");
     }
     this.#load(exercise);
@@ -136,11 +139,9 @@ export class Tests {
     if (action === "line") this.#editor.goTo(this.#follow(Number(line)) || Number(line));
     if (action === "toggle") Object.assign(exercise, { open: exercise.open === id ? "" : id, isChosen: true });
     if (action === "show" && row?.failure?.link) {
-      const { link, seed, found, line: involved } = row.failure;
+      const { name: scenario, seeds, failure } = row;
       Object.assign(exercise, { staged: id, isChosen: true, isExpanded: false });
-      const program = this.state()?.isStale ? " (before your edits)" : "";
-      this.#editor.tell("show", `${link}\n${row.name}, run ${row.seeds.indexOf(seed) + 1}${program}\n${found}`);
-      if (involved) this.#editor.light(this.#follow(involved), "");
+      this.#editor.tell("show", { scenario, title: `${scenario}, run ${seeds.indexOf(failure.seed) + 1}`, failure });
     }
     this.#changed();
     if (action === "toggle") for (const view of views) view.reveal(".open");

@@ -4,7 +4,7 @@ import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 
-const tint = (/** @type {string} */ colour, /** @type {number} */ percent) =>
+export const tint = (/** @type {string} */ colour, /** @type {number} */ percent) =>
   `color-mix(in srgb, var(--${colour}) ${percent}%, transparent)`;
 
 const look = EditorView.theme({

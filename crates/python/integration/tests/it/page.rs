@@ -1,5 +1,6 @@
 //! The lesson page's logic. `Tab` stands in for the browser.
 
+mod cases;
 mod exercises;
 mod incidents;
 mod panels;

@@ -39,6 +39,13 @@ impl Feedback {
             found,
         })
     }
+
+    /// The code for a scenario's name, what was expected and what was found.
+    #[doc(hidden)]
+    pub fn link_code(texts: [&str; 3]) -> Option<String> {
+        let stored: Stored = texts.map(|text| shortened(text, CHARS_MAX));
+        encode(&stored).ok()
+    }
 }
 
 impl Row {
@@ -51,9 +58,8 @@ impl Row {
             Some(line) => &format!("{} (line {line})", failure.found),
             None => &failure.found,
         };
-        let texts = [&self.name, &failure.expected, found];
-        let stored: Stored = texts.map(|text| shortened(text, CHARS_MAX));
-        if let (Some(link), Ok(code)) = (&mut failure.link, encode(&stored)) {
+        let code = Feedback::link_code([&self.name, &failure.expected, found]);
+        if let (Some(link), Some(code)) = (&mut failure.link, code) {
             *link = fragment::with_test(link, &code);
         }
     }

@@ -1,28 +1,27 @@
-//! The outcome of an exercise's tests, and a failed test on the stage.
+//! The outcome of an exercise's tests, and one of their cases on the stage.
 
 use faultline_curriculum::suite::Feedback;
 use faultline_run::Run;
 use faultline_session::Session;
 
 use crate::intent::Tested;
+use crate::program::case::{CaseResult, TestCase};
 
 #[derive(Default)]
 pub(crate) struct ExerciseState {
     /// How the tests of the exercise that was open last stand.
     tested: Tested,
-    /// The failed test that was put on the stage last, and its heading.
-    failed_test: Option<(Run, String)>,
-    /// The words that point the stage at what that test found.
-    mark: Option<String>,
-    /// What a link from `faultline grade` says about that test.
+    /// The case that was put on the stage last, with its run.
+    case: Option<(Run, TestCase)>,
+    /// What the link that brought that case says about it.
     graded: Option<Graded>,
 }
 
 pub(crate) struct Graded {
-    /// As it stands in the address.
-    pub code: String,
+    /// The program on the stage, for as long as the feedback applies.
+    program: String,
     pub feedback: Feedback,
-    /// Whether its program raised an error, so that the stage runs another.
+    /// Whether the link's program could not start, so that the stage runs another.
     pub has_error: bool,
 }
 
@@ -33,65 +32,60 @@ impl ExerciseState {
         (*step == session.step_index() && !summary.is_empty()).then_some(summary)
     }
 
-    /// The heading of the failed test, until the reader changes the run or its program.
-    pub fn failed_test(&self, session: &Session) -> Option<&str> {
-        let (run, heading) = self.failed_test.as_ref()?;
-        (without_cursor(session) == *run).then_some(heading)
+    /// The case on the stage. It outlasts a change of program, but its result does not.
+    pub fn case(&self, session: &Session) -> Option<TestCase> {
+        let (run, case) = self.case.as_ref()?;
+        let mut case = (conditions(session) == *run).then(|| case.clone())?;
+        case.result.take_if(|result| result.code != session.code());
+        Some(case)
     }
 
-    /// What to highlight, for as long as the failed test is on the stage.
-    pub fn mark(&self, session: &Session) -> Option<String> {
-        self.failed_test(session).and(self.mark.clone())
-    }
-
-    /// The grader's feedback, for as long as its test is on the stage.
+    /// A link's feedback, for as long as its case and its program are on the stage.
     pub fn graded(&self, session: &Session) -> Option<&Graded> {
         let graded = self.graded.as_ref()?;
-        self.failed_test(session).map(|_| graded)
+        (graded.program == session.code() && self.case(session).is_some()).then_some(graded)
     }
 
     pub fn set_tested(&mut self, tested: Tested) {
         self.tested = tested;
     }
 
-    pub fn name_failed_test(&mut self, session: &Session, heading: String, found: &str) {
-        self.mark = value_named_in(found).map(|value| format!("value {value}"));
-        self.failed_test = Some((without_cursor(session), heading));
+    pub fn set_case(&mut self, session: &Session, case: TestCase) {
+        (self.case, self.graded) = (Some((conditions(session), case)), None);
     }
 
-    pub fn set_graded(&mut self, code: String, feedback: Feedback) {
+    pub fn set_case_result(&mut self, result: CaseResult) {
+        if let Some((_, case)) = &mut self.case {
+            case.result = Some(result);
+        }
+    }
+
+    /// Returns whether there was a case.
+    pub fn forget_case(&mut self) -> bool {
+        self.case.take().is_some()
+    }
+
+    pub fn set_graded(&mut self, session: &Session, feedback: Feedback) {
         self.graded = Some(Graded {
-            code,
+            program: session.code().to_owned(),
             feedback,
             has_error: false,
         });
     }
 
-    pub fn forget_graded(&mut self) {
-        self.graded = None;
-    }
-
-    /// Notes that the graded program has raised an error, and returns the name of its scenario.
-    pub fn note_graded_error(&mut self) -> Option<&str> {
-        let graded = self.graded.as_mut()?;
-        graded.has_error = true;
-        Some(&graded.feedback.scenario)
+    /// Notes that the program on the stage stands in for the link's.
+    pub fn note_graded_error(&mut self, session: &Session) {
+        if let Some(graded) = &mut self.graded {
+            (graded.program, graded.has_error) = (session.code().to_owned(), true);
+        }
     }
 }
 
-/// The broadcast value in a finding such as "n4 never received 17." A grader's link carries only
-/// these words.
-fn value_named_in(found: &str) -> Option<i64> {
-    let words: Vec<_> = found.split_whitespace().collect();
-    words.windows(2).find_map(|pair| match pair {
-        ["received" | "got", value] => value.trim_end_matches('.').parse().ok(),
-        _ => None,
-    })
-}
-
-fn without_cursor(session: &Session) -> Run {
+/// The run without its cursor and its program.
+fn conditions(session: &Session) -> Run {
     Run {
         at: 0,
+        code: String::new(),
         ..session.edits()
     }
 }

@@ -46,12 +46,13 @@ impl LessonState {
         self.is_address_due = false;
         // A run too large for a link keeps the address it had; Share says why.
         let address = address_of(self.session()).ok();
-        // A grader's feedback stays in it, and so survives a reload.
-        let address = match self.exercise.graded(self.session()) {
+        // A test's case stays in it, and so survives a reload.
+        let case = self.test_case().and_then(|case| case.link_code());
+        let address = match (self.exercise.graded(self.session()), case) {
             // The stage runs a stand-in for the link's program.
-            Some(graded) if graded.has_error => None,
-            Some(graded) => address.map(|address| Address::with_test(&address, &graded.code)),
-            None => address,
+            (Some(graded), _) if graded.has_error => None,
+            (_, Some(code)) => address.map(|address| Address::with_test(&address, &code)),
+            (_, None) => address,
         };
         self.emit(Effect::WriteAddress(address));
     }

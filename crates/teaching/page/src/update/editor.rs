@@ -72,6 +72,10 @@ impl LessonState {
 
     /// An editor in use shows the error where it stands. Any other is left for the reader to open.
     pub(super) fn show_program_error(&mut self) {
+        // The results of an unfinished run say little, and might look like a pass.
+        if self.session().failed_at().is_some() {
+            self.stage_view.watch();
+        }
         let has_run = self.editor.has_run_at(self.session().step_index());
         let is_in_use = self.is_coding()
             || self.panels.open() == Some(Panel::Code)

@@ -1,12 +1,8 @@
-//! An exercise in its lesson: running its program, the outcome of its tests, and a failed test on
-//! the stage.
-
-use faultline_curriculum::suite::Feedback;
-use faultline_run::Run;
+//! An exercise in its lesson: running its program, and the outcome of its tests.
 
 use crate::intent::Tested;
 use crate::panel::Panel;
-use crate::{Control, Effect, LessonState, Region};
+use crate::{Control, Effect, LessonState};
 
 impl LessonState {
     pub(super) fn is_exercise(&self) -> bool {
@@ -25,7 +21,9 @@ impl LessonState {
         self.playback.pause();
         self.editor.note_run_at(self.session().step_index());
         let was_compared = self.session().is_compared();
-        if self.is_exercise() {
+        if self.exercise.case(self.session()).is_some() {
+            self.run_case(code);
+        } else if self.is_exercise() {
             self.panels.close_if(Panel::is_text);
             self.take_step(|session| session.run_step(code));
             // With nothing to play, the step's picture stays while the program is recorded.
@@ -55,6 +53,7 @@ impl LessonState {
 
     pub(super) fn leave_exercise(&mut self) {
         self.playback.pause();
+        self.forget_case();
         self.clear_stage();
         self.panels.close_if(Panel::is_text);
         let outcome = self
@@ -78,50 +77,5 @@ impl LessonState {
         if self.content.is_course_lesson() && progress.viewed.len() > known {
             self.emit(Effect::SaveProgress(progress));
         }
-    }
-
-    pub(super) fn show_failed_test(&mut self, run: &Run, heading: String, found: &str) {
-        self.playback.pause();
-        self.clear_stage();
-        self.panels.close_if(Panel::is_text);
-        self.walkthrough.stop();
-        if self.try_change(|session| session.go_to(run)).is_none() {
-            return;
-        }
-        self.exercise.forget_graded();
-        self.name_failed_test(heading, found);
-        self.emit(Effect::Reveal(Region::Heading));
-        // Presenter mode has no Play button, and Space would press the focused one instead.
-        if self.is_presenting() {
-            self.emit(Effect::Focus(Control::Page));
-        }
-    }
-
-    pub(super) fn show_graded_test(&mut self, code: String, feedback: Feedback) {
-        let seed = self.session().edits().seed;
-        self.name_failed_test(
-            format!("{}, seed {seed}", feedback.scenario),
-            &feedback.found,
-        );
-        self.exercise.set_graded(code, feedback);
-    }
-
-    /// Goes on naming a grader's test after its program's error, which the editor shows.
-    pub(super) fn note_graded_error(&mut self) {
-        if let Some(scenario) = self.exercise.note_graded_error() {
-            let heading = format!("{scenario}: the program has an error");
-            self.name_failed_test(heading, "");
-        }
-    }
-
-    /// Presents the run on the stage as a failed test.
-    fn name_failed_test(&mut self, heading: String, found: &str) {
-        // The step's own choice of cluster or results shows its failures best.
-        self.stage_view.begin_step();
-        self.status
-            .announce(format!("The stage shows a failed test. {heading}."));
-        self.exercise
-            .name_failed_test(self.playback.session(), heading, found);
-        self.mark_stage_for_step();
     }
 }

@@ -56,11 +56,15 @@ impl LessonState {
 
             Intent::Code(code) => self.run_program(&code),
             Intent::Tested(tested) => self.note_tests(*tested),
-            Intent::Counterexample(run, heading, found) => {
-                self.show_failed_test(&run, heading, &found)
+            Intent::Counterexample(run, case) => self.show_failed_test(&run, *case),
+            Intent::CaseJudged(result) => self.note_case_result(*result),
+            Intent::ShowEvidence => self.show_evidence(),
+            Intent::LeaveCase => self.leave_case(),
+            Intent::ShowCall { node, at, entry } => {
+                self.show_call(node, Time::from_nanos(at), entry)
             }
             Intent::ProgramFailed => self.show_program_error(),
-            Intent::StandIn => self.note_graded_error(),
+            Intent::StandIn => self.exercise.note_graded_error(self.playback.session()),
             Intent::Saw(code) => self.note_program_seen(&code),
             Intent::CloseCode => self.close_protocol(),
 

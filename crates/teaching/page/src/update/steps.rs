@@ -84,7 +84,7 @@ impl LessonState {
         if self.activity.has_stage() || self.awaits_goal() {
             return;
         }
-        if self.is_off_script() {
+        if self.is_off_script() || self.session().failed_at().is_some() {
             self.walkthrough.stop();
         }
         let is_busy = self.playback.is_playing()
@@ -158,7 +158,9 @@ impl LessonState {
         if !self.is_narrated() {
             focus.marks.clear();
         }
-        focus.marks.extend(self.exercise.mark(self.session()));
+        if let Some(evidence) = self.test_case().and_then(|case| case.result?.evidence) {
+            focus.marks.extend(evidence.marks);
+        }
         // Whoever has edited the protocol or a setting needs to see all that it affects.
         let experiments = self.is_off_script()
             && !self.content.is_incident()

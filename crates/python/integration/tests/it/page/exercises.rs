@@ -1,14 +1,9 @@
 //! Exercises: whose program the stage runs, its tests, and a grader's link.
 
-use faultline_course::Run;
-use faultline_course::suite::{Options, Testing};
+use faultline_page::Effect;
 use faultline_page::intent::{Intent, Tested};
 use faultline_page::panel::Panel;
-use faultline_page::playback::HasPlayback as _;
-use faultline_page::{Control, Effect};
 use faultline_storage::progress::Standing;
-use faultline_view::display::{DisplayList, Size};
-use faultline_view::mechanism;
 
 use crate::support::{EXERCISE, Tab, assert_says, pinned};
 
@@ -84,32 +79,6 @@ fn a_viewed_solution_is_not_solving() {
 }
 
 #[test]
-fn a_failed_test_names_the_stage_until_the_program_changes() {
-    let mut tab = Tab::present(EXERCISE);
-    tab.send(run(WRONG)).rest();
-    let failure = Run {
-        seed: 99,
-        ..tab.session().run()
-    };
-    tab.effects.clear();
-    let heading = "Three servers, seed 99";
-    tab.send(Intent::Counterexample(
-        Box::new(failure),
-        heading.to_owned(),
-        String::new(),
-    ));
-    assert_eq!(tab.rest().heading(), heading);
-    assert_eq!(tab.focus(), Some(Control::Page));
-    assert_eq!(tab.press("Home").rest().heading(), heading);
-    assert_ne!(
-        tab.send(run(&format!("{WRONG}\n# an idea")))
-            .rest()
-            .heading(),
-        heading
-    );
-}
-
-#[test]
 fn a_graders_link_explains_its_failure_until_the_program_changes() {
     let link = pinned("d0ac6bed/test-link.txt");
     let mut tab = Tab::open(link.trim());
@@ -119,7 +88,8 @@ fn a_graders_link_explains_its_failure_until_the_program_changes() {
     assert_says(tab.reload().preface(), "it has no field echo");
 
     tab.send(run(WRONG)).rest();
-    assert!(!tab.preface().contains("no field echo") && !tab.address.contains("&test="));
+    assert!(!tab.preface().contains("no field echo"));
+    assert!(!tab.reload().preface().contains("no field echo"));
 }
 
 #[test]
@@ -169,37 +139,4 @@ fn an_error_leaves_the_layout_alone_until_the_reader_asks_to_see_it() {
         tab.send(Intent::Show(Panel::Code));
         assert!(tab.state.shows_workspace() && tab.refusal().is_empty());
     }
-}
-
-#[test]
-fn a_failed_broadcast_test_highlights_the_value_that_was_lost() {
-    let mut tab = Tab::open("#/34-cut-cable?step=joined");
-    let options = Options {
-        only: "loss".into(),
-        fail_fast: true,
-        ..Options::default()
-    };
-    let suite = tab.state.lesson().suites[0].clone();
-    let testing = Testing::new(suite, tab.session().code(), &options).unwrap();
-    let rows = testing.finish(&faultline_tapes::engine()).rows;
-    let failure = rows.into_iter().find_map(|row| row.failure).unwrap();
-    let (_, rest) = failure.found.split_once("never received ").unwrap();
-    let lost = format!("Value {},", rest.split_once('.').unwrap().0);
-
-    let address = failure.link.unwrap();
-    let run = Box::new(Tab::open(&address).session().run());
-    tab.send(Intent::Counterexample(
-        run,
-        "Loss".to_owned(),
-        failure.found,
-    ))
-    .rest();
-    let (playback, mut list) = (tab.state.playback(), DisplayList::new());
-    mechanism::paint(
-        &playback.view(0),
-        Size::new(1278.0, 390.0),
-        playback.focus(),
-        &mut list,
-    );
-    assert_says(list.texts().concat(), &lost);
 }

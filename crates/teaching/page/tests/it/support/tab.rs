@@ -255,7 +255,7 @@ impl Tab {
             }
             Effect::DecodeFeedback(code) => {
                 let feedback = Feedback::from_link(&code).unwrap();
-                self.send(Message::Graded(code, Box::new(feedback)));
+                self.send(Message::Graded(Box::new(feedback)));
             }
             Effect::LoadQuestions => {
                 let questions =

@@ -1,8 +1,8 @@
 // Bringing elements on the page up to date.
 
-import { present } from "../../../../static/shared/dom.js";
+import { present } from "./dom.js";
 
-/** @import { Child } from "../../../../static/shared/dom.js" */
+/** @import { Child } from "./dom.js" */
 
 /**
  * Gives a parent these children, changing as little as it can, so that the focus and a click that

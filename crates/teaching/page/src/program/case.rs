@@ -1,0 +1,96 @@
+//! One case of an exercise's tests, which stays on the stage while the learner works on it.
+
+use faultline_curriculum::suite::{Feedback, Verdict};
+use faultline_view::arrangement::Shown;
+
+/// What is said of a case that passes, so that it is not taken for the whole suite.
+const ONE_CASE: &str = "That is only one case. The Tests tab has the verdict on all of them.";
+
+/// A run that has failed a test.
+#[derive(Clone, Debug, PartialEq)]
+pub struct TestCase {
+    /// The name of its scenario.
+    pub scenario: String,
+    /// That name with the run's number or seed.
+    pub title: String,
+    /// How the program on the stage does in it; none while that is being found out.
+    pub result: Option<CaseResult>,
+}
+
+/// How one program does in a case.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CaseResult {
+    /// The program.
+    pub code: String,
+    /// Whether it passes.
+    pub verdict: Verdict,
+    /// The requirement that it does not meet.
+    pub expected: String,
+    /// What happens instead.
+    pub found: String,
+    /// Where that can be seen. A link does not say.
+    pub evidence: Option<Evidence>,
+}
+
+/// Where a failure can be seen.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Evidence {
+    /// Its time, in nanoseconds.
+    pub at: u64,
+    /// The end of the test's run, in nanoseconds.
+    pub until: u64,
+    /// The view that shows it; none for the step's own.
+    pub view: Option<Shown>,
+    /// What to highlight on the stage.
+    pub marks: Vec<String>,
+    /// Whether it names a node, whose state is then worth seeing.
+    pub has_node: bool,
+    /// The whole of it as the engine wrote it, for the debugger.
+    pub json: String,
+}
+
+impl TestCase {
+    /// Its verdict, once that is known.
+    pub fn verdict(&self) -> Option<Verdict> {
+        self.result.as_ref().map(|result| result.verdict)
+    }
+
+    /// Where its failure can be seen.
+    pub fn evidence(&self) -> Option<&Evidence> {
+        self.result.as_ref()?.evidence.as_ref()
+    }
+
+    /// Whether the engine has yet to judge the program on the stage.
+    pub fn needs_judging(&self) -> bool {
+        matches!(self.verdict(), None | Some(Verdict::Failed)) && self.evidence().is_none()
+    }
+
+    /// What stands above the stage.
+    pub fn heading(&self) -> String {
+        let lead = match self.verdict() {
+            None => "Checking",
+            Some(Verdict::Passed) => "This case now passes",
+            Some(Verdict::Undecided) => "Undecided",
+            Some(Verdict::Failed) => "Failed",
+        };
+        format!("{lead}: {}", self.title)
+    }
+
+    /// What stands beneath that.
+    pub fn finding(&self) -> &str {
+        match &self.result {
+            None => "Running this case with your latest program\u{2026}",
+            Some(result) if result.verdict == Verdict::Passed => ONE_CASE,
+            Some(result) => &result.found,
+        }
+    }
+
+    /// What the address carries, so that the case survives a reload. Only a failure is spelled out.
+    pub(crate) fn link_code(&self) -> Option<String> {
+        let result = self.result.as_ref();
+        let failure = result.filter(|result| result.verdict == Verdict::Failed);
+        let (expected, found) =
+            failure.map_or(("", ""), |failure| (&failure.expected, &failure.found));
+        Feedback::link_code([&self.scenario, expected, found])
+    }
+}

@@ -51,6 +51,9 @@ pub struct Options {
     /// Measure the hash playground on the finished page instead, and fail if it misses a budget.
     #[arg(long, exclusive = true)]
     hashes: bool,
+    /// Measure the debugger on the finished page instead, and fail if it misses a budget.
+    #[arg(long, exclusive = true)]
+    debugger: bool,
     /// Score the finished page with Lighthouse instead, taking the median of five runs or of RUNS.
     #[arg(long, value_name = "RUNS", num_args = 0..=1, default_missing_value = "5", exclusive = true)]
     lighthouse: Option<NonZero<u8>>,
@@ -168,6 +171,13 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     }
     if options.hashes {
         return conclude(&print_times(&of_page(context, "hash_runs", "a minute")?));
+    }
+    if options.debugger {
+        return conclude(&print_times(&of_page(
+            context,
+            "debugger_calls",
+            "a minute",
+        )?));
     }
     if options.room {
         end_to_end::prepare(context, Browser::Chromium)?;

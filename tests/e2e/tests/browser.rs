@@ -15,6 +15,7 @@ mod browser {
     mod conformance;
     mod console;
     mod damaged_link;
+    mod debugger;
     mod device;
     mod engine;
     mod every_lesson;

@@ -1,6 +1,8 @@
 //! How long things take on the finished page: a frame, a seek, a click, a program. Prints a line of
 //! JSON for each, which `cargo xtask bench --page` compares with its budget.
 
+#[path = "figures/debugger.rs"]
+mod debugger;
 #[path = "figures/hashes.rs"]
 mod hashes;
 #[path = "figures/room.rs"]
@@ -175,6 +177,11 @@ async fn studio_minutes() -> Result<()> {
         ..Visit::default()
     };
     visit("studio", wide, studio::minutes).await
+}
+
+#[tokio::test]
+async fn debugger_calls() -> Result<()> {
+    visit("debugger", Visit::default(), debugger::calls).await
 }
 
 #[tokio::test]

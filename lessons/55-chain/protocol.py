@@ -451,7 +451,7 @@ def true_chain(cluster: Cluster) -> list[str]:
 def expect_answers(cluster: Cluster, ops: list[dict]) -> None:
     for op in ops:
         if op["end"] is None:
-            sent = cluster.sent(op["op"])
+            sent = (e for e in cluster.sent(op["op"]) if e.dest == op["server"])
             request = next((e for e in sent if e.time == op["start"]), None)
             raise Violation(
                 f"The {op['op']} sent to {op['server']} at {op['start']:.1f} s "

@@ -247,7 +247,7 @@ impl Component for Code {
         let resumed = unrun::text(file, step, &running).filter(|text| *text != first);
         let is_resumed = offered.is_none() && resumed.is_some() && file.takes(&running);
         let text = offered.or(resumed).unwrap_or(first);
-        let last = kept::last();
+        let last = kept::last().for_text(&text);
         let has_failed = last.fault.is_some();
         if designs::are_kept(&workspace.player) {
             link.send_message(Msg::Measure(measures::Msg::Design(None)));
@@ -534,7 +534,7 @@ impl Component for Code {
             Msg::Came => {
                 // What was measured is of another program.
                 self.measures.forget();
-                self.last = kept::last();
+                self.last = kept::last().for_text(&self.text);
                 if let design @ Some(_) = self.last.design.take() {
                     let msg = measures::Msg::Design(design);
                     self.measures.update(msg, workspace, ctx.link());
@@ -583,8 +583,13 @@ impl Component for Code {
             .child_some(history);
         // editor.js defines this element.
         let divider = (layout == Layout::Workspace).then(|| el("pane-divider").id("code-divider"));
+        let player = &ctx.props().workspace.player;
         el("div")
             .class("code")
+            .flag(
+                "data-edited",
+                player.read(|session| session.code() != self.text),
+            )
             .child(body)
             .child_some(divider)
             .child_some(self.tabs(ctx))
@@ -629,7 +634,7 @@ impl Code {
         }
         if has_raised {
             // An edit that was undone may have cleared the error, so it is reported again.
-            workspace.player.change(Session::forget_recording);
+            kept::raised_again();
         } else if is_same && !is_exercise {
             let words = "This program has already run. Edit it, or press Solution.";
             kept::came(kept::Last::said(words));

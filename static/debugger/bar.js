@@ -47,7 +47,7 @@ function lineFilter({ view, caret, isEdited }) {
     {},
     line && actionButton("button.chip", { onlyLine: null }, `Only ${lineName(line)} ×`, { title: "Step through all calls again" }),
     isOther && commandButton("button.link", "find", `Calls of ${lineName(caret)}`, { title: "Find the calls that ran this line (F9)" }),
-    !line && !caret && make("span.muted.tip", {}, "Click a line to find its calls"),
+    !line && !caret && make("span.muted.debug-tip", {}, "Click a line to find its calls"),
   );
 }
 

@@ -41,10 +41,11 @@ function details({ input, changes, sent }) {
 }
 
 /** Until there is a view, the page shows the plain output. @param {Shown} shown @returns {Child[]} */
-export function output({ view }) {
+export function output({ view, isExpanded }) {
   if (!view) return [];
   const { failure, locals, output: printed } = view;
   return [
+    expander(isExpanded),
     failure && make("p.debug-failure", {}, "It happened in this call: ", linked(failure)),
     locals.length > 0 && variables(locals),
     printed.items.length > 0 && list(printed, "Program output", ({ link }) => [make("samp", {}, linked(link))], !failure),
@@ -63,7 +64,7 @@ function list({ earlier, items, later }, label, content, follows = true) {
     make(
       item.isSelected ? "li.selected" : item.isLater ? "li.later" : "li",
       { "aria-current": String(item.isSelected), ...(follows && item === anchor && { "data-anchor": JSON.stringify(item.link.action) }) },
-      make("span.time", {}, item.time),
+      make("span.when", {}, item.time),
       make("span.node", {}, item.node),
       make("div", {}, ...content(item)),
     );

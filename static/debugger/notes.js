@@ -9,6 +9,7 @@ import { actionButton, commandButton, lineName, linked } from "./controls.js";
  * What to mark in one file.
  * @typedef {object} Annotations
  * @property {Map<number, HTMLElement | null>} ran The lines that ran, each with its notes.
+ * @property {number[]} earlier Those of them that ran only before the wait that the call ends.
  * @property {[number, number][]} functions The first and the last line of each function that ran.
  * @property {number | undefined} pointed The line to highlight.
  */
@@ -23,6 +24,7 @@ export function annotationsOf({ lines, functions, focus, isPointed }, inProtocol
   const own = lines.filter(({ line }) => line.inProtocol === inProtocol);
   return {
     ran: new Map(own.map((ran) => [ran.line.number, notesOf(ran, lineName(ran.line) === unfolded)])),
+    earlier: own.filter(({ isEarlier }) => isEarlier).map(({ line }) => line.number),
     functions: functions.filter(([first]) => first.inProtocol === inProtocol).map(([first, last]) => [first.number, last]),
     pointed: isPointed && focus?.inProtocol === inProtocol ? focus.number : undefined,
   };
@@ -42,7 +44,7 @@ function notesOf({ line, passes: all }, isUnfolded) {
     "aria-expanded": String(isUnfolded),
   });
   if (!isUnfolded) return make("span.notes", {}, repeats, ...last);
-  const rows = passes.map(({ index, notes }, position) => make("span", {}, actionButton("button.link", { pass: index }, `${position + 1}.`), ...notes.map(note)));
+  const rows = passes.map(({ action, notes }, position) => make("span", {}, actionButton("button.link", action, `${position + 1}.`), ...notes.map(note)));
   return make("span.notes", {}, repeats, make("span.passes", {}, ...rows));
 }
 

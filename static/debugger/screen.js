@@ -67,7 +67,7 @@ export class Screen {
     this.#traced = traced;
     const { subject, isEdited, caret, parts } = this.#link;
     const [isKey, isPlaying] = [Boolean(subject && "key" in subject), this.#link.isPlaying && Boolean(subject?.isStaged)];
-    this.#isExpanded &&= this.#isOpen();
+    this.#isExpanded &&= parts.size > 0 && !this.#link.wantsFocus;
     const shown = { view: traced.view, isEdited, isPlaying, isKey, caret, isExpanded: this.#isExpanded };
     for (const part of parts) this.#draw(part, { ...shown, waiting: this.#waiting() });
     this.#annotate(this.#isOpen() && !isEdited && !isPlaying ? traced.view?.call : null);
@@ -176,5 +176,7 @@ function lastLine({ lines, functions, isPointed }, { number, inProtocol }) {
 function scrollTo(panel, row) {
   const [inner, outer] = [row.getBoundingClientRect(), panel.getBoundingClientRect()];
   const covered = [...panel.querySelectorAll(".debug-head, thead")].reduce((sum, heading) => sum + heading.clientHeight, 0);
-  panel.scrollTop += Math.min(inner.top - outer.top - covered, Math.max(0, inner.bottom - outer.bottom + 8));
+  // What follows the row is worth seeing too.
+  const below = inner.bottom > outer.bottom ? inner.bottom - outer.bottom + outer.height / 3 : 0;
+  panel.scrollTop += Math.min(inner.top - outer.top - covered, below);
 }

@@ -34,7 +34,7 @@ export function variables(groups) {
 /** @param {Row} row @param {boolean} hasOrigins */
 function variable({ depth, name, isOpen, value, isChanged, difference, origin, compare }, hasOrigins) {
   const label = name.action && isOpen !== null ? actionButton("button.fold", name.action, name.text, { "aria-expanded": String(isOpen) }) : linked(name);
-  const change = isChanged && make("small", {}, linked(difference) ?? "new");
+  const change = isChanged && make("small", {}, linked(difference) ?? "(new)");
   const title = `Compare ${name.text} across nodes`;
   return make(
     isChanged ? "tr.changed" : "tr",
@@ -51,10 +51,10 @@ function comparison({ title, parent, nodes, rows, more }, isExpanded) {
   const first = rows.find((row) => row.differs);
   const row = (/** @type {ComparedRow} */ compared) =>
     make(
-      compared.differs ? "tr.differs" : "tr",
+      compared.differs ? "tr.unequal" : "tr",
       compared === first ? { "data-anchor": compared.name.text } : {},
       make("th", { scope: "row" }, linked(compared.name), compared.differs && make("span", { role: "img", "aria-label": "differs" }, " ≠")),
-      ...compared.cells.map((cell) => make("td", {}, linked(cell) ?? make("span.muted", { role: "img", "aria-label": "missing" }, "–"))),
+      ...compared.cells.map((cell) => make("td", { title: cell?.text ?? "" }, linked(cell) ?? make("span.muted", { role: "img", "aria-label": "missing" }, "–"))),
     );
   const heading = make("tr", {}, make("td", {}), ...nodes.map((node) => make("th", { scope: "col" }, node)));
   return [

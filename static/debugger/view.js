@@ -6,8 +6,8 @@
 /** @typedef {{ text: string, action: Action | null }} Link */
 
 /** @typedef {{ kind: "value" | "condition" | "effect" | "error" | "omission", parts: Link[] }} Note */
-/** @typedef {{ index: number, notes: Note[] }} Pass */
-/** @typedef {{ line: Line, passes: Pass[] }} RanLine */
+/** @typedef {{ action: Action, notes: Note[] }} Pass */
+/** @typedef {{ line: Line, isEarlier: boolean, passes: Pass[] }} RanLine */
 /** @typedef {{ title: string, fields: string, sender: Link | null, fate: Link }} Message */
 /**
  * @typedef {object} Call

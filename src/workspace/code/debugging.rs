@@ -28,6 +28,10 @@ impl Code {
     /// Opens the debugger on a failure, or at the cursor.
     pub(super) fn open_debugger(&mut self, ctx: &Context<Self>, evidence: Option<Evidence>) {
         let layout = ctx.props().layout;
+        // A class sees the failure on the whole stage first.
+        if evidence.is_some() && ctx.props().workspace.presenting && !self.debugger.is_open {
+            return;
+        }
         if layout == (Layout::Beside { expands: true }) {
             ctx.props().workspace.intend(Intent::Show(Panel::Code));
         }

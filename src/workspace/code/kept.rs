@@ -5,6 +5,7 @@ use std::cell::{Cell, RefCell};
 
 use faultline_page::program::case::Evidence;
 use faultline_run::designs::Design;
+use faultline_run::slip::with_stop;
 use faultline_run::{ProgramError, RecordingRequest};
 use yew::Callback;
 
@@ -13,6 +14,8 @@ use yew::Callback;
 pub struct Last {
     /// What is wrong with it.
     pub fault: Option<ProgramError>,
+    /// The program in which that happened, if it was run.
+    pub failed_code: Option<String>,
     /// The run that failed, if the stage cannot show it.
     pub unstaged: Option<RecordingRequest>,
     /// The error, or how it went, in a sentence.
@@ -24,6 +27,17 @@ pub struct Last {
 }
 
 impl Last {
+    /// An error in another program must not be marked in this text.
+    pub fn for_text(self, text: &str) -> Self {
+        match (&self.failed_code, &self.fault) {
+            (Some(code), Some(fault)) if code != text => Self::said(&format!(
+                "Before your latest edits, the program failed: {}",
+                with_stop(&fault.message)
+            )),
+            _ => self,
+        }
+    }
+
     /// Nothing but a sentence.
     pub fn said(said: &str) -> Self {
         Self {
@@ -35,6 +49,8 @@ impl Last {
 
 thread_local! {
     static LAST: RefCell<Last> = RefCell::default();
+    /// The error at which the run on the stage ends, which later errors do not replace.
+    static RAISED: RefCell<Last> = RefCell::default();
     static WATCHER: RefCell<Callback<()>> = RefCell::new(Callback::noop());
     static RUN: RefCell<Callback<()>> = RefCell::new(Callback::noop());
     static DEBUG: RefCell<Callback<Evidence>> = RefCell::new(Callback::noop());
@@ -67,6 +83,17 @@ pub fn came(last: Last) {
     STAND_IN.take();
     let watcher = WATCHER.with_borrow(Clone::clone);
     watcher.emit(());
+}
+
+/// A run has ended in an error, and is on the stage up to that.
+pub fn raised(last: Last) {
+    RAISED.set(last);
+    raised_again();
+}
+
+/// The same run has been asked for again.
+pub fn raised_again() {
+    came(RAISED.with_borrow(Clone::clone));
 }
 
 /// Tells from now on when a run has ended.

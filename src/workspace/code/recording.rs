@@ -78,6 +78,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             let figures = recorded.panes.last().map(|pane| pane.figures.clone());
             let last = kept::Last {
                 fault: None,
+                failed_code: None,
                 unstaged: None,
                 design: designs::of_run(player, figures.unwrap_or_default()),
                 said: match steps {
@@ -106,8 +107,8 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             if let Err(error) = player.change(|session| session.play_until_failure(recorded)) {
                 on_intent.emit(Intent::Refuse(error.to_string()));
             }
-            let last = failure(fault);
-            kept::came(last.clone());
+            let last = failure(player, fault);
+            kept::raised(last.clone());
             report_failure(on_intent, last.said);
         }
         Outcome::Fault(fault) | Outcome::Raised(fault, _) => {
@@ -115,7 +116,7 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
             let has_run = !fault.traceback.is_empty() || !fault.printed.is_empty();
             let last = kept::Last {
                 unstaged: player.read(Session::wanted_recording).filter(|_| has_run),
-                ..failure(fault)
+                ..failure(player, fault)
             };
             kept::came(last.clone());
             give_up(player, on_intent, last.said);
@@ -140,11 +141,12 @@ fn finish(player: &Player, on_intent: &Callback<Intent>, outcome: Outcome) {
     }
 }
 
-fn failure(fault: ProgramError) -> kept::Last {
+fn failure(player: &Player, fault: ProgramError) -> kept::Last {
     kept::Last {
         said: format!("Line {}", worded(&fault)),
         printed: fault.printed.clone(),
         fault: Some(fault),
+        failed_code: Some(player.read(|session| session.code().to_owned())),
         ..kept::Last::default()
     }
 }

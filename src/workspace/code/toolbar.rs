@@ -231,7 +231,8 @@ impl Code {
             _ if is_edited => line.text("You have edited that line since the run. Run again."),
             _ => {
                 let tip = ctx.props().workspace.player.read(origin::tip);
-                let tip = tip.filter(|_| ctx.props().layout == Layout::Workspace);
+                let tip = tip
+                    .filter(|_| ctx.props().layout == Layout::Workspace && !self.debugger.is_open);
                 let said = match (self.last.said.as_str(), tip) {
                     ("", None) => "Python. Your edits are saved as you type.",
                     ("", _) => "Edits are saved as you type.",

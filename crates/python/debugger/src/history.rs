@@ -6,7 +6,9 @@ use faultline_run::RecordingRequest;
 use faultline_runtime::code::Turn;
 use faultline_runtime::commands::Names;
 use faultline_script::Python;
-use faultline_script::trace::{Call, EffectKind, File, Focus, Origin, Place, RunTrace, State};
+use faultline_script::trace::{
+    Call, EffectKind, EventKind, File, Focus, Origin, Place, RunTrace, State,
+};
 use faultline_sim::{Entry, Kind, MessageId};
 
 use crate::Moment;
@@ -47,6 +49,7 @@ pub struct History {
     /// The call that sent each message, and the index of its effect.
     senders: BTreeMap<MessageId, (usize, usize)>,
     handlers: BTreeMap<MessageId, usize>,
+    continuations: BTreeMap<usize, Vec<usize>>,
 }
 
 impl History {
@@ -80,6 +83,9 @@ impl History {
         };
         self.moments
             .push(occasion.map_or(instant, |occasion| occasion.moment));
+        if let Some(suspended) = self.call(index).resumes {
+            self.continuations.entry(suspended).or_default().push(index);
+        }
         if let Some(id) = self.received(index) {
             self.handlers.entry(id).or_insert(index);
         }
@@ -117,7 +123,7 @@ impl History {
         names.map(|name| &**name).collect()
     }
 
-    fn occasion(&self, index: usize) -> Option<&Occasion> {
+    pub fn occasion(&self, index: usize) -> Option<&Occasion> {
         match self.call(index).origin {
             Origin::Turn(turn) => self.replay.turns.get(&turn),
             _ => None,
@@ -206,6 +212,30 @@ impl History {
                 _ => None,
             })
         })
+    }
+
+    /// The calls in which the functions go on that were suspended in this one.
+    pub fn continuations(&self, index: usize) -> &[usize] {
+        self.continuations.get(&index).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether a call left just one coroutine waiting, so that there is no doubt which goes on.
+    pub fn has_one_wait(&self, index: usize) -> bool {
+        let events = self.call(index).events.as_deref().unwrap_or_default();
+        // Nested coroutines are suspended together.
+        let runs = events.chunk_by(|left, right| left.kind == right.kind);
+        let waits = runs.filter(|run| run[0].kind == EventKind::Suspend);
+        waits.count() == 1 && self.continuations(index).len() == 1
+    }
+
+    /// The earlier parts of the function that a call resumes, the latest first.
+    pub fn earlier_parts(&self, index: usize) -> impl Iterator<Item = usize> {
+        let before = |index: &usize| {
+            self.call(*index)
+                .resumes
+                .filter(|earlier| self.has_one_wait(*earlier))
+        };
+        std::iter::successors(before(&index), before)
     }
 
     /// The call in which the program failed.

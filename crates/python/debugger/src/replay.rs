@@ -30,6 +30,8 @@ pub struct Occasion {
     /// The delivery, timer, command or start that the node was handling.
     pub trigger: Option<Entry>,
     pub sent: Vec<Entry>,
+    /// Whether the program was given the trigger itself, as a node's handler is, but not a policy.
+    pub is_handler: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -71,7 +73,7 @@ impl Replay {
         replay
     }
 
-    fn note_step(&mut self, lab: &Lab, first_entry: u64, asked: &[Turn]) {
+    fn note_step(&mut self, lab: &Lab, first_entry: u64, asked: &[(Turn, &str)]) {
         let entries: Vec<_> = lab.entries(first_entry, usize::MAX).collect();
         for entry in &entries {
             match entry.kind {
@@ -87,11 +89,11 @@ impl Replay {
                 _ => {}
             }
         }
-        for (index, turn) in asked.iter().enumerate() {
+        for (index, (turn, function)) in asked.iter().enumerate() {
             // A node that resumes after a pause can have several turns in one step.
             let earlier = asked[..index]
                 .iter()
-                .filter(|other| other.node == turn.node);
+                .filter(|(other, _)| other.node == turn.node);
             let triggers = entries.iter().filter(|entry| is_trigger(entry, *turn));
             let trigger = triggers.take(earlier.count() + 1).last().copied();
             let sent = entries.iter().copied().filter(|entry| {
@@ -104,6 +106,7 @@ impl Replay {
                     // The page's cursor cannot stand inside the first instant.
                     entry: (lab.now() > Time::ZERO).then(|| lab.last_entry()),
                 },
+                is_handler: function.starts_with("on_"),
                 trigger: trigger.cloned(),
                 sent: sent.cloned().collect(),
             });
@@ -147,8 +150,8 @@ fn is_trigger(entry: &Entry, turn: Turn) -> bool {
 /// Plays a tape, and notes which turns are asked for.
 struct Listener {
     player: TapePlayer,
-    /// None once the first pass is over.
-    asked: RefCell<Option<Vec<Turn>>>,
+    /// Each with its function; none once the first pass is over.
+    asked: RefCell<Option<Vec<(Turn, &'static str)>>>,
 }
 
 impl Program for Listener {
@@ -172,7 +175,7 @@ impl Program for Listener {
         arguments: &dyn Fn() -> Vec<Datum>,
     ) -> Option<Datum> {
         if let Some(asked) = &mut *self.asked.borrow_mut() {
-            asked.push(turn);
+            asked.push((turn, function));
         }
         self.player.ask(function, turn, arguments)
     }

@@ -259,14 +259,6 @@ impl Session {
         Ok(())
     }
 
-    /// Has the run recorded afresh.
-    #[doc(hidden)]
-    pub fn forget_recording(&mut self) {
-        if let Some(played) = &mut self.played {
-            (played.has_failed, played.until) = (false, Time::ZERO);
-        }
-    }
-
     /// When the run's program failed, if it did.
     #[doc(hidden)]
     pub fn failed_at(&self) -> Option<Time> {
@@ -310,7 +302,17 @@ impl Session {
             return true;
         }
         let before = self.undo.pop();
-        before.is_some_and(|before| self.swap(&before))
+        let is_back = before.is_some_and(|before| self.swap(&before));
+        // The change may have extended the timeline as well.
+        if let Some(played) = self
+            .played
+            .as_ref()
+            .filter(|played| is_back && !played.has_failed)
+        {
+            self.extended = self.extended.min(played.until);
+            self.opening = None;
+        }
+        is_back
     }
 }
 

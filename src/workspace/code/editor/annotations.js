@@ -33,7 +33,7 @@ class Notes extends WidgetType {
 }
 
 /** @param {EditorState} state @param {Annotations} annotations */
-function decorate(state, { ran, functions, pointed }) {
+function decorate(state, { ran, earlier, functions, pointed }) {
   const { doc } = state;
   const ranges = [];
   /** @type {Map<number, string>} */
@@ -46,7 +46,8 @@ function decorate(state, { ran, functions, pointed }) {
   for (const [first, notes] of ran) {
     if (first < 1 || first > doc.lines) continue;
     const last = statementEnd(state, first);
-    for (let line = first; line <= last; line++) classes.set(line, first === pointed ? "cm-ran cm-lit" : "cm-ran");
+    const name = first === pointed ? "cm-lit" : earlier.includes(first) ? "cm-earlier" : "cm-current";
+    for (let line = first; line <= last; line++) classes.set(line, `cm-ran ${name}`);
     if (notes) ranges.push(Decoration.widget({ widget: new Notes(notes), side: 1 }).range(doc.line(last).to));
   }
   for (const [line, name] of classes) ranges.push(Decoration.line({ class: name }).range(doc.line(line).from));
@@ -103,15 +104,16 @@ const look = EditorView.theme({
     maxWidth: "calc(100cqw - 3em - 1px)",
     whiteSpace: "pre-wrap",
   },
-  ".cm-content .cm-line.cm-ran:not(.cm-lit)": { backgroundColor: tint("code-name", 9), boxShadow: "inset 4px 0 var(--code-name)" },
+  ".cm-earlier": { boxShadow: `inset 4px 0 ${tint("code-name", 35)}` },
+  ".cm-content .cm-line.cm-ran.cm-current": { backgroundColor: tint("code-name", 9), boxShadow: "inset 4px 0 var(--code-name)" },
   ".cm-line.cm-skipped, .cm-line.cm-skipped span": { color: "var(--muted)", fontWeight: "400" },
-  ".notes": { font: "0.93em/1.3 var(--sans)", whiteSpace: "normal", textIndent: "0", userSelect: "none" },
+  ".notes": { font: "0.93em/1.2 var(--sans)", whiteSpace: "normal", textIndent: "0", userSelect: "none" },
   ".note, .repeats": {
     display: "inline-block",
     boxSizing: "border-box",
     maxWidth: "calc(100% - 0.6em)",
     marginLeft: "0.5em",
-    padding: "0 0.4em",
+    padding: "0.1em 0.4em 0",
     border: "1px solid",
     borderRadius: "5px",
     backgroundColor: "var(--paper)",

@@ -138,6 +138,9 @@ async fn a_failure_is_shown_on_the_stage(page: &Page) -> Result<()> {
     page.wait_for_text("#event", ", run ").await?;
     page.wait_for("#code-said:not(:has(progress))").await?;
     ensure!(written(page).await? == edited() && step(page).await? == at);
+    page.wait_for_text(".debug-status", "You have edited")
+        .await?;
+    page.click("#tab-tests").await?;
     part(page, RESULTS, ".open").await.map(drop)
 }
 
@@ -219,8 +222,12 @@ async fn a_graders_link_explains_its_failure_until_the_program_changes(page: &Pa
     page.assert_accessible().await?;
 
     fail(page, &edited()).await?;
-    page.until("!document.getElementById('test-feedback') && !location.hash.includes('&test=')")
-        .await
+    page.wait_for_text("#event", &format!("Failed: {name}"))
+        .await?;
+    page.until("!document.getElementById('test-feedback')")
+        .await?;
+    page.click("#case-leave").await?;
+    page.until("!location.hash.includes('&test=')").await
 }
 
 async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
@@ -244,7 +251,8 @@ async fn a_viewed_solution_is_not_solving(page: &Page) -> Result<()> {
 }
 
 async fn a_graders_link_keeps_its_programs_error_in_view(page: &Page) -> Result<()> {
-    let program = "def on_message(node, message):\n    1 / 0";
+    // It fails before its run has anything to show.
+    let program = "def on_start(node):\n    1 / 0\ndef on_message(node, message):\n    pass";
     let grade = graded("broken-echo.py", program)?;
     let link = grade["scenarios"][0]["failure"]["link"].as_str();
     page.open(link.context("a link")?).await?;

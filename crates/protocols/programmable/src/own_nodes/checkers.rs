@@ -204,7 +204,10 @@ fn converges(lab: &Lab) -> Checked {
     let (judge, settings) = (&run.system.judge, run.config());
     if let Some(node) = run.system.silent {
         let (name, at) = (run.name(node), settings.final_reads());
-        let found = format!("{name} did not answer the final read at {}.", seconds(at));
+        let found = format!(
+            "The final read from {name} at {} did not succeed.",
+            seconds(at)
+        );
         let breach = Breach::new(found).at(at).on_node(node);
         let mut requests = judge.history.iter();
         return Err(

@@ -12,6 +12,7 @@ use crate::replay::Fate;
 use crate::{Debugger, Line, passes, values};
 
 const CHANGES_MAX: usize = 20;
+const WAITS_MAX: usize = 4;
 
 /// One call in full.
 #[derive(Debug, Serialize)]
@@ -31,7 +32,7 @@ pub struct CallView {
     pub changes: Option<Vec<String>>,
     /// Its messages.
     pub sent: Vec<MessageView>,
-    /// The lines that ran.
+    /// The lines that ran, also before the wait that it ends.
     pub lines: Vec<LineView>,
     /// The first and the last line of each function that ran.
     pub functions: Vec<(Line, u32)>,
@@ -81,7 +82,7 @@ impl Debugger {
                 .filter_map(|(_, entry)| described(history, entry))
                 .collect(),
             lines: lines::of(history, index, &passes, self.pass.is_none()),
-            functions: lines::functions(&passes),
+            functions: lines::functions(&passes, lines::has_whole_past(history, index)),
             focus: pointed.or(first.map(Into::into)),
             is_pointed: pointed.is_some(),
             pass: self.pass,
@@ -92,8 +93,11 @@ impl Debugger {
 
 /// What a call was given, beyond what its trigger says.
 pub fn input(history: &History, index: usize) -> String {
+    let is_handler = history.occasion(index).is_some_and(|turn| turn.is_handler);
     match history.trigger(index) {
-        Some(entry) if matches!(entry.kind, Kind::Delivered { .. } | Kind::Commanded) => {
+        Some(entry)
+            if is_handler && matches!(entry.kind, Kind::Delivered { .. } | Kind::Commanded) =>
+        {
             words::fields(entry)
         }
         Some(_) => history.call(index).arguments.to_string(),
@@ -114,17 +118,19 @@ fn related(history: &History, index: usize) -> Vec<Link> {
         let wait = events.find(|event| event.kind == EventKind::Suspend);
         Link::to("before the wait", call, wait.map(|event| event.place))
     });
-    let later = continuation(history, index).map(|call| Link::to("after the wait", call, None));
-    [sender, timer, earlier, later]
+    let continuations = history.continuations(index);
+    let later = continuations.iter().take(WAITS_MAX).map(|call| {
+        let text = match continuations {
+            [_] => "after the wait".to_owned(),
+            _ => format!("after the wait for {}", words::trigger(history, *call)),
+        };
+        Link::to(text, *call, None)
+    });
+    [sender, timer, earlier]
         .into_iter()
         .flatten()
+        .chain(later)
         .collect()
-}
-
-/// The call in which a function goes on that was suspended in this one.
-pub fn continuation(history: &History, index: usize) -> Option<usize> {
-    let mut later = history.indices().skip(index);
-    later.find(|later| history.call(*later).resumes == Some(index))
 }
 
 fn changes(history: &History, index: usize) -> Option<Vec<String>> {

@@ -6,12 +6,11 @@ use faultline_runtime::text::grouped;
 use faultline_script::trace::{Shape, Value};
 use serde::Serialize;
 
-use super::state::{PAGE, PREVIEW_CHARS};
+use super::state::PAGE;
 use super::{Link, words};
 use crate::{Action, Debugger, values};
 
-/// The length at which a part is cut short if it can be opened.
-const CELL_CHARS: usize = 24;
+const CELL_CHARS: usize = 120;
 
 /// A table with a column for each node.
 #[derive(Debug, Serialize)]
@@ -136,14 +135,13 @@ impl Debugger {
 fn row(name: Link, cells: &[Option<&Value>], expected: usize) -> ComparedRow {
     let present: Vec<_> = cells.iter().flatten().collect();
     let mut pairs = present.windows(2);
-    let chars = if name.action.is_some() {
-        CELL_CHARS
-    } else {
-        PREVIEW_CHARS
-    };
     let cell = |value: &Value| {
         let changed = value.changed;
-        Link::to(values::written(value, chars), changed.call, changed.place)
+        Link::to(
+            values::written(value, CELL_CHARS),
+            changed.call,
+            changed.place,
+        )
     };
     ComparedRow {
         name,

@@ -7,21 +7,26 @@ use faultline_script::trace::{Call, EffectKind, EventKind, File, Place};
 use faultline_sim::Kind;
 use serde::Serialize;
 
-use super::{Link, call, words};
-use crate::Line;
+use super::{Link, words};
 use crate::history::History;
-use crate::passes::Pass;
+use crate::passes::{self, Pass};
 use crate::replay::Fate;
+use crate::{Action, Line};
 
 /// A comprehension can have a condition for each of its items.
 const NOTES_MAX: usize = 12;
 const TEXT_CHARS: usize = 160;
+/// The waits through which a function is followed back.
+const EARLIER_MAX: usize = 20;
 
 /// A line that ran.
 #[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct LineView {
     /// Which one.
     pub line: Line,
+    /// Whether it ran only before the wait that the call ends.
+    pub is_earlier: bool,
     /// Each time that it ran, as far as that was kept.
     pub passes: Vec<PassView>,
 }
@@ -29,8 +34,8 @@ pub struct LineView {
 /// One execution of a line.
 #[derive(Debug, Serialize)]
 pub struct PassView {
-    /// Its position among those of the whole call.
-    pub index: usize,
+    /// Goes to it.
+    pub action: Action,
     /// What happened.
     pub notes: Vec<Note>,
 }
@@ -75,11 +80,26 @@ impl Note {
 /// The lines of these passes, which are the whole call or its beginning.
 pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> Vec<LineView> {
     let mut lines = BTreeMap::<Place, Vec<PassView>>::new();
+    let mut add = |call: usize, pass: &Pass, action: Action| {
+        let (known, mut notes) = (
+            lines.entry(pass.place).or_default(),
+            notes(history, call, pass),
+        );
+        match (pass.events[0], known.last_mut()) {
+            // The variables with which it goes on are beside their own lines already.
+            (EventKind::Resume { .. }, Some(suspended)) => suspended.notes.extend(notes.drain(1..)),
+            _ => known.push(PassView { action, notes }),
+        }
+    };
+    let earlier: Vec<_> = history.earlier_parts(index).take(EARLIER_MAX).collect();
+    for call in earlier.into_iter().rev() {
+        for pass in passes::of(history.call(call), None) {
+            let line = Some(pass.place.into());
+            add(call, &pass, Action::Select { call, line });
+        }
+    }
     for (position, pass) in passes.iter().enumerate() {
-        lines.entry(pass.place).or_default().push(PassView {
-            index: position,
-            notes: notes(history, index, pass),
-        });
+        add(index, pass, Action::Pass(Some(position)));
     }
     if is_whole {
         for place in history.call(index).lines.iter() {
@@ -96,6 +116,7 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
     }
     let view = |(place, passes): (Place, _)| LineView {
         line: place.into(),
+        is_earlier: history.call(index).lines.binary_search(&place).is_err(),
         passes,
     };
     lines.into_iter().map(view).collect()
@@ -112,15 +133,23 @@ pub fn fatal_place(history: &History, index: usize) -> Option<Place> {
     (failure.call == Some(index)).then_some(place)
 }
 
-/// The first and the last line of each function in these passes.
-pub fn functions(passes: &[Pass]) -> Vec<(Line, u32)> {
-    let spans = passes.iter().filter_map(|pass| match pass.events[0] {
-        EventKind::Enter { last_line, .. } => Some((pass.place, *last_line)),
-        &EventKind::Resume {
+/// Whether a call's lines go back to the beginning of the function that it resumes.
+pub fn has_whole_past(history: &History, index: usize) -> bool {
+    let first = history.earlier_parts(index).take(EARLIER_MAX).last();
+    history.call(first.unwrap_or(index)).resumes.is_none()
+}
+
+/// The first and the last line of each function in these passes, as far as it is known which ran.
+pub fn functions(passes: &[Pass], has_whole_past: bool) -> Vec<(Line, u32)> {
+    let spans = passes.iter().filter_map(|pass| match *pass.events[0] {
+        EventKind::Resume {
             first_line: line,
             last_line,
             ..
-        } => Some((Place { line, ..pass.place }, last_line)),
+        } if has_whole_past => Some((Place { line, ..pass.place }, last_line)),
+        EventKind::Enter { last_line, .. } | EventKind::Resume { last_line, .. } => {
+            Some((pass.place, last_line))
+        }
         _ => None,
     });
     let spans = spans.collect::<BTreeMap<_, _>>().into_iter();
@@ -169,16 +198,16 @@ fn note(history: &History, index: usize, event: &EventKind) -> Option<Note> {
             }
         }
         EventKind::Assign { target, value } => Note::new(Value, format!("{target} = {value}")),
-        EventKind::Return(value) => Note::new(Value, format!("gave {value}")),
-        EventKind::Suspend => match call::continuation(history, index) {
-            Some(later) => Note {
+        EventKind::Return(value) => Note::new(Value, format!("returned {value}")),
+        EventKind::Suspend => match *history.continuations(index) {
+            [later] if history.has_one_wait(index) => Note {
                 kind: Effect,
                 parts: vec![
                     Link::plain("waits until "),
                     Link::to(words::time_of(history, later), later, None),
                 ],
             },
-            None => Note::new(Effect, "waits"),
+            _ => Note::new(Effect, "waits"),
         },
         EventKind::Catch(exception) => Note::new(Error, format!("caught {exception}")),
         EventKind::Effect(effect) => Note {
@@ -214,7 +243,7 @@ fn sending(history: &History, index: usize, effect: usize, kind: &str) -> Vec<Li
     let mut sent = history.sent(index);
     sent.retain(|(position, _)| *position == effect);
     let Some((_, first)) = sent.first() else {
-        return vec![Link::plain(format!("{kind} went to nobody"))];
+        return vec![Link::plain(format!("{kind} was not sent"))];
     };
     let mut parts = vec![Link::plain(format!("sent {kind} to "))];
     for (_, entry) in &sent {

@@ -15,7 +15,7 @@ use crate::{Action, Debugger, values};
 /// The parts of a value that one press reveals.
 pub const PAGE: usize = 200;
 /// The length at which a closed container is cut short.
-pub const PREVIEW_CHARS: usize = 60;
+const PREVIEW_CHARS: usize = 60;
 const CHANGES_MAX: usize = 3;
 const FRAMES_MAX: usize = 8;
 
@@ -177,13 +177,15 @@ impl Debugger {
         };
         let failure = self.history.trace.failure.iter();
         let frames = failure.flat_map(|failure| failure.frames.iter().enumerate().rev());
-        let frames = frames.filter(|(_, frame)| !frame.locals.is_empty());
         let groups = frames.take(FRAMES_MAX).map(|(depth, frame)| {
             let line = words::line(frame.place);
             let title = format!("Variables in {}, at {line}", frame.function);
-            tree.group(&title, &[depth.to_string()], &frame.locals, &[])
+            // A node's own attributes are in its state.
+            let mut locals = frame.locals.clone();
+            locals.retain(|(name, value)| &**name != "self" || value.shape != Shape::Scalar);
+            tree.group(&title, &[depth.to_string()], &locals, &[])
         });
-        groups.collect()
+        groups.filter(|group| !group.rows.is_empty()).collect()
     }
 }
 

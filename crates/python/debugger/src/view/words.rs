@@ -17,7 +17,7 @@ pub fn time(nanos: u64) -> String {
 pub fn line(place: Place) -> String {
     match place.file {
         File::Program => format!("line\u{a0}{}", place.line),
-        File::Protocol => format!("protocol.py line\u{a0}{}", place.line),
+        File::Protocol => format!("protocol.py:{}", place.line),
     }
 }
 
@@ -35,6 +35,9 @@ pub fn trigger(history: &History, index: usize) -> String {
     let call = history.call(index);
     let Some(entry) = history.trigger(index) else {
         return match call.origin {
+            _ if call.resumes.is_some() && &*call.function == "<module>" => {
+                "the program goes on".to_owned()
+            }
             _ if call.resumes.is_some() => format!("{} goes on", call.function),
             Origin::Load(_) => "the program loads".to_owned(),
             _ if &*call.function == "<module>" => "the program starts".to_owned(),
@@ -68,12 +71,11 @@ pub fn heading(history: &History, index: usize) -> String {
     }
 }
 
-/// Leads to a change: "4.100 s, line 17, add from c5".
+/// Leads to a change: "4.100 s, line 17".
 pub fn change(history: &History, Change { call, place }: Change) -> Link {
     let parts = [
         time_of(history, call),
-        place.map(line).unwrap_or_default(),
-        trigger(history, call),
+        place.map_or_else(|| trigger(history, call), line),
     ];
     let parts: Vec<_> = parts.into_iter().filter(|part| !part.is_empty()).collect();
     Link::to(parts.join(", "), call, place)

@@ -10,7 +10,7 @@ use super::{EventKind, Place, Shape, Text, frames, objects, repr};
 use crate::meter;
 
 /// After so many lines, a call is probably an infinite loop. Writing values would make it several
-/// times slower, so they are left out until its last steps.
+/// times slower, so a line that it repeats has none until its last steps.
 const HURRY_AFTER_LINES: u64 = 100_000;
 const LAST_STEPS: u64 = 5_000;
 
@@ -230,8 +230,9 @@ impl Tracer {
 
     fn line(&mut self, place: Place, depth: usize) {
         self.discard_pending(depth);
-        self.is_hurried =
-            self.call.omitted_lines > HURRY_AFTER_LINES && meter::steps_left() > LAST_STEPS;
+        self.is_hurried = self.call.omitted_lines > HURRY_AFTER_LINES
+            && meter::steps_left() > LAST_STEPS
+            && self.call.has_run(place);
         if self.is_hurried && !self.writes.is_empty() {
             // They may be overwritten unnoticed.
             self.writes = Writes::default();

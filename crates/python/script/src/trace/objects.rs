@@ -1,5 +1,7 @@
 //! Looks inside Python objects without running the program's code or counting steps.
 
+use std::collections::BTreeMap;
+
 use rustpython_vm::builtins::{PyDict, PyFrozenSet, PyList, PySet, PyStr, PyTuple, PyType};
 use rustpython_vm::types::PyTypeFlags;
 use rustpython_vm::{AsObject as _, Py, PyObject, PyObjectRef, VirtualMachine};
@@ -120,7 +122,11 @@ pub fn all_parts(
     visit: &mut dyn FnMut(Key<'_>, &PyObject) -> bool,
 ) -> bool {
     let mut all = |items: &[PyObjectRef]| items.iter().all(|item| visit(Key::None, item));
-    if let Some(dict) = value.downcast_ref::<PyDict>() {
+    if let Some(entries) = ordered_entries(value, vm) {
+        entries
+            .iter()
+            .all(|(key, item)| visit(Key::Item(key), item))
+    } else if let Some(dict) = value.downcast_ref::<PyDict>() {
         dict.into_iter()
             .all(|(key, item)| visit(Key::Item(&key), &item))
     } else if let Some(list) = value.downcast_ref::<PyList>() {
@@ -138,6 +144,45 @@ pub fn all_parts(
             visit(Key::Attribute(name), part)
         })
     }
+}
+
+/// The entries of an `OrderedDict`, which keeps their order in a linked list of its own.
+fn ordered_entries(
+    value: &PyObject,
+    vm: &VirtualMachine,
+) -> Option<Vec<(PyObjectRef, PyObjectRef)>> {
+    let dict = value
+        .downcast_ref::<PyDict>()
+        .filter(|dict| !is_native(dict.class()))?;
+    let mut link = attribute(value, "_OrderedDict__hardroot", vm)?;
+    let items: BTreeMap<_, _> = dict
+        .into_iter()
+        .map(|(key, item)| (key.get_id(), item))
+        .collect();
+    let next = |_| {
+        link = attribute(&link, "next", vm)?;
+        let key = attribute(&link, "key", vm)?;
+        let item = items.get(&key.get_id())?.clone();
+        Some((key, item))
+    };
+    (0..items.len()).map(next).collect()
+}
+
+/// The items of a dictionary's `keys()`, `values()` or `items()`, unless there are too many.
+pub fn viewed_items(
+    value: &PyObject,
+    most: usize,
+    vm: &VirtualMachine,
+) -> Option<Vec<PyObjectRef>> {
+    let is_view = is_native(value.class())
+        && matches!(
+            &*value.class().name(),
+            "dict_keys" | "dict_values" | "dict_items"
+        );
+    if !is_view || length(value, vm) > most {
+        return None;
+    }
+    meter::natively(|| vm.extract_elements_with(value, Ok).ok())
 }
 
 /// Like [`all_parts`], for the attributes that an object or a class stores itself.

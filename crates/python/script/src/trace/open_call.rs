@@ -31,6 +31,10 @@ pub struct OpenCall {
 }
 
 impl OpenCall {
+    pub fn has_run(&self, place: Place) -> bool {
+        self.lines.binary_search(&place).is_ok()
+    }
+
     pub fn add_line(&mut self, place: Place) {
         if let Err(index) = self.lines.binary_search(&place) {
             self.lines.insert(index, place);

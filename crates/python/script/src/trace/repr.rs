@@ -199,6 +199,18 @@ fn other(value: &PyObject, room: usize, vm: &VirtualMachine) -> String {
             [&range.start, &range.stop, &range.step].map(|part| short(part.as_object(), vm));
         let shown = if &*parts[2] == "1" { 2 } else { 3 };
         format!("range({})", parts[..shown].join(", "))
+    } else if let Some(items) =
+        objects::viewed_items(value, SET_MAX, vm).filter(|_| room > STRING_MIN)
+    {
+        // Less room at each level ends the recursion of a dictionary that holds its own view.
+        let mut text = format!("{class}(");
+        write(
+            &mut text,
+            vm.ctx.new_list(items).as_object(),
+            room.min(SHORT) - NESTING_COST,
+            vm,
+        );
+        text + ")"
     } else if let Some(class) = value.downcast_ref::<PyType>() {
         format!("<class {}>", class.name())
     } else if let Some(object) = value.downcast_ref::<SystemObject>() {

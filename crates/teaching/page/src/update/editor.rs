@@ -1,6 +1,7 @@
 //! Where the editor stands: beside the stage, in the coding workspace, or behind *Code*.
 
 use crate::panel::Panel;
+use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region};
 
 const PROGRAM_FAILED: &str = "The program could not finish its run.";
@@ -75,6 +76,10 @@ impl LessonState {
         // The results of an unfinished run say little, and might look like a pass.
         if self.session().failed_at().is_some() {
             self.stage_view.watch();
+            let mut panes = 0..self.session().pane_count();
+            if let Some(pane) = panes.find(|pane| self.session().lab(*pane).has_program_ended()) {
+                self.stage_view.choose(ViewChoice::Follow(pane));
+            }
         }
         let has_run = self.editor.has_run_at(self.session().step_index());
         let is_in_use = self.is_coding()

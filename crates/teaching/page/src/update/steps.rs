@@ -84,8 +84,13 @@ impl LessonState {
         if self.activity.has_stage() || self.awaits_goal() {
             return;
         }
-        if self.is_off_script() || self.session().failed_at().is_some() {
+        if self.is_off_script() {
             self.walkthrough.stop();
+        }
+        if self.walkthrough.is_playing() && self.session().failed_at() == Some(self.session().now())
+        {
+            self.walkthrough.stop();
+            self.show_program_error();
         }
         let is_busy = self.playback.is_playing()
             || self.playback.is_searching()
@@ -123,6 +128,7 @@ impl LessonState {
     /// Brings back the moment of a step, or of the last one.
     pub(crate) fn go_to_step(&mut self, step: usize) {
         self.playback.pause();
+        self.forget_case();
         self.clear_stage();
         self.stage_view.begin_step();
         self.walkthrough.go_back();
@@ -134,6 +140,7 @@ impl LessonState {
     }
 
     pub(super) fn restart_lesson(&mut self) {
+        self.forget_case();
         self.walkthrough.begin_again();
         self.activity.enter(Entry::Step);
         self.clear_stage();

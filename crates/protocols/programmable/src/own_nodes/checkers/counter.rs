@@ -70,10 +70,12 @@ fn ignored_addition<'a>(
     let (stored, ignored): (Vec<_>, Vec<_>) =
         additions.partition(|(exchange, ack, _)| had_effect(exchange, ack));
     // The program may count in a place that its state does not show, such as a global variable.
-    if stored.is_empty() && count > 0 {
+    // Then only a crash brings its count back to zero.
+    let (exchange, ack, delta) = ignored.first()?;
+    let crash = trace.interruption(ack.from, ack.sent.at, lab.now());
+    if stored.is_empty() && (count > 0 || crash.is_some()) {
         return None;
     }
-    let (exchange, ack, delta) = ignored.first()?;
     let found = format!(
         "{} received {}'s addition of {delta} at {} and acknowledged it, but its state did not \
          change.",

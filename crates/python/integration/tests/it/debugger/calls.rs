@@ -69,6 +69,11 @@ fn messages_timers_and_waits_lead_to_their_other_ends() {
 
     learner.follow(|learner| &learner.call().related[1]);
     assert_eq!(learner.notes(15), ["printed n2 has 0"]);
+    assert_eq!(
+        learner.notes(11),
+        ["self.round = 1"],
+        "from before the wait"
+    );
     learner.follow(|learner| &learner.call().related[1]);
     assert_eq!(learner.call().index, tick);
     learner.follow(|learner| &learner.call().related[0]);
@@ -78,7 +83,7 @@ fn messages_timers_and_waits_lead_to_their_other_ends() {
 #[test]
 fn duplicates_and_a_paused_nodes_messages_keep_their_own_calls() {
     let commands = [
-        (0, "duplicate 100"),
+        (0, "duplication 100"),
         (500, "pause n3"),
         (3_500, "resume n3"),
     ];
@@ -134,9 +139,39 @@ fn an_exception_opens_on_its_call_with_the_local_variables() {
 }
 
 #[test]
+fn a_resumed_handler_never_shows_the_values_of_its_twin() {
+    let twins = PING.replace(
+        "self.every(1, self.tick)",
+        "self.spawn(self.tick()); self.spawn(self.tick())",
+    );
+    let mut learner = Learner::in_lab(&twins, &[]);
+    assert_eq!(learner.only("n1", "on_start").call().related.len(), 2);
+    learner.follow(|learner| &learner.call().related[0]);
+    assert!(learner.notes(11).is_empty() && learner.lines().contains(&15));
+}
+
+#[test]
+fn a_dictionarys_views_and_order_are_shown() {
+    let code = "import collections
+def on_start(node):
+    recent = node.state['recent'] = collections.OrderedDict(a=1, b=2)
+    recent.move_to_end('a')
+    counts = {'a': 1}
+    assert 'a' in counts.keys()
+    counts['all'] = counts.values()
+def on_message(node, message): pass";
+    let learner = Learner::in_lab(code, &[]);
+    assert_eq!(learner.notes(6), [r#""a" in dict_keys(["a"]) → True"#]);
+    assert_eq!(
+        learner.row(r#"node.state["recent"]"#).value,
+        r#"{"b": 2, "a": 1}"#
+    );
+}
+
+#[test]
 fn a_long_loop_is_cut_short_with_a_notice() {
-    let long = PING.replace(r#"in self.disk["log"]"#, "in range(5000)");
-    let mut learner = Learner::in_lab(&long, &[]);
+    let long = PING.replace(r#"in self.disk["log"]"#, "in range(60000)");
+    let mut learner = Learner::in_lab(&long, &[(1_500, "crash n1")]);
     assert_says(&learner.only("n2", "on_count").view.notice, "left out");
-    assert_says(&learner.notes(31)[0], "12497500");
+    assert_says(&learner.notes(31)[0], "1799970000");
 }

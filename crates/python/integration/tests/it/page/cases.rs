@@ -112,6 +112,31 @@ fn a_run_with_another_fault_is_not_passed_off_as_the_case() {
 }
 
 #[test]
+fn another_step_does_not_inherit_the_length_of_a_case() {
+    let mut tab = with_case(Tab::open(EXERCISE));
+    assert_eq!(
+        tab.send(Intent::Step(0)).rest().session().end(),
+        Time::from_secs(5)
+    );
+}
+
+#[test]
+fn a_case_that_cannot_start_is_taken_back_whole() {
+    let mut tab = Tab::open(EXERCISE);
+    tab.state.playback_mut().change(|session| {
+        session.set_code("1 / 0").unwrap();
+        session.keep_until(FAILS_AT);
+        session.seek_when_recorded(FAILS_AT);
+        assert!(session.take_back());
+        assert_eq!(
+            session.wanted_recording(),
+            None,
+            "its result would replace the error"
+        );
+    });
+}
+
+#[test]
 fn a_run_that_raises_ends_at_the_exception_until_it_is_fixed() {
     let mut tab = Tab::open(EXERCISE);
     let raises = format!("{WRONG}\n    assert node.now_ms < 2000");

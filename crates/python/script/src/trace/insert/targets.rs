@@ -14,7 +14,7 @@ const RESIZING_METHODS: &str = "add clear difference_update discard insert inter
     pop popitem popleft remove setdefault";
 /// Appending to a full deque keeps its length. The last three belong to a protocol's queues.
 const OTHER_METHODS: &str = "append appendleft extend extendleft reverse rotate sort subtract \
-    symmetric_difference_update update answer expire resize";
+    move_to_end symmetric_difference_update update answer expire resize";
 /// Functions that change their first argument.
 const FUNCTIONS: &str = "heapify heappop heappush heappushpop heapreplace insort \
     insort_left insort_right shuffle";

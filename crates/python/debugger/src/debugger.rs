@@ -238,10 +238,12 @@ impl Debugger {
             })
         });
         let of_key = key.and_then(|key| {
-            let argument = format!("={key:?}");
+            let argument = format!("{key:?}");
             let mut calls = history.trace.calls.iter();
             calls.position(|call| {
-                call.origin == Origin::Batch && call.arguments.ends_with(&argument)
+                // Parameters with defaults, such as a seed, may follow the key.
+                let values = call.arguments.split_once('=').unwrap_or_default().1;
+                call.origin == Origin::Batch && values.starts_with(&argument)
             })
         });
         let fatal = history.fatal_call();

@@ -115,6 +115,18 @@ impl History {
             .map_or("", |name| name)
     }
 
+    fn is_node(&self, name: &str) -> bool {
+        self.replay.names.iter().any(|known| **known == *name)
+    }
+
+    /// Whether a call's node has restarted since that call, by a moment.
+    pub fn has_restarted(&self, index: usize, moment: Moment) -> bool {
+        let node = turn_of(self.call(index)).map(|turn| turn.node);
+        let (after, until) = (self.moments[index], moment.or_end_of_instant());
+        let mut restarts = self.replay.restarts.iter();
+        restarts.any(|(restarted, at)| Some(*restarted) == node && after < *at && *at <= until)
+    }
+
     /// The nodes that ran any Python.
     pub fn nodes(&self) -> Vec<&str> {
         let turns = self.trace.calls.iter().filter_map(turn_of);
@@ -148,6 +160,8 @@ impl History {
         let effects = self.call(index).effects.iter().enumerate();
         let sends: Vec<_> = effects
             .filter_map(|(position, effect)| match &effect.kind {
+                // The host refuses such a message, but still sends those after it.
+                EffectKind::Send { to: Some(name), .. } if !self.is_node(name) => None,
                 EffectKind::Send { to, .. } => Some((position, to.is_none())),
                 _ => None,
             })
@@ -179,10 +193,7 @@ impl History {
 
     /// The number of calls that have run by a moment.
     pub fn count_until(&self, moment: Moment) -> usize {
-        let limit = Moment {
-            entry: moment.entry.or(Some(u64::MAX)),
-            ..moment
-        };
+        let limit = moment.or_end_of_instant();
         let last = self.moments.iter().rposition(|moment| *moment <= limit);
         last.map_or(0, |index| index + 1)
     }
@@ -241,6 +252,15 @@ impl History {
     /// The call in which the program failed.
     pub fn fatal_call(&self) -> Option<usize> {
         self.trace.failure.as_ref()?.call
+    }
+}
+
+impl Moment {
+    fn or_end_of_instant(self) -> Self {
+        Self {
+            entry: self.entry.or(Some(u64::MAX)),
+            ..self
+        }
     }
 }
 

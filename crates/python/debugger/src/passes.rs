@@ -1,43 +1,54 @@
 //! A call's events, grouped by each time that a line ran.
 
-use faultline_script::trace::{Call, EventKind, Place};
+use faultline_script::trace::{Call, Event, EventKind, Place};
 
 /// One execution of a line.
 pub struct Pass<'a> {
     pub place: Place,
     pub events: Vec<&'a EventKind>,
+    /// The index of its last event in the call.
+    pub end: usize,
+    depth: usize,
 }
 
 /// A call's passes in the order in which they began, or only what had happened by the `last`.
 pub fn of(call: &Call, last: Option<usize>) -> Vec<Pass<'_>> {
     let mut passes: Vec<Pass> = Vec::new();
-    for event in call.events.iter().flatten() {
-        let begins = matches!(
-            event.kind,
-            EventKind::Line
-                | EventKind::Enter { .. }
-                | EventKind::Resume { .. }
-                | EventKind::Omitted(_)
-        );
-        // A line that calls a helper goes on after the helper's lines, and a recursive one after
-        // its own inner passes have returned.
-        let open = passes
-            .iter()
-            .rposition(|pass| pass.place == event.place && !pass.has_returned());
-        match open.filter(|_| !begins) {
-            Some(index) => passes[index].events.push(&event.kind),
-            None if last.is_some_and(|last| passes.len() > last) => break,
-            None => passes.push(Pass {
+    for (index, event) in call.events.iter().flatten().enumerate() {
+        let open = match event.kind {
+            // A lambda's arguments and its body share a line.
+            EventKind::Line => passes
+                .last_mut()
+                .filter(|pass| pass.place == event.place && pass.has_just_entered()),
+            EventKind::Enter { .. } | EventKind::Resume { .. } | EventKind::Omitted(_) => None,
+            _ => passes.iter_mut().rfind(|pass| pass.goes_on_with(event)),
+        };
+        if let Some(pass) = open {
+            pass.events.push(&event.kind);
+            pass.end = index;
+        } else if last.is_some_and(|last| passes.len() > last) {
+            break;
+        } else {
+            passes.push(Pass {
                 place: event.place,
                 events: vec![&event.kind],
-            }),
+                end: index,
+                depth: event.depth,
+            });
         }
     }
     passes
 }
 
 impl Pass<'_> {
-    fn has_returned(&self) -> bool {
-        matches!(self.events.last(), Some(EventKind::Return(_)))
+    fn has_just_entered(&self) -> bool {
+        matches!(self.events.last(), Some(EventKind::Enter { .. }))
+    }
+
+    /// A line goes on after the functions that it calls, even if those have run the same line. Its
+    /// comprehensions are deeper than it, but have no passes of their own.
+    fn goes_on_with(&self, event: &Event) -> bool {
+        let has_returned = matches!(self.events.last(), Some(EventKind::Return(_)));
+        self.place == event.place && self.depth <= event.depth && !has_returned
     }
 }

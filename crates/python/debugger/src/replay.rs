@@ -20,6 +20,8 @@ pub struct Replay {
     pub turns: BTreeMap<Turn, Occasion>,
     /// What became of each message that is no longer in flight at the end.
     pub fates: BTreeMap<MessageId, Fate>,
+    /// The index of each node that restarted, and when it did.
+    pub restarts: Vec<(u32, Moment)>,
     /// The message that each duplicate is a copy of.
     originals: BTreeMap<MessageId, MessageId>,
 }
@@ -85,6 +87,16 @@ impl Replay {
                 }
                 Kind::Duplicated { id, original, .. } => {
                     self.originals.insert(id, self.original(original));
+                }
+                Kind::Faulted {
+                    fault: Fault::Restart { .. },
+                } => {
+                    let moment = Moment {
+                        at: entry.time.as_nanos(),
+                        entry: (entry.time > Time::ZERO).then_some(entry.id.0),
+                    };
+                    self.restarts
+                        .extend(entry.node.map(|node| (node.0, moment)));
                 }
                 _ => {}
             }

@@ -440,7 +440,8 @@ pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBa
 /// The same, for a caller that knows more about the cause.
 pub fn trip_with(trip: Trip, vm: &VirtualMachine) -> PyBaseExceptionRef {
     if STATE.with_borrow(|state| !state.is_muted) {
-        hooks::tripped(vm);
+        // A coroutine may be dropped while the list that held it is still locked for writing.
+        hooks::tripped(trip.unawaited.is_none(), vm);
     }
     STATE.with_borrow_mut(|state| {
         if !state.is_muted {

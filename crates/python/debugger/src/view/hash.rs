@@ -36,9 +36,12 @@ impl Debugger {
         let source: Vec<_> = self.subject.source(File::Program).lines().collect();
         let passes = passes::of(self.history.call(self.selected?), None);
         let mut writes = writes(&passes);
-        writes.retain(|write| !text(&source, write.line).trim_start().starts_with("for "));
-        let (body, variable) = accumulator(&source, &passes, &writes)?;
-        let header = body.start - 1;
+        writes.retain(|write| !is_loop_variable(text(&source, write.line), write.target));
+        let (header, body, variable) = accumulator(&source, &passes, &writes)?;
+        // A loop on one line has passes of its body there too.
+        let is_header = |pass: &Pass| {
+            pass.place.line == header && assignments(pass).all(|(target, _)| target != variable)
+        };
 
         // The positions in `rows` of the loop's passes.
         let (mut rows, mut rounds) = (Vec::<HashRow>::new(), Vec::new());
@@ -48,7 +51,7 @@ impl Debugger {
             if matches!(pass.events[0], EventKind::Omitted(_)) {
                 rows.push(row("\u{2026}".to_owned(), "", index));
                 round_label = Some(String::new());
-            } else if line == header {
+            } else if is_header(pass) {
                 round_label = Some(loop_variables(pass, rounds.len()));
             }
             let is_own = |write: &&Write| write.pass == index && write.target == variable;
@@ -65,11 +68,8 @@ impl Debugger {
             };
             rows.push(row(label, write.value, index));
         }
-        for (position, character) in
-            rounds
-                .iter()
-                .zip(characters(key, &passes, header, rounds.len()))
-        {
+        let headers = passes.iter().filter(|pass| is_header(pass));
+        for (position, character) in rounds.iter().zip(characters(key, headers, rounds.len())) {
             rows[*position].label = character;
         }
         let mut events = self.history.call(self.selected?).events.iter().flatten();
@@ -81,13 +81,27 @@ impl Debugger {
 }
 
 fn row(label: String, value: &str, pass: usize) -> HashRow {
-    let digits = value.strip_prefix('-').unwrap_or(value);
-    let is_whole = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     HashRow {
         label,
-        value: is_whole.then(|| value.to_owned()),
+        value: is_integer(value).then(|| value.to_owned()),
         pass,
     }
+}
+
+fn is_integer(value: &str) -> bool {
+    let digits = value.strip_prefix('-').unwrap_or(value);
+    !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+fn has_word(text: &str, word: &str) -> bool {
+    let is_gap = |letter: char| !letter.is_alphanumeric() && letter != '_';
+    text.split(is_gap).any(|found| found == word)
+}
+
+fn is_loop_variable(line: &str, variable: &str) -> bool {
+    let header = line.trim_start().strip_prefix("for ");
+    let targets = header.and_then(|header| header.split(" in ").next());
+    targets.is_some_and(|targets| has_word(targets, variable))
 }
 
 fn text<'a>(source: &[&'a str], line: u32) -> &'a str {
@@ -113,29 +127,27 @@ fn writes<'a>(passes: &[Pass<'a>]) -> Vec<Write<'a>> {
     });
     let mut all: Vec<_> = all.collect();
     // A variable that began as an integer still counts once it is too large to be written out.
-    let mut is_integer = BTreeMap::new();
+    let mut began_as_integer = BTreeMap::new();
     all.retain(|write| {
-        let began_so = || write.value.parse::<i128>().is_ok();
-        *is_integer.entry(write.target).or_insert_with(began_so)
+        let known = began_as_integer.entry(write.target);
+        *known.or_insert_with(|| is_integer(write.value))
     });
     all
 }
 
-/// The body of the first loop that builds on a variable from before it, and that variable. One
-/// that is returned is preferred, and then the one that grows largest, which rules out an index.
+/// The header and body of the first loop that builds on a variable from before it, and that
+/// variable. One that is returned is preferred, and then the one that grows largest, which rules
+/// out an index.
 fn accumulator<'a>(
     source: &[&str],
     passes: &[Pass],
     writes: &[Write<'a>],
-) -> Option<(Range<u32>, &'a str)> {
+) -> Option<(u32, Range<u32>, &'a str)> {
     let is_returned = |variable: &str| {
-        let returns = source
+        let mut returns = source
             .iter()
             .filter_map(|line| line.trim().strip_prefix("return"));
-        let is_gap = |letter: char| !letter.is_alphanumeric() && letter != '_';
-        returns
-            .flat_map(|line| line.split(is_gap))
-            .any(|word| word == variable)
+        returns.any(|line| has_word(line, variable))
     };
     passes.iter().enumerate().find_map(|(index, pass)| {
         let body = loop_body(source, pass.place.line)?;
@@ -148,7 +160,7 @@ fn accumulator<'a>(
             .iter()
             .filter(|write| body.contains(&write.line) && is_older(write.target))
             .max_by_key(|write| (is_returned(write.target), write.value.len()))?;
-        Some((body, best.target))
+        Some((pass.place.line, body, best.target))
     })
 }
 
@@ -161,7 +173,9 @@ fn loop_body(source: &[&str], header: u32) -> Option<Range<u32>> {
             || line.trim().starts_with(['#', ')'])
             || indent(line) > indent(first)
     });
-    is_loop.then(|| header + 1..header + 1 + body.count() as u32)
+    let code = first.split('#').next().unwrap_or_default().trim_end();
+    let start = header + u32::from(code.ends_with([':', '(']));
+    is_loop.then(|| start..header + 1 + body.count() as u32)
 }
 
 fn loop_variables(header: &Pass, earlier_rounds: usize) -> String {
@@ -176,8 +190,11 @@ fn loop_variables(header: &Pass, earlier_rounds: usize) -> String {
 
 /// The character that each of the loop's rounds took, if it went through the key's characters or
 /// bytes in order; otherwise nothing.
-fn characters(key: &str, passes: &[Pass], header: u32, rounds: usize) -> Vec<String> {
-    let headers = passes.iter().filter(|pass| pass.place.line == header);
+fn characters<'a>(
+    key: &str,
+    headers: impl Iterator<Item = &'a Pass<'a>>,
+    rounds: usize,
+) -> Vec<String> {
     let taken: Vec<_> = headers
         .filter_map(|pass| assignments(pass).last().map(|(_, value)| value.to_owned()))
         .collect();

@@ -93,12 +93,12 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
     };
     let earlier: Vec<_> = history.earlier_parts(index).take(EARLIER_MAX).collect();
     for call in earlier.into_iter().rev() {
-        for pass in passes::of(history.call(call), None) {
+        for (_, pass) in by_end(&passes::of(history.call(call), None)) {
             let line = Some(pass.place.into());
-            add(call, &pass, Action::Select { call, line });
+            add(call, pass, Action::Select { call, line });
         }
     }
-    for (position, pass) in passes.iter().enumerate() {
+    for (position, pass) in by_end(passes) {
         add(index, pass, Action::Pass(Some(position)));
     }
     if is_whole {
@@ -120,6 +120,14 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
         passes,
     };
     lines.into_iter().map(view).collect()
+}
+
+/// Passes with their positions, in the order in which they ended, so that a line's own result
+/// follows those of its lambdas and recursive calls.
+fn by_end<'a, 'b>(passes: &'a [Pass<'b>]) -> Vec<(usize, &'a Pass<'b>)> {
+    let mut sorted: Vec<_> = passes.iter().enumerate().collect();
+    sorted.sort_by_key(|(_, pass)| pass.end);
+    sorted
 }
 
 /// The line at which the program failed, if it did so in this call.

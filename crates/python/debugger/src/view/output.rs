@@ -19,7 +19,9 @@ impl Debugger {
     pub(super) fn output(&self) -> Page {
         let mut all = Vec::new();
         for (index, call) in self.history.trace.calls.iter().enumerate() {
-            all.extend(call.prints.iter().map(|line| (index, Printed::Line(line))));
+            // A call that prints too much keeps its first and last lines.
+            let (start, end) = call.prints.split_at(call.prints.len() / 2);
+            all.extend(start.iter().map(|line| (index, Printed::Line(line))));
             match (call.omitted_prints, all.last_mut()) {
                 (0, _) => {}
                 (count, Some((nearest, Printed::Gap(total)))) => {
@@ -30,6 +32,7 @@ impl Debugger {
                 }
                 (count, _) => all.push((index, Printed::Gap(count))),
             }
+            all.extend(end.iter().map(|line| (index, Printed::Line(line))));
         }
         let first = all.partition_point(|(index, _)| index + 1 < self.elapsed);
         let last = all.partition_point(|(index, _)| *index < self.elapsed);

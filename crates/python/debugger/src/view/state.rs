@@ -68,6 +68,8 @@ pub struct Snapshot<'a> {
     pub last_call: Option<usize>,
     pub state: Option<&'a State>,
     pub report: Option<NodeReport>,
+    /// It has run no handler since it restarted, so the last call's memory is gone.
+    has_restarted: bool,
 }
 
 impl<'a> Snapshot<'a> {
@@ -77,7 +79,9 @@ impl<'a> Snapshot<'a> {
     }
 
     pub fn memory(&self) -> &'a [(Text, Rc<Value>)] {
-        let state = self.state.filter(|_| !self.is_down());
+        let state = self
+            .state
+            .filter(|_| !self.is_down() && !self.has_restarted);
         state.map_or(&[], |state| &state.memory)
     }
 
@@ -94,6 +98,7 @@ impl Debugger {
             last_call,
             state: last_call.and_then(|index| history.call(index).state.as_ref()),
             report: history.replay.node_at(node, self.cursor),
+            has_restarted: last_call.is_some_and(|index| history.has_restarted(index, self.cursor)),
         }
     }
 

@@ -215,6 +215,8 @@ pub enum EffectKind {
 pub struct Event {
     /// The line: a statement's first, or that of a `def`, an `elif`, an `except` or a `case`.
     pub place: Place,
+    /// The number of frames that were running, which tells a recursive call from its caller.
+    pub depth: usize,
     /// What happened there.
     pub kind: EventKind,
 }

@@ -86,6 +86,7 @@ impl Tracer {
 
     fn evaluate(&mut self, id: ProbeId, probe: &Probe, value: &PyObject, vm: &VirtualMachine) {
         let (place, depth) = (probe.place, frames::depth(vm));
+        self.call.depth = depth;
         let is_entry = matches!(probe.kind, ProbeKind::Enter { .. });
         self.finaliser_depth
             .take_if(|start| depth < *start + usize::from(is_entry));

@@ -156,7 +156,7 @@ pub fn print(text: &str) {
     with(|tracer| {
         vm::with(|vm| {
             if tracer.ensure_call(vm) {
-                let place = tracer.place(vm);
+                let place = tracer.go_to_statement(vm);
                 tracer.call.print(place, text, !tracer.is_hidden);
             }
         });
@@ -191,7 +191,7 @@ fn add_effect(tracer: &mut Tracer, kind: Option<EffectKind>, vm: &VirtualMachine
     if let Some(kind) = kind
         && tracer.ensure_call(vm)
     {
-        let place = tracer.place(vm);
+        let place = tracer.go_to_statement(vm);
         tracer.call.effect(place, kind);
     }
 }
@@ -236,17 +236,17 @@ pub fn raised(error: &PyBaseExceptionRef, vm: &VirtualMachine) {
         let stack: Vec<_> = entries
             .map(|entry| (entry.frame.clone(), entry.lasti / 2))
             .collect();
-        tracer.fail(&stack, vm);
+        tracer.fail(&stack, true, vm);
     });
 }
 
 /// The program has exceeded a limit, or its run is over.
-pub fn tripped(vm: &VirtualMachine) {
+pub fn tripped(can_read_locals: bool, vm: &VirtualMachine) {
     with(|tracer| {
         let running = frames::running(0, vm);
         let stack: Vec<_> = running
             .map(|frame| (frame.clone(), frame.lasti().saturating_sub(1)))
             .collect();
-        tracer.fail(&stack, vm);
+        tracer.fail(&stack, can_read_locals, vm);
     });
 }

@@ -122,10 +122,8 @@ pub fn all_parts(
     visit: &mut dyn FnMut(Key<'_>, &PyObject) -> bool,
 ) -> bool {
     let mut all = |items: &[PyObjectRef]| items.iter().all(|item| visit(Key::None, item));
-    if let Some(entries) = ordered_entries(value, vm) {
-        entries
-            .iter()
-            .all(|(key, item)| visit(Key::Item(key), item))
+    if let Some(mut entries) = ordered_entries(value, vm) {
+        entries.all(|(key, item)| visit(Key::Item(&key), &item))
     } else if let Some(dict) = value.downcast_ref::<PyDict>() {
         dict.into_iter()
             .all(|(key, item)| visit(Key::Item(&key), &item))
@@ -147,25 +145,34 @@ pub fn all_parts(
 }
 
 /// The entries of an `OrderedDict`, which keeps their order in a linked list of its own.
-fn ordered_entries(
-    value: &PyObject,
-    vm: &VirtualMachine,
-) -> Option<Vec<(PyObjectRef, PyObjectRef)>> {
+fn ordered_entries<'a>(
+    value: &'a PyObject,
+    vm: &'a VirtualMachine,
+) -> Option<impl Iterator<Item = (PyObjectRef, PyObjectRef)> + 'a> {
+    /// A preview reads no more entries than this, and should not pay for an index of them all.
+    const PREVIEWED: usize = 32;
+
     let dict = value
         .downcast_ref::<PyDict>()
         .filter(|dict| !is_native(dict.class()))?;
     let mut link = attribute(value, "_OrderedDict__hardroot", vm)?;
-    let items: BTreeMap<_, _> = dict
-        .into_iter()
-        .map(|(key, item)| (key.get_id(), item))
-        .collect();
-    let next = |_| {
+    let mut by_identity: Option<BTreeMap<usize, PyObjectRef>> = None;
+    let next = move |position| {
         link = attribute(&link, "next", vm)?;
         let key = attribute(&link, "key", vm)?;
-        let item = items.get(&key.get_id())?.clone();
+        if position < PREVIEWED
+            && let Some(item) = entry(dict, &key, &|known| known.is(&key), vm)
+        {
+            return Some((key, item));
+        }
+        let index = by_identity.get_or_insert_with(|| {
+            let entries = dict.into_iter();
+            entries.map(|(key, item)| (key.get_id(), item)).collect()
+        });
+        let item = index.get(&key.get_id())?.clone();
         Some((key, item))
     };
-    (0..items.len()).map(next).collect()
+    Some((0..length(value, vm)).map_while(next))
 }
 
 /// The items of a dictionary's `keys()`, `values()` or `items()`, unless there are too many.

@@ -20,6 +20,8 @@ pub struct OpenCall {
     pub function: Option<(Text, Text)>,
     pub resumes: Option<usize>,
     pub omitted_lines: u64,
+    /// The depth that the next events get.
+    pub depth: usize,
     lines: Vec<Place>,
     first_events: Vec<Event>,
     last_events: VecDeque<Event>,
@@ -48,8 +50,10 @@ impl OpenCall {
         ) {
             self.add_line(place);
         }
+        let depth = self.depth;
+        let event = Event { place, depth, kind };
         if self.first_events.len() < EVENTS_PER_END {
-            return self.first_events.push(Event { place, kind });
+            return self.first_events.push(event);
         }
         if self.last_events.len() == EVENTS_PER_END
             && let Some(oldest) = self.last_events.pop_front()
@@ -57,7 +61,7 @@ impl OpenCall {
             self.is_cut = true;
             self.omitted_lines += u64::from(matches!(oldest.kind, EventKind::Line));
         }
-        self.last_events.push_back(Event { place, kind });
+        self.last_events.push_back(event);
     }
 
     pub fn effect(&mut self, place: Option<Place>, kind: EffectKind) {
@@ -115,6 +119,7 @@ impl OpenCall {
             // A comprehension can have any number of events on one line.
             events.push(Event {
                 place: next.place,
+                depth: 0,
                 kind: EventKind::Omitted(self.omitted_lines.max(1)),
             });
         }

@@ -190,6 +190,12 @@ impl<'a> Snapshot<'a> {
         self.buffer.clear();
         if shape == Shape::Scalar {
             repr::scalar(&mut self.buffer, value, TEXT_BYTES, self.vm);
+            // Without its length, a long string would look unchanged as it grows.
+            if let Some(text) = value.downcast_ref::<PyStr>()
+                && self.buffer.ends_with('…')
+            {
+                self.buffer += &format!(" ({} characters)", text.char_len());
+            }
         } else {
             repr::type_name(&mut self.buffer, value);
         }

@@ -160,15 +160,18 @@ impl Tracer {
         self.history.push(call);
     }
 
-    /// The innermost traced statement that is running.
-    pub fn place(&self, vm: &VirtualMachine) -> Option<Place> {
-        frames::running(0, vm)
-            .rev()
-            .find_map(|frame| frames::statement(&frame, &self.code.probes))
+    /// Returns the innermost traced statement that is running, and gives the next events its depth.
+    pub fn go_to_statement(&mut self, vm: &VirtualMachine) -> Option<Place> {
+        let mut running = frames::running(0, vm).rev().enumerate();
+        let (inner, place) = running.find_map(|(inner, frame)| {
+            Some((inner, frames::statement(&frame, &self.code.probes)?))
+        })?;
+        self.call.depth = frames::depth(vm) - inner;
+        Some(place)
     }
 
     /// Keeps the variables of the frames that fail at these instructions, outermost first.
-    pub fn fail(&mut self, stack: &[(FrameRef, u32)], vm: &VirtualMachine) {
+    pub fn fail(&mut self, stack: &[(FrameRef, u32)], can_read_locals: bool, vm: &VirtualMachine) {
         let Some(activity) = self.activities.last().filter(|_| self.failure.is_none()) else {
             return;
         };
@@ -194,12 +197,14 @@ impl Tracer {
             let mut add = |name: &str, value: &PyObject| {
                 locals.push((name.into(), snapshot.copy(value, None, Write::default()).0));
             };
-            if function == TOP_LEVEL && frame.globals.is(&realm.globals) {
+            if can_read_locals && function == TOP_LEVEL && frame.globals.is(&realm.globals) {
                 state::globals(&realm, vm, &mut |path, value, _| {
                     add(&path.join("."), value)
                 });
             }
-            frames::locals(frame, vm).for_each(|(name, value)| add(name, &value));
+            if can_read_locals {
+                frames::locals(frame, vm).for_each(|(name, value)| add(name, &value));
+            }
             failed.insert(
                 0,
                 Frame {

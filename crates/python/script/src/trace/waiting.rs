@@ -40,6 +40,7 @@ impl Tracer {
             ))
         };
         let suspended: Vec<_> = frames::running(depth, vm).filter_map(place).collect();
+        self.call.depth = frames::depth(vm);
         for (_, place) in suspended.iter().rev() {
             self.call.push(*place, EventKind::Suspend);
         }
@@ -62,6 +63,8 @@ impl Tracer {
         let locals = frame
             .map(|frame| frames::listed(frame, usize::MAX, vm))
             .unwrap_or_default();
+        // It may go on at another depth than it began at, so it accepts events from any.
+        self.call.depth = 0;
         self.call.push(
             place,
             EventKind::Resume {

@@ -79,7 +79,7 @@ const FORBIDDEN: [(&[&str], &str); 5] = [
     ),
 ];
 
-const CRATES: [&str; 26] = [
+const CRATES: [&str; 27] = [
     "checkers/input",
     "protocols/consensus",
     "protocols/design",

@@ -175,3 +175,48 @@ fn a_long_loop_is_cut_short_with_a_notice() {
     assert_says(&learner.only("n2", "on_count").view.notice, "left out");
     assert_says(&learner.notes(31)[0], "1799970000");
 }
+
+#[test]
+fn a_lines_own_result_follows_those_of_its_lambdas_and_recursive_calls() {
+    let code = "def total(n):
+    if n == 0:
+        return 0
+    rest = total(n - 1)
+    return n + rest
+def on_start(node):
+    shortest = min(['abc', 'de'], key=lambda word: len(word))
+    total(3)
+def on_message(node, message): pass";
+    let learner = Learner::in_lab(code, &[]);
+    assert_eq!(
+        learner.notes(7),
+        [
+            r#"word="abc""#,
+            "returned 3",
+            r#"word="de""#,
+            "returned 2",
+            r#"shortest = "de""#
+        ]
+    );
+    let recursive = learner.call().lines.iter().find(|ran| ran.line == line(4));
+    let passes = recursive.unwrap().passes.iter();
+    let notes: Vec<_> = passes.map(|pass| pass.notes[0].text()).collect();
+    assert_eq!(notes, ["rest = 0", "rest = 1", "rest = 3"]);
+}
+
+#[test]
+fn a_refused_message_does_not_take_the_place_of_the_next() {
+    let sends = "self.send('n9', 'a')\n        self.send('n2', 'b')";
+    let code = PING.replace(r#"self.broadcast("ping", round=self.round)"#, sends);
+    let mut learner = Learner::in_lab(&code, &[]);
+    learner.only("n1", "tick");
+    assert_says(&learner.notes(12)[0], "a was not sent");
+    assert_says(&learner.notes(13)[0], "sent b to n2");
+}
+
+#[test]
+fn a_coroutine_that_is_dropped_from_a_list_fails_as_it_does_untraced() {
+    let code = PING.replace("self.round = 0", "jobs = [self.tick()]; jobs[0] = None");
+    let learner = Learner::in_lab(&code, &[]);
+    assert_says(format!("{:?}", learner.view.failure), "await");
+}

@@ -83,3 +83,23 @@ fn huge_and_cyclic_values_are_cut_short_with_a_notice() {
             .is_none()
     );
 }
+
+#[test]
+fn a_restart_loses_memory_even_if_no_handler_runs() {
+    let code = "def on_start(node):
+    if node.id == 'n1': node.send('n2', {'type': 'ping'})
+def on_message(node, message):
+    node.state['seen'] = 1";
+    let mut learner = Learner::in_lab(code, &[(2_500, "crash n2"), (3_500, "restart n2")]);
+    learner.act(Action::Inspect("n2".to_owned()));
+    assert!(learner.view.state.groups.is_empty());
+}
+
+#[test]
+fn a_long_string_is_marked_when_it_grows() {
+    let code = PING
+        .replace("self.round = 0", "self.round, self.text = 0, 'x' * 3000")
+        .replace("log.append(msg.round)", "self.text += 'y'");
+    let mut learner = Learner::in_lab(&code, &[]);
+    assert!(learner.only("n3", "on_ping").row("self.text").is_changed);
+}

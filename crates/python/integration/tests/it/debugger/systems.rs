@@ -60,5 +60,9 @@ fn one_key_shows_the_hash_after_each_character() {
     assert_eq!(built(by_bit, "é")[1..3], ["\"é\" 780", "\"é\" 3796"]);
     let by_index = " i = h = 0\n while i < len(key):\n  h += ord(key[i])\n  i += 1\n return h";
     assert_eq!(built(by_index, "ab")[1..3], ["pass 1 97", "pass 2 195"]);
+    let on_one_line = " h = 1\n for c in key: h = 2 * h + ord(c)\n return h";
+    assert_eq!(built(on_one_line, "ab")[1..3], ["\"a\" 99", "\"b\" 296"]);
+    let wide = " h = 1 << 200\n for c in key:\n  h = ord(c) + h % 2\n return h";
+    assert_eq!(built(wide, "a")[1], "\"a\" 97");
     assert!(built(" return sum(key.encode())", "ab").is_empty());
 }

@@ -21,7 +21,7 @@ def allow(client, now): return True";
         (5000, 1)
     );
     assert_eq!(value("huge").omitted, 990_000);
-    assert!(value("text").text.ends_with("é…"));
+    assert!(value("text").text.contains("é… ("));
     let levels = std::iter::successors(Some(value("deep")), |outer| Some(&outer.items.first()?.1));
     assert_eq!(levels.last().unwrap().omitted, 2);
     assert_eq!(value("cycle").items[0].1.shape, Shape::Cycle);

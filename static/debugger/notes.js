@@ -1,6 +1,7 @@
 // The notes beside the lines of a call. src/workspace/code/editor/annotations.js places them.
 
 import { make } from "../shared/dom.js";
+import { counted } from "../shared/words.js";
 import { actionButton, commandButton, lineName, linked } from "./controls.js";
 
 /** @import { Call, Note, RanLine } from "./view.js" */
@@ -37,7 +38,10 @@ function notesOf({ line, passes: all }, isUnfolded) {
   const passes = noted.length > 0 ? noted : all;
   const last = passes.at(-1)?.notes.map(note) ?? [];
   if (passes.length < 2) return last.length > 0 ? make("span.notes", {}, ...last) : null;
-  const words = `${passes.length} times${isUnfolded || last.length === 0 ? "" : ", last:"}`;
+  // The calls of a lambda are listed with its line, but are not runs of that line.
+  const runs = passes.filter((pass) => !pass.isEntry).length || passes.length;
+  const times = `${runs} times${isUnfolded || last.length === 0 ? "" : ", last:"}`;
+  const words = runs === 1 ? counted(passes.length - 1, "lambda call") : times;
   const repeats = commandButton("button.repeats", "repeats", words, {
     title: "List every time that this line ran",
     "data-line": lineName(line),

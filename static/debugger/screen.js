@@ -2,7 +2,7 @@
 
 import { patch } from "../shared/patch.js";
 import { bar } from "./bar.js";
-import { commandButton } from "./controls.js";
+import { commandButton, lineName } from "./controls.js";
 import { hash } from "./hash.js";
 import { calls, output } from "./lists.js";
 import { annotationsOf } from "./notes.js";
@@ -44,6 +44,8 @@ export class Screen {
   #unfolded = "";
   /** The call and line that the editor last scrolled to. */
   #revealed = "";
+  /** The line that a pressed link names, until it is shown. @type {Line | undefined} */
+  #soughtLine;
   /** What each panel last scrolled to. @type {WeakMap<HTMLElement, string | undefined>} */
   #anchors = new WeakMap();
 
@@ -119,6 +121,10 @@ export class Screen {
     // After an edit and a rerun, the same call leaves the editor where the learner is working.
     const place = call ? JSON.stringify([call.index, call.isPointed && call.focus]) : this.#revealed;
     if (call?.focus && place !== this.#revealed) this.#link.reveal(call.focus, lastLine(call, call.focus));
+    if (call?.focus && call.isPointed && this.#soughtLine && lineName(call.focus) === lineName(this.#soughtLine)) {
+      this.#link.scrollToEditor(call.focus.inProtocol);
+      this.#soughtLine = undefined;
+    }
     this.#revealed = this.#isOpen() && !this.#link.wantsFocus ? place : "";
   }
 
@@ -131,6 +137,7 @@ export class Screen {
     if (action) {
       const parsed = JSON.parse(action);
       if (parsed.select) link.ask({ type: "open" });
+      this.#soughtLine = parsed.select?.line ?? undefined;
       return link.act(parsed);
     }
     if (command === "close" || command === "run" || command === "calls") link.ask({ type: command });

@@ -6,7 +6,7 @@
 /** @typedef {{ text: string, action: Action | null }} Link */
 
 /** @typedef {{ kind: "value" | "condition" | "effect" | "error" | "omission", parts: Link[] }} Note */
-/** @typedef {{ action: Action, notes: Note[] }} Pass */
+/** @typedef {{ action: Action, isEntry: boolean, notes: Note[] }} Pass */
 /** @typedef {{ line: Line, isEarlier: boolean, passes: Pass[] }} RanLine */
 /** @typedef {{ title: string, fields: string, sender: Link | null, fate: Link }} Message */
 /**

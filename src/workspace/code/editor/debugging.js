@@ -154,6 +154,12 @@ export class Debugging {
     if (view) reveal(view, number, last);
   }
 
+  /** On a phone, the editor is far beneath the tabs. @param {boolean} inProtocol */
+  scrollToEditor(inProtocol) {
+    // The page may have yet to show that file.
+    requestAnimationFrame(() => this.#viewOf(inProtocol)?.dom.scrollIntoView({ block: "nearest" }));
+  }
+
   /** The debugger hears of it later, because the page or the editor may be in the middle of an update. */
   async changed() {
     if (parts.size > 0 || this.unjudged) this.#controller ??= import(address.href).then((module) => module.start(this));

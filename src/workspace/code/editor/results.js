@@ -57,7 +57,8 @@ const setting = ({ name }) => (name === "No faults" ? "Even on a perfect network
 
 /** @param {State} state */
 function tally(state) {
-  const { all, passed } = score(rowsOf(state));
+  const { all, made, passed } = score(rowsOf(state));
+  if (made < all) return `${passed} of ${counted(made, "run")} passed, ${all - made} skipped`;
   if (passed < all) return `${passed} of ${counted(all, "run")} passed`;
   return all === 1 ? "The run passed" : `All ${all} runs passed`;
 }

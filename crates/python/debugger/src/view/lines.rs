@@ -15,6 +15,7 @@ use crate::{Action, Line};
 
 /// A comprehension can have a condition for each of its items.
 const NOTES_MAX: usize = 12;
+const RESUMED_NOTES_MAX: usize = 6;
 const TEXT_CHARS: usize = 160;
 /// The waits through which a function is followed back.
 const EARLIER_MAX: usize = 20;
@@ -33,9 +34,12 @@ pub struct LineView {
 
 /// One execution of a line.
 #[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct PassView {
     /// Goes to it.
     pub action: Action,
+    /// Whether it is a call of the function or lambda that is defined on this line.
+    pub is_entry: bool,
     /// What happened.
     pub notes: Vec<Note>,
 }
@@ -87,8 +91,15 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
         );
         match (pass.events[0], known.last_mut()) {
             // The variables with which it goes on are beside their own lines already.
-            (EventKind::Resume { .. }, Some(suspended)) => suspended.notes.extend(notes.drain(1..)),
-            _ => known.push(PassView { action, notes }),
+            (EventKind::Resume { .. }, Some(suspended)) => {
+                suspended.notes.extend(notes.drain(1..));
+                keep_latest(&mut suspended.notes);
+            }
+            (first, _) => known.push(PassView {
+                action,
+                is_entry: matches!(first, EventKind::Enter { .. }),
+                notes,
+            }),
         }
     };
     let earlier: Vec<_> = history.earlier_parts(index).take(EARLIER_MAX).collect();
@@ -120,6 +131,14 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
         passes,
     };
     lines.into_iter().map(view).collect()
+}
+
+/// A line that waits again and again, as a driver's does, would otherwise list its whole past.
+fn keep_latest(notes: &mut Vec<Note>) {
+    if notes.len() > RESUMED_NOTES_MAX {
+        let earlier = ..=notes.len() - RESUMED_NOTES_MAX;
+        notes.splice(earlier, [Note::new(NoteKind::Omission, "\u{2026}")]);
+    }
 }
 
 /// Passes with their positions, in the order in which they ended, so that a line's own result

@@ -146,10 +146,12 @@ impl Debugger {
             |index: usize| history.is_timeless || history.moments[index].at == self.cursor.at;
         StateView {
             node: node.to_owned(),
-            when: if current.is_some_and(is_at_call) {
-                "after this call".to_owned()
-            } else {
+            when: if !current.is_some_and(is_at_call) {
                 format!("at {}", words::time(self.cursor.at))
+            } else if self.pass.is_some() {
+                "after the whole call, not this line".to_owned()
+            } else {
+                "after this call".to_owned()
             },
             notice: notice.to_owned(),
             groups,

@@ -4,7 +4,7 @@ use faultline_curriculum::suite::{Feedback, Verdict};
 use faultline_view::arrangement::Shown;
 
 /// What is said of a case that passes, so that it is not taken for the whole suite.
-const ONE_CASE: &str = "That is only one case. The Tests tab has the verdict on all of them.";
+const ONE_CASE: &str = "That is only one case; Run tests checks them all.";
 
 /// A run that has failed a test.
 #[derive(Clone, Debug, PartialEq)]

@@ -218,5 +218,5 @@ fn a_refused_message_does_not_take_the_place_of_the_next() {
 fn a_coroutine_that_is_dropped_from_a_list_fails_as_it_does_untraced() {
     let code = PING.replace("self.round = 0", "jobs = [self.tick()]; jobs[0] = None");
     let learner = Learner::in_lab(&code, &[]);
-    assert_says(format!("{:?}", learner.view.failure), "await");
+    assert_says(learner.notes(6).concat(), "await");
 }

@@ -134,7 +134,10 @@ impl Component for Screen {
                 self.keys_note.take_if(|note| note.is_err());
                 self.modal = modal;
             }
-            Msg::ToggleHint => self.shows_hint = !self.shows_hint,
+            Msg::ToggleHint => {
+                self.shows_hint = !self.shows_hint;
+                dom::show_soon("#hash-hint");
+            }
             Msg::Present(is_letter) if is_letter && !site.letter_keys => {}
             Msg::Present(_) => top::toggle_presenting(site),
             Msg::Escape => top::escape(site),

@@ -33,7 +33,7 @@ impl StudioView<'_> {
                 .child_some(has_orphans.then(|| figure((grouped(orphans), orphans > 0))));
             body = body.child(row);
         }
-        let caption = "What became of the requests once each fault had struck, and in the run\u{2019}s last 2\u{a0}s. Choose a fault to see its run.";
+        let caption = "What became of the requests once each fault had struck, and in the drill\u{2019}s last 2\u{a0}s. Choose a fault to see its run.";
         el("table")
             .child(el("caption").text(caption))
             .child(el("thead").child(head))

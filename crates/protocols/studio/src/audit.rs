@@ -140,6 +140,12 @@ impl Audit {
         self.lost_slot(id).is_some()
     }
 
+    /// How many copies its worst-off store has of a write; none if it has reached no store.
+    pub fn fewest_copies(&self, id: RequestId) -> Option<u32> {
+        let writes = self.slots(id).filter_map(|slot| self.writes.get(slot));
+        writes.map(|write| write.copies).min()
+    }
+
     fn lost_slot(&self, id: RequestId) -> Option<Slot> {
         self.slots(id).find(|&slot| {
             self.writes

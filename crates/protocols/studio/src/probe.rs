@@ -62,6 +62,32 @@ pub fn client_trusts_unflushed(lab: &Lab, part: usize) -> bool {
     })
 }
 
+/// The write that has just come to depend on some machines: one of them has confirmed it, or a
+/// queue elsewhere has given up its copy.
+pub fn just_entrusted(lab: &Lab, machines: &[NodeId]) -> Option<RequestId> {
+    let run = lab.scene::<Studio>();
+    let mut latest = run.log().rev().take_while(|(at, ..)| *at == run.now());
+    latest.find_map(|(_, node, event)| {
+        let is_own = machines.contains(node);
+        let id = match *event {
+            Event::Replied { id, answer, .. } if is_own && answer.outcome.failure().is_none() => id,
+            Event::Dequeued { id } | Event::Unmirrored { id } if !is_own => id,
+            _ => return None,
+        };
+        run.system.audit.fewest_copies(id).map(|_| id)
+    })
+}
+
+/// Whether one of a write's stores has no copy of it, in a database or a queue.
+pub fn lacks_copy(lab: &Lab, write: RequestId) -> bool {
+    lab.scene::<Studio>().system.audit.fewest_copies(write) == Some(0)
+}
+
+/// Whether a write was confirmed, and is gone.
+pub fn write_is_lost(lab: &Lab, write: RequestId) -> bool {
+    lab.scene::<Studio>().system.audit.is_lost(write)
+}
+
 /// Whether the provider at the end of a connection has just sent it the reply to a payment.
 pub fn is_charging(lab: &Lab, connection: usize) -> bool {
     let studio = &lab.scene::<Studio>().system;

@@ -14,6 +14,7 @@ use faultline_studio::probe::{client_trusts_unflushed, is_charging, write_in_pro
 use faultline_studio::status::{MachineStatus, Role, Status};
 
 use crate::Brief;
+use crate::exposure::exposed_moment;
 use crate::terms::{Extent, Harm, Threat};
 use crate::trial::{Strike, Trial};
 use crate::victim::Victim;
@@ -208,9 +209,11 @@ impl Case {
                 }
                 _ => {
                     let design = plain.scene::<Studio>().system.design();
-                    let at = match waits {
-                        true => ambush_whole(&mut lab, design, victim, &threat),
-                        false => lab.now(),
+                    let at = if waits {
+                        ambush_queue(&lab, victim, &threat, plain.now())
+                            .unwrap_or_else(|| ambush_whole(&mut lab, design, victim, &threat))
+                    } else {
+                        lab.now()
                     };
                     (at, victim.subject(design), "")
                 }
@@ -314,6 +317,21 @@ fn ambush<'a>(
         }
     }
     write.unwrap_or((start, &machines[0]))
+}
+
+/// The next instant at which losing a zone that has a queue would lose a confirmed write.
+fn ambush_queue(lab: &Lab, victim: Victim, threat: &Threat, run_end: Time) -> Option<Time> {
+    let (Harm::LoseZone, Victim::Zone(zone)) = (threat.harm, victim) else {
+        return None;
+    };
+    let studio = &lab.scene::<Studio>().system;
+    let mut machines = victim
+        .target(studio.design())
+        .machines(studio.design())
+        .into_iter();
+    machines.find(|node| studio.design().parts[studio.part_of(*node)].kind == Kind::Queue)?;
+    let end = threat.between.1.min(lab.now() + AMBUSH);
+    exposed_moment(lab, zone, lab.now()..=end, run_end.since(end))
 }
 
 /// The next instant at which a connection carries the response to a write, or a database among

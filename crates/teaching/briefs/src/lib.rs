@@ -13,6 +13,7 @@ mod attack;
 mod blame;
 mod brief;
 mod cost;
+mod exposure;
 mod game;
 mod margin;
 mod measure;

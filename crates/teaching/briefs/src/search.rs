@@ -6,6 +6,7 @@
 mod delays;
 mod drills;
 mod findings;
+mod fleets;
 mod impact;
 mod survey;
 mod timing;
@@ -123,7 +124,7 @@ impl DesignSearch {
         calm.seek(timing.faults_end, u64::MAX);
         let has_drills = design.format() > FORMAT_WITHOUT_DRILLS;
         let drills = match has_drills && !has_chosen_faults {
-            true => drills::plan(&design, &calm, &survey),
+            true => drills::plan(&design, &calm, &survey, &timing.fleets),
             false => Vec::new(),
         };
         let count = (drills.len() + planned.len()) as u64;
@@ -145,6 +146,9 @@ impl DesignSearch {
         findings.weigh_traffic(&design, &calm, &promises, &survey);
         if !has_chosen_faults {
             findings.weigh_queues(&design);
+            if timing.fleets.may_shrink_further {
+                findings.omissions.push(Omission::SmallestFleet);
+            }
         } else if has_drills {
             findings.omissions.push(Omission::Drills);
         }
@@ -156,6 +160,7 @@ impl DesignSearch {
             setup: Setup {
                 run,
                 properties: promises.iter().map(|promise| promise.name).collect(),
+                faults_end: timing.faults_end,
                 end: timing.end,
                 events_max,
             },
@@ -238,7 +243,7 @@ impl Findings {
         }
     }
 
-    /// A queue may happen to be empty when its only disk, or its only zone, is lost.
+    /// A queue's only disk is spared, and its only zone may be lost while it has no backlog.
     fn weigh_queues(&mut self, design: &Design) {
         for part in design.parts_of(Kind::Queue) {
             let omission = match design.zone_of(part, 0) {

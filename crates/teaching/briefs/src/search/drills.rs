@@ -6,7 +6,7 @@
 use faultline_design::{Design, Kind};
 use faultline_run::RecordingRequest;
 use faultline_run::explore::Counterexample;
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Span, Time};
 use faultline_studio::disruption::{Disruption, Target};
@@ -14,8 +14,11 @@ use faultline_studio::probe::{client_trusts_unflushed, confirms_unflushed, is_ch
 use faultline_studio::status::{Outcomes, Status};
 use faultline_studio::{INFO, Studio};
 
+use super::fleets::Fleets;
 use super::impact::Impact;
 use super::survey::{Survey, first_moment};
+use crate::exposure::exposed_moment;
+use crate::rules::called;
 
 const SECOND: Span = Span::from_secs(1);
 /// The end of a drill, which shows whether the design has recovered.
@@ -27,6 +30,7 @@ const SLOWDOWNS: [u64; 7] = [10, 20, 50, 100, 200, 500, 1_000];
 pub(super) struct Setup {
     pub run: RecordingRequest,
     pub properties: Vec<&'static str>,
+    pub faults_end: Time,
     pub end: Time,
     pub events_max: u64,
 }
@@ -38,16 +42,22 @@ pub(super) struct Drill {
     at: Time,
     /// When it is repaired, if it is.
     until: Option<Time>,
+    /// The autoscaled service that has the fewest instances at that time, if that is why it was chosen.
+    shrunken: Option<Shrunken>,
+}
+
+#[derive(Clone, Copy)]
+struct Shrunken {
+    part: usize,
+    instances: usize,
+    measured_until: Time,
 }
 
 /// The drills that apply to a design.
-pub(super) fn plan(design: &Design, calm: &Lab, survey: &Survey) -> Vec<Drill> {
+pub(super) fn plan(design: &Design, calm: &Lab, survey: &Survey, fleets: &Fleets) -> Vec<Drill> {
     let (early, end) = (survey.early, survey.end);
     let mut drills = Vec::new();
-    let mut add = |fault, at, until| {
-        let fault = Some(fault);
-        drills.push(Drill { fault, at, until });
-    };
+    let mut add = |fault, at, until| drills.push(Drill::new(Some(fault), at, until));
     let moment = |is_telling: &dyn Fn(&Lab) -> bool| {
         first_moment(calm, early..=end, is_telling)
             .or_else(|| first_moment(calm, Time::ZERO..=early, is_telling))
@@ -100,9 +110,33 @@ pub(super) fn plan(design: &Design, calm: &Lab, survey: &Survey) -> Vec<Drill> {
             Some(early + SECOND),
         );
     }
+    // These follow the other lost zones, so that even a short search makes them.
+    drills.splice(zones.len()..zones.len(), at_smallest_fleets(fleets));
     if !drills.is_empty() {
-        let (fault, at, until) = (None, early, None);
-        drills.insert(0, Drill { fault, at, until });
+        drills.insert(0, Drill::new(None, early, None));
+    }
+    drills
+}
+
+/// The loss of each zone that has an instance of an autoscaled service, when it has the fewest.
+fn at_smallest_fleets(fleets: &Fleets) -> Vec<Drill> {
+    let (mut drills, mut planned) = (Vec::new(), Vec::new());
+    for fleet in &fleets.smallest {
+        let shrunken = Shrunken {
+            part: fleet.part,
+            instances: fleet.zones.len(),
+            measured_until: fleet.measured_until(),
+        };
+        for &zone in &fleet.zones {
+            let run = (zone, fleet.at, shrunken.measured_until);
+            if !planned.contains(&run) {
+                planned.push(run);
+                drills.push(Drill {
+                    shrunken: Some(shrunken),
+                    ..Drill::new(Some(Disruption::LoseZone(zone)), fleet.at, None)
+                });
+            }
+        }
     }
     drills
 }
@@ -174,7 +208,23 @@ fn served_between(before: Outcomes, after: Outcomes) -> Option<f64> {
     (due > 0.0).then(|| 100.0 * on_time / due.max(on_time))
 }
 
+impl Setup {
+    fn start(&self) -> Result<Lab, String> {
+        let started = self.run.start(&[&INFO], 0, None);
+        Ok(started.map_err(|why| why.to_string())?.untraced())
+    }
+}
+
 impl Drill {
+    fn new(fault: Option<Disruption>, at: Time, until: Option<Time>) -> Self {
+        Self {
+            fault,
+            at,
+            until,
+            shrunken: None,
+        }
+    }
+
     fn commands(&self, design: &Design) -> Vec<(u64, String)> {
         let Some(fault) = self.fault else {
             return Vec::new();
@@ -200,16 +250,43 @@ impl Drill {
                 format!("{name} {} times slower", grouped(factor as u64))
             }
             Disruption::LoseReplies(_) => format!("responses from {name} lost"),
-            Disruption::LoseZone(_) => format!("{name} lost"),
+            Disruption::LoseZone(_) => match self.shrunken {
+                Some(fleet) => format!(
+                    "{name} lost while {} has {}",
+                    called(&design.parts[fleet.part]),
+                    counted(fleet.instances as u64, "instance", "instances")
+                ),
+                None => format!("{name} lost"),
+            },
             Disruption::IsolateZone(_) => format!("{name} cut off"),
             _ => format!("a brief power cut to {name}"),
         }
     }
 
-    /// Makes the run, and returns it at its end.
+    /// Makes the run, and returns it at its end. If the data survives a lost zone at the planned
+    /// time, the drill moves to any instant after a confirmation at which it would not.
     pub fn run(&self, setup: &Setup) -> Result<(Lab, Impact, Option<Counterexample>), String> {
-        let started = setup.run.start(&[&INFO], 0, None);
-        let mut lab = started.map_err(|why| why.to_string())?.untraced();
+        let planned = self.run_as_planned(setup)?;
+        if let (Some(Disruption::LoseZone(zone)), None, None) =
+            (self.fault, self.shrunken, &planned.2)
+            && setup.properties.contains(&"no_lost_writes")
+            && let Some(at) = exposed_moment(
+                &setup.start()?,
+                zone,
+                Time::ZERO..=setup.faults_end,
+                setup.end.since(setup.faults_end),
+            )
+        {
+            return Self { at, ..*self }.run_as_planned(setup);
+        }
+        Ok(planned)
+    }
+
+    fn run_as_planned(
+        &self,
+        setup: &Setup,
+    ) -> Result<(Lab, Impact, Option<Counterexample>), String> {
+        let mut lab = setup.start()?;
         let design = &lab.scene::<Studio>().system.design().clone();
         let mut commands = self.commands(design);
         for (at, command) in &commands {
@@ -217,7 +294,8 @@ impl Drill {
                 .map_err(|why| why.to_string())?;
         }
         // Nothing is answered during a power cut, so what matters is the recovery.
-        let until = match (self.fault, self.until) {
+        let measured_until = self.shrunken.map(|fleet| fleet.measured_until);
+        let until = match (self.fault, self.until.or(measured_until)) {
             (Some(Disruption::PowerCut(_)), _) | (_, None) => setup.end,
             (_, Some(until)) => until.min(setup.end),
         };

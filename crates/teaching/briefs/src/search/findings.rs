@@ -98,6 +98,7 @@ pub(super) enum Omission {
     OrphanedCharges,
     QueueZone,
     Drills,
+    SmallestFleet,
 }
 
 impl Findings {
@@ -245,20 +246,30 @@ impl Findings {
         let mut all = ["availability", "latency", "stale reads"]
             .map(str::to_owned)
             .to_vec();
-        all.extend(self.omissions.iter().map(|omission| match omission {
-            Omission::Loss => "lost writes".to_owned(),
-            Omission::Duplicates => "duplicates".to_owned(),
-            Omission::NoPayments => "duplicates (the clients send no payments)".to_owned(),
-            Omission::FewOwnReads => "reading your own writes (too few were read back)".to_owned(),
-            Omission::QueueDisk => {
-                "losing a queue's disk (the only copy of its waiting writes)".to_owned()
+        all.extend(self.omissions.iter().map(|omission| {
+            match omission {
+                Omission::Loss => "lost writes".to_owned(),
+                Omission::Duplicates => "duplicates".to_owned(),
+                Omission::NoPayments => "duplicates (the clients send no payments)".to_owned(),
+                Omission::FewOwnReads => {
+                    "reading your own writes (too few were read back)".to_owned()
+                }
+                Omission::QueueDisk => {
+                    "losing a queue's disk (the only copy of its waiting writes)".to_owned()
+                }
+                Omission::Unreached(name) => format!("{name} (no write reached it)"),
+                Omission::Uncharged(name) => format!("{name} (no payment reached it)"),
+                Omission::NoDatabase => "lost writes (there is no database)".to_owned(),
+                Omission::OrphanedCharges => "charges for payments that failed".to_owned(),
+                Omission::QueueZone => {
+                    "losing a queue's only zone while it has a backlog".to_owned()
+                }
+                Omission::Drills => "drills (such as a lost zone or a power cut)".to_owned(),
+                Omission::SmallestFleet => {
+                    "losing a zone once autoscaling has removed instances (the runs end too soon)"
+                        .to_owned()
+                }
             }
-            Omission::Unreached(name) => format!("{name} (no write reached it)"),
-            Omission::Uncharged(name) => format!("{name} (no payment reached it)"),
-            Omission::NoDatabase => "lost writes (there is no database)".to_owned(),
-            Omission::OrphanedCharges => "charges for payments that failed".to_owned(),
-            Omission::QueueZone => "losing a queue's only zone while it has a backlog".to_owned(),
-            Omission::Drills => "drills (such as a lost zone or a power cut)".to_owned(),
         }));
         if !self.faults.contains(&FaultKind::Empty) {
             all.push("a lost disk".to_owned());

@@ -5,6 +5,7 @@ use faultline_runtime::Lab;
 use faultline_sim::{Span, Time};
 use faultline_studio::Confirmed;
 
+use super::fleets::Fleets;
 use super::{Doubt, delays, fewest_payments, senders};
 use crate::measure::number;
 
@@ -30,6 +31,7 @@ pub(super) struct Timing {
     pub events: u64,
     /// Why the runs are too short, if they are.
     pub doubt: Option<Doubt>,
+    pub fleets: Fleets,
 }
 
 impl Timing {
@@ -46,6 +48,10 @@ impl Timing {
             if !is_reached {
                 break;
             }
+        }
+        let mut fleets = Fleets::watch(design, calm, &|lab, to| advance(lab, to, chosen));
+        for fleet in &fleets.smallest {
+            wanted = wanted.max(Time(fleet.earliest_end().0.next_multiple_of(SECOND.0)));
         }
         advance(calm, wanted, chosen);
         let aftermath = delays::aftermath(design, &calm.metrics());
@@ -65,7 +71,9 @@ impl Timing {
             let needed = (wanted + aftermath).since(Time::ZERO);
             (wanted.min(end), Some(Doubt::TooShort { needed }))
         };
+        fleets.fit_within(end);
         Self {
+            fleets,
             faults_end,
             end,
             events: calm.events(),

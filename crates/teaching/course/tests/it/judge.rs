@@ -1,5 +1,6 @@
 //! The judge of design briefs, on the small lesson in `judge/lessons`.
 
+mod drills;
 mod graph;
 mod margins;
 mod rules;

@@ -134,6 +134,20 @@ fn even_a_moment_of_lost_replies_catches_a_payment() {
 }
 
 #[test]
+fn a_zone_is_lost_just_after_its_queue_has_confirmed_a_write() {
+    let brief = brief(
+        r#"faults = [{ do = "lose-zone", between = ["2s", "3s"] }]
+change.queue = { zone = "any" }
+change.service = { zone = "any" }"#,
+    );
+    let (queued, _) = insert(&brief, Kind::Queue, DATABASE);
+    let hidden = "Site.zones=3 Shop.zone=c A.zone=c Tips.zone=c Shop.instances=2";
+    let report = brief.judge(&changed(&queued, hidden));
+    assert_eq!(report.outcome, Outcome::Broken(0), "{}", report.sentence);
+    assert_eq!(commands(&report), ["lose-zone a"]);
+}
+
+#[test]
 fn no_zone_is_safe_to_hide_in() {
     for (fault, past) in [
         ("lose-zone", "was lost"),

@@ -1,7 +1,7 @@
 //! The test of a design without a brief.
 
 use faultline_briefs::search::{DesignSearch, Doubt, Findings, Limits};
-use faultline_design::example;
+use faultline_design::{Design, example};
 use faultline_run::explore::ExploreRequest;
 use faultline_run::{RecordingPane, RecordingRequest};
 use faultline_sim::Time;
@@ -17,6 +17,10 @@ fn begin(name: &str, settings: &str) -> DesignSearch {
             .with_parameters(&[setting.split_once('=').unwrap()])
             .unwrap();
     }
+    start(&design, 1, Limits::default())
+}
+
+pub(super) fn start(design: &Design, seed: u64, limits: Limits) -> DesignSearch {
     let params = vec![("design".to_owned(), design.to_toml())];
     let values = faultline_systems::find("studio")
         .unwrap()
@@ -26,7 +30,7 @@ fn begin(name: &str, settings: &str) -> DesignSearch {
         run: RecordingRequest {
             system: "studio".to_owned(),
             code: String::new(),
-            seed: 1,
+            seed,
             until: trial_end(&values, Time::ZERO).unwrap().as_nanos(),
             panes: vec![RecordingPane {
                 params,
@@ -37,7 +41,7 @@ fn begin(name: &str, settings: &str) -> DesignSearch {
         property: String::new(),
         faults: None,
     };
-    DesignSearch::new(request, Limits::default()).unwrap()
+    DesignSearch::new(request, limits).unwrap()
 }
 
 fn search(name: &str, settings: &str) -> Findings {

@@ -1,0 +1,124 @@
+//! When each autoscaled service has the fewest instances, and so can least afford to lose a zone.
+
+use faultline_design::settings::Service;
+use faultline_design::{Design, Kind};
+use faultline_runtime::Lab;
+use faultline_sim::{Span, Time};
+use faultline_studio::status::{Role, Scaling, Status};
+
+use super::delays::scheduled;
+
+/// An autoscaler acts on whole seconds, so its fleet is counted and struck between them.
+const FIRST_COUNT: Time = Time::from_millis(1_500);
+const COUNT_EVERY: Span = Span::from_secs(1);
+/// A change in traffic takes this long to fill an autoscaler's average.
+const AVERAGING: Span = Span::from_secs(4);
+/// The first step after a surge may be a partial one, because the average still includes it.
+const STEPS: u64 = 2;
+/// An ordinary failover is over by then, so a shorter outage is not held against the autoscaler.
+const RECOVERY: Span = Span::from_secs(8);
+
+/// An autoscaled service at one moment.
+#[derive(Clone)]
+pub(super) struct Fleet {
+    pub part: usize,
+    pub at: Time,
+    /// The zone of each instance that is serving.
+    pub zones: Vec<u32>,
+    /// How long it would wait for a lost instance's replacement.
+    replacement: Span,
+    has_just_shrunk: bool,
+    /// Whether the autoscaler may not remove any more.
+    is_at_minimum: bool,
+}
+
+/// The smallest fleet that each autoscaled service has had.
+#[derive(Default)]
+pub(super) struct Fleets {
+    pub smallest: Vec<Fleet>,
+    /// Whether the run had to end while an autoscaler might still have removed instances.
+    pub may_shrink_further: bool,
+}
+
+impl Fleet {
+    fn of(design: &Design, status: &Status, part: usize, scaling: Scaling) -> Self {
+        let settings = Service::read(&design.parts[part].settings);
+        let machines = status.parts[part].machines.iter();
+        let serving =
+            machines.filter(|machine| !matches!(machine.role, Role::Spare | Role::Starting));
+        let rested = scaling
+            .last_change
+            .map_or(Time::ZERO, |change| change.at + settings.cooldown);
+        Self {
+            part,
+            at: status.now,
+            zones: serving.filter_map(|machine| machine.zone).collect(),
+            replacement: rested.max(status.now).since(status.now) + settings.startup,
+            has_just_shrunk: scaling.last_change.is_some_and(|change| {
+                change.to < change.from && status.now.since(change.at) < COUNT_EVERY
+            }),
+            is_at_minimum: scaling.serving <= scaling.min,
+        }
+    }
+
+    /// Lower is worse. Just after a change, a replacement must also wait for the cool-down.
+    fn strength(&self) -> (usize, bool) {
+        (self.zones.len(), !self.has_just_shrunk)
+    }
+
+    /// The earliest end of a run that shows whether an outage outlasts a failover.
+    pub fn earliest_end(&self) -> Time {
+        self.at + RECOVERY
+    }
+
+    /// When to stop measuring, so that a replacement which comes in the end cannot hide an outage.
+    pub fn measured_until(&self) -> Time {
+        self.at + self.replacement.max(RECOVERY)
+    }
+}
+
+impl Fleets {
+    /// Watches a run without faults until its autoscalers have settled. `advance` takes the run as
+    /// near to a time as the search's limits allow, and returns where that is.
+    pub fn watch(
+        design: &Design,
+        calm: &mut Lab,
+        advance: &dyn Fn(&mut Lab, Time) -> Time,
+    ) -> Self {
+        let mut parts: Vec<_> = design.parts_of(Kind::Service).collect();
+        parts.retain(|part| design.zones() > 1 && design.parts[*part].autoscales());
+        let cooldown = |part: &usize| design.parts[*part].settings.span("cooldown");
+        let Some(cooldown) = parts.iter().map(cooldown).max() else {
+            return Self::default();
+        };
+        let changes = scheduled(design).into_iter().map(|(at, _)| at);
+        let settled = changes.max().unwrap_or(Time::ZERO) + (cooldown + AVERAGING) * STEPS;
+        let (mut smallest, mut at) = (Vec::<Fleet>::new(), FIRST_COUNT);
+        while at <= settled && advance(calm, at) == at {
+            let status = Status::of(calm.scene());
+            for &part in &parts {
+                let Some(scaling) = status.parts[part].scaling else {
+                    continue;
+                };
+                let fleet = Fleet::of(design, &status, part, scaling);
+                match smallest.iter_mut().find(|known| known.part == part) {
+                    Some(known) if fleet.strength() < known.strength() => *known = fleet,
+                    Some(_) => {}
+                    None => smallest.push(fleet),
+                }
+            }
+            at += COUNT_EVERY;
+        }
+        Self {
+            may_shrink_further: at <= settled && smallest.iter().any(|fleet| !fleet.is_at_minimum),
+            smallest,
+        }
+    }
+
+    /// Leaves out those that come too late for a run with this end to judge.
+    pub fn fit_within(&mut self, end: Time) {
+        let count = self.smallest.len();
+        self.smallest.retain(|fleet| fleet.earliest_end() <= end);
+        self.may_shrink_further |= self.smallest.len() < count;
+    }
+}

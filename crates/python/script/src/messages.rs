@@ -20,12 +20,13 @@ pub const A_RECORD: &str = "this value";
 /// Field names that a message lists.
 const NAMES_MAX: usize = 14;
 /// How some errors go on to guess at a fix, which a slip's own advice replaces.
-const GENERAL_ADVICE: [&str; 11] = [
+const GENERAL_ADVICE: [&str; 12] = [
     ": write def hash",
     "; write def hash",
     "; add & 0x",
     "; scale it",
     "; convert it",
+    "; sorted() turns",
     ". You can import",
     ": write def on_",
     "; write class",

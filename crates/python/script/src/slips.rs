@@ -9,6 +9,7 @@
 mod callbacks;
 mod calls;
 mod collections;
+mod conditions;
 mod flow;
 mod handlers;
 mod hash_calls;
@@ -41,6 +42,8 @@ enum Rule {
     Function(fn(&Program, &StmtFunctionDef) -> Option<Finding>),
     Statement(fn(&Program, &Stmt) -> Option<Finding>),
     Call(fn(&Program, &ExprCall) -> Option<Finding>),
+    /// For a slip with several possible repairs.
+    CallWithChoices(fn(&Program, &ExprCall) -> Vec<Finding>),
     Expression(fn(&Program, &Expr) -> Option<Finding>),
 }
 
@@ -51,6 +54,7 @@ const RULES: &[&[Rule]] = &[
     callbacks::RULES,
     calls::RULES,
     messaging::RULES,
+    conditions::RULES,
     flow::RULES,
     names::RULES,
     collections::RULES,
@@ -71,6 +75,9 @@ struct Finding {
     /// None if only an error can confirm it.
     confidence: Option<Confidence>,
     edit: Option<(TextRange, String)>,
+    is_partial: bool,
+    /// Edits that must not pass the tests too.
+    controls: Vec<(TextRange, &'static str)>,
 }
 
 impl Finding {
@@ -81,6 +88,8 @@ impl Finding {
             explains_error: false,
             confidence: None,
             edit: None,
+            is_partial: false,
+            controls: Vec::new(),
         }
     }
 
@@ -99,6 +108,19 @@ impl Finding {
     fn repair(mut self, confidence: Confidence, old: impl Ranged, new: impl Into<String>) -> Self {
         self.confidence = Some(confidence);
         self.edit = Some((old.range(), new.into()));
+        self
+    }
+
+    /// Says that the repair does only a part of what the advice asks for.
+    fn partial(mut self) -> Self {
+        self.is_partial = true;
+        self
+    }
+
+    /// Withholds it if the tests also pass with any of these in place of a part of the program.
+    fn unless_passing_with(mut self, part: impl Ranged, texts: &[&'static str]) -> Self {
+        self.controls
+            .extend(texts.iter().map(|text| (part.range(), *text)));
         self
     }
 
@@ -132,6 +154,9 @@ fn findings(text: &Text, error: Option<&CodeError>) -> Vec<Finding> {
                 found.extend(program.statements().filter_map(|it| rule(program, it)))
             }
             Rule::Call(rule) => found.extend(program.calls().filter_map(|it| rule(program, it))),
+            Rule::CallWithChoices(rule) => {
+                found.extend(program.calls().flat_map(|call| rule(program, call)))
+            }
             Rule::Expression(rule) => {
                 found.extend(program.expressions().filter_map(|it| rule(program, it)))
             }
@@ -158,19 +183,24 @@ pub fn behind(error: &CodeError, text: &Text) -> Option<(TextRange, String)> {
 pub fn suspects(text: &Text) -> Vec<Slip> {
     let mut findings = findings(text, None);
     findings.sort_by_key(|one| one.confidence);
+    let edited = |old: TextRange, new: &str| {
+        [
+            text.split_at(old.start()).0,
+            new,
+            text.split_at(old.end()).1,
+        ]
+        .concat()
+    };
     let slips = findings.iter().filter_map(|finding| {
         Some(Slip {
             confidence: finding.confidence?,
             line: text.place(finding.place.start()).0,
             advice: finding.sentence(text),
-            repaired: finding.edit.as_ref().map(|(old, new)| {
-                [
-                    text.split_at(old.start()).0,
-                    new,
-                    text.split_at(old.end()).1,
-                ]
-                .concat()
-            }),
+            repaired: finding.edit.as_ref().map(|(old, new)| edited(*old, new)),
+            is_partial: finding.is_partial,
+            controls: (finding.controls.iter())
+                .map(|(old, new)| edited(*old, new))
+                .collect(),
         })
     });
     slips.take(SLIPS_MAX).collect()

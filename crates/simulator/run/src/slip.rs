@@ -5,9 +5,9 @@
 pub enum Confidence {
     /// Nobody writes this on purpose. A repair need only change the failure.
     Certain,
-    /// The repair must make the failing run pass.
-    Likely,
     /// The repair must make every run pass.
+    Likely,
+    /// So must this one's, but it is a guess, which is tried only in a short program.
     Possible,
 }
 
@@ -22,6 +22,11 @@ pub struct Slip {
     pub advice: String,
     /// The whole program without it, if one edit can remove it.
     pub repaired: Option<String>,
+    /// Whether the repair leaves out a part of the advice, such as a value that only the learner knows.
+    pub is_partial: bool,
+    /// Copies of the program in which the suspected code has no effect. If one of them passes, the
+    /// repair may only have switched that code off, and is no evidence of a slip.
+    pub controls: Vec<String>,
 }
 
 impl Slip {

@@ -1,7 +1,7 @@
 //! Finding the slip behind a failure by experiment.
 //!
 //! The engine suspects slips from a program's structure. Once the suite is over, each is repaired in
-//! turn and the failing run is made again, so that the learner hears only of one that matters.
+//! turn and the runs are made again, so that the learner hears only of a repair that works.
 
 use std::collections::VecDeque;
 use std::mem;
@@ -13,12 +13,14 @@ use faultline_run::slip::{Confidence, Slip, with_stop};
 use crate::case::Case;
 use crate::judge::Subject;
 
-/// The runs that may be made, beyond as many as the suite has.
+/// The runs that may be made, beyond twice as many as the suite has: once for a repair, and once for a control.
 const EXTRA_RUNS: usize = 40;
 /// A longer program is past the first exercises, and has too many operators to try.
 const GUESSING_LINES_MAX: usize = 80;
 /// Follows advice that no run has confirmed.
 const UNTRIED: &str = "The failure may also have another cause.";
+/// Follows advice whose repair only changed the failure.
+const INSUFFICIENT: &str = "The run also fails for another reason.";
 
 /// The search for a slip, one run at a time.
 pub(crate) struct Adviser {
@@ -28,10 +30,13 @@ pub(crate) struct Adviser {
     /// The first of the most serious failures, until the search is over.
     failed: Option<(usize, Case, Failure)>,
     suspects: Option<VecDeque<Slip>>,
-    /// How many runs the first suspect's repair has passed.
+    /// Whether the first suspect's repair has passed, so that its last control is being tried.
+    is_controlling: bool,
+    /// How many runs that repair or control has passed.
     passes: usize,
     runs: usize,
-    culprit: Option<Slip>,
+    /// The slip to mention, with any warning that must follow its advice.
+    culprit: Option<(Slip, Option<&'static str>)>,
 }
 
 impl Adviser {
@@ -41,6 +46,7 @@ impl Adviser {
             is_whole_suite: options.only.is_empty(),
             failed: None,
             suspects: None,
+            is_controlling: false,
             passes: 0,
             runs: 0,
             culprit: None,
@@ -73,13 +79,14 @@ impl Adviser {
         let Some((.., failed)) = self.failed.take() else {
             return false;
         };
-        if let Some(slip) = &self.culprit {
+        if let Some((slip, warning)) = &self.culprit {
             let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
             for failure in failures.filter(|one| one.rank() == failed.rank() && !has_advice(one)) {
                 failure.found.extend([" ", &with_stop(&slip.advice)]);
-                if slip.repaired.is_none() {
-                    failure.found.extend([" ", UNTRIED]);
-                } else if failure.traceback.is_empty() {
+                if let Some(warning) = *warning {
+                    failure.found.extend([" ", warning]);
+                }
+                if slip.repaired.is_some() && failure.traceback.is_empty() {
                     failure.line = Some(slip.line);
                 }
             }
@@ -90,27 +97,28 @@ impl Adviser {
     /// None when the search is over.
     fn try_next(&mut self, runner: &dyn Runner, subject: &mut Subject, rows: &[Row]) -> Option<()> {
         let (failed_row, failed_case, failure) = self.failed.as_ref()?;
-        if has_advice(failure) || self.runs == self.plan.len() + EXTRA_RUNS {
+        if has_advice(failure) || self.runs == 2 * self.plan.len() + EXTRA_RUNS {
             return None;
         }
         let suspects = self
             .suspects
             .get_or_insert_with(|| runner.slips(&subject.code).into());
-        let slip = suspects.pop_front()?;
+        let mut slip = suspects.pop_front()?;
         let may_guess = self.is_whole_suite
             && self.culprit.is_none()
             && subject.suite.protocol.is_empty()
             && subject.code.lines().count() <= GUESSING_LINES_MAX;
         let further_runs = match slip.confidence {
             Confidence::Certain => 0,
-            // The failing run may check too little to tell a repair from a program that does nothing.
-            Confidence::Likely => usize::from(rows[*failed_row].id == SEARCH),
+            // A repair can pass one run by breaking another.
+            Confidence::Likely => self.plan.len(),
             Confidence::Possible => may_guess.then_some(self.plan.len())?,
         };
-        let Some(repaired) = slip.repaired.clone() else {
+        let control = slip.controls.last().filter(|_| self.is_controlling);
+        let Some(code) = control.or(slip.repaired.as_ref()).cloned() else {
             // Had it caused an error, the engine would have said so.
             if failure.kind != Kind::Error {
-                self.culprit.get_or_insert(slip);
+                self.culprit.get_or_insert((slip, Some(UNTRIED)));
             }
             return Some(());
         };
@@ -120,27 +128,40 @@ impl Adviser {
         };
         // The failing run has its random faults already.
         let attempt = (self.passes > 0 && rows[row].id == SEARCH).then_some(case.seed);
-        let own = mem::replace(&mut subject.code, repaired);
+        let own = mem::replace(&mut subject.code, code);
         let outcome = subject.run(runner, &rows[row].id, &mut case, attempt);
         subject.code = own;
         self.runs += 1;
         match outcome.findings.first() {
-            None if self.passes == further_runs => {
-                self.culprit = Some(slip);
-                return None;
-            }
-            None => {
+            None if self.passes < further_runs => {
                 self.passes += 1;
                 suspects.push_front(slip);
             }
-            Some(other) => {
+            // The tests pass without the suspected code, so they say nothing for its repair.
+            None if self.is_controlling => (self.passes, self.is_controlling) = (0, false),
+            Some(other) if !self.is_controlling => {
                 self.passes = 0;
                 if slip.confidence == Confidence::Certain
                     && outcome.has_started
                     && other.failure.found != failure.found
                 {
-                    self.culprit.get_or_insert(slip);
+                    let warning = (!slip.is_partial).then_some(INSUFFICIENT);
+                    self.culprit.get_or_insert((slip, warning));
                 }
+            }
+            // The repair has passed every run, or a control has failed one, as it should.
+            _ => {
+                if self.is_controlling {
+                    slip.controls.pop();
+                }
+                if slip.controls.is_empty() {
+                    self.culprit = Some((slip, None));
+                    return None;
+                }
+                (self.passes, self.is_controlling) = (0, true);
+                suspects.push_front(slip);
+                // A control may well run away, which says nothing against this guess.
+                return Some(());
             }
         }
         // A run that uses up a limit is too slow to repeat for every guess.

@@ -7,7 +7,7 @@ use faultline_tapes::engine;
 use crate::shipped::course;
 
 /// The table begins with the slips that are always tried.
-const QUICK_SLIPS: u64 = 28;
+const QUICK_SLIPS: u64 = 36;
 
 fn exercise(course: &Course, slug: &str) -> (Suite, String) {
     let lesson = course.lesson(slug).unwrap();

@@ -210,11 +210,16 @@ fn indented_too_far(program: &Program, statement: &Stmt) -> Option<Finding> {
         "{problem}. Indent it only as far as the {keyword} on line {}",
         program.line(statement)
     );
-    Some(Finding::at(last, advice).repair(
+    let finding = Finding::at(last, advice).repair(
         confidence,
         between(previous, last),
         program.new_line(statement),
-    ))
+    );
+    // Moving a line out of an if may only get round a test that is wrong for another reason.
+    Some(match statement {
+        Stmt::If(branch) => finding.unless_passing_with(&*branch.test, &["(True)", "(False)"]),
+        _ => finding,
+    })
 }
 
 /// The line after a block, which belongs in it.
@@ -233,11 +238,12 @@ fn indented_too_little(program: &Program, statement: &Stmt) -> Option<Finding> {
         "the statement is outside the {keyword} on line {}. Indent it, so that it is inside",
         program.line(block)
     );
-    Some(Finding::at(statement, advice).repair(
+    let finding = Finding::at(statement, advice).repair(
         Possible,
         between(block, statement),
         program.new_line(body.last()?),
-    ))
+    );
+    Some(finding.unless_passing_with(statement, &["pass"]))
 }
 
 /// Two `if`s in a row, of which the second undoes the first, or an `if` without its `else`.
@@ -260,7 +266,8 @@ fn missing_else(program: &Program, statement: &Stmt) -> Option<Finding> {
         ),
         _ => return None,
     };
-    Some(Finding::at(statement, advice).repair(Possible, before(statement), inserted))
+    let finding = Finding::at(statement, advice).repair(Possible, before(statement), inserted);
+    Some(finding.unless_passing_with(statement, &["pass"]))
 }
 
 /// `h = 0` at the top of the loop that builds `h` up.

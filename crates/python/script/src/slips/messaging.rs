@@ -2,7 +2,7 @@
 
 use faultline_run::slip::Confidence::{Certain, Likely, Possible};
 use ruff_text_size::Ranged;
-use rustpython_compiler::ast::{Expr, ExprCall, StmtFunctionDef};
+use rustpython_compiler::ast::{Expr, ExprCall, Keyword, StmtFunctionDef};
 
 use super::program::{
     NODE_METHODS, Program, after, attribute, before, contains, is_among, last_name, own_attribute,
@@ -13,6 +13,7 @@ use super::{Finding, Rule};
 pub const RULES: &[Rule] = &[
     Rule::Call(wrong_arguments),
     Rule::Call(compared_field),
+    Rule::CallWithChoices(bracketed_fields),
     Rule::Expression(misused_message),
     Rule::Expression(whole_message),
     Rule::Function(no_reply),
@@ -132,6 +133,62 @@ fn compared_field(program: &Program, call: &ExprCall) -> Option<Finding> {
     let name = variable(&comparison.left)?;
     let advice = format!("== compares two values. To name a field, write {name}= with a single =");
     Some(Finding::at(comparison, advice).explains(program.raised_at(call, "Error")))
+}
+
+/// `echo={msg.echo}`, as in an f-string, or `echo=[msg.echo]`.
+fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
+    if program.node_method(call).is_none() {
+        return Vec::new();
+    }
+    let is_refused = program.raised_at(call, "cannot contain a set");
+    let finding = |field: &Keyword| {
+        let (name, value) = (field.arg.as_ref()?, written_value(program, &field.value));
+        let (items, brackets) = match value {
+            Expr::List(list) if list.len() == 1 => (&list.elts, "square brackets make a list"),
+            Expr::Set(set) => (&set.elts, "braces make a set"),
+            Expr::BinOp(joined) if joined.left.is_set_expr() && joined.right.is_set_expr() => {
+                // `{self.id}-{count}` is the difference of two sets.
+                let is_template = joined.op.is_sub() && !program.source(value).contains('"');
+                let advice = format!(
+                    "braces make sets, except within an f-string: write f\"{}\"",
+                    program.quote(value)
+                );
+                return Some(Finding::at(value, advice).explains(is_refused && is_template));
+            }
+            _ => return None,
+        };
+        // A field with a name such as `messages` is meant to hold a collection.
+        let (remedy, meant) = match &items[..] {
+            [item]
+                if !name.ends_with('s') && !item.is_literal_expr() && !item.is_starred_expr() =>
+            {
+                ("Remove them", program.source(item).to_owned())
+            }
+            [_, _, ..] => {
+                let sources: Vec<_> = items.iter().map(|item| program.source(item)).collect();
+                ("Use a list", format!("[{}]", sources.join(", ")))
+            }
+            _ => return None,
+        };
+        let advice = format!("the {brackets}. {remedy}: write {meant}");
+        Some(
+            Finding::at(value, advice)
+                .explains(is_refused && value.is_set_expr())
+                .repair(Likely, value, meant),
+        )
+    };
+    call.arguments.keywords.iter().filter_map(finding).collect()
+}
+
+/// The value of a variable that is set once and read once; otherwise the expression itself.
+fn written_value<'e>(program: &Program<'e>, expression: &'e Expr) -> &'e Expr {
+    let held = variable(expression)
+        .filter(|name| program.writes(name).count() == 1 && program.reads(name).count() == 1)
+        .and_then(|name| {
+            let mut assignments = program.assignments();
+            assignments.find(|(target, _)| variable(target) == Some(name))
+        });
+    held.map_or(expression, |(_, value)| value)
 }
 
 /// `msg.reply(...)`, or `msg["text"]` for a field that is not there.
@@ -258,7 +315,7 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     };
     // Even an empty response changes a failure that comes from having none.
     let reply = format!("self.reply({message}){}", program.new_line(first));
-    Some(finding.repair(Certain, before(first), reply))
+    Some(finding.repair(Certain, before(first), reply).partial())
 }
 
 /// `self.reply(msg)` to a node that waits for another type, or a client's type reused among nodes.

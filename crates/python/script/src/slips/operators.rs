@@ -1,5 +1,5 @@
 //! One wrong operator or word. The program's structure says nothing about these, so they are only
-//! mentioned if the change makes every test pass.
+//! mentioned if the change makes every test pass, and switching the code off does not.
 
 use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::{Ranged, TextRange};
@@ -35,11 +35,39 @@ fn exchange(
     {
         return None;
     }
+    // Without quotes, "with in in place of not in" cannot be read.
+    let mark = if matches!(written, "in" | "not in") {
+        "\""
+    } else {
+        ""
+    };
     let advice = format!(
-        "look again at {}: the tests pass with {meant} in place of {written}",
+        "look again at {}: the tests pass with {mark}{meant}{mark} in place of \
+         {mark}{written}{mark}",
         program.quote(whole)
     );
-    Some(Finding::at(part, advice).repair(Possible, part, source.replacen(written, meant, 1)))
+    let finding =
+        Finding::at(part, advice).repair(Possible, part, source.replacen(written, meant, 1));
+    Some(with_controls(program, finding, part))
+}
+
+/// A change may pass only because it makes a test constant, or a statement harmless.
+fn with_controls(program: &Program, finding: Finding, changed: TextRange) -> Finding {
+    let comparison = program
+        .expressions()
+        .rfind(|expression| expression.is_compare_expr() && contains(expression, changed));
+    if let Some(comparison) = comparison {
+        return finding.unless_passing_with(comparison, &["(True)", "(False)"]);
+    }
+    match program.statement_around(changed) {
+        Some(Stmt::If(branch)) if contains(&*branch.test, changed) => {
+            finding.unless_passing_with(&*branch.test, &["(True)", "(False)"])
+        }
+        Some(statement @ (Stmt::Assign(_) | Stmt::AugAssign(_) | Stmt::Expr(_))) => {
+            finding.unless_passing_with(statement, &["pass"])
+        }
+        _ => finding,
+    }
 }
 
 fn opposite(program: &Program, expression: &Expr) -> Option<Finding> {

@@ -18,7 +18,7 @@ pub const RULES: &[Rule] = &[
     Rule::Statement(cancelled_too_late),
     Rule::Call(sent_without_timer),
     Rule::Call(not_restarted),
-    Rule::Call(wrong_callback),
+    Rule::CallWithChoices(wrong_callback),
     Rule::Statement(idle_sleep),
     Rule::Function(never_called),
 ];
@@ -183,15 +183,36 @@ fn not_restarted(program: &Program, call: &ExprCall) -> Option<Finding> {
 }
 
 /// A timer that calls one method, while the one that was written for it is never used.
-fn wrong_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
-    timer_kind(call)?;
-    let callback = call.arguments.args.get(1)?;
-    let mut names = program.functions().map(|one| one.name.as_str());
-    let unused = names.find(|name| !name.starts_with("on_") && !program.is_used(name))?;
-    let meant = format!("self.{unused}");
+fn wrong_callback(program: &Program, call: &ExprCall) -> Vec<Finding> {
+    let Some(callback) = timer_kind(call).and(call.arguments.args.get(1)) else {
+        return Vec::new();
+    };
     let given = program.quote(callback);
-    let advice = format!("the timer calls {given}, so {unused} never runs. Pass {meant} instead");
-    Some(Finding::at(callback, advice).repair(Possible, callback, meant))
+    let finding = |unused: &StmtFunctionDef| {
+        let (name, meant) = (&unused.name, format!("self.{}", unused.name));
+        let advice = format!("the timer calls {given}, so {name} never runs. Pass {meant} instead");
+        Finding::at(callback, advice).repair(Possible, callback, meant)
+    };
+    program
+        .functions()
+        .filter(|function| is_unused_method(program, function))
+        .filter(|method| {
+            program
+                .class_of(method)
+                .is_some_and(|class| contains(class, call))
+        })
+        .map(finding)
+        .collect()
+}
+
+/// Whether neither the program nor the system would ever call a method.
+fn is_unused_method(program: &Program, function: &StmtFunctionDef) -> bool {
+    let name = function.name.as_str();
+    !name.starts_with("on_")
+        && !name.starts_with("__")
+        && name != "show"
+        && function.decorator_list.is_empty()
+        && !program.is_used(name)
 }
 
 /// `self.sleep(1)` without `await`.
@@ -208,12 +229,9 @@ fn never_called(program: &Program, function: &StmtFunctionDef) -> Option<Finding
     program
         .class_of(function)
         .filter(|class| program.is_node(class))?;
-    if name.starts_with("on_")
-        || name.starts_with('_')
-        || name == "show"
+    if name.starts_with('_')
         || function.parameters.len() != 1
-        || !function.decorator_list.is_empty()
-        || program.is_used(name)
+        || !is_unused_method(program, function)
     {
         return None;
     }

@@ -3,7 +3,7 @@
 use faultline_curriculum::Lesson;
 use faultline_design::Item;
 use faultline_page::panes;
-use faultline_page::studio::results::{FOOTNOTE, Row};
+use faultline_page::studio::results::{FOOTNOTE, Row, is_crowded};
 use faultline_page::studio::{StudioDialog, StudioMessage, machine_faults};
 use faultline_sharing::Address;
 use yew::prelude::*;
@@ -94,6 +94,7 @@ impl StudioView<'_> {
         el("table")
             .id("results")
             .set("aria-labelledby", "results-title")
+            .flag("data-crowded", is_crowded(rows))
             .set_some("aria-busy", session.is_catching_up().then_some("true"))
             .child_some(caption.map(|words| el("caption").text(words)))
             .child(el("thead").child(head))

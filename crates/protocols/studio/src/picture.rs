@@ -11,6 +11,7 @@ mod messages;
 mod results;
 mod safeguards;
 mod sheet;
+mod tags;
 mod title;
 mod workers;
 mod zones;
@@ -132,8 +133,8 @@ impl Diagram for Architecture {
             painter.card(part, highlighted.contains(&part));
         }
         // Arrowheads lie over a highlighted card's halo.
-        for (route, head) in layout.routes.iter().zip(heads) {
-            painter.arrowhead(route, head);
+        for (connection, head) in heads.into_iter().enumerate() {
+            painter.arrowhead(connection, head);
         }
         painter.connection_labels();
         painter.safeguards();

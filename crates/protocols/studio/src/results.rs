@@ -12,6 +12,8 @@ use crate::status::Outcomes;
 pub const FOOTNOTE: &str = "* Lower, but fewer requests succeeded.";
 /// A design that did less than this share of the other's work had fewer chances to go wrong.
 const COMPARABLE: f64 = 0.95;
+/// About how many characters fit across the side panel, or a phone.
+const LINE_CHARS: usize = 51;
 
 /// A result, from the start of the run to the cursor.
 #[derive(Clone, Debug, PartialEq)]
@@ -55,7 +57,7 @@ const FIGURES: [(&str, [&str; 2], Figure); 11] = [
     ("recovered_writes", ["Lost for a time", "Recovered"], Figure::Recovered),
     ("unsaved_writes", ["Only in memory", "Unsaved"], Figure::Unsaved),
     ("duplicate_writes", ["Duplicate payments", "Duplicate"], Figure::Anomalies(Category::Duplicate)),
-    ("orphaned_charges", ["Failed but charged", "Charged"], Figure::Orphaned),
+    ("orphaned_charges", ["Failed but charged", "Failed, charged"], Figure::Orphaned),
     ("stale_reads", ["Stale reads", "Stale"], Figure::Anomalies(Category::Stale)),
     ("cost_usd", ["Cost a month", "Cost"], Figure::Cost),
 ];
@@ -90,6 +92,16 @@ pub fn rows(lab: &Lab, reference: Option<&Lab>) -> Vec<Row> {
         })
     };
     FIGURES.into_iter().filter_map(row).collect()
+}
+
+/// Whether the results are too wide to stand side by side under their short labels.
+pub fn is_crowded(rows: &[Row]) -> bool {
+    let width = |row: &Row| {
+        let texts = [row.labels[1], &row.value].into_iter();
+        let texts = texts.chain(row.reference.as_deref());
+        texts.map(|text| text.chars().count()).max().unwrap_or(0) + 1
+    };
+    rows.iter().map(width).sum::<usize>() > LINE_CHARS
 }
 
 /// One design's results.

@@ -70,8 +70,6 @@ pub struct Studio {
     selected: Option<Item>,
     /// What was selected last, to which the keyboard returns.
     last_selected: Option<Item>,
-    /// Whether the reader chose the selection, which may instead be the part that was added last.
-    is_chosen: bool,
     board: Board,
     pace: Pace,
     baseline: Option<Baseline>,
@@ -108,7 +106,6 @@ impl Studio {
             rules: EditRules::default(),
             selected: None,
             last_selected: None,
-            is_chosen: false,
             board: Board::default(),
             pace: Pace::default(),
             baseline: None,

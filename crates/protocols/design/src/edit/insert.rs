@@ -97,7 +97,7 @@ impl Design {
             }
             (Kind::Service, Kind::Service) => match self.next(part) {
                 Some(next) => self.splice(kind, &[next]),
-                None => Some(self.append(part, kind, kind.label())),
+                None => self.put_behind(part, kind),
             },
             (Kind::Service | Kind::Balancer | Kind::Limiter | Kind::Breaker, Kind::Clients) => {
                 self.splice(kind, &[self.next(part)?])
@@ -138,9 +138,18 @@ impl Design {
         }
         for &index in connections {
             self.connections[index].to = part;
+            self.use_every_instance(index)?;
         }
         self.connections.push(onward);
         Some(part)
+    }
+
+    /// Lets a call to a new service reach any instances that it is given later.
+    fn use_every_instance(&mut self, index: usize) -> Option<()> {
+        if self.is_relevant(Item::Connection(index), "spread") {
+            self.connections[index].settings.set("spread", "on").ok()?;
+        }
+        Some(())
     }
 
     /// Adds the first database, at the end of every route.

@@ -15,20 +15,20 @@ impl Design {
             _ => self.behind(part),
         };
         design.bypass(part, onward);
-        // Only the connection next to a provider decides whether it gets the idempotency key.
-        if let Some(last) = self
-            .next(part)
-            .filter(|&last| self.ends(last).1 == Kind::Outside)
-        {
-            let pass_key = if self.link(last).pass_key {
-                "on"
-            } else {
-                "off"
-            };
-            for call in &mut design.connections {
-                if Some(call.to) == onward && self.connection(call.from, call.to).is_none() {
-                    let set = call.settings.set("pass_key", pass_key);
-                    debug_assert!(set.is_ok());
+        // These settings are about a connection's far end, so they come from the last hop.
+        if let Some(last) = self.next(part) {
+            let (from, to) = self.ends(last);
+            let names = [
+                (to == Kind::Outside).then_some("pass_key"),
+                (from == Kind::Service).then_some("spread"),
+            ];
+            for name in names.into_iter().flatten() {
+                let is_on = self.connections[last].settings.bool(name);
+                for call in &mut design.connections {
+                    if Some(call.to) == onward && self.connection(call.from, call.to).is_none() {
+                        let set = call.settings.set(name, if is_on { "on" } else { "off" });
+                        debug_assert!(set.is_ok());
+                    }
                 }
             }
         }

@@ -191,3 +191,23 @@ fn a_part_goes_elsewhere_if_its_usual_place_would_break_a_rule() {
     let (design, added) = design.add(Kind::Database).unwrap();
     assert!(design.reached_from(shop)[added]);
 }
+
+#[test]
+fn an_inserted_service_uses_every_instance_wherever_it_goes() {
+    let shop = example("shop");
+    let mut tried = 0;
+    for place in shop.items() {
+        let Ok((design, part)) = shop.insert(Kind::Service, place) else {
+            continue;
+        };
+        for call in design.incoming(part) {
+            let is_balanced = matches!(design.ends(call).0, Kind::Balancer | Kind::Queue);
+            assert!(is_balanced || design.link(call).spread, "{place:?}");
+            tried += 1;
+        }
+    }
+    assert!(tried > 3);
+    let (design, last) = small().branch(1, Kind::Service).unwrap();
+    let (design, part) = design.insert(Kind::Service, Item::Part(last)).unwrap();
+    assert!(design.link(design.connection(last, part).unwrap()).spread);
+}

@@ -142,13 +142,24 @@ impl Painter<'_, '_> {
             .add_target(TargetKind::Cut, Bounds::Line { from, to }, "heal", say);
     }
 
-    pub(super) fn arrowhead(&mut self, route: &Route, (width, paint): (f32, Paint)) {
+    /// An optional call's is hollow, which shows even where its tag has no room.
+    pub(super) fn arrowhead(&mut self, connection: usize, (width, paint): (f32, Paint)) {
+        let route = &self.layout.routes[connection];
         let base = route.points[route.points.len() - 1];
         let side = base.direction_to(route.tip).perpendicular();
         let half = width / 2.0 + self.pen.unit * 0.28;
         let corners = [route.tip, base.along(side, half), base.along(side, -half)];
-        for fill in [Tone::Paper.into(), paint] {
-            self.pen.list.polyline(corners, true, Some(fill), None);
+        let (list, paper) = (&mut self.pen.list, Tone::Paper.into());
+        if self.moment.design.link(connection).optional {
+            let rim = Stroke {
+                paint,
+                ..Stroke::new(Tone::Ink, 1.5)
+            };
+            list.polyline(corners, true, Some(paper), Some(rim));
+        } else {
+            for fill in [paper, paint] {
+                list.polyline(corners, true, Some(fill), None);
+            }
         }
         self.pen.reserve(Rect::around(base, half * 0.6, half * 0.6));
     }

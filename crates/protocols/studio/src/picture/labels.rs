@@ -114,12 +114,9 @@ impl Painter<'_, '_> {
         for route in routes {
             self.pen.reserve(Rect::around(route.plus, radius, radius));
         }
+        self.tags();
         for (index, route) in routes.iter().enumerate() {
-            let link = design.link(index);
-            let words = purpose(link);
-            _ = self.phrase(route, &words, ", ", quiet)
-                || words.len() > 1 && self.label(route, &words[words.len() - 1..], quiet)
-                || link.fan_out > 1 && self.label(route, &[format!("×{}", link.fan_out)], quiet);
+            self.purpose_label(route, design.link(index), quiet);
         }
         for (index, route) in routes.iter().enumerate() {
             if let Some((words, tone)) = barrier(moment, index) {
@@ -141,6 +138,26 @@ impl Painter<'_, '_> {
                     self.label(route, &["reads".to_owned()], quiet);
                 }
             }
+        }
+    }
+
+    /// Spells out a connection's tag, but only where the words cannot be taken for another's.
+    fn purpose_label(&mut self, route: &Route, link: Link, style: TextStyle) {
+        let words = purpose(link);
+        let one_line = [words.join(", ")];
+        // A single word has only one form.
+        for lines in [&one_line[..], &words[..]].into_iter().take(words.len()) {
+            let half = extent(lines, style);
+            if let Some(rect) = self
+                .beside(route, half, 1.5)
+                .or_else(|| self.patch(route, half))
+            {
+                return self.lines(lines, rect, style);
+            }
+        }
+        if link.fan_out > 1 {
+            _ = self.label(route, &words[words.len() - 1..], style)
+                || self.label(route, &[format!("×{}", link.fan_out)], style);
         }
     }
 
@@ -258,7 +275,7 @@ impl Painter<'_, '_> {
         Some(rect)
     }
 
-    fn others(&self, route: &Route) -> impl Iterator<Item = &Route> {
+    pub(super) fn others(&self, route: &Route) -> impl Iterator<Item = &Route> {
         self.layout
             .routes
             .iter()

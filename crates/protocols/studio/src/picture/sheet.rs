@@ -13,7 +13,7 @@ use faultline_view::mechanism::{self, Focus};
 use faultline_view::svg::{self, Description};
 use faultline_view::theme::Theme;
 
-use super::{charts, layout};
+use super::{charts, layout, tags};
 use crate::explain::explain;
 use crate::follow::command_sentence;
 use crate::{Studio, results};
@@ -130,6 +130,10 @@ fn diagram(page: &mut Column, lab: &Lab) {
     page.picture(&list, size.height, view.mechanism.describe());
     let key = "Arrows point from caller to callee, and widen with traffic. Rates in the diagram cover the last whole second.";
     page.paragraph(key, SMALL, Tone::Muted);
+    let design = design_of(lab);
+    if (0..design.connections.len()).any(|index| tags::tag(design.link(index)).is_some()) {
+        page.paragraph(tags::KEY, SMALL, Tone::Muted);
+    }
 }
 
 fn section(page: &mut Column, heading: &str) {

@@ -4,6 +4,7 @@ mod graphs;
 mod replication;
 mod sheet;
 mod signs;
+mod tags;
 
 use faultline_design::{Design, EXAMPLES, Item, Kind, example};
 use faultline_runtime::{Lab, testing::seek};

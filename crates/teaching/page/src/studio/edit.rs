@@ -68,7 +68,7 @@ impl Studio {
         if let Some(part) = added.map(Item::Part) {
             // On a phone, the settings would cover the palette and much of what was added.
             self.selected = (!self.board.is_narrow()).then_some(part);
-            (self.last_selected, self.is_chosen) = (Some(part), false);
+            self.last_selected = Some(part);
             if !self.rules.is_free()
                 && let Some(remark) = words::side_effects(&before, &design)
             {
@@ -139,8 +139,7 @@ impl Studio {
         let is_meant = |kind: Kind| match self.selected {
             Some(Item::Connection(_)) => true,
             Some(Item::Part(part)) => {
-                self.is_chosen
-                    && self.rules.is_free()
+                self.rules.is_free()
                     && self.design.parts[part].kind == Kind::Service
                     && kind != Kind::Limiter
             }

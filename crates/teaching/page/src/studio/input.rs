@@ -149,7 +149,7 @@ impl Studio {
     }
 
     pub(crate) fn select(&mut self, page: &mut LessonState, item: Option<Item>) {
-        (self.selected, self.is_chosen) = (item, true);
+        self.selected = item;
         self.last_selected = item.or(self.last_selected);
         (self.following, self.remark) = (None, None);
         page.status.clear_refusal();

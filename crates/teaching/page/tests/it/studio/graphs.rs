@@ -163,7 +163,9 @@ fn an_autoscalers_counts_make_way_and_only_running_instances_can_crash() {
 #[test]
 fn a_new_part_goes_behind_the_service_that_the_reader_chose() {
     let mut tab = open();
+    let shop = Item::Part(tab.part("Shop"));
     tab.send(Edit::Add(Kind::Service, None))
+        .send(StudioMessage::Select(Some(shop)))
         .send(Edit::Add(Kind::Service, None));
     let second = call(&tab, "Shop", "Service B");
     tab.send(StudioMessage::Select(Some(Item::Part(
@@ -178,6 +180,20 @@ fn a_new_part_goes_behind_the_service_that_the_reader_chose() {
         tab.studio().selected(),
         Some(Item::Connection(call(&tab, "Service", "B")))
     );
+}
+
+#[test]
+fn a_service_that_is_selected_because_it_is_new_gets_the_next_part() {
+    for kind in [Kind::Outside, Kind::Database, Kind::Service, Kind::Queue] {
+        let mut tab = open();
+        tab.send(Edit::Add(Kind::Service, None));
+        let (service, next) = (tab.part("Service"), tab.studio().design().parts.len());
+        assert_eq!(tab.studio().selected(), Some(Item::Part(service)));
+        tab.send(Edit::Add(kind, None));
+        let design = tab.studio().design();
+        assert_eq!(design.parts[next].kind, kind);
+        assert!(design.connection(service, next).is_some(), "{kind:?}");
+    }
 }
 
 #[test]

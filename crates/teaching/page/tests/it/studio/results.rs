@@ -1,6 +1,7 @@
 use faultline_design::{Item, Kind};
 use faultline_page::intent::Intent;
 use faultline_page::studio::Edit;
+use faultline_page::studio::results::is_crowded;
 use faultline_sim::{Purpose, Stream};
 use faultline_studio::follow::Subject;
 use faultline_systems::PropertyState;
@@ -89,4 +90,15 @@ fn under_random_faults_the_table_is_red_exactly_when_a_property_is_violated() {
         }
     }
     assert!(!violations.contains(&0), "{violations:?}");
+}
+
+#[test]
+fn the_results_take_two_columns_once_one_line_cannot_hold_them() {
+    let mut tab = open();
+    tab.send(Edit::Add(Kind::Outside, None));
+    assert!(!is_crowded(tab.seek(1_000).rest().studio().results()));
+    place(&mut tab, 1_000, "lose-replies Shop PaymentProvider");
+    let orphans = tab.seek(4_000).rest().row("orphaned_charges");
+    assert_eq!(orphans.labels[1], "Failed, charged");
+    assert!(is_crowded(tab.studio().results()));
 }

@@ -1,0 +1,69 @@
+//! The tag on a connection that is optional, or that only some requests use.
+//!
+//! Words beside a line need room, and can be mistaken for a neighbour's. A tag is on the line itself.
+
+use faultline_design::settings::{Link, Requests};
+use faultline_view::Tone;
+use faultline_view::display::{Rect, Stroke};
+
+use super::Painter;
+use super::layout::Route;
+
+/// What the tags mean, for a picture that must stand alone.
+pub(super) const KEY: &str = "On a connection, ? and a hollow arrowhead mark an optional call, \
+                              and R, W or $ one that only reads, writes or payments make.";
+/// How many places along a connection are tried.
+const PLACES: u8 = 24;
+
+/// Such as "R?" for an optional call that is made only for reads.
+pub(super) fn tag(link: Link) -> Option<String> {
+    let requests = match link.requests {
+        Requests::All => "",
+        Requests::Reads => "R",
+        Requests::Writes => "W",
+        Requests::Payments => "$",
+    };
+    let tag = [requests, if link.optional { "?" } else { "" }].concat();
+    (!tag.is_empty()).then_some(tag)
+}
+
+impl Painter<'_, '_> {
+    pub(super) fn tags(&mut self) {
+        let (design, routes) = (&self.moment.design, &self.layout.routes);
+        let style = self.small(Tone::Ink);
+        for (index, route) in routes.iter().enumerate() {
+            let Some(tag) = tag(design.link(index)) else {
+                continue;
+            };
+            let high = style.size * 0.6;
+            let wide = high.max(style.width(&tag) / 2.0 + style.size * 0.22);
+            if let Some(rect) = self.place_on(route, (wide, high)) {
+                let rim = Stroke::new(Tone::Muted, 1.0);
+                self.pen
+                    .list
+                    .rect(rect, high * 0.5, Some(Tone::Paper.into()), Some(rim));
+                self.pen.text(&tag, rect.center(), style.centered());
+                self.pen.reserve(rect);
+            }
+        }
+    }
+
+    /// Room on a connection, as near to its arrowhead as possible, which no other connection
+    /// crosses or, failing that, none crosses in the middle.
+    fn place_on(&self, route: &Route, (wide, high): (f32, f32)) -> Option<Rect> {
+        let shares = (1..PLACES).map(|step| 1.0 - f32::from(step) / f32::from(PLACES));
+        let places = shares.map(|share| Rect::around(route.at(share).0, wide, high));
+        let head = Rect::around(route.tip, high, high);
+        let free: Vec<_> = places
+            .filter(|rect| {
+                self.pen.area.contains(rect) && self.pen.is_free(*rect) && !rect.overlaps(&head)
+            })
+            .collect();
+        [0.0, 0.6].into_iter().find_map(|inset| {
+            free.iter().copied().find(|rect| {
+                let middle = rect.inset(wide * inset, high * inset);
+                !self.others(route).any(|other| other.crosses(middle))
+            })
+        })
+    }
+}

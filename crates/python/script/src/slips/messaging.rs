@@ -296,9 +296,13 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
             .and_then(attribute)
             .is_none_or(|(_, field)| field == "src")
     };
-    if program
-        .reads(message)
-        .any(|one| contains(function, one) && is_kept(one))
+    let builds_response = program
+        .calls_in(function)
+        .any(|call| call.arguments.find_keyword("in_reply_to").is_some());
+    if builds_response
+        || program
+            .reads(message)
+            .any(|one| contains(function, one) && is_kept(one))
     {
         return None;
     }

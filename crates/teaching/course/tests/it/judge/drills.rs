@@ -68,11 +68,12 @@ fn a_zone_is_lost_when_an_autoscaler_has_the_fewest_instances() {
         // A replacement starts at once, but only after the cool-down.
         "U.traffic=steady Shop.startup=0s Shop.cooldown=20s",
     ] {
-        let warning = drill(SHRINKS, settings, 1, Limits::default()).warning();
-        assert_says(
-            &warning.expect(settings),
-            "with zone a lost while Shop has 1 instance, the share of requests answered on time fell to 0%",
-        );
+        let findings = drill(SHRINKS, settings, 1, Limits::default());
+        let outage = "0% with zone a lost while Shop has 1 instance".to_owned();
+        assert!(findings.served().contains(&outage), "{settings}");
+        let warning = findings.warning().expect(settings);
+        assert_says(&warning, "with zone a lost");
+        assert_says(&warning, "fell to 0%");
     }
 }
 

@@ -8,6 +8,7 @@ mod csv;
 mod designs;
 mod destination;
 mod exercise;
+mod explored;
 mod goals;
 mod gradebook;
 mod gradescope;

@@ -10,7 +10,7 @@ use super::class::Submission;
 use super::credit::{self, Credit};
 use super::hand_in::{Content, Program, file_name};
 use super::mark::some_of;
-use super::{Args, Grade};
+use super::{Args, Grade, explored};
 use crate::failure::Failure;
 use crate::jobs::{Aborted, Job};
 use crate::program::UNNAMED;
@@ -53,6 +53,7 @@ pub fn grade(
             Ok(mut tested) => {
                 tested.report.rows.iter_mut().for_each(Row::explain_link);
                 Grade {
+                    exploration: explored::of(suite, &tested.report.rows),
                     untested_lines: tested.untested_lines,
                     ..Grade::tested(name, tested.report, &args.task.site)
                 }

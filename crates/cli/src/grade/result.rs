@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::class::Submission;
 use super::credit;
+use super::explored::Explored;
 use super::hand_in::file_name;
 use super::mark::{Mark, some_of};
 
@@ -38,6 +39,9 @@ pub struct Grade {
     #[serde(flatten)]
     pub kinds: std::collections::BTreeMap<suite::Kind, Verdict>,
     pub scenarios: Vec<Row>,
+    /// What exploration covered, if it began.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub exploration: Vec<Explored>,
     /// The lines that no test ran, if it is a program that passed.
     pub untested_lines: Option<Vec<u32>>,
     /// The index of the scenario with the most serious failure.
@@ -80,6 +84,7 @@ impl Grade {
             worst: report.rows.iter().position(|row| Some(&row.id) == worst),
             kinds: report.kinds,
             scenarios: report.rows,
+            exploration: Vec::new(),
             untested_lines: None,
             solved: None,
             share: (!is_open).then_some(f64::from(report.verdict == Verdict::Passed)),
@@ -99,6 +104,7 @@ impl Grade {
             runs: 0,
             kinds: Default::default(),
             scenarios: Vec::new(),
+            exploration: Vec::new(),
             untested_lines: None,
             worst: None,
             solved: None,

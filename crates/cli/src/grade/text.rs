@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use faultline_course::suite::{Failure, Row};
+use faultline_course::suite::{Failure, Row, Verdict};
 use faultline_systems::text::pluralise;
 
-use super::{Grade, Grades, found, untested};
+use super::{Grade, Grades, explored, found, untested};
 use crate::failure::one_line;
 
 /// A single hand-in is shown scenario by scenario; of several, only each one's worst failure.
@@ -15,6 +15,11 @@ pub fn write(grades: &Grades, out: &mut dyn Write) -> io::Result<()> {
             [goal] if grades.is_of_goals => attempt(grade, goal, grades.total == 1, out)?,
             [_, ..] if grades.is_of_goals => attempts(grade, out)?,
             _ => program(grade, grades.total == 1, out)?,
+        }
+        if grade.verdict == Verdict::Passed
+            && let Some(covered) = explored::sentence(&grade.exploration)
+        {
+            writeln!(out, "  {covered}")?;
         }
         if let Some(note) = grade.untested_lines.as_deref().and_then(untested::sentence) {
             writeln!(out, "  {note}")?;
@@ -130,6 +135,9 @@ fn scenarios(grade: &Grade, out: &mut dyn Write) -> io::Result<()> {
                 writeln!(out, "    {at:>8}  {}", one_line(command))?;
             }
         }
+    }
+    for row in &grade.exploration {
+        writeln!(out, "\n  Limits of \"{}\": {}", row.name, row.limits)?;
     }
     writeln!(out, "\n{TERMS}")?;
     if !told.is_empty() {

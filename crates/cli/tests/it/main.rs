@@ -15,6 +15,7 @@ mod design;
 mod distribution;
 mod early_ends;
 mod engine_faults;
+mod exploration;
 #[cfg(unix)]
 mod external;
 mod failover;

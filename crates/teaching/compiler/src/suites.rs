@@ -11,7 +11,7 @@ use faultline_parser::folder::{Folder, RIGHT_START, TESTS, WRONG_START};
 use faultline_parser::{Diagnostics, Source};
 use faultline_run::Runner;
 use faultline_run::format::text::normalize;
-use faultline_suites::Testing;
+use faultline_suites::{Exploration, Testing};
 use serde::Deserialize;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
@@ -22,25 +22,31 @@ struct File {
     suites: Vec<Spanned<Suite>>,
 }
 
-/// A suite as it is written, and the stages that it includes.
-type Entry = (Spanned<Suite>, Vec<Include>);
+/// The tables of a suite for which [`Suite`] has no place.
+struct Extras {
+    includes: Vec<Include>,
+    explore: Option<Spanned<Exploration>>,
+}
 
-/// A [`Suite`] has no place for `includes`, so they are taken out before it is read.
-fn parse(text: &str) -> Result<Vec<Entry>, toml::de::Error> {
+/// Takes each suite's [`Extras`] out before it is read.
+fn parse(text: &str) -> Result<Vec<(Spanned<Suite>, Extras)>, toml::de::Error> {
     let mut root = DeTable::parse(text)?;
-    let mut includes = Vec::new();
+    let mut extras = Vec::new();
     if let Some(DeValue::Array(suites)) = root.get_mut().get_mut("suites").map(Spanned::get_mut) {
         for suite in suites.iter_mut() {
-            let own = match suite.get_mut() {
-                DeValue::Table(table) => table.remove("includes"),
+            let mut take = |key: &str| match suite.get_mut() {
+                DeValue::Table(table) => table.remove(key).map(ValueDeserializer::from),
                 _ => None,
             };
-            let own = own.map(|list| Vec::deserialize(ValueDeserializer::from(list)));
-            includes.push(own.transpose()?.unwrap_or_default());
+            let includes = take("includes").map(Vec::deserialize).transpose()?;
+            extras.push(Extras {
+                includes: includes.unwrap_or_default(),
+                explore: take("explore").map(Spanned::deserialize).transpose()?,
+            });
         }
     }
     let file = File::deserialize(Deserializer::from(root))?;
-    Ok(file.suites.into_iter().zip(includes).collect())
+    Ok(file.suites.into_iter().zip(extras).collect())
 }
 
 /// Reports problems of one suite.
@@ -73,7 +79,7 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
     };
     let entries = parse(source.text).map_err(|error| diagnostics.add_toml_error(source, &error));
     let (mut suites, mut written): (Vec<Suite>, Vec<Suite>) = Default::default();
-    for (suite, included) in entries.unwrap_or_default() {
+    for (suite, extras) in entries.unwrap_or_default() {
         let place = &mut Place {
             source,
             start: suite.span().start,
@@ -119,9 +125,19 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 }
             }
         }
+        if let Some(table) = &extras.explore {
+            match table.get_ref().scenarios() {
+                Ok(scenarios) => suite.scenarios.extend(scenarios),
+                Err(problem) => {
+                    (place.diagnostics).add(source, table.span(), problem.to_string());
+                    // Its requirements may name the scenarios that are now missing.
+                    continue;
+                }
+            }
+        }
         rules::check(&suite, place);
         let own = suite.clone();
-        includes::apply(&mut suite, &included, &written, place);
+        includes::apply(&mut suite, &extras.includes, &written, place);
         rules::check_variants(&suite, place);
         written.push(own);
         suites.push(suite);

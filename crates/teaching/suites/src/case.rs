@@ -6,6 +6,7 @@ use faultline_curriculum::suite::{Scenario, Suite, Value};
 use faultline_run::{RecordingPane, RecordingRequest, Run, TimedCommand, over};
 use faultline_sim::Time;
 
+use crate::exploration;
 use crate::nemesis::Nemesis;
 use crate::timeline::{CaseEvent, Timeline};
 
@@ -20,6 +21,8 @@ pub struct Case {
     pub(crate) events: Vec<CaseEvent>,
     /// Random faults, which join its events when it first runs.
     pub(crate) nemesis: Option<Nemesis>,
+    /// Whether the suite made it up, so that no author has chosen its requests.
+    pub(crate) is_explored: bool,
 }
 
 impl Case {
@@ -28,6 +31,21 @@ impl Case {
     /// # Errors
     /// A time or a placeholder that cannot be read.
     pub fn new(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
+        let Some(drawn) = exploration::draw(scenario, seed)? else {
+            return Self::written(suite, scenario, seed);
+        };
+        let case = Self::written(suite, &drawn.scenario, seed)?;
+        if case.nemesis.is_some() {
+            return Err("exploration injects its own faults, so it cannot have a nemesis".into());
+        }
+        Ok(Self {
+            nemesis: Some(Nemesis::Outages(drawn.outages)),
+            is_explored: true,
+            ..case
+        })
+    }
+
+    fn written(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
         let mut timeline = Timeline::new(scenario, seed);
         for event in &scenario.timeline {
             timeline.add(event)?;
@@ -50,6 +68,7 @@ impl Case {
             params: over(&params(&suite.params)?, &params(&scenario.params)?),
             events: timeline.events,
             nemesis: timeline.nemesis,
+            is_explored: false,
         })
     }
 

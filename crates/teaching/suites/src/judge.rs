@@ -47,6 +47,18 @@ impl Subject {
         case: &mut Case,
         attempt: Option<u64>,
     ) -> Outcome {
+        self.run_and_inspect(runner, scenario, case, attempt, &mut |_| {})
+    }
+
+    /// Like [`run`](Self::run), and shows `inspect` the run if it reaches its end.
+    pub fn run_and_inspect(
+        &self,
+        runner: &dyn Runner,
+        scenario: &str,
+        case: &mut Case,
+        attempt: Option<u64>,
+        inspect: &mut dyn FnMut(&Lab),
+    ) -> Outcome {
         let request = case.request(&self.suite, &self.code);
         let until = Time::from_nanos(case.until);
         let (mut violations, mut has_started, mut is_finished) = (Vec::new(), false, true);
@@ -59,12 +71,13 @@ impl Subject {
                 case.events = lab_commands(lab);
                 must_repeat = is_driven(lab);
             } else if let Some(nemesis) = case.nemesis.take() {
-                let faults = nemesis.inject(lab, case.seed, EVENTS_MAX).into_iter();
-                case.events.extend(faults.map(|commands| CaseEvent {
-                    commands,
-                    is_repaired: true,
-                }));
-                must_repeat = is_driven(lab);
+                let faults = nemesis.inject(lab, case.seed, EVENTS_MAX);
+                must_repeat = is_driven(lab) && !faults.is_empty();
+                case.events
+                    .extend(faults.into_iter().map(|commands| CaseEvent {
+                        commands,
+                        is_repaired: true,
+                    }));
             }
             if must_repeat {
                 return;
@@ -80,6 +93,7 @@ impl Subject {
             }
             let events = EVENTS_MAX.saturating_sub(lab.events());
             is_finished = lab.seek(until, events).reached;
+            inspect(lab);
             names = lab.node_names();
             let readings = Readings::of(lab);
             let mut protocol = hosted::Judge::new(lab, case.last_fault());
@@ -92,7 +106,7 @@ impl Subject {
         });
         if must_repeat {
             // The program has yet to see the faults.
-            return self.run(runner, scenario, case, None);
+            return self.run_and_inspect(runner, scenario, case, None, inspect);
         }
         // The first violation says more than the limit that the program went on to reach.
         let done = if is_cut_short { Ok(()) } else { done };

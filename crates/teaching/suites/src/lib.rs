@@ -12,6 +12,7 @@ mod advice;
 mod aftershocks;
 mod case;
 mod evidence;
+mod exploration;
 mod judge;
 mod nemesis;
 mod occasion;
@@ -25,6 +26,7 @@ mod timeline;
 
 pub use case::Case;
 pub use evidence::{Evidence, Finding};
+pub use exploration::{Exploration, ExplorationError, is_exploration};
 pub use faultline_evidence::StageView;
 pub use retest::{RetestError, retest};
 pub use testing::Testing;

@@ -8,6 +8,7 @@ use faultline_sim::{FaultKind, Time};
 use faultline_systems::Lab;
 
 use crate::aftershocks::Aftershocks;
+use crate::exploration::Outages;
 
 // No system's command ends in a colon, so these cannot hide one.
 const TURBULENCE: &str = "nemesis:";
@@ -18,6 +19,7 @@ const AFTERSHOCKS: &str = "aftershocks:";
 pub(crate) enum Nemesis {
     Turbulence(Turbulence),
     Aftershocks(Aftershocks),
+    Outages(Outages),
 }
 
 impl Nemesis {
@@ -49,6 +51,7 @@ impl Nemesis {
         match self {
             Self::Turbulence(one) => one.targets(),
             Self::Aftershocks(one) => &one.targets,
+            Self::Outages(outages) => &outages.on,
         }
     }
 
@@ -57,6 +60,7 @@ impl Nemesis {
         match self {
             Self::Turbulence(one) => one.inject(lab, seed, events_max),
             Self::Aftershocks(one) => one.inject(lab, seed, events_max),
+            Self::Outages(outages) => outages.inject(lab, seed, events_max),
         }
     }
 }

@@ -8,6 +8,8 @@ use crate::timeline::CaseEvent;
 
 /// The most runs that shrinking one failure may take.
 const RUNS_MAX: u32 = 20;
+/// The same for an explored case, which also has requests to lose.
+const EXPLORED_RUNS_MAX: u32 = 60;
 
 /// A failing case on its way to a smaller one.
 pub(crate) struct Shrinking {
@@ -36,10 +38,11 @@ impl Shrinking {
     }
 
     /// Without its repair, a fault would go on for ever, and no program could be live or efficient.
-    /// Safety holds whatever the faults are.
+    /// Safety holds whatever the faults are, and whichever requests exploration makes.
     fn removable(&self) -> Vec<usize> {
         let is_removable = |event: &CaseEvent| {
             event.is_repaired
+                || self.kind == Kind::Safety && self.case.is_explored
                 || self.kind <= Kind::Safety && event.commands.iter().all(|one| one.is_fault())
         };
         let events = self.case.events.iter().enumerate();
@@ -78,7 +81,12 @@ impl Shrinking {
                 size => size.div_ceil(2),
             };
         }
-        if self.size == 0 || self.runs == RUNS_MAX {
+        let runs_max = if self.case.is_explored {
+            EXPLORED_RUNS_MAX
+        } else {
+            RUNS_MAX
+        };
+        if self.size == 0 || self.runs == runs_max {
             return None;
         }
         self.runs += 1;

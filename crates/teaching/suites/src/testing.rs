@@ -8,7 +8,8 @@ use faultline_run::Runner;
 use crate::advice::Adviser;
 use crate::case::Case;
 use crate::evidence::{Evidence, Finding};
-use crate::judge::Subject;
+use crate::exploration::Explorer;
+use crate::judge::{Outcome, Subject};
 use crate::shrink::Shrinking;
 
 /// The distance between the first seeds of two rounds.
@@ -24,6 +25,8 @@ pub struct Testing {
     evidence: BTreeMap<usize, Evidence>,
     /// The runs still to be made, each with its row.
     queue: VecDeque<(usize, Case)>,
+    /// Each gets its row once all before it have passed, and makes its runs after the queue's.
+    explorers: VecDeque<Explorer>,
     shrinking: Option<(usize, Shrinking)>,
     /// The worst verdict so far of each kind of requirement.
     kinds: BTreeMap<Kind, Verdict>,
@@ -41,13 +44,19 @@ impl Testing {
         let mut firsts = vec![1, u64::from(options.round) * SEEDS_PER_ROUND + 1];
         firsts.dedup();
         let (mut rows, mut queue) = (Vec::new(), Vec::new());
-        for (index, scenario) in scenarios.into_iter().enumerate() {
-            let is_search = scenario.id == SEARCH;
+        let mut explorers = VecDeque::new();
+        for scenario in scenarios {
+            let (index, is_search) = (rows.len(), scenario.id == SEARCH);
             let count = options.seeds.filter(|_| !is_search).or(scenario.seeds);
+            let count = count.unwrap_or(suite.seeds) as usize;
+            if let Some(explorer) = Explorer::new(&suite, &scenario, &firsts, count)? {
+                explorers.push_back(explorer);
+                continue;
+            }
             let seeds: Vec<u64> = match scenario.seed {
                 Some(seed) => vec![seed],
                 None => (firsts.iter())
-                    .flat_map(|first| (*first..).take(count.unwrap_or(suite.seeds) as usize))
+                    .flat_map(|first| (*first..).take(count))
                     .collect(),
             };
             for (column, seed) in seeds.iter().enumerate() {
@@ -67,7 +76,7 @@ impl Testing {
         queue.sort_by_key(|(order, ..)| *order);
         let plan = queue.iter().map(|(_, row, case)| (*row, case.clone()));
         let kinds = suite.requirements.iter();
-        Ok(Self {
+        let mut testing = Self {
             kinds: kinds.map(|one| (one.kind, Verdict::Passed)).collect(),
             subject: Subject {
                 suite,
@@ -80,9 +89,12 @@ impl Testing {
                 .into_iter()
                 .map(|(_, row, case)| (row, case))
                 .collect(),
+            explorers,
             shrinking: None,
             evidence: BTreeMap::new(),
-        })
+        };
+        testing.begin_exploring();
+        Ok(testing)
     }
 
     /// Makes all remaining runs.
@@ -126,7 +138,10 @@ impl Testing {
             verdict: verdicts.max().unwrap_or(Verdict::Undecided),
             kinds,
             rows: self.rows.clone(),
-            is_over: self.queue.is_empty() && self.shrinking.is_none() && self.adviser.is_over(),
+            is_over: self.queue.is_empty()
+                && self.explorers.is_empty()
+                && self.shrinking.is_none()
+                && self.adviser.is_over(),
         }
     }
 
@@ -137,12 +152,44 @@ impl Testing {
     }
 
     fn test(&mut self, runner: &dyn Runner) -> bool {
-        let Some((index, mut case)) = self.queue.pop_front() else {
+        let Some((index, case, outcome)) = self.run_queued(runner).or_else(|| self.explore(runner))
+        else {
             return false;
         };
+        self.record(index, case, outcome);
+        self.begin_exploring();
+        true
+    }
+
+    fn run_queued(&mut self, runner: &dyn Runner) -> Option<(usize, Case, Outcome)> {
+        let (index, mut case) = self.queue.pop_front()?;
+        let id = &self.rows[index].id;
+        let attempt = (id == SEARCH).then_some(case.seed);
+        let outcome = self.subject.run(runner, id, &mut case, attempt);
+        Some((index, case, outcome))
+    }
+
+    fn explore(&mut self, runner: &dyn Runner) -> Option<(usize, Case, Outcome)> {
+        let explorer = self.explorers.front_mut()?;
+        let (case, outcome) = explorer.run(runner, &self.subject)?;
+        explorer.update(self.rows.last_mut()?);
+        if explorer.is_over() {
+            self.explorers.pop_front();
+        }
+        Some((self.rows.len() - 1, case, outcome))
+    }
+
+    /// A program that fails a scenario gets no rows for exploration, which would count against it.
+    fn begin_exploring(&mut self) {
+        if self.rows.iter().any(|row| row.failure.is_some()) {
+            self.explorers.clear();
+        } else if self.rows.iter().all(|row| row.verdict() == Verdict::Passed) {
+            self.rows.extend(self.explorers.front().map(Explorer::row));
+        }
+    }
+
+    fn record(&mut self, index: usize, case: Case, outcome: Outcome) {
         let row = &mut self.rows[index];
-        let attempt = (row.id == SEARCH).then_some(case.seed);
-        let outcome = self.subject.run(runner, &row.id, &mut case, attempt);
         for failure in outcome
             .findings
             .iter()
@@ -153,11 +200,14 @@ impl Testing {
         }
         let Some(finding) = outcome.findings.into_iter().next() else {
             row.runs.push(Verdict::Passed);
-            return true;
+            return;
         };
         let failure = &finding.failure;
         row.runs.push(failure.verdict);
-        self.adviser.note(index, &case, failure);
+        // Almost any edit can dodge a fault that is aimed at one moment, without repairing anything.
+        if !case.is_explored {
+            self.adviser.note(index, &case, failure);
+        }
         let (kind, has_failed) = (failure.kind, failure.verdict == Verdict::Failed);
         let is_last = has_failed && self.fail_fast || !outcome.has_started || outcome.is_exhausted;
         if (row.failure.as_ref()).is_none_or(|known| failure.rank() < known.rank()) {
@@ -173,7 +223,6 @@ impl Testing {
                 || kind <= Kind::Safety && has_failed && rows[*other].id == SEARCH;
             !is_last && !is_pointless
         });
-        true
     }
 
     fn shrink(&mut self, runner: &dyn Runner) -> bool {

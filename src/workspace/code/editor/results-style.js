@@ -42,7 +42,7 @@ resultsStyle.replaceSync(`
   .banner.passed > .mark { font-size: 1.8em; }
   .banner.passed b { font-size: 1.2em; }
   .banner.passed .kinds { gap: 0 0.8em; font-size: 0.92em; }
-  .untested { margin-bottom: 0.5rem; }
+  .explored, .untested { margin-bottom: 0.5rem; }
   .buttons { display: flex; gap: 0.5em; margin-left: auto; }
   .plain, .black, .show { min-height: 2.6em; padding: 0 1em; border: 1.5px solid var(--edge); border-radius: 8px; background: var(--paper); text-align: center; }
   .black, .show { border: 2px solid var(--ink); font-weight: 700; }

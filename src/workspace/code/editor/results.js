@@ -2,7 +2,7 @@
 
 import { make } from "../../../../static/shared/dom.js";
 import { counted } from "../../../../static/shared/words.js";
-import { KINDS, listed, plan, rank, scopeOf, score, worst } from "./suite.js";
+import { KINDS, explorations, explored, listed, plan, rank, scopeOf, score, worst } from "./suite.js";
 import { verdict } from "./testing.js";
 import { untestedNote } from "./untested.js";
 
@@ -90,7 +90,8 @@ export function count(state) {
   if (attempt.isRunning) {
     const loading = attempt.loading !== null && attempt.loading < 1 && `Loading Python… ${Math.floor(attempt.loading * 100)}%`;
     const waiting = attempt.awaitsBuild && "Waiting for the build…";
-    const words = waiting || loading || (attempt.report ? `${made} of ${all} runs made…` : "Starting…");
+    const progress = `${explored(state.suite, rowsOf(state)).length > 0 ? "Exploring: " : ""}${made} of ${all} runs made…`;
+    const words = waiting || loading || (attempt.report ? progress : "Starting…");
     return line(make("span", {}, words), button("button.link", "stop", "Stop"));
   }
   const outcome = verdict(attempt);
@@ -127,10 +128,10 @@ export function results(state, hasCount) {
     make("ul.rows", { "aria-label": "Scenarios" }, ...ordered.map((row) => scenario(row, state))),
   );
   return [
-    make("div.top", {}, attempt && banner(state, attempt), untestedNote(state)),
+    make("div.top", {}, attempt && banner(state, attempt), coverage(state), untestedNote(state)),
     table,
     make("div", {}, attempt && !attempt.isRunning && key(rows, attempt)),
-    specification(state, suite, rows),
+    specification(state, suite),
   ];
 }
 
@@ -163,6 +164,14 @@ function banner(state, attempt) {
   const { verdict: outcome, why, line } = attempt.ending;
   const neither = verdict(attempt) === "undecided" && " That is neither a pass nor a failure.";
   return make(`div.banner.${outcome}`, {}, mark(outcome), make("p", {}, why, neither, ...onLine(line)));
+}
+
+/** What a pass has explored, in the words of `faultline grade`. @param {State} state */
+function coverage(state) {
+  const { suite, attempt, isStale } = state;
+  const covered = explored(suite, rowsOf(state)).map((row) => row.detail);
+  const hasPassed = attempt && !isStale && verdict(attempt) === "passed";
+  return hasPassed && covered.length > 0 && make("p.explored", {}, `Explored: ${covered.join("; ")}.`);
 }
 
 /** A kind's verdict, which is still to come while the tests run. @param {Attempt} attempt @param {Kind} kind */
@@ -274,8 +283,17 @@ function frames(traceback, code) {
   return traceback.length > 0 && make("ol.frames", label, ...traceback.slice(-FRAMES_MAX).map(frame));
 }
 
-/** The requirements by kind. @param {State} state @param {Suite} suite @param {Row[]} rows */
-function specification({ attempt, isStale }, { goal, requirements }, rows) {
+/** The limits within which the suite explores. @param {Suite} suite */
+function limits(suite) {
+  const items = explorations(suite).map(({ name, detail }) => make("li", {}, make("b", {}, `${name}. `), unbroken(detail)));
+  const title = make("h4", {}, "Exploration", make("span.muted", {}, "once the scenarios pass, the tests make up more runs within these limits"));
+  return items.length > 0 ? [title, make("ul", {}, ...items)] : [];
+}
+
+/** The requirements by kind. @param {State} state @param {Suite} suite */
+function specification({ attempt, isStale }, suite) {
+  const { goal, requirements } = suite;
+  const rows = [...plan(suite), ...explorations(suite)];
   const item = (/** @type {Requirement} */ requirement) => {
     const [{ kind, text }, scope] = [requirement, scopeOf(requirement, rows)];
     return make("li", {}, unbroken(text), kind !== "goal" && scope && make("span.muted", {}, ` ${scope}`));
@@ -287,5 +305,5 @@ function specification({ attempt, isStale }, { goal, requirements }, rows) {
     return own.length ? [title, make("ul", {}, ...own.map(item))] : [];
   };
   const search = rows.some((row) => row.id === "search") && "In “Random faults”, a fault may never end, so those runs check only correctness.";
-  return make("section", {}, make("h3", {}, "Specification"), make("p", {}, goal), ...KINDS.flatMap(part), search && make("p.muted", {}, search));
+  return make("section", {}, make("h3", {}, "Specification"), make("p", {}, goal), ...KINDS.flatMap(part), search && make("p.muted", {}, search), ...limits(suite));
 }

@@ -3,7 +3,7 @@
 /** @typedef {"passed" | "undecided" | "failed"} Verdict */
 /** @typedef {"error" | "safety" | "liveness" | "efficiency" | "goal"} Kind */
 /** @typedef {{ kind: Kind, text: string, only: string[], except: string[] }} Requirement */
-/** @typedef {{ id: string, name: string, detail: string, seeds: number | null, seed: number | null }} Scenario */
+/** @typedef {{ id: string, name: string, detail: string, seeds: number | null, seed: number | null, timeline: { command: string[] }[] }} Scenario */
 /**
  * @typedef {object} Suite
  * @property {string} step
@@ -35,6 +35,7 @@
  * @property {Verdict[]} runs
  * @property {Failure | null} failure
  */
+/** @typedef {{ id: string, name: string }} Named A row or a scenario. */
 /** @typedef {{ verdict: Verdict, kinds: Partial<Record<Kind, Verdict>>, rows: Row[], is_over: boolean, untested_lines?: number[] }} Report */
 
 /** The most serious first. @type {Kind[]} */
@@ -60,6 +61,15 @@ export async function loadSuite(address, step) {
   return suite;
 }
 
+/** As `is_exploration` in crates/teaching/suites. @param {Scenario} scenario */
+const isExploration = ({ timeline }) => timeline.some(({ command }) => command[0]?.startsWith("explore:"));
+
+/** The scenarios that explore. Each has its limits as its detail, and gets a row only when it begins. @param {Suite} suite */
+export const explorations = ({ scenarios }) => scenarios.filter(isExploration);
+
+/** The rows that explore. Each has what it has covered as its detail. @param {Suite | null | undefined} suite @param {Row[]} rows */
+export const explored = (suite, rows) => rows.filter((row) => suite && explorations(suite).some(({ id }) => id === row.id));
+
 /**
  * The rows of a suite that has not run, which can be shown without the engine.
  * @param {Suite} suite
@@ -67,7 +77,7 @@ export async function loadSuite(address, step) {
  */
 export function plan({ scenarios, search, seeds }) {
   const upTo = (/** @type {number} */ count) => Array.from({ length: count }, (_, index) => index + 1);
-  const rows = scenarios.map((one) => ({ ...one, seeds: one.seed === null ? upTo(one.seeds ?? seeds) : [one.seed] }));
+  const rows = scenarios.filter((one) => !isExploration(one)).map((one) => ({ ...one, seeds: one.seed === null ? upTo(one.seeds ?? seeds) : [one.seed] }));
   const searched = search && { id: "search", name: "Random faults", detail: listed(search.faults), seeds: upTo(search.runs) };
   return [...rows, ...(searched ? [searched] : [])].map((row) => ({ ...row, runs: [], failure: null }));
 }
@@ -75,7 +85,7 @@ export function plan({ scenarios, search, seeds }) {
 /**
  * Says where a requirement applies, or where it does not if that is shorter; empty for everywhere.
  * @param {Requirement} requirement
- * @param {Row[]} rows
+ * @param {Named[]} rows
  */
 export function scopeOf({ kind, only, except }, rows) {
   const ids = rows.map((row) => row.id).filter((id) => id !== "search" || kind === "safety");
@@ -89,11 +99,11 @@ export function scopeOf({ kind, only, except }, rows) {
 /**
  * Names some scenarios. In a suite that includes earlier stages, a whole stage is named at once.
  * @param {string[]} ids
- * @param {Row[]} rows
+ * @param {Named[]} rows
  */
 function namesOf(ids, rows) {
   // An included scenario has the id "vote.split" and the name "Election: Split vote".
-  const stageOf = (/** @type {Row} */ row) => (row.id.includes(".") ? row.name.split(": ")[0] : "");
+  const stageOf = (/** @type {Named} */ row) => (row.id.includes(".") ? row.name.split(": ")[0] : "");
   const stages = [...new Set(rows.map(stageOf))];
   const parts = stages.flatMap((stage) => {
     const all = rows.filter((row) => stageOf(row) === stage);

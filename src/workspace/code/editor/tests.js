@@ -141,7 +141,7 @@ export class Tests {
     if (action === "show" && row?.failure?.link) {
       const { name: scenario, seeds, failure } = row;
       Object.assign(exercise, { staged: id, isChosen: true, isExpanded: false });
-      this.#editor.tell("show", { scenario, title: `${scenario}, run ${seeds.indexOf(failure.seed) + 1}`, failure });
+      this.#editor.tell("show", { scenario, title: `${scenario}, run ${seeds.lastIndexOf(failure.seed) + 1}`, failure });
     }
     this.#changed();
     if (action === "toggle") for (const view of views) view.reveal(".open");

@@ -28,6 +28,11 @@ checkers![
         check: fresh_reads,
     },
     Checker {
+        name: "lasting-writes",
+        help: "A value that was read before a successful write is never read after it.",
+        check: lasting_writes,
+    },
+    Checker {
         name: "available",
         help: "While two replicas respond, every operation succeeds within `value` seconds.",
         check: available,
@@ -117,6 +122,37 @@ fn fresh_reads(lab: &Lab, _: f64) -> Result<(), Breach> {
         let found = format!("{call} returned {returned}, but {truth}. {replies}");
         let found = found + restart_note(lab, read);
         return Err(violation(lab, read, &found, None));
+    }
+    Ok(())
+}
+
+/// A failed write may take effect late, but only once.
+fn lasting_writes(lab: &Lab, _: f64) -> Result<(), Breach> {
+    let operations = operations(lab)?;
+    for (index, read) in operations.iter().enumerate() {
+        let (Outcome::Found(value), Some(write)) =
+            (&read.outcome, last_stored(&operations[..index], &read.key))
+        else {
+            continue;
+        };
+        let mut before = operations
+            .iter()
+            .take_while(|other| other.ended <= write.began);
+        let seen = before.find(|other| other.key == read.key && other.outcome == read.outcome);
+        if let (Some(seen), Some(written)) = (seen, &write.writes)
+            && written != value
+        {
+            let found = format!(
+                "{} returned {}, which had been read at {} and then overwritten with {written} at \
+                 {}. {}",
+                call(read),
+                excerpt(value),
+                seconds(seen.ended),
+                seconds(write.ended),
+                replies(read)
+            );
+            return Err(violation(lab, read, &found, None));
+        }
     }
     Ok(())
 }

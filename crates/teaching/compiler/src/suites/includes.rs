@@ -4,6 +4,7 @@
 
 use faultline_curriculum::suite::{Requirement, SEARCH, Scenario, Suite};
 use faultline_run::error::listed;
+use faultline_suites::is_exploration;
 use serde::Deserialize;
 
 use super::{Place, rules};
@@ -83,7 +84,8 @@ impl Include {
 
     fn copy(&self, stage: &Suite, suite: &mut Suite, scoped: &mut Vec<Scoped>) {
         suite.steps = suite.steps.max(stage.steps);
-        for scenario in &stage.scenarios {
+        let scenarios = stage.scenarios.iter();
+        for scenario in scenarios.filter(|scenario| !is_exploration(scenario)) {
             let applies = |one: &&Requirement| {
                 one.applies_to(&scenario.id) && !self.without.contains(subject(one))
             };

@@ -6,7 +6,7 @@ use faultline_curriculum::suite::{Kind, Requirement, SEARCH, Scenario, Suite};
 use faultline_curriculum::{Comparison, text_problem};
 use faultline_run::error::listed;
 use faultline_run::is_name;
-use faultline_suites::Case;
+use faultline_suites::{Case, is_exploration};
 use faultline_systems::code::Player;
 use faultline_systems::commands::Names;
 use faultline_systems::{SystemInfo, Values, checkers, find, number, registry};
@@ -31,7 +31,9 @@ pub(super) fn check(suite: &Suite, place: &mut Place) {
     if suite.requirements.is_empty() {
         place.near("", "a suite needs at least one requirement");
     }
-    if !(1..=SCENARIOS_MAX).contains(&suite.scenarios.len()) {
+    let scenarios = suite.scenarios.iter();
+    let written = scenarios.filter(|scenario| !is_exploration(scenario));
+    if !(1..=SCENARIOS_MAX).contains(&written.count()) {
         place.near(
             "",
             format!("a suite must have 1 to {SCENARIOS_MAX} scenarios"),
@@ -100,7 +102,7 @@ pub(super) fn text(place: &mut Place, what: &str, text: &str, most: usize) {
 
 fn scenario(suite: &Suite, scenario: &Scenario, place: &mut Place) -> Result<(), String> {
     text(place, "a scenario's name", &scenario.name, 40);
-    if !scenario.detail.is_empty() {
+    if !scenario.detail.is_empty() && !is_exploration(scenario) {
         text(place, "a scenario's detail", &scenario.detail, 80);
     }
     if !(1..=RUNS_MAX).contains(&scenario.seeds.unwrap_or(suite.seeds)) {

@@ -1,0 +1,35 @@
+//! What a suite's exploration covered, and within which limits.
+
+use faultline_course::suite::{Row, Suite};
+use faultline_suites::is_exploration;
+use serde::Serialize;
+
+/// One row of a suite's exploration.
+#[derive(Serialize)]
+pub struct Explored {
+    pub id: String,
+    pub name: String,
+    pub covered: String,
+    pub limits: String,
+}
+
+/// The rows of a report that explored, of which there are none unless the scenarios passed.
+pub fn of(suite: &Suite, rows: &[Row]) -> Vec<Explored> {
+    let explored = |row: &Row| {
+        let mut scenarios = suite.scenarios.iter();
+        let scenario = scenarios.find(|scenario| scenario.id == row.id)?;
+        is_exploration(scenario).then(|| Explored {
+            id: row.id.clone(),
+            name: row.name.clone(),
+            covered: row.detail.clone(),
+            limits: scenario.detail.clone(),
+        })
+    };
+    rows.iter().filter_map(explored).collect()
+}
+
+/// The page words this in the same way, in `src/workspace/code/editor/results.js`.
+pub fn sentence(rows: &[Explored]) -> Option<String> {
+    let covered: Vec<_> = rows.iter().map(|row| row.covered.as_str()).collect();
+    (!covered.is_empty()).then(|| format!("Explored: {}.", covered.join("; ")))
+}

@@ -1,0 +1,140 @@
+//! `[suites.explore]`: the runs that a suite makes up for itself once its scenarios have passed.
+//!
+//! A [`Suite`](faultline_curriculum::suite::Suite) is a released type that cannot gain a field, so
+//! the table becomes one or two scenarios. Each holds its [`Method`] in a timeline event, which
+//! stands for the requests and faults that a run draws.
+
+mod explorer;
+mod outages;
+mod range;
+mod short;
+mod table;
+#[cfg(test)]
+mod tests;
+mod varied;
+
+use faultline_curriculum::suite::{Commands, Event, Scenario, Value};
+use faultline_sim::{FaultKind, NodeId};
+use faultline_systems::Lab;
+use faultline_systems::commands::Names;
+use faultline_systems::text::listed;
+use serde::{Deserialize, Serialize};
+
+pub(crate) use self::explorer::Explorer;
+pub(crate) use self::outages::Outages;
+use self::short::Short;
+pub use self::table::{Exploration, ExplorationError};
+use self::varied::Varied;
+
+/// Begins the event that holds a method. No system's command ends in a colon.
+const DIRECTIVE: &str = "explore:";
+/// The placeholder for the time by which every fault has been repaired.
+const END: &str = "end";
+/// `{end}` often becomes the length of a workload, which cannot be any shorter.
+const END_MIN_MS: u64 = 1_000;
+const MILLISECOND_NS: u64 = 1_000_000;
+
+/// Whether a scenario was made of a suite's `[suites.explore]`.
+pub fn is_exploration(scenario: &Scenario) -> bool {
+    scenario.timeline.iter().any(|event| json(event).is_some())
+}
+
+/// How a scenario explores, and within which limits.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(rename_all = "lowercase")]
+enum Method {
+    Varied(Varied),
+    Short(Short),
+}
+
+impl Method {
+    /// A scenario's method, with the index of the event that holds it.
+    fn of(scenario: &Scenario) -> Result<Option<(usize, Self)>, String> {
+        let mut events = scenario.timeline.iter().enumerate();
+        let Some((index, json)) = events.find_map(|(index, event)| Some((index, json(event)?)))
+        else {
+            return Ok(None);
+        };
+        let method = serde_json::from_str(json)
+            .map_err(|_| format!("{DIRECTIVE:?} is not a command; use [suites.explore]"))?;
+        Ok(Some((index, method)))
+    }
+
+    fn event(&self) -> Event {
+        let json = serde_json::to_string(self).expect("a method is plain data");
+        event(0, &[format!("{DIRECTIVE}{json}")])
+    }
+}
+
+fn json(event: &Event) -> Option<&str> {
+    event.command.0.first()?.strip_prefix(DIRECTIVE)
+}
+
+/// One run of an exploration.
+pub(crate) struct Drawn {
+    /// An ordinary scenario, with the requests that were drawn.
+    pub scenario: Scenario,
+    /// The faults, which cannot be aimed until the run has nodes.
+    pub outages: Outages,
+}
+
+/// Makes an exploration's choices for a seed; none for any other scenario.
+pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, String> {
+    let Some((index, method)) = Method::of(scenario)? else {
+        return Ok(None);
+    };
+    let (mut events, outages, end_ms) = match method {
+        Method::Varied(limits) => {
+            let run = limits.draw(seed);
+            (run.requests, run.outages, run.end_ms)
+        }
+        Method::Short(limits) => {
+            // The explorer adds the faults, once it has seen the run without any.
+            let (spells, on) = (Vec::new(), limits.on.clone());
+            (Vec::new(), Outages { spells, on }, limits.end_ms())
+        }
+    };
+    let end_ms = end_ms.max(END_MIN_MS);
+    // Deadlines count from here, whichever faults a run has.
+    events.push(event(end_ms, &["heal".to_owned()]));
+    let mut scenario = scenario.clone();
+    scenario.timeline.splice(index..=index, events);
+    let end = Value(format!("{end_ms}ms"));
+    scenario.pick.insert(END.to_owned(), vec![end]);
+    Ok(Some(Drawn { scenario, outages }))
+}
+
+fn event(at_ms: u64, commands: &[String]) -> Event {
+    Event {
+        at: format!("{at_ms}ms"),
+        command: Commands(commands.to_vec()),
+        ..Event::default()
+    }
+}
+
+/// The named nodes, or all under test if none is named.
+fn targets(lab: &Lab, named: &[String]) -> Vec<NodeId> {
+    if named.is_empty() {
+        return lab.fault_targets();
+    }
+    let names = lab.node_names();
+    let nodes = named.iter().map(|name| Names(&names).node(name));
+    nodes.flatten().collect()
+}
+
+/// A sentence that names the nodes at which faults are aimed, after a space; empty for all nodes.
+fn aim(named: &[String]) -> String {
+    if named.is_empty() {
+        String::new()
+    } else {
+        format!(" Faults are aimed at {}.", listed(named, "and"))
+    }
+}
+
+/// Whether a kind of fault keeps a node from the others for as long as it lasts.
+fn is_outage(kind: FaultKind) -> bool {
+    matches!(
+        kind,
+        FaultKind::Crash | FaultKind::Pause | FaultKind::Partition
+    )
+}

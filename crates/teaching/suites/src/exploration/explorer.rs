@@ -1,0 +1,236 @@
+//! Making an exploration's runs one at a time, and saying what they have covered.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::iter;
+
+use faultline_curriculum::suite::{Row, Scenario, Suite};
+use faultline_run::Runner;
+use faultline_sim::{NodeId, Purpose, Stream};
+use faultline_systems::Lab;
+use faultline_systems::text::counted;
+
+use super::Method;
+use super::short::{Short, Strike};
+use crate::case::Case;
+use crate::judge::{Outcome, Subject};
+use crate::timeline::CaseEvent;
+
+/// Keeps these draws apart from the others that a seed decides.
+const STREAM: u64 = 0x7061_6972;
+/// The second faults that are kept for each first one, which bounds a chatty program's memory.
+const SECONDS_MAX: usize = 200;
+
+/// One row of an exploration, from its first run to its last.
+pub(crate) struct Explorer {
+    id: String,
+    name: String,
+    method: Method,
+    /// The cases that have runs left. A varied one has a single run.
+    trials: VecDeque<Trial>,
+    /// The seeds of the runs so far.
+    seeds: Vec<u64>,
+    tally: Tally,
+}
+
+/// Counts of runs by how many faults were added, and of the single faults that are possible.
+#[derive(Default)]
+struct Tally {
+    plain: u64,
+    singles: u64,
+    pairs: u64,
+    possible: u64,
+}
+
+/// A case, and the faults that it has yet to be tried with.
+struct Trial {
+    case: Case,
+    runs_left: usize,
+    singles: Vec<Strike>,
+    /// Each single fault that has been tried, with those that could follow it, the best last.
+    pairs: VecDeque<(Strike, Vec<Strike>)>,
+    /// What the run without faults has done.
+    usual: BTreeSet<(NodeId, String)>,
+    random: Stream,
+}
+
+impl Explorer {
+    /// Plans a number of runs from each first seed; none if the scenario does not explore.
+    pub fn new(
+        suite: &Suite,
+        scenario: &Scenario,
+        firsts: &[u64],
+        runs: usize,
+    ) -> Result<Option<Self>, String> {
+        let Some((_, method)) = Method::of(scenario)? else {
+            return Ok(None);
+        };
+        let runs_per_seed = match &method {
+            Method::Varied(_) => 1,
+            Method::Short(limits) => (limits.runs as usize).max(1),
+        };
+        let mut trials = VecDeque::new();
+        for first in firsts {
+            for (seed, made) in (*first..).zip((0..runs.max(1)).step_by(runs_per_seed)) {
+                let case = Case::new(suite, scenario, seed)?;
+                trials.push_back(Trial::new(case, runs_per_seed.min(runs.max(1) - made)));
+            }
+        }
+        Ok(Some(Self {
+            id: scenario.id.clone(),
+            name: scenario.name.clone(),
+            method,
+            trials,
+            seeds: Vec::new(),
+            tally: Tally::default(),
+        }))
+    }
+
+    /// Makes the next run; none if there are no more. The first that does not pass is the last.
+    pub fn run(&mut self, runner: &dyn Runner, subject: &Subject) -> Option<(Case, Outcome)> {
+        let trial = self.trials.front_mut()?;
+        let (faults, mut case, mut further) = (trial.next(), trial.case.clone(), Vec::new());
+        case.events.extend(faults.iter().map(|strike| CaseEvent {
+            commands: strike.commands.clone(),
+            is_repaired: true,
+        }));
+        let outcome = subject.run_and_inspect(runner, &self.id, &mut case, None, &mut |lab| {
+            if let Method::Short(limits) = &self.method {
+                further = possible(limits, lab, &faults);
+            }
+        });
+        self.seeds.push(case.seed);
+        match faults.len() {
+            0 => {
+                self.tally.plain += 1;
+                self.tally.possible += further.len() as u64;
+            }
+            1 => self.tally.singles += 1,
+            _ => self.tally.pairs += 1,
+        }
+        trial.learn(&faults, further);
+        if !outcome.findings.is_empty() {
+            self.trials.clear();
+        } else if trial.is_over() {
+            self.trials.pop_front();
+        }
+        Some((case, outcome))
+    }
+
+    pub fn is_over(&self) -> bool {
+        self.trials.is_empty()
+    }
+
+    /// Its row before any run.
+    pub fn row(&self) -> Row {
+        let mut row = Row {
+            id: self.id.clone(),
+            name: self.name.clone(),
+            detail: String::new(),
+            seeds: Vec::new(),
+            runs: Vec::new(),
+            failure: None,
+        };
+        self.update(&mut row);
+        row
+    }
+
+    /// Gives its row the runs that are made or still planned, and what they have covered.
+    pub fn update(&self, row: &mut Row) {
+        let trials = self.trials.iter();
+        let planned = trials.flat_map(|trial| iter::repeat_n(trial.case.seed, trial.runs_left));
+        row.seeds = self.seeds.iter().copied().chain(planned).collect();
+        row.detail = self.covered();
+    }
+
+    fn covered(&self) -> String {
+        let Tally {
+            plain,
+            singles,
+            pairs,
+            possible,
+        } = self.tally;
+        if let Method::Varied(limits) = &self.method {
+            let runs = counted(plain, "run", "runs");
+            return format!("{runs} with varied {}", limits.aspects());
+        }
+        let faults = counted(possible, "single fault", "single faults");
+        let faults = if singles < possible {
+            format!("{singles} of the {faults}")
+        } else if possible > 1 {
+            format!("all {faults}")
+        } else {
+            faults
+        };
+        let place = counted(plain, "short run", "short runs");
+        if pairs == 0 {
+            format!("{faults} in {place}")
+        } else {
+            format!(
+                "{faults} in {place}, and {}",
+                counted(pairs, "pair", "pairs")
+            )
+        }
+    }
+}
+
+/// The faults that could be added to those of a finished run.
+fn possible(limits: &Short, lab: &Lab, faults: &[Strike]) -> Vec<Strike> {
+    match faults {
+        [] => limits.singles(lab),
+        [first] => limits.seconds(lab, first),
+        _ => Vec::new(),
+    }
+}
+
+impl Trial {
+    fn new(case: Case, runs: usize) -> Self {
+        Self {
+            random: Stream::derive(case.seed, Purpose::Chaos, STREAM),
+            case,
+            runs_left: runs,
+            singles: Vec::new(),
+            pairs: VecDeque::new(),
+            usual: BTreeSet::new(),
+        }
+    }
+
+    /// The faults of its next run: none, then each single one, then pairs, in which the first
+    /// faults take turns.
+    fn next(&mut self) -> Vec<Strike> {
+        self.runs_left -= 1;
+        if let Some(single) = self.singles.pop() {
+            return vec![single];
+        }
+        let Some((first, mut seconds)) = self.pairs.pop_front() else {
+            return Vec::new();
+        };
+        let pair = iter::once(first.clone()).chain(seconds.pop()).collect();
+        if !seconds.is_empty() {
+            self.pairs.push_back((first, seconds));
+        }
+        pair
+    }
+
+    /// Takes note of the faults that could be added to those of its latest run.
+    fn learn(&mut self, faults: &[Strike], mut further: Vec<Strike>) {
+        // If the budget runs out, those that were tried are a fair sample.
+        self.random.shuffle(&mut further);
+        match faults {
+            [] => {
+                self.usual = (further.iter().map(|strike| strike.subject.clone())).collect();
+                self.singles = further;
+            }
+            [first] if !further.is_empty() => {
+                // What only a fault brings about, such as a retry or a failover, is least tested.
+                further.sort_by_key(|strike| !self.usual.contains(&strike.subject));
+                further.drain(..further.len().saturating_sub(SECONDS_MAX));
+                self.pairs.push_back((first.clone(), further));
+            }
+            _ => {}
+        }
+    }
+
+    fn is_over(&self) -> bool {
+        self.runs_left == 0 || self.singles.is_empty() && self.pairs.is_empty()
+    }
+}

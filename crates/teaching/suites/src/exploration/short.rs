@@ -1,0 +1,206 @@
+//! The single faults that could strike a short run.
+
+use std::ops::RangeInclusive;
+
+use faultline_run::TimedCommand;
+use faultline_sim::{Entry, EntryId, FaultKind, Kind, NodeId};
+use faultline_systems::Lab;
+use faultline_systems::commands::Names;
+use faultline_systems::text::listed;
+use serde::{Deserialize, Serialize};
+
+use super::range::{TimeRange, in_words};
+use super::{MILLISECOND_NS, aim, targets};
+
+/// The limits of the faults in a short run.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct Short {
+    /// The runs that one seed may take, the one without faults included.
+    pub runs: u32,
+    pub faults: Vec<FaultKind>,
+    pub on: Vec<String>,
+    /// When the messages are sent, and the handlers run, that a single fault strikes.
+    pub window: TimeRange,
+    /// A crash lasts for its low end, and a pause or a partition for its high end.
+    pub outage: Option<TimeRange>,
+    /// A message is delayed by each of its ends.
+    pub delay: Option<TimeRange>,
+}
+
+/// A fault that is aimed at one message or handler.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Strike {
+    /// The fault, and its repair if it needs one.
+    pub commands: Vec<TimedCommand>,
+    /// The sending, or the event that was handled.
+    entry: EntryId,
+    /// What it strikes, apart from when: a node, and a type of message or event.
+    pub subject: (NodeId, String),
+}
+
+impl Short {
+    fn longest_ms(&self) -> u64 {
+        let ranges = self.outage.iter().chain(&self.delay);
+        ranges.map(|range| range.high).max().unwrap_or_default()
+    }
+
+    /// A second fault can strike until just after the repair of the latest first one.
+    fn second_until_ms(&self) -> u64 {
+        self.window.high + self.longest_ms()
+    }
+
+    /// By now both faults of any pair are over, although each began in the millisecond after its
+    /// event.
+    pub fn end_ms(&self) -> u64 {
+        self.second_until_ms() + self.longest_ms() + 1
+    }
+
+    /// Every single fault of a run that has none.
+    pub fn singles(&self, lab: &Lab) -> Vec<Strike> {
+        self.strikes(lab, self.window.low..=self.window.high)
+    }
+
+    /// Every fault that could follow the one that a run has.
+    pub fn seconds(&self, lab: &Lab, first: &Strike) -> Vec<Strike> {
+        let mut strikes = self.strikes(lab, self.window.low..=self.second_until_ms());
+        strikes.retain(|second| {
+            let is_of_message = second.commands.len() == 1;
+            second.entry > first.entry
+                && (is_of_message || second.commands[0].at > first.commands[0].at)
+        });
+        strikes
+    }
+
+    fn strikes(&self, lab: &Lab, during_ms: RangeInclusive<u64>) -> Vec<Strike> {
+        let during = during_ms.start() * MILLISECOND_NS..=during_ms.end() * MILLISECOND_NS;
+        let (labels, targets) = (lab.node_names(), targets(lab, &self.on));
+        let (names, servers) = (Names(&labels), lab.fault_targets());
+        let mut strikes: Vec<Strike> = Vec::new();
+        for entry in lab.entries(0, usize::MAX) {
+            let Some(node) = entry
+                .node
+                .filter(|_| during.contains(&entry.time.as_nanos()))
+            else {
+                continue;
+            };
+            // Whole milliseconds read well on a timeline.
+            let soon = (entry.time.as_nanos() + 1).next_multiple_of(MILLISECOND_NS);
+            let faults = match entry.kind {
+                Kind::Sent {
+                    id,
+                    to,
+                    arrives: Some(arrives),
+                } if targets.contains(&node) || targets.contains(&to) => {
+                    let at = soon.min(arrives.as_nanos().saturating_sub(1));
+                    let is_internal = servers.contains(&node) && servers.contains(&to);
+                    self.of_message(&names.message(id), at, is_internal)
+                }
+                Kind::Started
+                | Kind::Delivered { .. }
+                | Kind::TimerFired { .. }
+                | Kind::Commanded
+                    if targets.contains(&node) =>
+                {
+                    self.of_node(&names.of(node), soon)
+                }
+                _ => continue,
+            };
+            for commands in faults {
+                // Handlers that run within one millisecond share their faults.
+                let earlier = strikes.iter().rev();
+                let mut recent = earlier.take_while(|known| known.commands[0].at >= commands[0].at);
+                if !recent.any(|known| known.commands == commands) {
+                    strikes.push(Strike {
+                        commands,
+                        entry: entry.id,
+                        subject: (node, label(entry)),
+                    });
+                }
+            }
+        }
+        strikes
+    }
+
+    fn of_message(&self, message: &str, at: u64, is_internal: bool) -> Vec<Vec<TimedCommand>> {
+        let delays = self.delay.map_or_else(Vec::new, TimeRange::ends);
+        let texts = self.faults.iter().flat_map(|kind| match kind {
+            FaultKind::Loss => vec![format!("drop {message}")],
+            FaultKind::Latency => (delays.iter())
+                .map(|delay| format!("delay {message} {delay}ms"))
+                .collect(),
+            // A client's request must not be repeated behind its back.
+            FaultKind::Duplicate if is_internal => vec![format!("duplicate {message}")],
+            _ => Vec::new(),
+        });
+        texts
+            .map(|text| vec![TimedCommand::new(at, text)])
+            .collect()
+    }
+
+    fn of_node(&self, node: &str, at: u64) -> Vec<Vec<TimedCommand>> {
+        let fault = |kind: &FaultKind| {
+            let outage = self.outage?;
+            let (repair, lasts) = match kind {
+                FaultKind::Crash => (format!("restart {node}"), outage.low),
+                FaultKind::Pause => (format!("resume {node}"), outage.high),
+                FaultKind::Partition => ("heal".to_owned(), outage.high),
+                _ => return None,
+            };
+            Some(vec![
+                TimedCommand::new(at, format!("{kind} {node}")),
+                TimedCommand::new(at + lasts * MILLISECOND_NS, repair),
+            ])
+        };
+        self.faults.iter().filter_map(fault).collect()
+    }
+
+    /// The limits, for the learner.
+    pub fn in_words(&self) -> String {
+        let (mut of_message, mut of_node) = (Vec::new(), Vec::new());
+        for kind in &self.faults {
+            match (kind, self.outage, self.delay) {
+                (FaultKind::Loss, ..) => of_message.push("lost".to_owned()),
+                (FaultKind::Duplicate, ..) => {
+                    of_message.push("duplicated (unless it is a client's)".to_owned());
+                }
+                (FaultKind::Latency, _, Some(delay)) => {
+                    let delays = listed(delay.ends().into_iter().map(in_words), "or");
+                    of_message.push(format!("delayed by {delays}"));
+                }
+                (FaultKind::Crash, Some(outage), _) => {
+                    of_node.push(format!("crashes for {}", in_words(outage.low)));
+                }
+                (FaultKind::Pause, Some(outage), _) => {
+                    of_node.push(format!("pauses for {}", in_words(outage.high)));
+                }
+                (FaultKind::Partition, Some(outage), _) => {
+                    of_node.push(format!("is cut off for {}", in_words(outage.high)));
+                }
+                _ => {}
+            }
+        }
+        let clauses = [
+            ("one message is", of_message),
+            ("after one of its handlers, a node", of_node),
+        ];
+        let clauses = clauses.into_iter().filter(|(_, faults)| !faults.is_empty());
+        let clauses: Vec<_> = clauses
+            .map(|(subject, faults)| format!("{subject} {}", listed(faults, "or")))
+            .collect();
+        format!(
+            "A run is repeated with each possible fault from {}: {}.{} Any of the {} runs that are \
+             left add a second fault.",
+            self.window,
+            clauses.join("; or "),
+            aim(&self.on),
+            self.runs
+        )
+    }
+}
+
+/// An entry's kind, with the first word of its message, timer or command.
+fn label(entry: &Entry) -> String {
+    let payload = entry.payload.as_ref().map(|payload| payload.label());
+    let first = payload.as_deref().and_then(|label| label.split(' ').next());
+    format!("{} {}", entry.kind.name(), first.unwrap_or_default())
+}

@@ -1,0 +1,208 @@
+use std::collections::BTreeSet;
+
+use faultline_curriculum::suite::Suite;
+use faultline_sim::{Kind, Purpose, Stream, Time};
+use faultline_systems::registry;
+use serde_json::json;
+
+use super::range::{TimeRange, logarithmic};
+use super::*;
+use crate::Case;
+
+const EVENTS: u64 = 1_000_000;
+
+/// A table for Raft, with some of its keys replaced.
+fn scenarios(changes: serde_json::Value) -> Result<Vec<Scenario>, ExplorationError> {
+    let mut table = json!({
+        "runs": 8,
+        "faults": ["crash", "pause", "partition", "loss", "latency", "duplicate"],
+        "latency": "5ms..400ms",
+        "uptime": "1s..5s",
+        "outage": "100ms..4s",
+        "requests": 12,
+        "pace": "10ms..1s",
+        "workload": ["rate 1", "rate 2"],
+        "until": "+1s",
+        "short": {
+            "runs": 50,
+            "faults": ["crash", "loss"],
+            "window": "0s..8s",
+            "outage": "100ms",
+            "until": "+1s",
+        },
+    });
+    for (key, value) in changes.as_object().unwrap() {
+        table[key] = value.clone();
+    }
+    Exploration::deserialize(table).unwrap().scenarios()
+}
+
+fn suite() -> Suite {
+    Suite {
+        system: "raft".to_owned(),
+        ..Suite::default()
+    }
+}
+
+fn start(case: &Case) -> Lab {
+    let request = case.request(&suite(), "");
+    request.start(registry(), 0, None).unwrap()
+}
+
+#[test]
+fn a_range_is_read_back_as_it_is_written_or_else_refused() {
+    let pieces = [
+        "1", "20", "0", "ms", "s", "..", ".", " ", "-", "é", "9999999",
+    ];
+    for seed in faultline_testing::seeds(2_000, 100_000) {
+        let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
+        let text: String = (0..random.range(0, 6))
+            .map(|_| pieces[random.index(pieces.len())])
+            .collect();
+        if let Ok(range) = TimeRange::try_from(text.clone()) {
+            assert!(range.low <= range.high, "{text}");
+            assert_eq!(TimeRange::try_from(String::from(range)).unwrap(), range);
+            assert!((range.low..=range.high).contains(&range.draw(random)));
+        }
+    }
+    let range = TimeRange::try_from("50ms..1.5s".to_owned()).unwrap();
+    assert_eq!(range.to_string(), "50 ms to 1.5 s");
+    for text in ["2s..1s", "1s..", "601s", "0.5ms", "5"] {
+        assert!(TimeRange::try_from(text.to_owned()).is_err(), "{text}");
+    }
+}
+
+#[test]
+fn every_order_of_magnitude_is_drawn_about_equally_often() {
+    let random = &mut Stream::derive(1, Purpose::Chaos, 0);
+    let mut counts = [0; 3];
+    for _ in 0..3_000 {
+        counts[logarithmic(100, 99_999, random).ilog10() as usize - 2] += 1;
+    }
+    let is_even = counts.iter().all(|count| (900..1_100).contains(count));
+    assert!(is_even, "{counts:?}");
+}
+
+#[test]
+fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
+    let varied = &scenarios(json!({})).unwrap()[0];
+    let (mut uptimes, mut outages) = (BTreeSet::new(), BTreeSet::new());
+    for seed in faultline_testing::seeds(40, 2_000) {
+        let mut case = Case::new(&suite(), varied, seed).unwrap();
+        let mut lab = start(&case);
+        let healthy = lab.network();
+        let end = case.last_fault();
+        assert!(end <= Time::from_millis(5_000 + 2 * 4_000 + 400), "{seed}");
+        let episodes = case.nemesis.take().unwrap().inject(&mut lab, seed, EVENTS);
+        // The first is the latency of the whole run.
+        for episode in &episodes[1..] {
+            let [start, repair] = [0, 1].map(|index| episode[index].at / MILLISECOND_NS);
+            assert!(start >= 1_000, "{seed}: {episode:?}");
+            assert!((100..=4_000).contains(&(repair - start)), "{seed}");
+            outages.insert(repair - start);
+        }
+        uptimes.insert(episodes[1][0].at / MILLISECOND_NS);
+        lab.seek(end, EVENTS);
+        let kernel = lab.kernel();
+        assert!(kernel.ids().all(|node| kernel.is_up(node)), "{seed}");
+        assert!(lab.network() == healthy, "{seed}");
+    }
+    if std::env::var_os("FAULTLINE_SEED").is_none() {
+        assert!(outages.contains(&4_000) && outages.first() < Some(&200));
+        assert!(uptimes.contains(&5_000) && uptimes.first() < Some(&2_000));
+    }
+}
+
+#[test]
+fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
+    let short = &scenarios(json!({})).unwrap()[1];
+    let Ok(Some((_, Method::Short(limits)))) = Method::of(short) else {
+        panic!("{short:?}");
+    };
+    let case = Case::new(&suite(), short, 1).unwrap();
+    let (mut lab, window) = (start(&case), Time::from_secs(8));
+    lab.seek(Time::from_nanos(case.until), EVENTS);
+    let sent: BTreeSet<_> = (lab.entries(0, usize::MAX))
+        .filter_map(|entry| match entry.kind {
+            Kind::Sent { id, .. } if entry.time <= window => Some(id.as_u64()),
+            _ => None,
+        })
+        .collect();
+    let mut dropped = BTreeSet::new();
+    for strike in limits.singles(&lab) {
+        let mut lab = start(&case);
+        for command in &strike.commands {
+            assert!(Time::from_nanos(command.at) < case.last_fault());
+            (lab.insert(Time::from_nanos(command.at), &command.text)).unwrap();
+        }
+        lab.seek(Time::from_nanos(case.until), EVENTS);
+        let entries = lab.entries(0, usize::MAX);
+        let lost = entries.filter_map(|entry| match entry.kind {
+            Kind::Dropped { id, .. } => Some(id.as_u64()),
+            _ => None,
+        });
+        if strike.commands.len() == 1 {
+            dropped.extend(lost);
+        }
+        for second in limits.seconds(&lab, &strike) {
+            let end = Time::from_nanos(second.commands.last().unwrap().at);
+            assert!(second != strike && end <= case.last_fault(), "{second:?}");
+        }
+    }
+    assert!(sent.len() >= 8, "{sent:?}");
+    assert_eq!(dropped, sent);
+}
+
+#[test]
+fn the_limits_are_put_into_words() {
+    let scenarios = scenarios(json!({"faults": ["crash", "loss"], "on": ["1", "2"]})).unwrap();
+    assert_eq!(
+        scenarios[0].detail,
+        "After 1 s to 5 s of uptime, up to 4 faults strike, each for 100 ms to 4 s: node crashes or \
+         message loss. Faults are aimed at 1 and 2. Until they end, a message takes 5 ms to 400 ms. \
+         The workload has a burst of up to 12 requests, 10 ms to 1 s apart."
+    );
+    assert_eq!(
+        scenarios[1].detail,
+        "A run is repeated with each possible fault from 0 s to 8 s: one message is lost; or after \
+         one of its handlers, a node crashes for 100 ms. Any of the 50 runs that are left add a \
+         second fault."
+    );
+}
+
+#[test]
+fn incomplete_limits_are_refused() {
+    use ExplorationError::{End, Missing, NoFaults, Requests, Until, Workload, Zero};
+    let short = |kind| json!({"runs": 2, "faults": [kind], "window": "1s", "until": "+1s"});
+    for (changes, error) in [
+        (json!({"faults": []}), NoFaults),
+        (
+            json!({"faults": ["clock"]}),
+            ExplorationError::Kind(FaultKind::Clock),
+        ),
+        (
+            json!({"latency": null}),
+            Missing("the fault latency", "latency"),
+        ),
+        (json!({"pace": null}), Missing("requests", "pace")),
+        (
+            json!({"workload": []}),
+            Missing("requests", "workload, or rate in its params"),
+        ),
+        (json!({"pace": "0s..1s"}), Zero("pace")),
+        (json!({"requests": 101}), Requests(101)),
+        (json!({"workload": [[]]}), Workload),
+        (json!({"until": "9s"}), Until("9s".to_owned())),
+        (json!({"pick": {"end": ["A"]}}), End),
+        (
+            json!({"short": short("pause")}),
+            Missing("crashes, pauses or partitions", "outage"),
+        ),
+        (
+            json!({"short": short("latency")}),
+            Missing("the fault latency", "delay"),
+        ),
+    ] {
+        assert_eq!(scenarios(changes), Err(error));
+    }
+}

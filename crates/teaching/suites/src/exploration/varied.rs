@@ -1,0 +1,261 @@
+//! Runs that each draw their own latency, uptime, requests and faults. Times are in milliseconds.
+
+use std::ops::Range;
+
+use faultline_curriculum::suite::{Commands, Event};
+use faultline_sim::{FaultKind, Purpose, Stream};
+use faultline_systems::text::{counted, listed};
+use serde::{Deserialize, Serialize};
+
+use super::outages::{Outages, Spell, Trouble};
+use super::range::{TimeRange, logarithmic};
+use super::{aim, event, is_outage};
+
+/// The most faults in a run.
+pub(super) const FAULTS_MAX: u64 = 4;
+/// The shares of messages that a spell loses or duplicates, in percent.
+const SHARES: [u64; 3] = [10, 30, 50];
+/// Keeps these draws apart from the others that a seed decides.
+const STREAM: u64 = 0x7661_7269;
+
+/// The limits of varied runs.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct Varied {
+    pub faults: Vec<FaultKind>,
+    pub on: Vec<String>,
+    pub latency: Option<TimeRange>,
+    pub uptime: TimeRange,
+    pub outage: TimeRange,
+    pub burst: Option<Burst>,
+}
+
+/// The limits of the requests that arrive around a run's first fault.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) struct Burst {
+    pub requests: u64,
+    /// The mean time between two of them.
+    pub pace: TimeRange,
+    pub load: Load,
+}
+
+/// Where requests come from.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+pub(super) enum Load {
+    /// Each is one of these.
+    Commands(Vec<Commands>),
+    /// The system's own clients send them, and return to this rate after the burst.
+    Rate(String),
+}
+
+/// What a seed has made of the limits.
+pub(super) struct VariedRun {
+    pub requests: Vec<Event>,
+    pub outages: Outages,
+    /// By now every fault has been repaired, and every slow message has arrived.
+    pub end_ms: u64,
+}
+
+/// The limit that a run goes right up to. A logarithmic draw seldom comes near the top of its
+/// range, where uncapped backoffs and small buffers show, so consecutive seeds take turns.
+#[derive(Clone, Copy, PartialEq)]
+enum Extreme {
+    Requests,
+    Outage,
+    Uptime,
+    Latency,
+}
+
+impl Extreme {
+    fn of(seed: u64) -> Self {
+        [Self::Requests, Self::Outage, Self::Uptime, Self::Latency][(seed % 4) as usize]
+    }
+}
+
+impl Varied {
+    pub fn draw(&self, seed: u64) -> VariedRun {
+        let random = &mut Stream::derive(seed, Purpose::Chaos, STREAM);
+        let extreme = Extreme::of(seed);
+        let mut draw = |range: TimeRange, limit| {
+            let drawn = range.draw(random);
+            if extreme == limit { range.high } else { drawn }
+        };
+        let uptime = draw(self.uptime, Extreme::Uptime);
+        let outage = draw(self.outage, Extreme::Outage);
+        let latency = self.latency.map(|range| draw(range, Extreme::Latency));
+        let (count, pace) = (self.burst.as_ref()).map_or((0, 0), |burst| {
+            burst.draw(extreme, self.outage.high, random)
+        });
+        // The first fault strikes during the burst, or the burst arrives during the fault.
+        let (fault_at, burst_at) = if random.chance(0.5) {
+            (uptime + random.range(0, count * pace), uptime)
+        } else {
+            (uptime, uptime + random.range(0, outage))
+        };
+        let first = Spell {
+            during: fault_at..fault_at + outage,
+            trouble: self.trouble(self.first_kind(extreme, random), random),
+        };
+        let mut spells = self.following(first, uptime + 2 * self.outage.high, random);
+        let burst = burst_at..burst_at + count * pace;
+        let ends = spells.iter().map(|spell| spell.during.end);
+        let calm = ends.fold(burst.end, u64::max);
+        if let Some(slowest) = latency {
+            let whole_run = Spell {
+                during: 0..calm,
+                trouble: self.latency_up_to(slowest, random),
+            };
+            spells.insert(0, whole_run);
+        }
+        VariedRun {
+            requests: (self.burst.as_ref()).map_or_else(Vec::new, |limits| {
+                limits.events(count, burst, uptime..calm, random)
+            }),
+            outages: Outages {
+                spells,
+                on: self.on.clone(),
+            },
+            end_ms: calm + self.latency.map_or(0, |range| range.high),
+        }
+    }
+
+    /// A long wait matters if nodes lose touch, and a long uptime if one then loses its memory.
+    fn first_kind(&self, extreme: Extreme, random: &mut Stream) -> FaultKind {
+        let mut kinds = self.faults.clone();
+        kinds.retain(|kind| match extreme {
+            Extreme::Outage => is_outage(*kind),
+            Extreme::Uptime => *kind == FaultKind::Crash,
+            Extreme::Requests | Extreme::Latency => true,
+        });
+        *one_of(
+            if kinds.is_empty() {
+                &self.faults
+            } else {
+                &kinds
+            },
+            random,
+        )
+    }
+
+    /// Adds faults that each begin during the one before or during the recovery from it.
+    fn following(&self, first: Spell, latest: u64, random: &mut Stream) -> Vec<Spell> {
+        let mut previous = first.during.clone();
+        let mut spells = vec![first];
+        for _ in 1..random.range(1, FAULTS_MAX) {
+            let start = if random.chance(0.4) {
+                random.range(previous.start, previous.end)
+            } else {
+                previous.end + logarithmic(0, previous.end - previous.start, random)
+            };
+            let during = start..start + self.outage.draw(random);
+            if during.end <= latest {
+                previous = during.clone();
+                let trouble = self.trouble(*one_of(&self.faults, random), random);
+                spells.push(Spell { during, trouble });
+            }
+        }
+        spells
+    }
+
+    fn trouble(&self, kind: FaultKind, random: &mut Stream) -> Trouble {
+        match (kind, self.latency) {
+            (FaultKind::Crash, _) => Trouble::Crash,
+            (FaultKind::Pause, _) => Trouble::Pause,
+            (FaultKind::Loss, _) => Trouble::Loss(*one_of(&SHARES, random)),
+            (FaultKind::Duplicate, _) => Trouble::Duplication(*one_of(&SHARES, random)),
+            (FaultKind::Latency, Some(range)) => self.latency_up_to(range.draw(random), random),
+            _ => Trouble::Partition,
+        }
+    }
+
+    /// A steady latency, or one that varies enough to reorder messages.
+    fn latency_up_to(&self, slowest: u64, random: &mut Stream) -> Trouble {
+        let fastest = self.latency.map_or(slowest, |range| range.low);
+        let fastest = if random.chance(0.5) {
+            fastest.max(slowest * 3 / 4)
+        } else {
+            fastest
+        };
+        Trouble::Latency { fastest, slowest }
+    }
+
+    /// The limits, for the learner.
+    pub fn in_words(&self) -> String {
+        let kinds = listed(self.faults.iter().map(|kind| kind.text()), "or");
+        let mut words = format!(
+            "After {} of uptime, up to {FAULTS_MAX} faults strike, each for {}: {kinds}.{}",
+            self.uptime,
+            self.outage,
+            aim(&self.on)
+        );
+        if let Some(latency) = self.latency {
+            words += &format!(" Until they end, a message takes {latency}.");
+        }
+        if let Some(Burst { requests, pace, .. }) = &self.burst {
+            let requests = counted(*requests, "request", "requests");
+            words += &format!(" The workload has a burst of up to {requests}, {pace} apart.");
+        }
+        words
+    }
+
+    /// What differs from run to run.
+    pub fn aspects(&self) -> String {
+        let latency = self.latency.map(|_| "latency");
+        let workload = self.burst.iter().flat_map(|_| ["pace", "workload"]);
+        listed(latency.into_iter().chain(workload).chain(["faults"]), "and")
+    }
+}
+
+impl Burst {
+    /// A number of requests and their pace, which together take no longer than a time.
+    fn draw(&self, extreme: Extreme, longest: u64, random: &mut Stream) -> (u64, u64) {
+        let count = if extreme == Extreme::Requests {
+            self.requests
+        } else {
+            logarithmic(self.requests.div_ceil(8), self.requests, random)
+        };
+        let slowest = (longest / count).clamp(self.pace.low, self.pace.high);
+        let pace = logarithmic(self.pace.low, slowest, random);
+        (count.min(longest / pace), pace)
+    }
+
+    /// The burst, and some more requests before and during the faults.
+    fn events(
+        &self,
+        count: u64,
+        burst: Range<u64>,
+        faults: Range<u64>,
+        random: &mut Stream,
+    ) -> Vec<Event> {
+        match &self.load {
+            Load::Rate(_) if count == 0 => Vec::new(),
+            Load::Rate(usual) => {
+                let length = burst.end - burst.start;
+                let rate = (count * 1_000 / length).max(1);
+                vec![Event {
+                    lasts: format!("{length}ms"),
+                    then: Commands(vec![format!("rate {usual}")]),
+                    ..event(burst.start, &[format!("rate {rate}")])
+                }]
+            }
+            Load::Commands(workload) => {
+                let periods = [
+                    (count / 4 + 1, 0..faults.start),
+                    (count, burst),
+                    (count / 2 + 1, faults),
+                ];
+                let mut events = Vec::new();
+                for (count, period) in periods {
+                    for _ in 0..count {
+                        let at = random.range(period.start, period.end);
+                        events.push(event(at, &one_of(workload, random).0));
+                    }
+                }
+                events
+            }
+        }
+    }
+}
+
+fn one_of<'a, T>(choices: &'a [T], random: &mut Stream) -> &'a T {
+    &choices[random.index(choices.len())]
+}

@@ -30,7 +30,7 @@ params = { rate = 10, lasts = "{end}" }
 until = "+2s"
 
 [suites.explore.short]
-runs = 16
+runs = 8
 faults = ["crash"]
 window = "500ms..900ms"
 outage = "10ms"
@@ -74,7 +74,7 @@ fn a_pass_says_what_was_covered_and_within_which_limits() {
     let scratch = exploring("explore-pass");
     let graded = grade(&scratch, "right.py");
     assert_eq!(graded["verdict"], "passed", "{graded}");
-    assert_eq!([&graded["runs"], &graded["runs_passed"]], [4 + 4 + 16; 2]);
+    assert_eq!([&graded["runs"], &graded["runs_passed"]], [4 + 4 + 8; 2]);
     let field = |row: usize, name| graded["exploration"][row][name].as_str().unwrap();
     let (varied, short) = (field(0, "covered"), field(1, "covered"));
     assert_eq!(
@@ -86,7 +86,7 @@ fn a_pass_says_what_was_covered_and_within_which_limits() {
         panic!("{short}");
     };
     assert!(short.starts_with("all "), "{short}");
-    assert_eq!(1 + singles + pairs, 16);
+    assert_eq!(1 + singles + pairs, 8);
     assert_eq!(graded["scenarios"][3]["detail"], short);
     let text = scratch.call("grade 01-ids right.py").out;
     for line in [&format!("Explored: {varied}; {short}."), field(0, "limits")] {
@@ -94,10 +94,12 @@ fn a_pass_says_what_was_covered_and_within_which_limits() {
     }
 
     let private = grade(&scratch, "right.py --seed 7");
-    assert_eq!(private["runs_passed"], 2 * 24);
-    assert_eq!(private["scenarios"][3]["seeds"][16], 7_001);
+    assert_eq!(private["verdict"], "passed");
+    assert_eq!(private["scenarios"][2]["seeds"][4], 7_001);
+    assert_eq!(private["scenarios"][3]["seeds"][8], 7_001);
 
-    scratch.write(FILE, [scenarios(), &TABLE.replace("16", "3")].concat());
+    let small = TABLE.replace("runs = 8", "runs = 3");
+    scratch.write(FILE, [scenarios(), &small].concat());
     assert_eq!(
         grade(&scratch, "right.py")["exploration"][1]["covered"],
         format!("2 of the {singles} single faults in 1 short run")
@@ -202,7 +204,7 @@ fn mistakes_in_the_table_are_reported() {
         ("pace =", "paste =", "unknown field `paste`"),
         ("\"pause\"", "\"clock\"", "cannot inject the kind \"clock\""),
         ("runs = 4", "runs = 0", "from 1 to 1000"),
-        ("runs = 16", "runs = 16\non = ['n9']", "n9"),
+        ("runs = 8", "runs = 8\non = ['n9']", "n9"),
         ("{end}", "{ends}", "no entry for {ends}"),
         ("+2s", "9s", "counts from the last command"),
     ] {

@@ -72,6 +72,7 @@ impl Design {
                 .stores_behind(call.to)
                 .iter()
                 .any(|&store| consumed[store])
+            || self.parts_of(Kind::Outside).any(|part| written[part])
             || keeps_no_data && self.next(call.from) == Some(connection)
     }
 

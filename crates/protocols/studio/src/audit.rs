@@ -14,8 +14,10 @@
 mod disks;
 mod duplicates;
 mod findings;
+mod misdirection;
 mod promises;
 mod reads;
+mod skips;
 mod sources;
 
 use std::collections::BTreeSet;
@@ -28,13 +30,15 @@ use crate::Machine;
 use crate::event::{Event, Notice};
 use crate::message::{LogEntry, Operation, Outcome, Record, Request, RequestId};
 use crate::parts::Store;
-use crate::plan::{Plan, Stores};
+use crate::plan::Plan;
 use crate::status::{AnomalyKind, LossCause};
 use crate::table::Table;
 use duplicates::Applications;
 pub(crate) use findings::{Cases, Findings};
+use misdirection::Destinations;
 use promises::Duty;
 use reads::Confirmations;
+use skips::Skip;
 use sources::Receipts;
 
 /// A request and a store, as one number.
@@ -53,7 +57,10 @@ pub(crate) struct Audit {
     /// The writes whose last disk is lost but which may reach another, and when they were last seen.
     unsaved: BTreeSet<Slot>,
     searched: Time,
+    /// By request, for the writes that went without an optional call.
+    skips: Table<Skip>,
     confirmations: Confirmations,
+    destinations: Destinations,
     receipts: Receipts,
     pub findings: Findings,
 }
@@ -66,6 +73,8 @@ struct Write {
     duty: Duty,
     /// Whether the client was told that it had failed. Only a charge needs this.
     has_failed: bool,
+    /// Whether a queue has held it for this store.
+    was_queued: bool,
     confirmed: Option<Time>,
     /// When a database applied it; never, while it has only been queued.
     stored: Time,
@@ -87,6 +96,8 @@ struct Write {
 #[derive(Clone)]
 struct Holding {
     primary: NodeId,
+    /// When that machine took over.
+    since: Time,
     epoch: u32,
     /// The primary's life, which tells whether it has crashed since.
     life: u32,
@@ -103,6 +114,7 @@ impl Audit {
     pub fn new(plan: &Plan) -> Self {
         let holdings = plan.parts.iter().map(|part| Holding {
             primary: part.node(0),
+            since: Time::ZERO,
             epoch: 1,
             life: 0,
             wiped_log: None,
@@ -117,7 +129,9 @@ impl Audit {
             repeats: Table::default(),
             unsaved: BTreeSet::new(),
             searched: Time::ZERO,
+            skips: Table::default(),
             confirmations: Confirmations::default(),
+            destinations: Destinations::new(plan),
             receipts: Receipts::default(),
             findings: Findings::new(plan.parts.len()),
         }
@@ -134,6 +148,11 @@ impl Audit {
 
     fn slots(&self, id: RequestId) -> Range<Slot> {
         self.slot(id, 0)..self.slot(id, self.stores)
+    }
+
+    /// What each store has made of a write.
+    fn writes_of(&self, id: RequestId) -> impl Iterator<Item = &Write> {
+        self.slots(id).filter_map(|slot| self.writes.get(slot))
     }
 
     pub fn is_lost(&self, id: RequestId) -> bool {
@@ -190,6 +209,7 @@ impl Audit {
                 store,
                 duty: Duty::Open,
                 has_failed: false,
+                was_queued: false,
                 confirmed: None,
                 stored: Time::MAX,
                 machine,
@@ -226,7 +246,9 @@ impl Audit {
             .stores
             .iter()
         {
-            self.write(request, store, queue).copies += 1;
+            let write = self.write(request, store, queue);
+            write.copies += 1;
+            write.was_queued = true;
             self.judge(world, self.slot(request.id, store));
         }
     }
@@ -246,7 +268,7 @@ impl Audit {
                 && plan
                     .route(plan.part_of(queue), write.request.operation)
                     .stores
-                    .overlaps(Stores::of(Some(write.store)))
+                    .contains(write.store)
             {
                 write.copies -= copies;
                 slots.push(slot);
@@ -299,7 +321,10 @@ impl Audit {
                 crashed,
             },
         };
-        self.findings.failovers += u64::from(old != node);
+        if old != node {
+            self.findings.failovers += 1;
+            holding.since = world.now();
+        }
         (holding.primary, holding.epoch, holding.life) = (node, store.epoch, world.life(node));
 
         let length = shared_length(&holding.log, store);
@@ -364,7 +389,10 @@ impl Audit {
         write.copies += 1;
         write.stored_copies += 1;
         let is_charge = world.config().kind_of(node) == Kind::Outside;
-        self.findings.charges += u64::from(is_charge);
+        if is_charge {
+            self.findings.charges += 1;
+            self.count_skip(world.config(), request.id);
+        }
         if before.has_failed && self.failed_charges(request.id) == 1 {
             self.findings.add_orphan(before.request, node);
         }
@@ -446,6 +474,17 @@ impl Audit {
         }
     }
 
+    /// How many records of writes it keeps.
+    pub fn records(&self) -> usize {
+        let logs = self.holdings.iter().map(|holding| holding.log.len());
+        logs.sum::<usize>() + self.writes.len() + self.repeats.len() + self.skips.len()
+    }
+
+    /// How many answers it keeps for the requests that are still open.
+    pub fn gathered_answers(&self) -> usize {
+        self.receipts.pieces()
+    }
+
     pub fn size_bytes(&self) -> usize {
         let holdings = self.holdings.iter().map(|holding| {
             holding.log.log_size_bytes()
@@ -459,6 +498,8 @@ impl Audit {
             + self.writes.log_size_bytes()
             + self.repeats.log_size_bytes()
             + self.unsaved.len() * size_of::<Slot>()
+            + self.skips.log_size_bytes()
+            + self.destinations.size_bytes()
             + self.receipts.size_bytes()
             + self.confirmations.size_bytes()
             + self.findings.size_bytes()

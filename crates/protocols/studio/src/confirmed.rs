@@ -7,6 +7,7 @@ use faultline_runtime::Lab;
 use crate::Studio;
 use crate::event::Event;
 use crate::message::Operation;
+use crate::plan::{Plan, Stores};
 
 /// The requests that clients were told had succeeded.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -15,7 +16,7 @@ pub struct Confirmed {
     pub writes: u64,
     /// Payments.
     pub payments: u64,
-    /// Reads of a key that the same user had written, if the design uses session tokens.
+    /// Reads of a key that the same user had written, from the store that uses session tokens.
     pub own_reads: u64,
     payments_by_part: BTreeMap<usize, u64>,
 }
@@ -31,7 +32,7 @@ impl Confirmed {
         self.payments_by_part.get(&part).copied().unwrap_or(0)
     }
 
-    pub(crate) fn observe(&mut self, event: &Event) {
+    pub(crate) fn observe(&mut self, plan: &Plan, event: &Event) {
         if let Event::Finished { request, answer } = *event
             && answer.outcome.failure().is_none()
         {
@@ -44,7 +45,11 @@ impl Confirmed {
                         .entry(usize::from(request.group))
                         .or_default() += 1;
                 }
-                Operation::Read => self.own_reads += u64::from(request.at_least > 0),
+                Operation::Read if request.at_least > 0 => {
+                    let stores = plan.route(request.group.into(), Operation::Read).stores;
+                    self.own_reads += u64::from(stores.overlaps(Stores::of(plan.session_store)));
+                }
+                Operation::Read => {}
             }
         }
     }

@@ -12,6 +12,7 @@ mod faults;
 mod health;
 mod load;
 mod machines;
+mod pools;
 mod queues;
 mod scaling;
 mod shards;
@@ -28,6 +29,7 @@ pub use faults::{ActiveFault, Condition, Unresponsive};
 pub use health::{Busiest, Health, Tail, Traffic};
 pub use load::{Overload, Storm, Strain};
 pub use machines::{CacheDown, DeadInstance, Impact, Outage, Routing, Survival, Workaround};
+pub use pools::Pool;
 pub use queues::{Backlog, Blockage, Brake};
 pub use scaling::Scaler;
 pub use shards::{Fate, OtherShards, Primary, Reads, Unavailable};
@@ -35,6 +37,7 @@ pub use traffic::{Hindrance, Late, Neighbours, Rejection, Rule, Timeouts};
 
 use crate::Studio;
 use crate::moment::Moment;
+use crate::status::{Exhaustion, Misdirection};
 
 /// Everything that is known to be wrong at one moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -57,6 +60,10 @@ pub struct Diagnosis {
     pub health: Health,
     /// Confirmed writes for which no call led to a store, although the design has a database.
     pub unstored_writes: u64,
+    /// The first read that could not see a write, because that had gone to another store.
+    pub misdirection: Option<Misdirection>,
+    /// Why the run has ended, if it has reached its memory limit. There are then no findings.
+    pub exhaustion: Option<Exhaustion>,
 }
 
 /// One thing that is wrong, or that the design is coping with. Parts and connections are indices
@@ -132,7 +139,7 @@ impl Diagnosis {
         add_cascade(&mut findings, cascade::starved(run, moment));
         add_cascade(&mut overloads, cascade::guarded(run, moment));
         findings.extend(overloads);
-        findings.extend(queues::backlogs(moment).map(Finding::Backlog));
+        findings.extend(queues::backlogs(run, moment).map(Finding::Backlog));
         findings.extend(
             failures.take_if(|found| {
                 moment.failing() >= MANY && !matches!(found, Finding::Failures(_))
@@ -161,6 +168,11 @@ impl Diagnosis {
         findings.extend(stragglers);
         findings.extend(shards::joining(moment).map(Finding::Resharding));
         findings.extend(data::stale_reads(moment).map(Finding::StaleReads));
+        let exhaustion = run.system.memory.exhaustion();
+        if exhaustion.is_some() {
+            // They would blame the design for the pause that ended the run.
+            (findings, failures) = (Vec::new(), None);
+        }
         let parts = moment.order.iter().copied();
         let flows = moment.status.connections.iter().enumerate();
         Self {
@@ -173,6 +185,8 @@ impl Diagnosis {
             findings,
             rare_failures: failures,
             unstored_writes: run.system.audit.findings.unstored_writes,
+            misdirection: run.system.audit.findings.first_misdirection,
+            exhaustion,
             faults: faults::active(run, moment),
             open_breakers: parts.filter(|part| moment.is_open(*part)).collect(),
             health,

@@ -13,6 +13,7 @@ mod faults;
 mod health;
 mod hindsight;
 mod load;
+pub(crate) mod memory;
 mod names;
 mod shards;
 mod traffic;
@@ -88,6 +89,8 @@ pub enum Topic {
     OrphanedCharges,
     /// Reads returned old values.
     StaleReads,
+    /// The run has reached its memory limit.
+    Stopped,
 }
 
 /// Explains a run of the studio at its cursor.
@@ -97,6 +100,9 @@ pub fn explain(lab: &Lab) -> Explanation {
 }
 
 fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
+    if let Some(exhaustion) = diagnosis.exhaustion {
+        return Explanation::new(&memory::exhausted(design, exhaustion), None, None);
+    }
     let (names, health, finding) = (Names(design), &diagnosis.health, diagnosis.findings.first());
     let draft = match finding {
         Some(finding) => worded(names, finding, health),
@@ -136,23 +142,15 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
     let told = finding.map(Finding::faults).unwrap_or_default();
     let draft = faults::left_out(names, draft, &diagnosis.faults, &told);
     let harms = data::left_out(names, diagnosis, draft.topic);
-    let draft = harms.iter().copied().fold(draft, Draft::warning);
-    let ((text, highlight), follow) = (draft.finish(), evidence(finding, health));
-    Explanation {
-        text,
-        highlight,
-        part: finding.and_then(Finding::part),
-        follow,
-        follow_label: match follow {
-            _ if draft.topic == Topic::OrphanedCharges => "Follow this payment",
-            Some(Subject::Case(Category::Lost, _)) => "Follow this write",
-            Some(Subject::Case(Category::Duplicate, _)) => "Follow this payment",
-            Some(Subject::Case(Category::Stale, _)) => "Follow this read",
-            Some(Subject::Case(Category::Failed, _)) => "Follow a failure",
-            _ => "Follow a request",
-        },
-        topic: draft.topic,
-    }
+    let misdirection = diagnosis
+        .misdirection
+        .map(|found| data::misdirection(names, found));
+    let warnings = harms.into_iter().chain(misdirection.as_deref());
+    Explanation::new(
+        &warnings.fold(draft, Draft::warning),
+        finding.and_then(Finding::part),
+        evidence(finding, health),
+    )
 }
 
 fn worded(names: Names, finding: &Finding, health: &Health) -> Draft {
@@ -195,6 +193,25 @@ fn evidence(finding: Option<&Finding>, health: &Health) -> Option<Subject> {
 }
 
 impl Explanation {
+    fn new(draft: &Draft, part: Option<usize>, follow: Option<Subject>) -> Self {
+        let (text, highlight) = draft.finish();
+        Self {
+            text,
+            highlight,
+            part,
+            follow,
+            follow_label: match follow {
+                _ if draft.topic == Topic::OrphanedCharges => "Follow this payment",
+                Some(Subject::Case(Category::Lost, _)) => "Follow this write",
+                Some(Subject::Case(Category::Duplicate, _)) => "Follow this payment",
+                Some(Subject::Case(Category::Stale, _)) => "Follow this read",
+                Some(Subject::Case(Category::Failed, _)) => "Follow a failure",
+                _ => "Follow a request",
+            },
+            topic: draft.topic,
+        }
+    }
+
     /// The text before the key phrase, the phrase, and the text after it.
     pub fn pieces(&self) -> [&str; 3] {
         let Range { start, end } = self.highlight;

@@ -16,6 +16,7 @@ pub mod event;
 pub mod explain;
 pub mod follow;
 mod machine;
+mod memory;
 pub mod message;
 mod meters;
 mod moment;

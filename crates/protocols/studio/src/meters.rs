@@ -251,6 +251,9 @@ impl Meters {
                 self.current.connections[usize::from(connection)].hedges += 1.0;
                 self.hedges += 1;
             }
+            Event::Pooled { connection, .. } => {
+                self.current.connections[usize::from(connection)].waited += 1.0;
+            }
             Event::Refused { connection, .. } => {
                 self.current.connections[usize::from(connection)].refused += 1.0;
                 self.refused += 1;

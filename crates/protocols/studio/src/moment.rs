@@ -39,6 +39,8 @@ pub(crate) struct Moment {
     pub in_sync: Vec<NodeId>,
     /// For each connection, whether a request goes on if its call fails.
     pub optional_calls: Vec<bool>,
+    /// For each connection, whether writes or payments are sent along it.
+    pub write_calls: Vec<bool>,
     /// For each part, whether some route to it has no optional call.
     required: Vec<bool>,
     cut_off: Vec<NodeId>,
@@ -117,6 +119,7 @@ impl Moment {
         }
         let mut moment = Self {
             optional_calls,
+            write_calls: run.config().write_calls(),
             required,
             usually_busy: parts
                 .clone()

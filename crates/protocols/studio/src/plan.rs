@@ -145,6 +145,13 @@ impl Plan {
             .as_ref()
     }
 
+    /// The stores that keep what they are sent: databases and providers, but not queues.
+    pub(crate) fn keepers(&self) -> Stores {
+        let mut stores = self.databases;
+        stores.include(self.providers);
+        stores
+    }
+
     /// The part of a store that should have a key.
     pub(crate) fn keeper(&self, store: u8, key: u32, now: Time) -> usize {
         let StorePlan { part, shards } = &self.stores[usize::from(store)];

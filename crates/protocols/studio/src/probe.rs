@@ -79,3 +79,9 @@ pub fn charges(lab: &Lab, part: usize) -> u32 {
 pub fn unstored_writes(lab: &Lab) -> u64 {
     lab.scene::<Studio>().system.audit.findings.unstored_writes
 }
+
+/// How many reads could not see a write, because it had gone to another store.
+pub fn misdirected_reads(lab: &Lab) -> u64 {
+    let findings = &lab.scene::<Studio>().system.audit.findings;
+    findings.misdirected_reads
+}

@@ -59,6 +59,8 @@ pub struct ConnectionStatus {
     pub hedges: f64,
     /// Calls that its limit or its breaker failed without sending them.
     pub refused: f64,
+    /// Calls that found its pool full, and began to wait.
+    pub waited: f64,
     /// Optional calls that failed, so that their requests went on without them.
     pub skipped: f64,
     /// The caller's workers that are held waiting for it now. Each counts on one connection.
@@ -263,6 +265,8 @@ pub struct Totals {
     pub degraded: u64,
     /// Confirmed writes and payments that went without an optional call to a store or a provider.
     pub skipped_writes: u64,
+    /// The payments among those that no provider has charged.
+    pub uncharged_payments: u64,
     /// The charges that outside services have made.
     pub charges: u64,
     /// Those that repeated an earlier one. They are among the duplicate writes.
@@ -418,4 +422,35 @@ pub enum StaleCause {
     Skipped,
     /// An older write was applied late or again, and replaced it.
     Overwritten,
+    /// The database had lost it for a time.
+    Missing,
+}
+
+/// A read that could not see a write, because that had gone to another store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Misdirection {
+    /// A database or a router that the read consulted, if it consulted any.
+    pub read_from: Option<usize>,
+    /// One that the write was sent to.
+    pub written_to: usize,
+}
+
+/// The end of a run that has reached its memory limit.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Exhaustion {
+    /// When it did.
+    pub at: Time,
+    /// What took the most memory.
+    pub largest: MemoryUse,
+}
+
+/// What a run keeps in memory.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MemoryUse {
+    /// Calls and messages, with the connection that has the most if one stands out.
+    Calls(Option<usize>),
+    /// The writes in databases, providers and queues.
+    Writes,
+    /// The entries of caches.
+    Caches,
 }

@@ -10,7 +10,8 @@ use std::rc::Rc;
 use faultline_design::{Design, Kind};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::{
-    MetricSpec, Metrics, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo, Values,
+    EarlyEnd, MetricSpec, Metrics, NodeState, OwnCommand, ReadCommand, Scene, System, SystemInfo,
+    Values,
 };
 use faultline_sim::{Entry, Fault, FaultKind, Limits, Monitor, NodeId, Time, World};
 use faultline_view::{Label, View};
@@ -20,6 +21,7 @@ use crate::audit::Audit;
 use crate::confirmed::Confirmed;
 use crate::disruption::Disruption;
 use crate::event::Event;
+use crate::memory::{self, Memory};
 use crate::message::RequestId;
 use crate::meters::Meters;
 use crate::plan::Plan;
@@ -56,6 +58,7 @@ pub struct Studio {
     pub(crate) last_fault: Time,
     pub(crate) confirmed: Confirmed,
     pub(crate) platform: Platform,
+    pub(crate) memory: Memory,
     pub(crate) narrator: Narrator,
 }
 
@@ -123,6 +126,7 @@ impl System for Studio {
                 first_fault: None,
                 last_fault: Time::ZERO,
                 confirmed: Confirmed::default(),
+                memory: Memory::AT_START,
                 narrator: Narrator::default(),
                 plan,
             },
@@ -156,11 +160,20 @@ impl System for Studio {
     }
 
     fn input_time(run: &Scene<Self>, _: u64) -> Option<Time> {
-        run.system.platform.next_time
+        run.system.memory.input_time(run.system.platform.next_time)
     }
 
     fn on_input(run: &mut Scene<Self>, _: u64) {
-        platform::act(run);
+        match run.system.memory.exhaustion() {
+            Some(exhaustion) => memory::stop(run, exhaustion),
+            None => platform::act(run),
+        }
+    }
+
+    fn early_end(run: &Scene<Self>) -> Option<EarlyEnd> {
+        let exhaustion = run.system.memory.exhaustion()?;
+        let cause = crate::explain::memory::cause(run.system.design(), exhaustion);
+        Some(EarlyEnd::new(exhaustion.at, cause))
     }
 
     fn on_line(&mut self, world: &World<Machine>, node: NodeId, event: &Event) {
@@ -168,14 +181,16 @@ impl System for Studio {
         self.meters.observe(world, node, event);
         self.audit.observe(world, node, event);
         if let Event::Finished { .. } | Event::Notice(_) = event {
-            self.confirmed.observe(event);
+            self.confirmed.observe(world.config(), event);
             self.narrator
                 .observe(world, node, event, &self.audit.findings);
         }
     }
 
     fn observe(&mut self, world: &World<Machine>) {
-        if self.audit.is_search_due(world) {
+        self.memory.observe(world, &self.audit);
+        // Once a run has ended, an unsaved write can be neither saved nor lost.
+        if self.audit.is_search_due(world) && self.memory.exhaustion().is_none() {
             self.meters.advance(world.now(), &self.audit.findings);
             self.audit.search_for_unsaved(world);
         }
@@ -207,6 +222,10 @@ impl System for Studio {
         audit.search_for_unsaved(&run.world);
         heartbeats::update(&mut run.world, fault);
         run.system.platform.on_fault(&mut run.world, fault);
+        // A later command must not set a machine going again.
+        if let Some(exhaustion) = run.system.memory.exhaustion() {
+            memory::stop(run, exhaustion);
+        }
     }
 
     fn watch(&self, monitor: &mut Monitor<Scene<Self>>) {

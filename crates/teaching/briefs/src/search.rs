@@ -16,7 +16,7 @@ use faultline_run::explore::{
 };
 use faultline_runtime::Lab;
 use faultline_sim::{FaultKind, Time};
-use faultline_studio::probe::{charges, unstored_writes};
+use faultline_studio::probe::{charges, misdirected_reads, unstored_writes};
 use faultline_studio::{Confirmed, INFO, Studio};
 
 use crate::rules::called;
@@ -94,7 +94,7 @@ impl Tried {
         Ok(Self {
             report,
             confirmed: Confirmed::of(&lab),
-            ended: lab.now(),
+            ended: lab.early_end().map_or(lab.now(), |end| end.at),
         })
     }
 }
@@ -287,6 +287,7 @@ impl Findings {
         }
         if is_asked("read_your_writes") {
             match confirmed.own_reads {
+                _ if misdirected_reads(calm) > 0 => self.doubts.push(Doubt::Misdirected),
                 timing::ENOUGH.. => self.claims.push(Claim::OwnWrites),
                 _ if is_only_one => self.doubts.push(Doubt::FewOwnReads),
                 _ => self.omissions.push(Omission::FewOwnReads),

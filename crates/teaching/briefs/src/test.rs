@@ -201,6 +201,9 @@ impl Test {
         let progress = lab.seek(self.brief.goal().until, max_events.clamp(1, left));
         self.spent.run += progress.events;
         self.spent.test += progress.events;
+        if let Some(end) = lab.early_end() {
+            return Err(end.cause);
+        }
         if !progress.reached {
             self.running = Some((trial, lab));
             return Ok(());

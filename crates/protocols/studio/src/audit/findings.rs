@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use faultline_sim::{NodeId, Span, Time};
 
 use crate::message::Request;
-use crate::status::{Anomaly, AnomalyKind};
+use crate::status::{Anomaly, AnomalyKind, Misdirection};
 
 /// Of each kind, so many of the first cases are kept, and as many of the latest.
 const KEPT: usize = 50;
@@ -24,10 +24,16 @@ pub(crate) struct Findings {
     pub confirmed_writes: u64,
     /// Those for which no call led to a store, although the design has a database.
     pub unstored_writes: u64,
+    /// Those that went without an optional call to a database or a queue.
+    pub writes_without_store: u64,
+    /// Reads that consulted none of the stores to which their key's latest write had gone.
+    pub misdirected_reads: u64,
+    pub first_misdirection: Option<Misdirection>,
     pub failovers: u64,
     /// These are described in [`Totals`](crate::status::Totals).
     pub degraded: u64,
     pub skipped_writes: u64,
+    pub uncharged_payments: u64,
     pub charges: u64,
     pub duplicate_charges: u64,
     pub orphaned_charges: u64,

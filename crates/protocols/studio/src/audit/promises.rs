@@ -10,7 +10,7 @@ use super::Audit;
 use super::sources::Sources;
 use crate::Machine;
 use crate::message::{Answer, Request, RequestId};
-use crate::plan::Stores;
+use crate::plan::{Plan, Stores};
 use crate::status::LossCause;
 
 /// How far a store has bound itself to keep a write.
@@ -32,6 +32,7 @@ impl Audit {
             return self.on_failed(world, request);
         }
         if request.is_read() && answer.receipt.is_none() {
+            self.check_direction(world.config(), request, &[(request, answer)]);
             self.check_read(world, request, answer, true);
             return;
         }
@@ -39,6 +40,9 @@ impl Audit {
         self.findings.degraded += u64::from(sources.is_degraded);
         if !request.is_read() {
             return self.confirm(world, request, &sources);
+        }
+        if !sources.is_degraded {
+            self.check_direction(world.config(), request, &sources.reads);
         }
         // A response counts once, however many of its values are wrong. Those in the user's session
         // come first, so that no other can hide a broken guarantee.
@@ -76,8 +80,7 @@ impl Audit {
 
     /// How many charges outside services hold for a payment whose client was told that it failed.
     pub(super) fn failed_charges(&self, id: RequestId) -> u32 {
-        let writes = self.slots(id).filter_map(|slot| self.writes.get(slot));
-        writes
+        self.writes_of(id)
             .filter(|write| write.has_failed)
             .map(|write| write.stored_copies)
             .sum()
@@ -85,9 +88,7 @@ impl Audit {
 
     fn confirm(&mut self, world: &World<Machine>, request: Request, sources: &Sources) {
         self.findings.confirmed_writes += 1;
-        let stores = self.assign_duties(world, request, sources);
-        self.findings.unstored_writes +=
-            u64::from(stores.is_empty() && !world.config().databases.is_empty());
+        let (plan, stores) = (world.config(), self.assign_duties(world, request, sources));
         for store in stores.iter() {
             let slot = self.slot(request.id, store);
             if let Some(write) = self
@@ -100,6 +101,18 @@ impl Audit {
                 self.judge(world, slot);
             }
         }
+        self.findings.unstored_writes += u64::from(self.is_unstored(plan, request.id));
+        self.count_skip(plan, request.id);
+        let databases = stores.among(plan.databases);
+        self.destinations.add(world.now(), request, databases);
+    }
+
+    /// Whether no database or provider is expected to keep a write, although the design has a database.
+    fn is_unstored(&self, plan: &Plan, id: RequestId) -> bool {
+        !plan.databases.is_empty()
+            && !self
+                .writes_of(id)
+                .any(|write| write.confirmed.is_some() && plan.keepers().contains(write.store))
     }
 
     /// A queue has its consumer's acknowledgement, which shows where the write really went.
@@ -115,6 +128,7 @@ impl Audit {
         };
         let sources = self.receipts.sources(plan, request, answer);
         let behind = plan.route(plan.part_of(queue), request.operation).stores;
+        let was_unstored = self.is_unstored(plan, id);
         for store in behind
             .without(self.assign_duties(world, request, &sources))
             .iter()
@@ -129,6 +143,8 @@ impl Audit {
                 }
             }
         }
+        self.findings.unstored_writes += u64::from(!was_unstored && self.is_unstored(plan, id));
+        self.count_skip(plan, id);
     }
 
     /// Notes what an answer means for each store, and returns those that should have the write.
@@ -145,7 +161,7 @@ impl Audit {
             }
         }
         if !sources.skipped.is_empty() {
-            self.findings.skipped_writes += 1;
+            self.add_skip(request.id, sources.skipped);
             liable.include(Stores::of(self.last_resort(world, request, sources)));
         }
         for store in sources.skipped.without(liable).iter() {
@@ -167,10 +183,11 @@ impl Audit {
         sources: &Sources,
     ) -> Option<u8> {
         let plan = world.config();
-        let mut keepers = plan.databases;
-        if !sources.skipped.overlaps(keepers) {
-            keepers.include(plan.providers);
-        }
+        let keepers = if sources.skipped.overlaps(plan.databases) {
+            plan.databases
+        } else {
+            plan.keepers()
+        };
         let has_it = |store: &u8| {
             let write = self.writes.get(self.slot(request.id, *store));
             write.is_some_and(|write| write.copies > 0)

@@ -133,9 +133,10 @@ impl Audit {
             .filter(|confirmation| is_in_session && confirmation.user == (read.group, read.user))
             .find_map(newer);
         let (confirmed, missed) = own.unwrap_or(first);
-        let cause = match missed.stored <= value.stored {
-            true => StaleCause::Overwritten,
-            false => self.stale_cause(world, read, missed, answer.by),
+        let cause = if missed.stored_copies > 0 && missed.stored <= value.stored {
+            StaleCause::Overwritten
+        } else {
+            self.stale_cause(world, read, missed, answer.by)
         };
         Some(AnomalyKind::Stale {
             missed: missed.request,
@@ -154,14 +155,20 @@ impl Audit {
         by: NodeId,
     ) -> StaleCause {
         let plan = world.config();
-        let is_replaced = world.node(by).part.is_primary() && self.primary(plan.part_of(by)) != by;
+        let holding = &self.holdings[plan.part_of(by)];
+        let is_replaced = world.node(by).part.is_primary() && holding.primary != by;
+        // Why the client had its confirmation, although the store could not serve the write.
+        let absence = if self.was_skipped(missed) {
+            StaleCause::Skipped
+        } else if missed.was_queued {
+            StaleCause::Queued
+        } else {
+            StaleCause::Missing
+        };
         match plan.parts[plan.part_of(by)].database {
-            _ if missed.duty == Duty::Skipped
-                && (missed.stored_copies == 0 || missed.stored > read.began) =>
-            {
-                StaleCause::Skipped
-            }
-            _ if missed.stored > read.began => StaleCause::Queued,
+            _ if missed.stored_copies == 0 || missed.stored > read.began => absence,
+            // A synchronous primary hides a write that it has stored until a replica has it too.
+            Some(_) if holding.primary == by && holding.since <= read.began => absence,
             Some(database) if database.replica_reads && !is_replaced => StaleCause::Replica,
             Some(_) => StaleCause::OldPrimary,
             None if plan.kind_of(by) == Kind::Cache => StaleCause::Cache,

@@ -130,11 +130,11 @@ impl Receipts {
         sources
     }
 
+    pub fn pieces(&self) -> usize {
+        self.0.iter_from(0).map(|(_, open)| open.pieces.len()).sum()
+    }
+
     pub fn size_bytes(&self) -> usize {
-        let pieces = self
-            .0
-            .iter_from(0)
-            .map(|(_, open)| size_of_val(&open.pieces[..]));
-        self.0.log_size_bytes() + pieces.sum::<usize>()
+        self.0.log_size_bytes() + self.pieces() * size_of::<Piece>()
     }
 }

@@ -6,7 +6,7 @@ use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::trace::{self, share_of_calls};
-use super::{Hindrance, Strain, Unresponsive, load, traffic};
+use super::{Hindrance, Pool, Strain, Unresponsive, load, traffic};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -23,6 +23,8 @@ pub struct Cascade {
     pub root: Root,
     /// If the root is healthy, the part that has too few workers or connections to wait for it.
     pub undersized: Option<usize>,
+    /// The pool that has too few connections, unless the symptom is that very pool.
+    pub pool: Option<Pool>,
 }
 
 /// How a caller suffers.
@@ -86,6 +88,8 @@ pub enum Trouble {
     Overloaded(Option<Strain>),
     /// It rejects this share of its requests.
     Rejecting(f64),
+    /// It is a rate limiter that delays requests, and lets this many through each second.
+    Throttling(u32),
     /// Nothing has failed, but it works on each request for this long on average.
     Takes(Span),
 }
@@ -103,6 +107,8 @@ pub struct Degraded {
     pub guard: Option<Guard>,
     /// Where the trouble begins.
     pub root: Root,
+    /// A pool further on that is too small.
+    pub pool: Option<Pool>,
 }
 
 impl Cascade {
@@ -124,8 +130,18 @@ impl Cascade {
                 }
                 Symptom::Timeouts(..) | Symptom::Late => None,
             },
+            pool: match symptom {
+                Symptom::Starved(_) => Pool::behind(run, moment, connection),
+                Symptom::Guarded(..) => further_pool(run, moment, connection),
+                Symptom::Timeouts(..) | Symptom::Late => None,
+            },
         }
     }
+}
+
+fn further_pool(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Option<Pool> {
+    Pool::behind(run, moment, connection)
+        .filter(|pool| (pool.from, pool.to) != moment.ends(connection))
 }
 
 fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
@@ -155,6 +171,8 @@ fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
         out.map(Trouble::Unresponsive)
     } else if let Some(share) = moment.rejected(part) {
         Some(Trouble::Rejecting(share))
+    } else if let Some(rate) = trace::throttled_rate(moment, part) {
+        Some(Trouble::Throttling(rate))
     } else {
         (work > Span::ZERO).then_some(Trouble::Takes(work))
     };
@@ -218,6 +236,7 @@ pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded>
         share: share_of_calls(flow.skipped, flow),
         guard: (2.0 * flow.refused > flow.skipped).then(|| guard(run, moment, connection)),
         root: root(run, moment, connection),
+        pool: further_pool(run, moment, connection),
     })
 }
 

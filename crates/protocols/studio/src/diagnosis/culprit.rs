@@ -13,6 +13,9 @@ use crate::moment::Moment;
 
 /// The same as [`Diagnosis::culprit`](super::Diagnosis::culprit).
 pub(crate) fn culprit(run: &Scene<Studio>, moment: &Moment) -> Option<usize> {
+    if run.system.memory.exhaustion().is_some() {
+        return None;
+    }
     let first = |is_wanted: &dyn Fn(usize) -> bool| moment.parts().find(|part| is_wanted(*part));
     let is_required = |part: usize| !moment.is_optional(part);
     let root = |connection| trace::root(moment, connection);

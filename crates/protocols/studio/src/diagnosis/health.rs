@@ -184,12 +184,12 @@ fn busiest(moment: &Moment) -> Option<Busiest> {
     if holds(part) {
         return Some(Busiest::Occupied(part, moment.load(part).occupied?));
     }
+    // They are ranked by the figures that the cards show, so no third part looks busier than either.
     let usual = &moment.usually_busy;
-    parts.sort_by(|a, b| usual[b.0].total_cmp(&usual[a.0]));
+    parts.sort_by(|a, b| b.1.total_cmp(&a.1));
     if let [a, b, ..] = parts[..]
-        && [a.0, b.0].contains(&part)
-        && usual[b.0] > TIED.0 * usual[a.0]
-        && a.1.min(b.1) > TIED.1 * share
+        && usual[a.0].min(usual[b.0]) > TIED.0 * usual[a.0].max(usual[b.0])
+        && b.1 > TIED.1 * share
         && [a.0, b.0]
             .iter()
             .all(|one| moment.has_workers(*one) && !holds(*one) && !moment.lacks_balancer(*one))

@@ -4,8 +4,8 @@ use faultline_design::{Kind, settings};
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
-use super::Unresponsive;
 use super::shards::shard_of;
+use super::{Pool, Unresponsive};
 use crate::Studio;
 use crate::message::Request;
 use crate::moment::{Moment, NEAR_LIMIT};
@@ -39,6 +39,8 @@ pub enum Brake {
     Silence,
     /// This prefetch is used up, while everything behind the queue is well and has time to spare.
     Prefetch(u32),
+    /// They wait for this pool.
+    Pool(Pool),
 }
 
 /// Head-of-line blocking: writes that cannot be applied take up a consumer's slots.
@@ -50,7 +52,7 @@ pub struct Blockage {
     pub consumer: usize,
 }
 
-pub(super) fn backlogs(moment: &Moment) -> impl Iterator<Item = Backlog> {
+pub(super) fn backlogs(run: &Scene<Studio>, moment: &Moment) -> impl Iterator<Item = Backlog> {
     moment.design.parts_of(Kind::Queue).filter_map(|queue| {
         let delivery = moment.design.outgoing(queue).next()?;
         let (lag, rejected) = (
@@ -62,7 +64,7 @@ pub(super) fn backlogs(moment: &Moment) -> impl Iterator<Item = Backlog> {
             consumer: moment.design.connections[delivery].to,
             seconds: lag.as_secs_f64() as u64,
             rejected,
-            brake: brake(moment, queue, delivery),
+            brake: brake(run, moment, queue, delivery),
         })
     })
 }
@@ -80,7 +82,10 @@ fn feeding(moment: &Moment, shard: usize) -> impl Iterator<Item = usize> {
         .filter(move |queue| moment.design.reached_from(*queue)[shard])
 }
 
-fn brake(moment: &Moment, queue: usize, delivery: usize) -> Option<Brake> {
+fn brake(run: &Scene<Studio>, moment: &Moment, queue: usize, delivery: usize) -> Option<Brake> {
+    if let Some(pool) = Pool::behind(run, moment, delivery) {
+        return Some(Brake::Pool(pool));
+    }
     let flow = &moment.status.connections[delivery];
     if flow.ended == 0.0 {
         return Some(Brake::Silence);

@@ -1,10 +1,11 @@
 //! Finding a connection on which a caller suffers, and following it to the part that is the cause.
 
 use faultline_design::Kind;
+use faultline_design::settings::{Algorithm, Limiter};
 use faultline_runtime::Scene;
-use faultline_sim::NodeId;
+use faultline_sim::{NodeId, Span};
 
-use super::{FEW, load, traffic};
+use super::{FEW, Pool, load, traffic};
 use crate::Studio;
 use crate::moment::{Moment, NEAR_LIMIT};
 use crate::status::ConnectionStatus;
@@ -15,8 +16,11 @@ const MANY_WORKERS: u32 = 8;
 /// Service times vary, so in one second a healthy part may time out on this share of its calls.
 const STRAY_TIMEOUTS: f64 = 0.25;
 
+/// A part that is this busy can take nothing more, however short its queue is.
+const FLAT_OUT: f64 = 0.97;
+
 /// The calls that have been made and have yet to end.
-fn open(flow: &ConnectionStatus) -> u32 {
+pub(super) fn open(flow: &ConnectionStatus) -> u32 {
     flow.in_flight + flow.pooled
 }
 
@@ -92,9 +96,25 @@ pub(super) fn keeping_clients(moment: &Moment) -> Option<usize> {
 /// A caller that waits for each call sends no more, so the queue at a part that cannot keep up may
 /// stay too short to pass for an overload.
 pub(super) fn is_at_capacity(moment: &Moment, part: usize) -> bool {
-    let load = moment.load(part);
+    let load = if moment.lacks_balancer(part) {
+        &moment.machines(part)[0].load
+    } else {
+        moment.load(part)
+    };
     load::is_overloaded(moment, part)
         || load.utilisation >= Some(NEAR_LIMIT) && load.wait > load.work_time
+        || load.utilisation >= Some(FLAT_OUT) && load.wait > Span::ZERO
+}
+
+/// The rate of a leaky bucket that is at its limit. It delays requests instead of rejecting them,
+/// so callers that wait for it may never fill it.
+pub(super) fn throttled_rate(moment: &Moment, part: usize) -> Option<u32> {
+    let limiter =
+        (moment.kind(part) == Kind::Limiter).then(|| Limiter::read(moment.settings(part)))?;
+    let is_at_limit = moment.load(part).rate >= NEAR_LIMIT * f64::from(limiter.rate);
+    // A limit for each group says nothing of the total.
+    (limiter.algorithm == Algorithm::LeakyBucket && !limiter.per_group && is_at_limit)
+        .then_some(limiter.rate)
 }
 
 pub(super) fn slow_machine(moment: &Moment, part: usize) -> Option<NodeId> {
@@ -107,7 +127,10 @@ pub(super) fn slow_machine(moment: &Moment, part: usize) -> Option<NodeId> {
 
 /// Whether a part is in trouble of its own, rather than waiting for another.
 fn is_troubled(moment: &Moment, part: usize) -> bool {
-    moment.is_out(part) || is_at_capacity(moment, part) || slow_machine(moment, part).is_some()
+    moment.is_out(part)
+        || is_at_capacity(moment, part)
+        || slow_machine(moment, part).is_some()
+        || throttled_rate(moment, part).is_some()
 }
 
 /// How many calls each connection has open. By Little's law, that is its rate times the time that
@@ -185,7 +208,7 @@ pub(super) fn root(moment: &Moment, connection: usize) -> usize {
 }
 
 /// Whether a connection and everything behind it work as designed, so that none of it is to blame.
-fn is_healthy(run: &Scene<Studio>, moment: &Moment, connection: usize) -> bool {
+pub(super) fn is_healthy(run: &Scene<Studio>, moment: &Moment, connection: usize) -> bool {
     let (from, to) = moment.ends(connection);
     let behind = moment.design.reached_from(to);
     let mut flows = moment.status.connections.iter().enumerate();
@@ -213,15 +236,25 @@ fn is_healthy(run: &Scene<Studio>, moment: &Moment, connection: usize) -> bool {
         })
 }
 
+/// The last service to have run out of workers, among a part and those behind it.
+pub(super) fn last_starved(moment: &Moment, first: usize) -> Option<usize> {
+    let (behind, queue) = (
+        moment.design.reached_from(first),
+        moment.queue_before(first),
+    );
+    moment.order.iter().copied().rfind(|part| {
+        behind[*part] && moment.is_starved(*part) && moment.queue_before(*part) == queue
+    })
+}
+
 /// If workers or calls pile up before healthy parts, the part that has too little room for them:
-/// the last to have run out of workers, or else the caller.
+/// the last to have run out of connections or workers, or else the caller.
 pub(super) fn undersized(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Option<usize> {
+    if let Some(pool) = Pool::behind(run, moment, connection) {
+        return Some(pool.from);
+    }
     let (from, to) = moment.ends(connection);
-    let behind = moment.design.reached_from(to);
-    let starved = moment.order.iter().copied().rfind(|part| {
-        behind[*part] && moment.is_starved(*part) && moment.queue_before(*part).is_none()
-    });
-    is_healthy(run, moment, connection).then_some(starved.unwrap_or(from))
+    is_healthy(run, moment, connection).then(|| last_starved(moment, to).unwrap_or(from))
 }
 
 /// Whether the calls on a connection wait for one of several dependencies further on.

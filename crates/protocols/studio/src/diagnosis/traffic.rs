@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, Span};
 
 use super::faults::longest_delay;
 use super::health::overdue_requests;
-use super::{Cascade, Finding, MANY, Symptom, trace};
+use super::{Cascade, Finding, MANY, Pool, Symptom, trace};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -64,6 +64,8 @@ pub struct Timeouts {
     pub timeout: Span,
     /// What stands in their way, if that is known.
     pub cause: Option<Hindrance>,
+    /// A pool that holds them up, because it is too small.
+    pub pool: Option<Pool>,
 }
 
 /// What stands in the way of the calls on a connection.
@@ -92,6 +94,8 @@ pub struct Late {
     pub overdue: u32,
     /// A caller, the part that it calls and what stands between them, if that is known.
     pub cause: Option<(usize, usize, Hindrance)>,
+    /// A pool that holds them up, because it is too small.
+    pub pool: Option<Pool>,
 }
 
 pub(super) fn failures(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
@@ -176,6 +180,7 @@ fn cause(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
                 share: share(connection),
                 timeout: moment.timeouts[connection],
                 cause,
+                pool: Pool::behind(run, moment, connection),
             })
         }
     })
@@ -300,6 +305,8 @@ pub(super) fn late(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
         None => Finding::Late(Late {
             overdue: moment.second().overdue,
             cause: late_cause(run, moment),
+            pool: trace::keeping_clients(moment)
+                .and_then(|connection| Pool::behind(run, moment, connection)),
         }),
     })
 }

@@ -9,7 +9,7 @@ use super::traffic::hindrance;
 use super::words::{capitalised, duration, percent, share};
 use super::{Draft, Names, Topic};
 use crate::diagnosis::{
-    Cascade, Degraded, Guard, Health, Root, Starvation, Stragglers, Symptom, Trouble,
+    Cascade, Degraded, Guard, Health, Pool, Root, Starvation, Stragglers, Symptom, Trouble,
 };
 
 /// What is wrong at the root, as a clause.
@@ -26,6 +26,10 @@ fn trouble(names: Names, root: &Root) -> Option<String> {
         Trouble::Rejecting(rejected) => {
             format!("{name} rejects {} of its requests", share(*rejected))
         }
+        Trouble::Throttling(rate) => format!(
+            "{name} lets only {} a second through",
+            counted((*rate).into(), "request", "requests")
+        ),
         Trouble::Takes(work) => format!("{name} takes {} a call on average", duration(*work)),
     })
 }
@@ -57,6 +61,21 @@ fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
         Some(Trouble::Overloaded(Some(cause))) => Some(strain(names, cause)),
         _ => None,
     })
+}
+
+pub(super) fn pool_limit(names: Names, pool: Pool) -> String {
+    let (from, to) = (names.part(pool.from), names.part(pool.to));
+    format!("The limit is the pool from {from} to {to}")
+}
+
+/// Adds that a pool is the limit, with its size if there is room.
+pub(super) fn with_pool(names: Names, draft: Draft, pool: Pool) -> Draft {
+    let limit = pool_limit(names, pool);
+    let calls = counted(pool.calls.into(), "call", "calls");
+    draft.or_short(
+        &format!(" {limit}, which allows {calls} at once from each instance."),
+        &format!(" {limit}."),
+    )
 }
 
 pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
@@ -116,6 +135,9 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
                 .detail(Some(toll(health)));
         }
     };
+    if let Some(pool) = found.pool {
+        return with_pool(names, draft, pool);
+    }
     if let (Some(part), Some(Trouble::Takes(_))) = (found.undersized, &found.root.trouble) {
         let (root, part) = (names.subject(found.root.part), names.part(part));
         let full = format!(" {root} is healthy: the limit is at {part}.");
@@ -177,7 +199,11 @@ pub(super) fn degraded(names: Names, found: &Degraded, health: &Health) -> Draft
     };
     let draft = Draft::new(Topic::Survived, ["", &effect, ""])
         .or_short(&reason, &format!(": {calls} fail."));
-    with_root(names, draft, found.to, &found.root).detail(Some(toll(health)))
+    let draft = match found.pool {
+        Some(pool) => with_pool(names, draft, pool),
+        None => with_root(names, draft, found.to, &found.root),
+    };
+    draft.detail(Some(toll(health)))
 }
 
 pub(super) fn stragglers(names: Names, found: &Stragglers, health: &Health) -> Draft {

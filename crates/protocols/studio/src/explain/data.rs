@@ -8,7 +8,7 @@ use super::words::{after, capitalised};
 use super::{Draft, Names, Topic};
 use crate::diagnosis::{Diagnosis, Finding, Health, Loss, Orphans, Traffic};
 use crate::follow::moment as time;
-use crate::status::{Anomaly, AnomalyKind, LossCause, StaleCause};
+use crate::status::{Anomaly, AnomalyKind, LossCause, Misdirection, StaleCause};
 
 const UNSAVED: &str = "Some confirmed writes are only in memory";
 
@@ -49,6 +49,7 @@ pub(super) fn cause(names: Names, anomaly: &Anomaly) -> String {
             StaleCause::OldPrimary => format!("{name} did not know that it had been replaced"),
             StaleCause::Skipped => "the optional call to store the write had failed".to_owned(),
             StaleCause::Queued => "the write was still in the queue".to_owned(),
+            StaleCause::Missing => "the database had lost the write for a time".to_owned(),
             StaleCause::Overwritten => {
                 "an older write had arrived late and replaced the newer one".to_owned()
             }
@@ -152,6 +153,14 @@ pub(super) fn unsaved() -> Draft {
     Draft::new(Topic::UnsavedWrites, ["", UNSAVED, rest])
 }
 
+pub(super) fn misdirection(names: Names, found: Misdirection) -> String {
+    let written_to = names.part(found.written_to);
+    match found.read_from.map(|part| names.part(part)) {
+        Some(store) => format!("Reads from {store} miss writes that go to {written_to} instead"),
+        None => format!("Reads that reach no database miss the writes to {written_to}"),
+    }
+}
+
 /// Whether the duplicates are at a provider whose callers retry without passing on the key.
 fn are_charges_retried(names: Names, diagnosis: &Diagnosis) -> bool {
     let design = names.0;
@@ -202,7 +211,12 @@ pub(super) fn left_out(names: Names, diagnosis: &Diagnosis, topic: Topic) -> Vec
             _ => "Failed payments were still charged",
         });
     }
-    if topic != Topic::LostWrites && totals.skipped_writes > 0 {
+    harms.extend(match totals.uncharged_payments {
+        0 => None,
+        1 => Some("A confirmed payment has not been charged"),
+        _ => Some("Confirmed payments have not been charged"),
+    });
+    if topic != Topic::LostWrites && totals.skipped_writes > totals.uncharged_payments {
         harms.push(match totals.skipped_writes {
             1 => "A confirmed write skipped an optional call",
             _ => "Confirmed writes skipped an optional call",
@@ -237,6 +251,7 @@ pub(super) fn stale_sources(health: &Health, told: Option<StaleCause>) -> Option
         StaleCause::Skipped => "optional writes that failed",
         StaleCause::Queued => "writes waiting in the queue",
         StaleCause::Overwritten => "writes applied out of order",
+        StaleCause::Missing => "writes that were lost for a time",
     };
     let causes = health
         .stale_causes

@@ -85,6 +85,10 @@ pub fn in_hindsight(design: &Design, finding: &Finding) -> Option<String> {
 
 fn cascade(names: Names, found: &Cascade) -> String {
     let [from, to, root] = [found.from, found.to, found.root.part].map(|part| names.part(part));
+    if let Some(pool) = found.pool {
+        let [from, to] = [pool.from, pool.to].map(|part| names.part(part));
+        return format!("the pool from {from} to {to} was full");
+    }
     let symptom = match found.symptom {
         Symptom::Starved(_) => match found.undersized {
             Some(part) => return format!("{} ran out of workers", names.part(part)),
@@ -108,6 +112,7 @@ fn cascade(names: Names, found: &Cascade) -> String {
         Some(Trouble::Unresponsive(_)) => "was not responding",
         Some(Trouble::Overloaded(_)) => "was overloaded",
         Some(Trouble::Rejecting(_)) => "was rejecting requests",
+        Some(Trouble::Throttling(_)) => "was delaying requests",
         _ if matches!(found.symptom, Symptom::Starved(_) | Symptom::Guarded(..)) => return symptom,
         _ => "held the calls up",
     };

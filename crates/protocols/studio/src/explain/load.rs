@@ -3,6 +3,7 @@
 use faultline_runtime::text::counted;
 use faultline_sim::Time;
 
+use super::cascade::pool_limit;
 use super::health::busiest;
 use super::words::{duration, percent, rounded, share};
 use super::{Draft, Names, Topic};
@@ -115,6 +116,7 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
         Brake::Prefetch(limit) => {
             format!("The limit is the queue's prefetch: each instance gets only {limit} at a time")
         }
+        Brake::Pool(pool) => pool_limit(names, pool),
     });
     if let Some(rejected) = found.rejected {
         let rest = format!(

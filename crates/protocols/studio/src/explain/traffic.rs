@@ -3,6 +3,7 @@
 use faultline_runtime::text::grouped;
 use faultline_view::chart::number;
 
+use super::cascade::with_pool;
 use super::health::busiest;
 use super::words::{capitalised, duration, rounded, share};
 use super::{Draft, Names, Topic};
@@ -106,7 +107,11 @@ pub(super) fn timeouts(names: Names, found: &Timeouts) -> Draft {
         names.part(found.to)
     );
     let effect = format!("timed out after {}", duration(found.timeout));
-    Draft::new(Topic::Failures, [&calls, &effect, &reason])
+    let draft = Draft::new(Topic::Failures, [&calls, &effect, &reason]);
+    match found.pool {
+        Some(pool) if found.cause.is_none() => with_pool(names, draft, pool),
+        _ => draft,
+    }
 }
 
 pub(super) fn late(names: Names, found: &Late, health: &Health) -> Draft {
@@ -128,7 +133,10 @@ pub(super) fn late(names: Names, found: &Late, health: &Health) -> Draft {
         ["", "Requests are being kept waiting", &rest],
     );
     let Some((from, to, cause)) = found.cause else {
-        return draft.detail(busiest(names, health));
+        return match found.pool {
+            Some(pool) => with_pool(names, draft, pool),
+            None => draft.detail(busiest(names, health)),
+        };
     };
     let there = format!("between {} and {}", names.part(from), names.part(to));
     draft.then(Some(capitalised(hindrance(names, cause, &there))))

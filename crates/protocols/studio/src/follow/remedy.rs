@@ -7,7 +7,7 @@ use faultline_sim::Span;
 
 use super::trail::{Trail, Visit};
 use crate::Studio;
-use crate::diagnosis::{Finding, Symptom};
+use crate::diagnosis::{Cascade, Finding, Symptom};
 use crate::explain::called;
 use crate::message::{Failure, Outcome};
 use crate::plan::Plan;
@@ -101,6 +101,14 @@ pub(super) fn of_orphan(charge: &Visit, trail: &Trail, plan: &Plan) -> Option<St
 pub(super) fn of_obstacle(finding: &Finding, plan: &Plan) -> Option<String> {
     let design = &plan.design;
     match finding {
+        Finding::Cascade(Cascade {
+            pool: Some(pool), ..
+        }) => {
+            let [from, to] = [pool.from, pool.to].map(|part| called(design, part));
+            Some(format!(
+                "On the connection from {from} to {to}, raise “Calls at once”. More calls then reach {to} at the same time."
+            ))
+        }
         Finding::Cascade(found)
             if matches!(found.symptom, Symptom::Starved(_)) && design.branches(found.from) =>
         {

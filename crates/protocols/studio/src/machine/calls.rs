@@ -118,6 +118,15 @@ impl Machine {
         })
     }
 
+    /// Each of its connections, with the calls that take up memory there. An attempt that has ended
+    /// keeps its place until those before it have.
+    pub(crate) fn remembered_calls(&self) -> impl Iterator<Item = (usize, usize)> {
+        self.lanes.iter().map(|lane| {
+            let pooled = lane.guard.as_ref().map_or(0, |guard| guard.pool.len());
+            (lane.connection, lane.open.len() + pooled)
+        })
+    }
+
     /// Whether it awaits the answer to a call that it has made for a request.
     pub(crate) fn is_calling_for(&self, id: RequestId) -> bool {
         self.calls().any(|call| call.task.request.id == id)

@@ -35,6 +35,11 @@ impl Backlog {
         self.messages.len() as u32
     }
 
+    /// Its own messages, and its copies of its peers'.
+    pub fn records(&self) -> usize {
+        self.messages.len() + self.copies.iter().map(Table::len).sum::<usize>()
+    }
+
     /// Adds a message, and returns its position.
     fn push(&mut self, request: Request) -> u64 {
         self.messages.insert(self.end, request);

@@ -47,6 +47,17 @@ impl Service {
             jobs: Jobs::default(),
         }
     }
+
+    /// How many requests take up memory here, apart from their calls.
+    pub fn remembered_requests(&self) -> usize {
+        self.workers.waiting() as usize + self.jobs.slot_count() + self.sharing_reads()
+    }
+
+    /// How many reads are waiting for another's fetch.
+    fn sharing_reads(&self) -> usize {
+        let flights = self.flights.iter_from(0);
+        flights.map(|(_, tasks)| tasks.len()).sum()
+    }
 }
 
 fn step_of(task: &Task, cx: &Context) -> Step {
@@ -78,13 +89,9 @@ impl Behaviour for Service {
     }
 
     fn size_bytes(&self) -> usize {
-        let waiting = self
-            .flights
-            .iter_from(0)
-            .map(|(_, tasks)| size_of_val(&tasks[..]));
         self.workers.size_bytes()
             + self.jobs.size_bytes()
             + self.flights.size_bytes()
-            + waiting.sum::<usize>()
+            + self.sharing_reads() * size_of::<Task>()
     }
 }

@@ -137,7 +137,7 @@ impl Painter<'_, '_> {
             {
                 if queue == index {
                     self.label(route, &["writes".to_owned()], quiet);
-                } else if design.ends(index).1 != Kind::Cache && design.is_queued(index) {
+                } else if design.ends(index).1 != Kind::Cache && !moment.write_calls[index] {
                     self.label(route, &["reads".to_owned()], quiet);
                 }
             }

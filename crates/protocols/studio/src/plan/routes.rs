@@ -12,6 +12,8 @@ pub(crate) struct Route {
     pub steps: Vec<Step>,
     /// The stores that it can reach from here.
     pub stores: Stores,
+    /// Those that it reaches whichever service a balancer chooses.
+    pub certain: Stores,
     /// Whether a service puts its answer together, rather than passing on that of a single call.
     pub gathers: bool,
 }
@@ -28,6 +30,19 @@ pub(crate) struct Step {
 impl Plan {
     pub(crate) fn route(&self, part: usize, operation: Operation) -> &Route {
         &self.parts[part].routes[operation as usize]
+    }
+
+    /// For each connection, whether writes or payments are sent along it.
+    pub(crate) fn write_calls(&self) -> Vec<bool> {
+        let mut calls = vec![false; self.links.len()];
+        for part in 0..self.parts.len() {
+            for operation in [Operation::Write, Operation::Payment] {
+                for step in &self.route(part, operation).steps {
+                    calls[step.connection] = true;
+                }
+            }
+        }
+        calls
     }
 
     /// Plans each part after all those that it calls.
@@ -60,15 +75,14 @@ impl Plan {
         }
     }
 
-    /// Whether a service's queue takes the place of another call. It does not if a filter behind
-    /// the queue keeps this kind of request from that call's databases.
+    /// Whether a service's queue takes the place of another call. It does not if a filter or a
+    /// balancer behind the queue could keep this kind of request from any of that call's stores.
     fn replaces(&self, queue: usize, call: usize, operation: Operation) -> bool {
-        let [queued, direct] = [queue, call].map(|connection| {
-            self.route(self.links[connection].to, operation)
-                .stores
-                .among(self.databases)
-        });
-        self.design.is_queued(call) && (direct.is_empty() || direct.overlaps(queued))
+        let [queued, direct] =
+            [queue, call].map(|connection| self.route(self.links[connection].to, operation));
+        let mut missed = direct.stores.without(queued.stores);
+        missed.include(direct.certain.without(queued.certain));
+        self.design.is_queued(call) && !missed.overlaps(self.keepers())
     }
 
     fn plan_route(&self, part: usize, operation: Operation) -> Route {
@@ -89,7 +103,14 @@ impl Plan {
                 continue;
             }
             let link = &self.links[connection];
-            let stores = self.route(link.to, operation).stores;
+            let &Route {
+                stores, certain, ..
+            } = self.route(link.to, operation);
+            if own.kind == Kind::Balancer && !route.steps.is_empty() {
+                route.certain = route.certain.among(certain);
+            } else {
+                route.certain.include(certain);
+            }
             route.steps.push(Step {
                 connection,
                 is_main: main == Some(connection)
@@ -103,6 +124,7 @@ impl Plan {
         if route.stores.is_empty() && (own.kind != Kind::Outside || operation == Operation::Payment)
         {
             route.stores = Stores::of(own.store);
+            route.certain = route.stores;
         }
         route
     }

@@ -28,6 +28,10 @@ impl Stores {
         self.0 == 0
     }
 
+    pub fn contains(self, store: u8) -> bool {
+        self.overlaps(Self::of(Some(store)))
+    }
+
     pub fn include(&mut self, other: Self) {
         self.0 |= other.0;
     }

@@ -74,6 +74,7 @@ fn totals(run: &Scene<Studio>) -> Totals {
         ghost_reads: findings.ghosts.count,
         degraded: findings.degraded,
         skipped_writes: findings.skipped_writes,
+        uncharged_payments: findings.uncharged_payments,
         charges: findings.charges,
         duplicate_charges: findings.duplicate_charges,
         orphaned_charges: findings.orphaned_charges,

@@ -111,6 +111,10 @@ impl Studio {
         "hedges" = run.system.meters.hedges;
         /// Calls that a connection's limit or breaker failed without sending them.
         "refused_calls" = run.system.meters.refused;
+        /// Confirmed payments that went without an optional call to a provider, and that none has charged.
+        "uncharged_payments" = run.system.audit.findings.uncharged_payments;
+        /// Reads that consulted none of the stores to which their key's latest confirmed write had gone.
+        "misdirected_reads" = run.system.audit.findings.misdirected_reads;
 
         for (name, part) in (parts(run, |_| true)) {
             /// Attempts that the part has received or, for clients, requests made.

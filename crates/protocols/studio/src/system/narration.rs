@@ -132,6 +132,7 @@ fn describe(plan: &Plan, anomaly: &Anomaly) -> String {
                 StaleCause::Skipped => "the optional call to store it there failed".into(),
                 StaleCause::Queued => "that is still in a queue".into(),
                 StaleCause::Overwritten => "an older write has replaced it".into(),
+                StaleCause::Missing => "the database had lost it for a time".into(),
             };
             format!("{request} misses write {}, because {why}.", missed.id)
         }
@@ -184,15 +185,31 @@ fn latency(totals: &Totals, wait_p99: Span) -> String {
 
 fn data(totals: &Totals, findings: &Findings) -> String {
     let confirmed = findings.confirmed_writes;
+    let (uncharged, misdirected) = (totals.uncharged_payments, findings.misdirected_reads);
+    let plural = |count: u64| if count == 1 { "" } else { "s" };
     let rest = others(&[
         (totals.recovered_writes, "lost and later recovered"),
         (totals.unsaved_writes, "only in memory"),
         (totals.pending_writes, "still queued"),
         (findings.unstored_writes, "sent to no store"),
-        (totals.skipped_writes, "confirmed without an optional store"),
+        (
+            findings.writes_without_store,
+            "confirmed without an optional store",
+        ),
+        (
+            uncharged,
+            &format!("payment{} confirmed but never charged", plural(uncharged)),
+        ),
         (
             totals.orphaned_charges,
             "charged although the payment failed",
+        ),
+        (
+            misdirected,
+            &format!(
+                "read{} that could not see a write to another store",
+                plural(misdirected)
+            ),
         ),
     ]);
     format!(

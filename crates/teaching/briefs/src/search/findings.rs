@@ -69,6 +69,8 @@ pub enum Doubt {
     NothingStored,
     /// It confirms writes that no connection carries to a store.
     Unstored,
+    /// It promises that users read their own writes, but some go to a store that reads do not consult.
+    Misdirected,
     /// The runs end before the design's delays do.
     TooShort {
         /// A length that would do.
@@ -131,7 +133,8 @@ impl Findings {
 
     /// Each doubt as a clause.
     pub fn reasons(&self) -> Vec<String> {
-        let reason = |doubt| match doubt {
+        let reason = |doubt| {
+            match doubt {
             Doubt::NoDatabase => {
                 "this design has no database, so there was nothing to check".to_owned()
             }
@@ -153,6 +156,10 @@ impl Findings {
             Doubt::Unstored => {
                 "some writes are confirmed although no connection takes them to a store".to_owned()
             }
+            Doubt::Misdirected => {
+                "users cannot read some of their own writes, which go to a store that their reads do not"
+                    .to_owned()
+            }
             Doubt::TooShort { needed } => format!(
                 "runs were limited to {}, but need {} to outlast this design's delays",
                 seconds(self.run_length.0),
@@ -172,6 +179,7 @@ impl Findings {
                 grouped(self.explored.runs),
                 grouped(self.planned_runs)
             ),
+        }
         };
         self.doubts().into_iter().map(reason).collect()
     }
@@ -245,20 +253,27 @@ impl Findings {
         let mut all = ["availability", "latency", "stale reads"]
             .map(str::to_owned)
             .to_vec();
-        all.extend(self.omissions.iter().map(|omission| match omission {
-            Omission::Loss => "lost writes".to_owned(),
-            Omission::Duplicates => "duplicates".to_owned(),
-            Omission::NoPayments => "duplicates (the clients send no payments)".to_owned(),
-            Omission::FewOwnReads => "reading your own writes (too few were read back)".to_owned(),
-            Omission::QueueDisk => {
-                "losing a queue's disk (the only copy of its waiting writes)".to_owned()
+        all.extend(self.omissions.iter().map(|omission| {
+            match omission {
+                Omission::Loss => "lost writes".to_owned(),
+                Omission::Duplicates => "duplicates".to_owned(),
+                Omission::NoPayments => "duplicates (the clients send no payments)".to_owned(),
+                Omission::FewOwnReads => {
+                    "reading your own writes (too few were read from the store that promises it)"
+                        .to_owned()
+                }
+                Omission::QueueDisk => {
+                    "losing a queue's disk (the only copy of its waiting writes)".to_owned()
+                }
+                Omission::Unreached(name) => format!("{name} (no write reached it)"),
+                Omission::Uncharged(name) => format!("{name} (no payment reached it)"),
+                Omission::NoDatabase => "lost writes (there is no database)".to_owned(),
+                Omission::OrphanedCharges => "charges for payments that failed".to_owned(),
+                Omission::QueueZone => {
+                    "losing a queue's only zone while it has a backlog".to_owned()
+                }
+                Omission::Drills => "drills (such as a lost zone or a power cut)".to_owned(),
             }
-            Omission::Unreached(name) => format!("{name} (no write reached it)"),
-            Omission::Uncharged(name) => format!("{name} (no payment reached it)"),
-            Omission::NoDatabase => "lost writes (there is no database)".to_owned(),
-            Omission::OrphanedCharges => "charges for payments that failed".to_owned(),
-            Omission::QueueZone => "losing a queue's only zone while it has a backlog".to_owned(),
-            Omission::Drills => "drills (such as a lost zone or a power cut)".to_owned(),
         }));
         if !self.faults.contains(&FaultKind::Empty) {
             all.push("a lost disk".to_owned());

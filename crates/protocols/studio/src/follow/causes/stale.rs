@@ -53,19 +53,21 @@ impl CauseChain<'_> {
             }
         }
         let whose = if own { "the same user's " } else { "" };
-        let state = match stored.is_none_or(|(stored, _)| stored > read.request.began) {
-            _ if matches!(
-                anomaly.kind,
-                AnomalyKind::Stale {
-                    cause: StaleCause::Skipped,
-                    ..
-                }
-            ) =>
-            {
-                "The write was confirmed without reaching this store".into()
+        let AnomalyKind::Stale { cause, .. } = anomaly.kind else {
+            return;
+        };
+        let was_stored = stored.is_some_and(|(stored, _)| stored <= read.request.began);
+        let state = match cause {
+            StaleCause::Skipped if was_stored => {
+                "The write was confirmed without waiting for this store".into()
             }
-            true => "The write had yet to get from the queue to the database".into(),
-            false => format!(
+            StaleCause::Skipped => "The write was confirmed without reaching this store".into(),
+            StaleCause::Queued if was_stored => {
+                "The write was still in the queue, because the database had not confirmed it".into()
+            }
+            StaleCause::Queued => "The write had yet to get from the queue to the database".into(),
+            StaleCause::Missing => "The database had lost the write for a time".into(),
+            _ => format!(
                 "It was sent {} the write was confirmed, so its value is stale",
                 after(read.request.began.since(confirmed))
             ),

@@ -52,6 +52,10 @@ struct Job {
 }
 
 impl Jobs {
+    pub fn slot_count(&self) -> usize {
+        self.slots.len()
+    }
+
     pub fn size_bytes(&self) -> usize {
         size_of_val(&self.slots[..]) + size_of_val(&self.free[..])
     }

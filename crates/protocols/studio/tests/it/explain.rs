@@ -187,6 +187,25 @@ fn two_parts_that_are_nearly_tied_do_not_take_turns() {
 }
 
 #[test]
+fn no_part_is_busier_than_those_that_are_called_nearest_their_limits() {
+    let settings = "Search.service_time=10ms Stock.service_time=10ms A.read_time=1ms";
+    let mut lab = crate::parts::play("Users>Shop>Search>Stock>A", settings, "", "1s");
+    for second in 2..20 {
+        seek(&mut lab, &format!("{second}s"));
+        let (text, status) = (explain(&lab).text, crate::parts::status(&lab));
+        let mut shown: Vec<_> = (status.parts[1..4].iter())
+            .zip(["Shop", "Search", "Stock"])
+            .map(|(part, name)| (part.load.utilisation.unwrap(), name))
+            .collect();
+        shown.sort_by(|first, second| first.0.total_cmp(&second.0));
+        assert!(
+            text.contains(shown[2].1) && !text.contains(shown[0].1),
+            "{shown:?}: {text}"
+        );
+    }
+}
+
+#[test]
 fn popular_keys_explain_why_one_of_two_shards_takes_most_requests_with_it() {
     for (popularity, shares) in [("zipf", 0.575..0.75), ("uniform", 0.4..0.575)] {
         let design = variant("starter", &format!("Customers.popularity={popularity}"));

@@ -10,6 +10,8 @@ mod explain;
 mod figures;
 mod follow;
 mod graph;
+mod laws;
+mod memory;
 mod parts;
 mod picture;
 mod random;

@@ -2,6 +2,9 @@
 
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{number, numbers};
+use faultline_studio::Confirmed;
+use faultline_studio::diagnosis::Diagnosis;
+use faultline_studio::explain::explain;
 use faultline_studio::status::{LossCause, StaleCause};
 
 use crate::parts::{expect, expect_none, is_stale_because, loss_causes, play};
@@ -119,6 +122,151 @@ fn a_queue_takes_over_only_the_writes_that_its_consumer_stores() {
         "5s crash Users",
     );
     assert_eq!(number(&lab, "part.A.requests"), number(&lab, "requests"));
+}
+
+#[test]
+fn a_queue_takes_over_no_call_that_leads_to_a_store_which_it_could_miss() {
+    for (routes, set) in [
+        (
+            "Users>Shop>Stock>A Stock>B Shop>Queue>Worker>A Worker>B",
+            "Worker.B.requests=payments",
+        ),
+        (
+            "Users>Shop>B Shop>Queue>Worker>Balancer>Stock>A Balancer>Search>A Search>B",
+            "",
+        ),
+    ] {
+        let lab = run(routes, set, "5s crash Users");
+        let [received, made] = numbers(&lab, ["part.B.requests", "requests"]);
+        assert!(received >= made, "{routes}: {received} of {made}");
+    }
+}
+
+#[test]
+fn a_write_that_a_queue_delivers_to_no_store_is_counted() {
+    let filtered = run(
+        "Users>Shop>Queue>Worker>A",
+        "Worker.A.requests=payments",
+        "",
+    );
+    expect(&filtered, "unstored_writes", 40..80);
+    let balanced = run(
+        "Users>Shop>Queue>Worker>Balancer>Stock>A Balancer>Search",
+        "",
+        "5s crash Users",
+    );
+    let [unstored, stored, confirmed] = numbers(
+        &balanced,
+        ["unstored_writes", "part.A.requests", "confirmed_writes"],
+    );
+    assert!(unstored > 30.0 && (unstored + stored - confirmed).abs() <= 1.0);
+}
+
+#[test]
+fn a_write_that_skips_two_optional_calls_counts_once() {
+    let lab = run(
+        "Users>Shop>B Shop>Queue>Worker>A Worker>C",
+        "Shop.B.optional=on Shop.B.timeout=1ms Worker.C.optional=on Worker.C.timeout=1ms",
+        "",
+    );
+    let [skipped, confirmed] = numbers(&lab, ["skipped_writes", "confirmed_writes"]);
+    assert!(skipped > 100.0 && skipped <= confirmed, "{skipped}");
+}
+
+#[test]
+fn a_payment_is_called_uncharged_only_if_no_provider_has_charged_it() {
+    let optional =
+        "Shop.Provider.optional=on Shop.Provider.timeout=500ms Provider.service_time=10ms";
+    let pay = |commands| run("Users>Shop>A Shop>Provider", optional, commands);
+    let crashed = pay("2s crash Provider");
+    let [uncharged, skipped] = numbers(&crashed, ["uncharged_payments", "skipped_writes"]);
+    assert!(uncharged > 30.0 && uncharged == skipped);
+    let text = crashed.text();
+    assert!(text.contains(&format!("{uncharged} payments confirmed but never charged")));
+    assert!(!text.contains("optional store"), "{text}");
+    assert!(explain(&crashed).text.contains("have not been charged"));
+
+    let unheard = pay("2s lose-replies Shop Provider");
+    expect(&unheard, "skipped_writes", 30..);
+    expect_none(&unheard, "uncharged_payments");
+}
+
+#[test]
+fn reads_that_cannot_meet_the_writes_are_reported() {
+    const SPLIT: &str = "Users>Shop>A Shop>B";
+    const FROM_B: &str = "Reads from Database B miss writes that go to Database A instead";
+    let apart = "Shop.A.requests=writes Shop.B.requests=reads";
+    for (routes, set, words) in [
+        (SPLIT, apart, Some(FROM_B)),
+        ("Users>Shop>A Shop>B Shop>Cache", apart, Some(FROM_B)),
+        (
+            "Users>Shop>B Shop>Queue>Worker>A",
+            "Shop.B.requests=reads",
+            Some(FROM_B),
+        ),
+        (
+            "Users>Shop>A Shop>B Shop>Stock>B",
+            &format!("{apart} Stock.B.requests=payments"),
+            Some(FROM_B),
+        ),
+        (
+            "Users>Shop>A Bots>Search>B",
+            "Bots.writes=0 Bots.keys=10",
+            Some(FROM_B),
+        ),
+        (
+            "Users>Shop>A",
+            "Shop.A.requests=writes",
+            Some("Reads that reach no database"),
+        ),
+        (SPLIT, "Shop.B.requests=reads", None),
+        (
+            "Users>Shop>B Shop>A Shop>Cache",
+            "Shop.B.requests=reads",
+            None,
+        ),
+        ("Users>Shop>A Bots>Search>B", "Bots.keys=10", None),
+    ] {
+        let lab = run(routes, set, "");
+        let (count, text) = (number(&lab, "misdirected_reads"), explain(&lab).text);
+        match words {
+            Some(words) => assert!(count > 20.0 && text.contains(words), "{routes}: {text}"),
+            None => assert!(count == 0.0 && !text.contains("miss writes"), "{routes}"),
+        }
+        assert_eq!(lab.text().contains("could not see"), words.is_some());
+    }
+}
+
+#[test]
+fn only_a_read_from_the_store_that_has_sessions_tests_them() {
+    let own_reads = |set| {
+        let set = format!("Users.read_back=100 B.read_your_writes=on {set}");
+        Confirmed::of(&run("Users>Shop>A Shop>B", &set, "")).own_reads
+    };
+    assert!(own_reads("") > 100);
+    assert_eq!(own_reads("Shop.B.requests=writes"), 0);
+}
+
+#[test]
+fn a_write_that_waits_for_a_replica_is_blamed_on_whatever_confirmed_it_early() {
+    for (routes, set, wanted) in [
+        ("Users>Shop>A Shop>Queue>Worker>A", "", StaleCause::Queued),
+        (
+            "Users>Shop>A Shop>Stock>A",
+            "Shop.A.requests=reads Shop.Stock.requests=writes Shop.Stock.optional=on Shop.Stock.timeout=1ms",
+            StaleCause::Skipped,
+        ),
+    ] {
+        let set = format!("A.replication=sync A.replica_latency=40ms Users.read_back=100 {set}");
+        let causes = Diagnosis::of(run(routes, &set, "").scene())
+            .health
+            .stale_causes;
+        let is_true = |cause: &StaleCause| [wanted, StaleCause::Overwritten].contains(cause);
+        assert!(
+            causes.contains(&wanted) && causes.iter().all(is_true),
+            "{causes:?}"
+        );
+    }
 }
 
 #[test]

@@ -52,6 +52,15 @@ Users>Shop>Search>Provider | HOLD Search.waiting=hold Shop.Search.timeout=5s Sea
 Users>Shop>Provider | HOLD Provider.service_time=150ms Shop.Provider.timeout=5s | | 3s | Shop | the limit is at Shop | slowly
 Users>Shop>Provider | HOLD Provider.service_time=15ms Shop.Provider.timeout=5s | 1s slow-part Provider 10 | 3s | Provider | running slowly | healthy
 Users>Shop>A | Shop.A.max_calls=1 Shop.A.excess=wait A.read_time=20ms | | 4s | Shop | The pool from Shop to Database A is full | bottleneck
+Users>Shop>A | HOLD A.read_time=20ms Shop.workers=32 Shop.A.max_calls=1 Shop.A.excess=wait | | 4s | Shop | The limit is the pool from Shop to Database A, which allows 1 call | limit is at
+Users>Shop>A | HOLD A.read_time=20ms Shop.A.max_calls=1 Shop.A.excess=wait Shop.A.optional=on | | 4s | Shop | The limit is the pool from Shop to Database A | limit is at
+Users>Shop>Search>A | HOLD A.read_time=20ms Shop.workers=32 Search.A.max_calls=1 Search.A.excess=wait | | 4s | Search | The limit is the pool from Search to Database A | takes
+Users>Shop>A | HOLD A.read_time=20ms Shop.workers=1 Shop.A.max_calls=2 Shop.A.excess=wait | | 4s | Shop | the limit is at Shop | pool
+Users>Shop>A | HOLD Shop.A.max_calls=2 Shop.A.excess=wait | 1s slow-part A 20 | 4s | A | Database A is running slowly | The limit is
+Users>Shop>Queue>Worker>A | Users.writes=100 A.write_time=20ms Worker.service_time=1ms Worker.A.max_calls=1 Worker.A.excess=wait | | 6s | Queue | The limit is the pool from Worker to Database A | prefetch
+Users>Shop>Limiter>A | HOLD Shop.workers=16 Limiter.algorithm=leaky-bucket Limiter.rate=50 | | 4s | Limiter | lets only 50 requests a second through | limit is at
+Users>Shop>Search | HOLD Shop.service_time=1ms Search.instances=2 Search.workers=1 Search.service_time=20ms | | 4s | Search | Search is overloaded | healthy
+Users>Shop>Search | HOLD Shop.service_time=1ms Shop.workers=6 Search.service_time=80ms | | 4s | Search | Search is overloaded | healthy
 Users>Shop>A | Shop.A.max_calls=1 | | 2s | Shop | The bulkhead from Shop to Database A is rejecting | pool
 Users>Shop>A Shop>Search | Shop.Search.optional=on Shop.Search.timeout=5s | 1s crash Search1 | 4s | Search | further on: Search1 has crashed | fault
 Users>Shop>A Shop>B Shop>Cache | B.replicas=0 Shop.B.requests=writes | 1s crash B1 | 4s | B | is down. Its writes fail. | shard

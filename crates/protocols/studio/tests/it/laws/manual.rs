@@ -1,0 +1,49 @@
+//! Where the manual says that a write goes.
+//!
+//! It knows nothing of which calls a queue takes over, because that may change when a write
+//! arrives, but never where.
+
+use std::collections::BTreeSet;
+
+use faultline_design::{Design, Kind};
+use faultline_studio::message::Operation;
+
+/// The stores and providers that a write reaches.
+#[derive(Default)]
+pub(super) struct Reach {
+    /// Whichever service a balancer chooses.
+    pub certain: BTreeSet<usize>,
+    /// For some choice.
+    pub possible: BTreeSet<usize>,
+}
+
+/// A router and its shards are one store.
+pub(super) fn store_of(design: &Design, part: usize) -> usize {
+    design.caller(part, Kind::Router).unwrap_or(part)
+}
+
+pub(super) fn reach(design: &Design, part: usize, write: Operation) -> Reach {
+    let (kind, is_payment) = (design.parts[part].kind, write == Operation::Payment);
+    if matches!(kind, Kind::Database | Kind::Router) || kind == Kind::Outside && is_payment {
+        return Reach {
+            certain: [part].into(),
+            possible: [part].into(),
+        };
+    }
+    let calls = design.connections.iter().filter(|call| call.from == part);
+    calls
+        .filter(|call| match call.settings.choice("requests") {
+            "reads" => false,
+            "payments" => is_payment,
+            _ => true,
+        })
+        .map(|call| reach(design, call.to, write))
+        .reduce(|first, second| Reach {
+            certain: match kind {
+                Kind::Balancer => &first.certain & &second.certain,
+                _ => &first.certain | &second.certain,
+            },
+            possible: &first.possible | &second.possible,
+        })
+        .unwrap_or_default()
+}

@@ -1,0 +1,103 @@
+//! Every confirmed write reaches each store that should get it, or is reported.
+
+use std::collections::BTreeSet;
+
+use faultline_design::{Design, Kind};
+use faultline_runtime::testing::number;
+
+use super::generator::{self, Balancers};
+use super::manual::reach;
+use super::record::Record;
+use super::{drawn, sweep};
+
+/// The confirmed writes of a run, by what became of them.
+#[derive(Default)]
+struct Tally {
+    /// They lack a store that they were certain to reach.
+    incomplete: u32,
+    /// They are in a store that no route leads to.
+    strayed: u32,
+    /// They are in no store.
+    nowhere: u32,
+    /// An optional call failed.
+    degraded: u32,
+    /// They were certain to reach a provider, and none has them.
+    unpaid: u32,
+    /// An optional call failed, and no provider has them.
+    perhaps_unpaid: u32,
+}
+
+fn tally(design: &Design, record: &Record) -> Tally {
+    let (contents, degraded) = (record.contents(), record.degraded());
+    let has_provider = |stores: &BTreeSet<usize>| {
+        let mut providers = design.parts_of(Kind::Outside);
+        providers.any(|provider| stores.contains(&provider))
+    };
+    let mut tally = Tally::default();
+    for write in record.confirmed() {
+        let expected = reach(design, write.group.into(), write.operation);
+        let copies = contents.get(&write.id).into_iter().flatten();
+        let stores: BTreeSet<usize> = copies.map(|(store, _)| *store).collect();
+        let is_degraded = degraded.contains(&write.id);
+        tally.incomplete += u32::from(!stores.is_superset(&expected.certain));
+        tally.strayed += u32::from(!stores.is_subset(&expected.possible));
+        tally.nowhere += u32::from(stores.is_empty());
+        tally.degraded += u32::from(is_degraded);
+        tally.unpaid += u32::from(has_provider(&expected.certain) && !has_provider(&stores));
+        tally.perhaps_unpaid += u32::from(is_degraded && !has_provider(&stores));
+    }
+    tally
+}
+
+fn breaches(design: &Design, record: &Record) -> Vec<String> {
+    let found = tally(design, record);
+    let [pending, skipped, unstored, uncharged] = [
+        "pending_writes",
+        "skipped_writes",
+        "unstored_writes",
+        "uncharged_payments",
+    ]
+    .map(|name| number(&record.lab, name) as u32);
+    let bounds = [
+        ("missed a store", found.incomplete, skipped + pending),
+        ("reached a store off their route", found.strayed, 0),
+        (
+            "are in no store",
+            found.nowhere,
+            unstored + skipped + pending,
+        ),
+        ("were never charged", found.unpaid, uncharged + pending),
+        ("count as skipped", skipped, found.degraded),
+        ("count as uncharged", uncharged, found.perhaps_unpaid),
+    ];
+    // After a fault, an attempt that nobody waited for may have stored a write by another route.
+    let is_calm = record.commands.len() == 1;
+    let exact = is_calm.then_some(("count as unstored", unstored, found.nowhere));
+    bounds
+        .into_iter()
+        .chain(exact)
+        .filter(|(_, count, most)| count > most)
+        .map(|(what, count, most)| format!("{count} writes {what}, but only {most} are explained"))
+        .collect()
+}
+
+#[test]
+fn every_confirmed_write_reaches_its_stores_or_is_reported() {
+    sweep(60, 1_000, |seed| {
+        let mut design = generator::design(seed, Balancers::SeveralServices);
+        let commands = generator::trouble(&mut design, seed);
+        breaches(&design, &Record::drained(&design, commands, seed))
+    });
+}
+
+#[test]
+fn a_route_that_swallows_writes_is_caught() {
+    let routes = "Users>Shop>Stock>A Stock>B Shop>Queue>Worker>A Worker>B";
+    let settings = "Users.writes=30 Users.payments=20 Worker.B.requests=payments";
+    let design = drawn(routes, settings);
+    let judge = |run: &Design| breaches(&design, &Record::drained(run, Vec::new(), 1));
+    assert_eq!(judge(&design), [""; 0]);
+    // This is how it would run if the queue took over the whole call to Stock.
+    let swallowing = drawn(routes, &format!("{settings} Shop.Stock.requests=reads"));
+    assert!(judge(&swallowing)[0].contains("missed a store"));
+}

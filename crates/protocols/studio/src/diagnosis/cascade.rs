@@ -88,6 +88,8 @@ pub enum Trouble {
     Overloaded(Option<Strain>),
     /// It rejects this share of its requests.
     Rejecting(f64),
+    /// This remedy fails the calls to it from this part, without sending them.
+    Shielded(usize, Guard),
     /// It is a rate limiter that delays requests, and lets this many through each second.
     Throttling(u32),
     /// Nothing has failed, but it works on each request for this long on average.
@@ -224,18 +226,44 @@ pub(super) fn guarded(run: &Scene<Studio>, moment: &Moment) -> Option<Cascade> {
     Some(Cascade::on(run, moment, connection, symptom))
 }
 
+/// Where the failures of a part's requests begin, if they are refused there or further on.
+fn refusal(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Root> {
+    let further = trace::failing_call(moment, part).and_then(|call| {
+        let (flow, callee) = (&moment.status.connections[call], moment.ends(call).1);
+        if flow.refused <= flow.errors {
+            return refusal(run, moment, callee);
+        }
+        Some(Root {
+            part: callee,
+            trouble: Some(Trouble::Shielded(part, guard(run, moment, call))),
+        })
+    });
+    further.or_else(|| {
+        let share = moment.rejected(part)?;
+        Some(Root {
+            part,
+            trouble: Some(Trouble::Rejecting(share)),
+        })
+    })
+}
+
 pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded> {
     let connection = trace::skipping(moment)?;
     let ((from, to), flow) = (
         moment.ends(connection),
         &moment.status.connections[connection],
     );
+    let mut root = root(run, moment, connection);
+    // Following the calls that get through leads past a refusal, to a part that is perfectly well.
+    if matches!(root.trouble, None | Some(Trouble::Takes(_))) && flow.timeouts < flow.errors / 2.0 {
+        root = refusal(run, moment, to).unwrap_or(root);
+    }
     Some(Degraded {
         from,
         to,
         share: share_of_calls(flow.skipped, flow),
         guard: (2.0 * flow.refused > flow.skipped).then(|| guard(run, moment, connection)),
-        root: root(run, moment, connection),
+        root,
         pool: further_pool(run, moment, connection),
     })
 }

@@ -65,7 +65,7 @@ pub enum Busiest {
     Occupied(usize, f64),
     /// Two of them, which would otherwise take turns.
     Tied([(usize, f64); 2]),
-    /// The instance that gets every request, because there is no balancer.
+    /// The instance that gets every request, because there is no balancer. Held workers count too.
     Unbalanced(NodeId, f64),
     /// A rate limiter.
     Limiter(usize, f64),
@@ -181,8 +181,8 @@ fn busiest(moment: &Moment) -> Option<Busiest> {
         moment.kind(part) == Kind::Service
             && moment.load(part).occupied > moment.load(part).utilisation
     };
-    if holds(part) {
-        return Some(Busiest::Occupied(part, moment.load(part).occupied?));
+    if holds(part) && !moment.lacks_balancer(part) {
+        return Some(Busiest::Occupied(part, share));
     }
     // They are ranked by the figures that the cards show, so no third part looks busier than either.
     let usual = &moment.usually_busy;

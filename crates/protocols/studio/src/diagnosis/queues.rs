@@ -39,6 +39,8 @@ pub enum Brake {
     Silence,
     /// This prefetch is used up, while everything behind the queue is well and has time to spare.
     Prefetch(u32),
+    /// The prefetch is mostly taken up by messages that have failed, and wait to be delivered again.
+    Redeliveries,
     /// They wait for this pool.
     Pool(Pool),
 }
@@ -101,7 +103,19 @@ fn brake(run: &Scene<Studio>, moment: &Moment, queue: usize, delivery: usize) ->
         && behind.all(|part| {
             !is_busy(part) && !moment.is_starved(part) && Unresponsive::of(moment, part).is_none()
         });
-    is_limit.then(|| Brake::Prefetch(settings::Queue::read(moment.settings(queue)).prefetch))
+    // Failures come in waves, one for each round of redeliveries, so a second may have none.
+    let machines = run.config().parts[queue].nodes();
+    let taken: u32 = machines
+        .filter(|node| run.is_up(*node))
+        .filter_map(|node| Some(run.node(node).part.occupancy()?.0))
+        .sum();
+    is_limit.then(|| {
+        if 2 * flow.in_flight < taken {
+            Brake::Redeliveries
+        } else {
+            Brake::Prefetch(settings::Queue::read(moment.settings(queue)).prefetch)
+        }
+    })
 }
 
 /// A queue's writes, with each machine's oldest first.

@@ -254,7 +254,32 @@ pub(super) fn undersized(run: &Scene<Studio>, moment: &Moment, connection: usize
         return Some(pool.from);
     }
     let (from, to) = moment.ends(connection);
-    is_healthy(run, moment, connection).then(|| last_starved(moment, to).unwrap_or(from))
+    let starved = last_starved(moment, to);
+    if is_healthy(run, moment, connection) {
+        return starved.or(Some(from));
+    }
+    // Calls time out in the queue of a starved service, however well the parts behind it are.
+    starved.filter(|&part| {
+        let mut onward = moment.design.outgoing(part);
+        moment.design.reached_from(part)[root(moment, connection)]
+            && onward.all(|index| is_healthy(run, moment, index))
+    })
+}
+
+/// The connection on which most of a part's own calls fail, among those that fail its requests.
+pub(super) fn failing_call(moment: &Moment, part: usize) -> Option<usize> {
+    highest(moment, &|index, flow| {
+        let (caller, callee) = moment.ends(index);
+        let is_required = caller == part
+            && !moment.optional_calls[index]
+            && moment.kind(caller) != Kind::Queue
+            && moment.kind(callee) != Kind::Cache;
+        if is_required {
+            flow.errors + flow.refused
+        } else {
+            0.0
+        }
+    })
 }
 
 /// Whether the calls on a connection wait for one of several dependencies further on.

@@ -26,6 +26,11 @@ fn trouble(names: Names, root: &Root) -> Option<String> {
         Trouble::Rejecting(rejected) => {
             format!("{name} rejects {} of its requests", share(*rejected))
         }
+        Trouble::Shielded(from, guard) => format!(
+            "the {} from {} to {name} is rejecting calls",
+            guard.noun(),
+            names.part(*from)
+        ),
         Trouble::Throttling(rate) => format!(
             "{name} lets only {} a second through",
             counted((*rate).into(), "request", "requests")
@@ -138,7 +143,12 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
     if let Some(pool) = found.pool {
         return with_pool(names, draft, pool);
     }
-    if let (Some(part), Some(Trouble::Takes(_))) = (found.undersized, &found.root.trouble) {
+    let is_root_well = |&limit: &usize| match found.root.trouble {
+        Some(Trouble::Takes(_)) => true,
+        None => limit != found.from,
+        Some(_) => false,
+    };
+    if let Some(part) = found.undersized.filter(is_root_well) {
         let (root, part) = (names.subject(found.root.part), names.part(part));
         let full = format!(" {root} is healthy: the limit is at {part}.");
         return draft.or_short(&full, &format!(" {root} is healthy."));

@@ -94,6 +94,11 @@ pub(super) fn busiest(names: Names, health: &Health) -> Option<String> {
             percent(a.1),
             percent(b.1)
         ),
+        Busiest::Unbalanced(node, occupied) if names.holds_workers(node) => format!(
+            "Without a load balancer, {} gets every request and is nearest its limit, with {} of its workers working or waiting",
+            names.machine(node),
+            percent(occupied)
+        ),
         Busiest::Unbalanced(node, busy) => format!(
             "Without a load balancer, {} gets every request and is nearest its limit, at {} busy",
             names.machine(node),

@@ -116,6 +116,9 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
         Brake::Prefetch(limit) => {
             format!("The limit is the queue's prefetch: each instance gets only {limit} at a time")
         }
+        Brake::Redeliveries => {
+            "Failed deliveries take up most of its prefetch until they are repeated".to_owned()
+        }
         Brake::Pool(pool) => pool_limit(names, pool),
     });
     if let Some(rejected) = found.rejected {

@@ -1,5 +1,6 @@
 //! What a sentence calls the parts and machines of a design.
 
+use faultline_design::settings::Waiting;
 use faultline_design::{Design, Kind, zone_letter};
 use faultline_runtime::text::{capitalised, listed};
 use faultline_sim::NodeId;
@@ -37,6 +38,12 @@ impl Names<'_> {
 
     pub fn kind(self, node: NodeId) -> Kind {
         self.0.parts[self.place(node).0].kind
+    }
+
+    /// Whether an instance of a service holds its workers while they wait for calls.
+    pub fn holds_workers(self, node: NodeId) -> bool {
+        let settings = &self.0.parts[self.place(node).0].settings;
+        settings.read::<Waiting>("waiting") == Waiting::Hold
     }
 
     /// A machine within a sentence.

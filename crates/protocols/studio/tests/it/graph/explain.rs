@@ -61,6 +61,10 @@ Users>Shop>Queue>Worker>A | Users.writes=100 A.write_time=20ms Worker.service_ti
 Users>Shop>Limiter>A | HOLD Shop.workers=16 Limiter.algorithm=leaky-bucket Limiter.rate=50 | | 4s | Limiter | lets only 50 requests a second through | limit is at
 Users>Shop>Search | HOLD Shop.service_time=1ms Search.instances=2 Search.workers=1 Search.service_time=20ms | | 4s | Search | Search is overloaded | healthy
 Users>Shop>Search | HOLD Shop.service_time=1ms Shop.workers=6 Search.service_time=80ms | | 4s | Search | Search is overloaded | healthy
+Users>Shop>Search>A | HOLD Shop.workers=16 Search.waiting=hold Search.workers=1 Search.A.latency=40ms | | 6s | Search | the limit is at Search | Further on
+Users>Shop>Search>A | Users.writes=0 Shop.Search.optional=on Search.A.max_calls=1 Search.A.latency=10ms | | 3s | A | the bulkhead from Search to Database A is rejecting calls | takes
+Users>Shop>Limiter>A | Users.writes=0 Shop.Limiter.optional=on Limiter.rate=50 | | 4s | Limiter | Limiter rejects | takes
+Users>Shop>A | Shop.instances=2 Shop.waiting=hold | | 3s | | Shop1 gets every request and is nearest its limit, with | busy
 Users>Shop>A | Shop.A.max_calls=1 | | 2s | Shop | The bulkhead from Shop to Database A is rejecting | pool
 Users>Shop>A Shop>Search | Shop.Search.optional=on Shop.Search.timeout=5s | 1s crash Search1 | 4s | Search | further on: Search1 has crashed | fault
 Users>Shop>A Shop>B Shop>Cache | B.replicas=0 Shop.B.requests=writes | 1s crash B1 | 4s | B | is down. Its writes fail. | shard

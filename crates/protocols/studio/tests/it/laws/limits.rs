@@ -114,6 +114,9 @@ fn named_limit(design: &Design, finding: &Finding) -> Option<Limit> {
         Some(Trouble::Overloaded(_) | Trouble::Rejecting(_) | Trouble::Throttling(_)) => {
             capacity(root.part)
         }
+        Some(Trouble::Shielded(from, Guard::Pool(_) | Guard::Bulkhead(_))) => {
+            calls(from, root.part)
+        }
         _ => None,
     };
     if let Some((from, to)) = named_pool(finding) {
@@ -194,6 +197,24 @@ fn relieving_the_limit_that_a_diagnosis_names_helps() {
     println!("{named} of {harmed} diagnoses named a limit");
     // Silence would satisfy the law too.
     assert!(harmed == 1 || 10 * named >= 8 * harmed);
+}
+
+#[test]
+fn prefetch_is_not_blamed_while_failed_deliveries_take_it_up() {
+    let design = drawn(
+        "Users>Shop>Queue>Worker>A",
+        "Users.writes=100 Queue.prefetch=32 Worker.workers=48 Worker.service_time=2ms
+        Worker.A.latency=16ms Worker.A.max_calls=1",
+    );
+    let mut lab = start(&design, &[], 1);
+    for second in 3..12 {
+        seek(&mut lab, &format!("{second}s"));
+        let text = explain(&lab).text;
+        assert!(
+            !text.contains("The limit is the queue's prefetch"),
+            "{text}"
+        );
+    }
 }
 
 #[test]

@@ -83,7 +83,7 @@ fn breaches(design: &Design, record: &Record) -> Vec<String> {
 
 #[test]
 fn every_confirmed_write_reaches_its_stores_or_is_reported() {
-    sweep(60, 1_000, |seed| {
+    sweep(100, 1_000, |seed| {
         let mut design = generator::design(seed, Balancers::SeveralServices);
         let commands = generator::trouble(&mut design, seed);
         breaches(&design, &Record::drained(&design, commands, seed))

@@ -157,7 +157,7 @@ impl Findings {
                 "some writes are confirmed although no connection takes them to a store".to_owned()
             }
             Doubt::Misdirected => {
-                "users cannot read some of their own writes, which go to a store that their reads do not"
+                "users cannot read some of their own writes, because their reads go to another store"
                     .to_owned()
             }
             Doubt::TooShort { needed } => format!(

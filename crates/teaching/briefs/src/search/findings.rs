@@ -69,6 +69,8 @@ pub enum Doubt {
     NothingStored,
     /// It confirms writes that no connection carries to a store.
     Unstored,
+    /// It promises that users read their own writes, but some go to a store that reads do not consult.
+    Misdirected,
     /// The runs end before the design's delays do.
     TooShort {
         /// A length that would do.
@@ -132,7 +134,8 @@ impl Findings {
 
     /// Each doubt as a clause.
     pub fn reasons(&self) -> Vec<String> {
-        let reason = |doubt| match doubt {
+        let reason = |doubt| {
+            match doubt {
             Doubt::NoDatabase => {
                 "this design has no database, so there was nothing to check".to_owned()
             }
@@ -154,6 +157,10 @@ impl Findings {
             Doubt::Unstored => {
                 "some writes are confirmed although no connection takes them to a store".to_owned()
             }
+            Doubt::Misdirected => {
+                "users cannot read some of their own writes, because their reads go to another store"
+                    .to_owned()
+            }
             Doubt::TooShort { needed } => format!(
                 "runs were limited to {}, but need {} to outlast this design's delays",
                 seconds(self.run_length.0),
@@ -173,6 +180,7 @@ impl Findings {
                 grouped(self.explored.runs),
                 grouped(self.planned_runs)
             ),
+        }
         };
         self.doubts().into_iter().map(reason).collect()
     }
@@ -252,7 +260,8 @@ impl Findings {
                 Omission::Duplicates => "duplicates".to_owned(),
                 Omission::NoPayments => "duplicates (the clients send no payments)".to_owned(),
                 Omission::FewOwnReads => {
-                    "reading your own writes (too few were read back)".to_owned()
+                    "reading your own writes (too few were read from the store that promises it)"
+                        .to_owned()
                 }
                 Omission::QueueDisk => {
                     "losing a queue's disk (the only copy of its waiting writes)".to_owned()

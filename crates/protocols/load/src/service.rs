@@ -569,7 +569,7 @@ impl System for Service {
         );
         monitor.eventually_within(
             "a_request_succeeds",
-            "Requests keep succeeding",
+            "Requests never keep failing for two timeouts",
             &[],
             |run| run.config().timeout * 2,
             |run| LivenessState::Attempts {

@@ -108,6 +108,9 @@ impl DesignSearch {
         let mut calm = started.map_err(|why| why.to_string())?.untraced();
         let design = calm.scene::<Studio>().system.design().clone();
         let timing = Timing::fit(&design, &mut calm, Time(request.run.until), limits.until);
+        if let Some(end) = calm.early_end() {
+            return Err(format!("even without faults, the run {end}"));
+        }
         request.run.until = timing.faults_end.as_nanos();
 
         let has_chosen_faults = request.faults.is_some();

@@ -72,11 +72,19 @@ fn settled_by(program: &Program, earlier: &Stmt, test: &Expr) -> Option<(bool, &
 
 /// Whether a statement certainly leaves the values in a test as they are.
 fn is_unrelated(program: &Program, statement: &Stmt, test: &Expr) -> bool {
-    let Some((target, _)) = assignment(statement) else {
+    let Some((target, value)) = assignment(statement) else {
         return lone_call(statement).is_some_and(|call| {
             program.node_method(call).is_some() || variable(&call.func) == Some("print")
         });
     };
+    // Other handlers run during a wait, and a function may change anything.
+    let has_effects = |part: &Expr| match part {
+        Expr::Call(_) => lookup(part).is_none(),
+        _ => part.is_await_expr() || part.is_yield_expr(),
+    };
+    if program.expressions_in(value).any(has_effects) {
+        return false;
+    }
     let changed = lookup(target).map_or(target, |(table, _)| table);
     !program
         .expressions_in(test)

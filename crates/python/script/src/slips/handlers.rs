@@ -231,7 +231,8 @@ fn defined_twice(program: &Program, function: &StmtFunctionDef) -> Option<Findin
     Some(
         Finding::at(&function.name, advice)
             .explains(is_cause)
-            .repair(Certain, after(&function.name), "_again"),
+            .repair(Certain, after(&function.name), "_again")
+            .partial(),
     )
 }
 

@@ -170,7 +170,11 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
             }
             _ => return None,
         };
-        let advice = format!("the {brackets}. {remedy}: write {meant}");
+        let mut advice = format!("the {brackets}. {remedy}: write {meant}");
+        // No run confirms the advice on an error, so it cannot rule out a collection of one.
+        if is_refused && value.is_set_expr() && items.len() == 1 {
+            advice += &format!(", or [{meant}] if you meant a collection");
+        }
         Some(
             Finding::at(value, advice)
                 .explains(is_refused && value.is_set_expr())

@@ -106,8 +106,8 @@ pub fn unstored_writes(lab: &Lab) -> u64 {
     lab.scene::<Studio>().system.audit.findings.unstored_writes
 }
 
-/// How many reads could not see a write, because it had gone to another store.
-pub fn misdirected_reads(lab: &Lab) -> u64 {
+/// How many reads could not see their own group's write, because it had gone to another store.
+pub fn misdirected_own_reads(lab: &Lab) -> u64 {
     let findings = &lab.scene::<Studio>().system.audit.findings;
-    findings.misdirected_reads
+    findings.misdirected_own_reads
 }

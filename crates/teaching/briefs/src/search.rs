@@ -17,7 +17,7 @@ use faultline_run::explore::{
 };
 use faultline_runtime::Lab;
 use faultline_sim::{FaultKind, Time};
-use faultline_studio::probe::{charges, misdirected_reads, unstored_writes};
+use faultline_studio::probe::{charges, misdirected_own_reads, unstored_writes};
 use faultline_studio::{Confirmed, INFO, Studio};
 
 use crate::rules::called;
@@ -295,7 +295,7 @@ impl Findings {
         }
         if is_asked("read_your_writes") {
             match confirmed.own_reads {
-                _ if misdirected_reads(calm) > 0 => self.doubts.push(Doubt::Misdirected),
+                _ if misdirected_own_reads(calm) > 0 => self.doubts.push(Doubt::Misdirected),
                 timing::ENOUGH.. => self.claims.push(Claim::OwnWrites),
                 _ if is_only_one => self.doubts.push(Doubt::FewOwnReads),
                 _ => self.omissions.push(Omission::FewOwnReads),

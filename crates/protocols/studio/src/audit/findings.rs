@@ -28,6 +28,8 @@ pub(crate) struct Findings {
     pub writes_without_store: u64,
     /// Reads that consulted none of the stores to which their key's latest write had gone.
     pub misdirected_reads: u64,
+    /// Those of them whose own group of clients made the write.
+    pub misdirected_own_reads: u64,
     pub first_misdirection: Option<Misdirection>,
     pub failovers: u64,
     /// These are described in [`Totals`](crate::status::Totals).

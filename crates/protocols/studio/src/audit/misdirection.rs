@@ -95,9 +95,11 @@ impl Audit {
                 _ => Stores::default(),
             });
         }
-        // Groups share their keys, but one that has a store of its own expects nothing of another's.
+        // Groups share their keys, but one that has a store of its own, or reads from none, expects
+        // nothing of another's.
+        let is_own = latest.group == read.group;
         let is_expected =
-            latest.group == read.group || !consulted.overlaps(self.destinations.written);
+            is_own || !consulted.is_empty() && !consulted.overlaps(self.destinations.written);
         if !is_expected || latest.confirmed > read.began || consulted.overlaps(latest.stores) {
             return;
         }
@@ -106,6 +108,7 @@ impl Audit {
             Some(plan.stores[usize::from(store)].part)
         };
         self.findings.misdirected_reads += 1;
+        self.findings.misdirected_own_reads += u64::from(is_own);
         if self.findings.first_misdirection.is_none() {
             self.findings.first_misdirection =
                 first_part(latest.stores).map(|written_to| Misdirection {

@@ -226,6 +226,11 @@ fn reads_that_cannot_meet_the_writes_are_reported() {
             None,
         ),
         ("Users>Shop>A Bots>Search>B", "Bots.keys=10", None),
+        (
+            "Users>Shop>A Bots>Search",
+            "Bots.writes=0 Bots.keys=10",
+            None,
+        ),
     ] {
         let lab = run(routes, set, "");
         let (count, text) = (number(&lab, "misdirected_reads"), explain(&lab).text);

@@ -196,7 +196,7 @@ fn relieving_the_limit_that_a_diagnosis_names_helps() {
     });
     println!("{named} of {harmed} diagnoses named a limit");
     // Silence would satisfy the law too.
-    assert!(harmed == 1 || 10 * named >= 8 * harmed);
+    assert!(harmed == 1 || harmed > 0 && 10 * named >= 8 * harmed);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use faultline_parser::folder::{Folder, RIGHT_START, TESTS, WRONG_START};
 use faultline_parser::{Diagnostics, Source};
 use faultline_run::Runner;
 use faultline_run::format::text::normalize;
-use faultline_suites::{Exploration, Testing};
+use faultline_suites::{Exploration, Testing, is_exploration};
 use serde::Deserialize;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
@@ -124,6 +124,18 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                     Err(problem) => place.near(&variant.name, problem),
                 }
             }
+        }
+        // Only the table's limits are checked, so its internal command must not be written by hand.
+        if let Some(forged) = suite
+            .scenarios
+            .iter()
+            .find(|scenario| is_exploration(scenario))
+        {
+            place.near(
+                &forged.id,
+                "\"explore:\" is not a command; use [suites.explore]",
+            );
+            continue;
         }
         if let Some(table) = &extras.explore {
             match table.get_ref().scenarios() {

@@ -87,7 +87,9 @@ fn every_order_of_magnitude_is_drawn_about_equally_often() {
 fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
     let varied = &scenarios(json!({})).unwrap()[0];
     let (mut uptimes, mut outages) = (BTreeSet::new(), BTreeSet::new());
+    let mut runs = 0;
     for seed in faultline_testing::seeds(40, 2_000) {
+        runs += 1;
         let mut case = Case::new(&suite(), varied, seed).unwrap();
         let mut lab = start(&case);
         let healthy = lab.network();
@@ -107,7 +109,8 @@ fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
         assert!(kernel.ids().all(|node| kernel.is_up(node)), "{seed}");
         assert!(lab.network() == healthy, "{seed}");
     }
-    if std::env::var_os("FAULTLINE_SEED").is_none() {
+    // One seed, repeated after a failure, cannot reach both ends of a range.
+    if runs > 1 {
         assert!(outages.contains(&4_000) && outages.first() < Some(&200));
         assert!(uptimes.contains(&5_000) && uptimes.first() < Some(&2_000));
     }

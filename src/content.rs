@@ -90,7 +90,19 @@ fn request(file: &str) -> Promise {
     begun.unwrap_or_else(|_| dom::window().fetch_with_str(&address(&format!("course/{file}"))))
 }
 
+/// A file that the site has in another format.
+///
+/// # Errors
+/// It did not load.
+pub async fn fetch_bytes(file: &str) -> Result<Vec<u8>, Unloaded> {
+    read_bytes(request(file)).await
+}
+
 async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
+    decode(&read_bytes(response).await?)
+}
+
+async fn read_bytes(response: Promise) -> Result<Vec<u8>, Unloaded> {
     let bytes = async {
         let response = JsFuture::from(response).await?;
         let response: Response = response.dyn_into()?;
@@ -99,7 +111,7 @@ async fn read<T: DeserializeOwned>(response: Promise) -> Result<T, Unloaded> {
         }
         Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?).to_vec())
     };
-    decode(&bytes.await.map_err(|_| Unloaded::told())?)
+    bytes.await.map_err(|_| Unloaded::told())
 }
 
 fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Unloaded> {

@@ -6,6 +6,7 @@ mod draft;
 mod files;
 mod form;
 mod frame;
+mod labels;
 pub mod linked;
 mod list;
 mod options;

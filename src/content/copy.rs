@@ -1,4 +1,4 @@
-//! The edited copy that is open, whose goals and questions stand in for its lesson's.
+//! The edited copy that is open, whose goals, questions and tests stand in for its lesson's.
 
 use std::cell::RefCell;
 use std::pin::Pin;
@@ -40,7 +40,7 @@ pub fn current() -> Option<Rc<OpenCopy>> {
 }
 
 /// The copy's version of a file, if it has one.
-pub(super) fn file(name: &str) -> Option<Vec<u8>> {
+pub fn file(name: &str) -> Option<Vec<u8>> {
     let copy = current()?;
     let (_, bytes) = copy.files.iter().find(|(own, _)| own == name)?;
     Some(bytes.clone())

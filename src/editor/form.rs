@@ -61,7 +61,7 @@ fn described(field: Field, place: &Place) -> (&'static str, &'static str, Option
             "Write one on each line, from a nudge to almost the answer.",
             Some(3),
         ),
-        Field::Labels => ("Words on the goal's card", "", None),
+        Field::Labels => ("Other words", "", None),
         Field::Text => ("Recap", MARKDOWN, Some(8)),
         Field::Reading => ("Further reading", "", Some(4)),
         Field::Notes if *place == Place::About => (
@@ -232,27 +232,6 @@ impl Open {
             .child(el("label").set("for", id).text(label))
             .child(input)
             .child(notes)
-    }
-
-    fn labels(&self, link: &Scope<Screen>) -> El {
-        let label = |(usual, text): (String, String)| {
-            let input = el("input")
-                .class("field")
-                .set("dir", "auto")
-                .set("aria-label", format!("In place of \u{201c}{usual}\u{201d}"))
-                .set("placeholder", usual.clone())
-                .value(text);
-            input.on_input(link.callback(move |event: InputEvent| {
-                let (usual, text) = (usual.clone(), typed(&event));
-                Msg::edit(move |editor| editor.set_label(usual, text))
-            }))
-        };
-        let (title, ..) = described(Field::Labels, self.editor().selected());
-        let labels = el("fieldset")
-            .child(el("legend").text(title))
-            .children(self.editor().labels().into_iter().map(label))
-            .child(self.notes_on(Field::Labels));
-        el("div").class("labelled").child(labels)
     }
 
     /// What stands beneath a field: its problems, and the original if that has changed.

@@ -40,7 +40,7 @@ pub async fn open(address: Address) -> Result<Loaded, OpenError> {
     Ok((whole, system, Some(link::load().await?)))
 }
 
-/// Has the page use a copy's goals and questions.
+/// Has the page use a copy's goals, questions, tests and incident.
 pub(super) fn install(copy: &LessonCopy, code: &str) -> Whole {
     let slug = &copy.lesson.slug;
     let mut outline = outline::of_course().clone();
@@ -51,22 +51,19 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> Whole {
     {
         *own = copy.outline(own);
     }
-    let files = [
-        (
-            format!("{slug}.goals.bin"),
-            postcard::to_allocvec(&copy.goals),
-        ),
-        (
-            format!("{slug}.questions.bin"),
-            postcard::to_allocvec(&copy.questions),
-        ),
+    let mut files = vec![
+        ("goals.bin", postcard::to_allocvec(&copy.goals).ok()),
+        ("questions.bin", postcard::to_allocvec(&copy.questions).ok()),
+        ("tests.json", serde_json::to_vec(&*copy.lesson.suites).ok()),
     ];
+    if let Some(incident) = &copy.incident {
+        files.push(("incident.bin", postcard::to_allocvec(incident).ok()));
+    }
+    let named = |(kind, bytes): (&str, Option<Vec<u8>>)| Some((format!("{slug}.{kind}"), bytes?));
     let former = copy::current().map(|former| former.outline);
     copy::note(OpenCopy {
         code: code.to_owned(),
-        files: files
-            .map(|(name, bytes)| (name, bytes.unwrap_or_default()))
-            .into(),
+        files: files.into_iter().filter_map(named).collect(),
         // A preview comes here at every key, which seldom changes the outline.
         outline: former
             .filter(|former| **former == outline)

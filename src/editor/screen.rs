@@ -150,6 +150,7 @@ impl Component for Screen {
             open.preview
                 .attach(ctx.link(), ctx.props().site.choice.name());
             if let Some(id) = open.focus.take() {
+                unfold(&id);
                 dom::focus(&id);
             }
         }
@@ -390,4 +391,10 @@ impl Open {
             .child_some(dialog)
             .into()
     }
+}
+
+/// Opens the section that a field is folded away in, where it could not take the focus.
+fn unfold(id: &str) -> Option<()> {
+    let section = dom::document().get_element_by_id(id)?.closest("details");
+    section.ok()??.set_attribute("open", "").ok()
 }

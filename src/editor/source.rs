@@ -1,6 +1,7 @@
 //! Loading the lesson or the playground that edits apply to.
 
 use faultline_curriculum::Lesson;
+use faultline_curriculum::suite::Suite;
 use faultline_edits::Original;
 use faultline_page::copy::material;
 use faultline_page::opening::Extras;
@@ -8,7 +9,7 @@ use faultline_run::Run;
 use faultline_systems::SystemInfo;
 
 use crate::content::{
-    LessonRef, Unloaded, course, fetch_published, link, load_system, systems, whole,
+    LessonRef, Unloaded, course, fetch_bytes, fetch_published, link, load_system, systems, whole,
 };
 
 /// A lesson as its author wrote it.
@@ -39,7 +40,7 @@ impl Source {
             ..(reader.playground)(system)
         };
         let (lesson, extras) = ((reader.standalone)(&run, system), Extras::default());
-        let material = material(lesson, &extras, Vec::new(), Vec::new());
+        let material = material(lesson, &extras, Vec::new(), Vec::new(), None);
         Ok(Some(Self {
             original: Original::new(material, system, slugs()),
             extras,
@@ -53,7 +54,7 @@ impl Source {
         let (LessonRef(lesson), extras) = whole(entry).await?;
         let system = load_system(&lesson.opening.system).await?;
         let (mut stem, mut published) = (entry.slug.clone(), None);
-        let (lesson, extras): (Lesson, Extras) = if extras.annotations.is_some() {
+        let (mut lesson, extras): (Lesson, Extras) = if extras.annotations.is_some() {
             published = Some(fetch_published(&format!("{stem}.edits.bin")).await?);
             stem += ".original";
             fetch_published(&format!("{stem}.bin")).await?
@@ -67,8 +68,18 @@ impl Source {
         if !extras.questions.is_empty() {
             questions = fetch_published(&format!("{stem}.questions.bin")).await?;
         }
+        let mut incident = None;
+        if extras.diagnosis.is_some() {
+            incident = Some(fetch_published(&format!("{stem}.incident.bin")).await?);
+        }
+        if lesson.steps.iter().any(|step| step.by_code) {
+            let json = fetch_bytes(&format!("{stem}.tests.json")).await?;
+            let suites: Vec<Suite> = serde_json::from_slice(&json).map_err(|_| Unloaded::told())?;
+            lesson.suites = suites.into();
+        }
+        let material = material(lesson, &extras, goals, questions, incident);
         Ok(Self {
-            original: Original::new(material(lesson, &extras, goals, questions), system, slugs()),
+            original: Original::new(material, system, slugs()),
             extras,
             system,
             is_lesson: true,

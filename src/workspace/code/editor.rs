@@ -54,7 +54,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = setLit)]
     fn set_lit(this: &Mounted, line: u32, note: &str);
     #[wasm_bindgen(method, js_name = setExercise)]
-    fn set_exercise(this: &Mounted, suites: &str, step: &str);
+    fn set_exercise(this: &Mounted, suites: &str, step: &str, edited: Option<String>);
     #[wasm_bindgen(method, js_name = runTests)]
     fn run_tests(this: &Mounted);
     #[wasm_bindgen(method, js_name = stopTests)]
@@ -159,7 +159,9 @@ impl Editor {
     /// Chooses the exercise whose tests are shown and run; `step` is empty for none.
     pub fn set_exercise(&self, lesson: &str, step: &str) {
         let suites = content::address(&format!("course/{lesson}.tests.json"));
-        self.mounted.set_exercise(&suites, step);
+        let edited = content::copy::file(&format!("{lesson}.tests.json"));
+        let edited = edited.and_then(|json| String::from_utf8(json).ok());
+        self.mounted.set_exercise(&suites, step, edited);
     }
 
     /// Runs the exercise's tests on its text.

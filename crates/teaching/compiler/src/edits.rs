@@ -6,7 +6,6 @@
 use faultline_curriculum::{Course, Lesson};
 use faultline_edits::{Edited, Edits, FOLDER, FileError, Material, Original, Severity};
 use faultline_input::nearest::did_you_mean;
-use faultline_parser::folder::INCIDENT;
 use faultline_parser::{Diagnostic, Files};
 use faultline_session::Session;
 use faultline_systems::text::shortened;
@@ -73,9 +72,12 @@ impl Selection {
     pub fn original(&self, lesson: &Lesson) -> Option<Original> {
         let files = &self.files;
         #[cfg(feature = "python")]
-        let goals = crate::goals_of(files, lesson);
+        let (goals, incident) = (
+            crate::goals_of(files, lesson),
+            crate::incident_of(files, lesson),
+        );
         #[cfg(not(feature = "python"))]
-        let goals = Vec::new();
+        let (goals, incident) = (Vec::new(), None);
         let sweeps = sweeps_of(files, lesson).into_iter();
         let material = Material {
             lesson: lesson.clone(),
@@ -83,7 +85,7 @@ impl Selection {
             questions: questions_of(files, lesson),
             sweeps: sweeps.map(|sweep| sweep.step).collect(),
             main_part: deeper::main_part(files, lesson),
-            is_incident: files.contains_key(&format!("{}/{INCIDENT}", lesson.slug)),
+            incident,
         };
         let slugs = self.known().into_iter().map(str::to_owned).collect();
         let system = faultline_systems::find(&lesson.opening.system)?;

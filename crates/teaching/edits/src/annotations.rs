@@ -13,6 +13,8 @@ pub struct Annotations {
     reworded: Vec<String>,
     /// Steps' ids, each with its notes in HTML.
     notes: Vec<(String, String)>,
+    /// The id of the original's last step.
+    original_end: Option<String>,
 }
 
 impl Annotations {
@@ -26,6 +28,7 @@ impl Annotations {
             notes: noted
                 .map(|step| (step.step.clone(), html::blocks(&step.notes)))
                 .collect(),
+            original_end: edited.original_end.clone(),
         }
     }
 
@@ -46,6 +49,11 @@ impl Annotations {
     /// The language of a step's text, if it is the instructor's and they have named one.
     pub fn lang_of(&self, step: &str) -> Option<&str> {
         Some(&*self.lang).filter(|lang| self.rewords(step) && !lang.is_empty())
+    }
+
+    /// Whether the original ends with a step.
+    pub fn is_original_end(&self, step: &str) -> bool {
+        self.original_end.as_deref() == Some(step)
     }
 
     /// The notes on a step, in HTML.

@@ -3,6 +3,7 @@
 //! This never fails, so that a preview can follow every key. A change that has an error is
 //! reported, and the original stands in for it.
 
+mod labels;
 mod questions;
 mod route;
 mod steps;
@@ -10,16 +11,16 @@ mod texts;
 
 use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::{Block, Inline, Lesson};
-use faultline_goals::Goal;
 use faultline_input::nearest::did_you_mean;
+use faultline_systems::text::shortened;
 
 use crate::field::{Field, Place};
 use crate::file::Edits;
-use crate::labels::labels_mut;
 use crate::original::{Material, Original};
 use crate::problem::{Problem, Reporter, Severity};
 pub(crate) use steps::CLOSING;
 use texts::Texts;
+pub(crate) use texts::read_label;
 
 /// A lesson with its edits applied.
 #[derive(Clone, Debug, PartialEq)]
@@ -30,6 +31,8 @@ pub struct Edited {
     pub lang: String,
     /// The steps that have been changed or added.
     pub notes: Vec<StepNote>,
+    /// The id of the original's last step, which in an incident shows the post-mortem.
+    pub original_end: Option<String>,
     /// What could not be applied, or deserves a look.
     pub problems: Vec<Problem>,
 }
@@ -61,6 +64,7 @@ impl Original {
         }
         let mut problems = Vec::new();
         self.check_fit(edits, &mut problems);
+        self.check_labels(edits, &mut problems);
         let mut material = self.material.clone();
         let lang = self.reword_lesson(edits, &mut material.lesson, &mut problems);
         let (notes, main_steps) = steps::apply(self, edits, &mut material, &mut problems);
@@ -79,12 +83,18 @@ impl Original {
         let is_kept = |id: &str| lesson.steps.iter().any(|step| step.id == id);
         material.sweeps.retain(|id| is_kept(id));
         (material.goals).retain(|goal| goal.is_challenge() || is_kept(&goal.id));
-        reword_goals(edits, lesson, &mut material.goals, &mut problems);
+        labels::reword_goals(edits, lesson, &mut material.goals, &mut problems);
+        labels::reword_suites(edits, &mut material.lesson, &mut problems);
+        let written = &self.material.lesson;
+        if let Some(incident) = &mut material.incident {
+            labels::reword_incident(edits, written, &material.goals, incident, &mut problems);
+        }
         add_to_notes(&mut material.lesson, &notes);
         Edited {
             material,
             lang,
             notes,
+            original_end: written.steps.last().map(|step| step.id.clone()),
             problems,
         }
     }
@@ -163,6 +173,26 @@ impl Original {
         }
     }
 
+    /// Reports the labels that name words which the lesson does not have at their place.
+    fn check_labels(&self, edits: &Edits, problems: &mut Vec<Problem>) {
+        for (place, entry) in edits.entries() {
+            if entry.labels.is_empty() || !self.has(&place) {
+                continue;
+            }
+            let known = self.labels(&place);
+            let mut report = Reporter { place, problems };
+            for words in entry.labels.keys() {
+                if known.iter().all(|label| label.words != *words) {
+                    let words = shortened(words, 60);
+                    let message = format!(
+                        "The lesson does not say “{words}” here, so your version of it is not used."
+                    );
+                    report.add(Some(Field::Labels), Severity::Orphaned, message);
+                }
+            }
+        }
+    }
+
     /// Rewords the title, the introduction and the recap, and returns the language.
     fn reword_lesson(
         &self,
@@ -183,42 +213,6 @@ impl Original {
         recap.blocks(self, Field::Reading, &mut lesson.reading);
         lang
     }
-}
-
-impl Edits {
-    /// Applies the changes to the goals that were read for a lesson that has its edits already.
-    pub fn reword_goals(&self, lesson: &Lesson, goals: &mut Vec<Goal>) {
-        reword_goals(self, lesson, goals, &mut Vec::new());
-    }
-}
-
-fn reword_goals(
-    edits: &Edits,
-    lesson: &Lesson,
-    goals: &mut Vec<Goal>,
-    problems: &mut Vec<Problem>,
-) {
-    goals.retain_mut(|goal| {
-        let step = lesson.steps.iter().find(|step| step.id == goal.id);
-        let place = match step {
-            Some(_) => Place::Step(goal.id.clone()),
-            None => Place::Challenge(goal.id.clone()),
-        };
-        let mut texts = Texts::at(edits, place, problems);
-        if let Some(step) = step {
-            goal.title.clone_from(&step.event);
-        } else if texts.is_skipped() {
-            return false;
-        }
-        if let Some(task) = &mut goal.task {
-            texts.line(Field::Title, &mut goal.title);
-            texts.line(Field::Task, task);
-        }
-        texts.lines(Field::Rules, &mut goal.rules);
-        texts.lines(Field::Hints, &mut goal.hints);
-        texts.labels(labels_mut(goal));
-        true
-    });
 }
 
 /// Lists the notes on single steps among the lesson's, which the answer key prints.

@@ -1,5 +1,6 @@
 //! The editor without its markup: a copy, the place that is being edited, and Undo.
 
+mod labels;
 mod outline;
 mod structure;
 
@@ -10,6 +11,7 @@ use crate::field::{Field, Place};
 use crate::file::{Edits, Entry};
 use crate::original::Original;
 use crate::problem::Problem;
+pub use labels::LabelField;
 pub use outline::Row;
 pub use structure::Capture;
 
@@ -92,7 +94,8 @@ impl Editor {
             Field::Button => !asks && !is_last,
             Field::Options => !is_step || !(is_goal || is_exercise),
             Field::Feedback => asks,
-            Field::Rules | Field::Hints | Field::Labels => {
+            Field::Labels => !self.original.labels(&self.selected).is_empty(),
+            Field::Rules | Field::Hints => {
                 is_goal && !self.original.text(&self.selected, field).is_empty()
             }
             Field::Subtitle => self.edits.story.is_none(),
@@ -148,35 +151,6 @@ impl Editor {
         let text = text.replace('\r', "");
         let own = (text != self.usual_text(&self.selected, field)).then_some(text);
         self.change_entry(Some(field), |entry| entry.set(field, own));
-    }
-
-    /// The labels of the open form's goal: the original's words, and those that are shown.
-    pub fn labels(&self) -> Vec<(String, String)> {
-        let mut own = self
-            .entry()
-            .map(|entry| entry.labels.clone())
-            .unwrap_or_default();
-        let usual = self.original.text(&self.selected, Field::Labels);
-        let label = |usual: &str| {
-            (
-                usual.to_owned(),
-                own.remove(usual).unwrap_or_else(|| usual.to_owned()),
-            )
-        };
-        let labels: Vec<_> = usual.lines().map(label).collect();
-        // What the original no longer has can still be read.
-        labels.into_iter().chain(own).collect()
-    }
-
-    /// Changes one of them.
-    pub fn set_label(&mut self, usual: String, text: String) {
-        self.change_entry(Some(Field::Labels), |entry| {
-            if text == usual {
-                entry.labels.remove(&usual);
-            } else {
-                entry.labels.insert(usual, text);
-            }
-        });
     }
 
     /// The options of the open form's question, and the index of the right one.

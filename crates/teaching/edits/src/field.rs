@@ -55,7 +55,7 @@ pub enum Field {
     Rules,
     /// A goal's hints, one on each line.
     Hints,
-    /// A goal's conditions, buttons, dials and choices.
+    /// The texts of a goal, a test suite or an incident; see [`Label`](crate::Label).
     Labels,
     /// The recap's points.
     Text,
@@ -125,8 +125,7 @@ impl Field {
             Self::Options => faultline_curriculum::MAX_OPTION,
             Self::Button => MAX_BUTTON,
             Self::Ask | Self::Rules | Self::Hints => 400,
-            Self::Labels => 200,
-            Self::Narration | Self::Task | Self::Feedback => MAX_SENTENCE,
+            Self::Narration | Self::Task | Self::Feedback | Self::Labels => MAX_SENTENCE,
             Self::Introduction | Self::Why | Self::Text | Self::Reading | Self::Notes => 10_000,
         }
     }

@@ -20,8 +20,8 @@ pub const SUFFIX: &str = ".edits.toml";
 pub const MAX_FILE_BYTES: usize = faultline_parser::MAX_FILE_BYTES;
 /// More entries than any lesson has steps, questions and challenges, with those added.
 const MAX_ENTRIES: usize = 200;
-/// Likewise, for the options of a question and the labels of a goal.
-const MAX_ITEMS: usize = 100;
+/// Likewise, for the options of a question and the labels of a step.
+const MAX_ITEMS: usize = 400;
 
 const HEADER: &str = "# Changes to a Faultline lesson. To go on editing, drop this file on the page.\n\
     # To publish it, put it in the folder `edits` beside your course.toml.\n\n";
@@ -97,7 +97,7 @@ pub struct Entry {
     pub(crate) follow: Option<String>,
     /// What an added step shows; none for the moment at which the next original step begins.
     pub(crate) run: Option<Moment>,
-    /// The words on a goal's card, by the words that they replace.
+    /// The texts of its goal, test suite or incident, by the words that they replace.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) labels: BTreeMap<String, String>,
 }

@@ -22,9 +22,10 @@ mod story;
 
 pub use annotations::Annotations;
 pub use apply::{Edited, StepNote};
-pub use editor::{Capture, Editor, Row};
+pub use editor::{Capture, Editor, LabelField, Row};
 pub use field::{Field, MAX_ADDED, Place};
 pub use file::{Edits, Entry, FOLDER, FileError, MAX_FILE_BYTES, SUFFIX, StoryOf};
+pub use labels::{Label, Section};
 pub use link::CopyLinkError;
 pub use moment::Moment;
 pub use original::{Material, Original, outline_of};

@@ -8,12 +8,13 @@ use faultline_curriculum::question::Question;
 use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::{Block, Inline, Lesson, Step, plain};
 use faultline_goals::Goal;
+use faultline_incidents::Incident;
 use faultline_sim::Fingerprint;
 use faultline_systems::SystemInfo;
 use faultline_systems::text::capitalised;
 
 use crate::field::{Field, Place};
-use crate::labels::labels;
+use crate::labels::{Label, Rewording};
 use crate::markdown;
 
 /// A lesson with all that belongs to it and can be changed.
@@ -29,8 +30,8 @@ pub struct Material {
     pub sweeps: Vec<String>,
     /// What comes before its "Go deeper" part, if it has one.
     pub main_part: Option<MainPart>,
-    /// Whether it is an incident.
-    pub is_incident: bool,
+    /// Its monitoring and post-mortem, if it is an incident.
+    pub incident: Option<Incident>,
 }
 
 /// A lesson as it was before any edits.
@@ -102,6 +103,34 @@ impl Original {
             .text(place, field, &markdown::inlines, &markdown::blocks)
     }
 
+    /// The labels at a place, each once.
+    pub(crate) fn labels(&self, place: &Place) -> Vec<Label> {
+        let (material, id) = (&self.material, place.id().unwrap_or_default());
+        let mut labels: Vec<Label> = Vec::new();
+        let mut note = |label: Label| {
+            if labels.iter().all(|known| known.words != label.words) {
+                labels.push(label);
+            }
+            None
+        };
+        let mut listing = Rewording::with(&mut note);
+        if let Some(goal) = material.goal(id) {
+            listing.goal(&mut goal.clone());
+        }
+        if let Some(mut suite) = material.lesson.suite(id) {
+            listing.suite(&mut suite);
+        }
+        if let Some(incident) = &material.incident {
+            if incident.diagnosis == id {
+                listing.console(&mut incident.clone());
+            }
+            if (material.lesson.steps.last()).is_some_and(|last| last.id == id) {
+                listing.post_mortem(&mut incident.clone());
+            }
+        }
+        labels
+    }
+
     /// A question's options, and the index of the right one.
     pub(crate) fn options(&self, place: &Place) -> (Vec<String>, Option<usize>) {
         let material = &self.material;
@@ -116,7 +145,7 @@ impl Original {
     }
 
     /// A hash of what students read at a place. Links and the order of options have no part in it,
-    /// because they depend on the course.
+    /// because they depend on the course, and nor have labels, which name their own originals.
     pub(crate) fn fingerprint(&self, place: &Place) -> String {
         let words = |blocks: &[Block]| blocks.iter().map(Block::plain).collect();
         let mut hash = Fingerprint::new();
@@ -148,15 +177,6 @@ impl Material {
         self.questions.iter().find(|question| question.id == id)
     }
 
-    /// How many steps at its start the incident's console depends on.
-    pub(crate) fn fixed_steps(&self) -> usize {
-        let mut steps = self.lesson.steps.iter();
-        let last_goal = steps.rposition(|step| self.goal(&step.id).is_some());
-        last_goal
-            .filter(|_| self.is_incident)
-            .map_or(0, |index| index + 1)
-    }
-
     fn text(
         &self,
         place: &Place,
@@ -184,7 +204,6 @@ impl Material {
             (_, Field::Task) => goal.and_then(|goal| goal.task.clone()),
             (_, Field::Rules) => goal.map(|goal| goal.rules.join("\n")),
             (_, Field::Hints) => goal.map(|goal| goal.hints.join("\n")),
-            (_, Field::Labels) => goal.map(|goal| labels(goal).join("\n")),
             _ => None,
         };
         text.unwrap_or_default()

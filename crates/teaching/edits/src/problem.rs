@@ -9,7 +9,7 @@ pub enum Severity {
     Error,
     /// The original has been reworded since the change, which still applies.
     Outdated,
-    /// The original no longer has this place. The change is kept, but not applied.
+    /// The original no longer has this place or label. The change is kept, but not applied.
     Orphaned,
     /// The change applies, and has a consequence that its author should know of.
     Warning,

@@ -221,8 +221,9 @@ impl LessonState {
             || matches!(self.activity.entry, Some(Entry::Puzzle(_)));
         if self.content.is_incident() && matches!(self.activity.download, Download::NotAsked) {
             let session = self.session();
-            is_wanted |=
-                session.step_index() > 0 || session.now().as_nanos() > self.lesson().opening.at;
+            is_wanted |= session.step_index() > 0
+                || session.now().as_nanos() > self.lesson().opening.at
+                || !self.content.has_diagnosis_step();
             self.activity.is_briefing |= !is_wanted;
         }
         if self.activity.is_briefing {

@@ -5,6 +5,7 @@ use faultline_curriculum::outline::LessonOutline;
 use faultline_curriculum::question::Question;
 use faultline_edits::{Annotations, Edited, Edits, Material, Original, outline_of};
 use faultline_goals::Goal;
+use faultline_incidents::Incident;
 use faultline_reader::handout::printed_questions;
 
 use crate::opening::Extras;
@@ -20,6 +21,8 @@ pub struct LessonCopy {
     pub goals: Vec<Goal>,
     /// Likewise, its closing questions.
     pub questions: Vec<Question>,
+    /// Likewise, its incident.
+    pub incident: Option<Incident>,
 }
 
 /// What edits are applied to, from the files of a lesson that has none.
@@ -28,6 +31,7 @@ pub fn material(
     extras: &Extras,
     goals: Vec<Goal>,
     questions: Vec<Question>,
+    incident: Option<Incident>,
 ) -> Material {
     Material {
         lesson,
@@ -35,7 +39,7 @@ pub fn material(
         questions,
         sweeps: extras.sweeps.clone(),
         main_part: extras.main_part,
-        is_incident: extras.diagnosis.is_some(),
+        incident,
     }
 }
 
@@ -79,6 +83,7 @@ impl LessonCopy {
             extras,
             goals: material.goals,
             questions: material.questions,
+            incident: material.incident,
         }
     }
 
@@ -104,6 +109,9 @@ impl LessonCopy {
             });
             (steps.collect::<Vec<_>>(), copy.lesson.opening.clone())
         };
-        self.goals == other.goals && skeleton(self) == skeleton(other)
+        self.goals == other.goals
+            && self.incident == other.incident
+            && self.lesson.suites == other.lesson.suites
+            && skeleton(self) == skeleton(other)
     }
 }

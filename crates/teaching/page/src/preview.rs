@@ -147,7 +147,9 @@ impl LessonState {
                 .nodes
                 .iter()
                 .any(|node| *node.name == *name);
-            let instead = is_node.then(|| format!("node {name}")).filter(is_marked);
+            let singular = words.strip_suffix('s').map(str::to_owned);
+            let node = is_node.then(|| format!("node {name}"));
+            let instead = node.into_iter().chain(singular).find(is_marked);
             Unmarked { words, instead }
         };
         let marks = session.focus().marks.into_iter();

@@ -64,12 +64,12 @@ impl Assembly {
     ) -> Self {
         let (whole, mut playgrounds) = (course.clone(), playgrounds());
         let unedited = originals::unedited(selection);
-        // A skipped exercise can still be opened, so its solution stays secret.
+        // A skipped exercise or brief can still be opened, so its solution stays secret.
         let exercises = unedited.as_ref().map_or(&whole, |(_, course)| course);
         let mut withheld =
             solutions::withhold(&mut course, exercises, &mut playgrounds, runner, cache);
         let mut selection = selection.clone();
-        solutions::withhold_debriefs(&mut selection, &mut course, &mut withheld);
+        solutions::withhold_debriefs(&mut selection, &mut course, exercises, &mut withheld);
         let goals = solutions::goal_files(&selection, &course, &mut withheld);
         let mut assembly = Self::with(&selection, course, title, &playgrounds);
         assembly.files.extend(goals.into_iter().map(in_course));

@@ -4,7 +4,7 @@
 //!
 //! | file | what is in it |
 //! | --- | --- |
-//! | `SLUG.original.bin`, `SLUG.original.goals.bin`, `SLUG.original.questions.bin` | the unedited lesson's files of those names |
+//! | `SLUG.original.bin`, `SLUG.original.goals.bin` and so on | the unedited lesson's files of those names |
 //! | `SLUG.edits.bin` | the course's file of edits, or an empty text if anything in the lesson is withheld |
 
 use faultline_compiler::{Selection, edits_of};
@@ -14,9 +14,15 @@ use faultline_edits::Edits;
 use crate::Files;
 
 /// The files that have a second name.
-const RENAMED: [&str; 3] = ["bin", "goals.bin", "questions.bin"];
-/// The files that are looked up by step, so that the original's serve the edited lesson too.
-const SHARED: [&str; 2] = ["sweeps.bin", "tests.json"];
+const RENAMED: [&str; 5] = [
+    "bin",
+    "goals.bin",
+    "questions.bin",
+    "incident.bin",
+    "tests.json",
+];
+/// Sweeps are looked up by step, so the original's serve the edited lesson too.
+const SHARED: &str = "sweeps.bin";
 
 /// The course without its edits; none if it has none.
 pub(crate) fn unedited(selection: &Selection) -> Option<(Selection, Course)> {
@@ -38,8 +44,8 @@ pub(crate) fn files(
     };
     let file = |name, kind| Some((name, unedited(&format!("{slug}.{kind}"))?));
     let renamed = RENAMED.map(|kind| file(format!("{slug}.original.{kind}"), kind));
-    let shared = SHARED.map(|kind| file(format!("{slug}.{kind}"), kind));
-    let mut files: Files = renamed.into_iter().chain(shared).flatten().collect();
+    let shared = file(format!("{slug}.{SHARED}"), SHARED);
+    let mut files: Files = renamed.into_iter().chain([shared]).flatten().collect();
     let text = if is_whole(&edits) {
         edits.to_text()
     } else {

@@ -53,7 +53,8 @@ impl ConsoleView<'_> {
             (None, Some((name, Benchmark::Known(shift)))) => {
                 (format!("{name}, in our model"), shift.timeline(Time::MAX))
             }
-            (None, _) => ("In our model".to_owned(), Vec::new()),
+            (None, Some(_)) => ("In our model".to_owned(), Vec::new()),
+            (None, None) => ("In our model".to_owned(), self.timeline.clone()),
         };
         let ours = |entry: &Entry| {
             moment(
@@ -71,8 +72,11 @@ impl ConsoleView<'_> {
                 .child(el("h3").text(title))
                 .child(el("ol").class("moments").children(moments))
         };
+        // An edited copy may have skipped the response.
+        let has_response = own.is_some() || !self.console.benchmarks().is_empty();
+        let score = own.map(|(who, report)| (who.name(), report.score));
         let notes = el("div")
-            .child(self.scores(own.map(|(who, report)| (who.name(), report.score))))
+            .child_some(has_response.then(|| self.scores(score)))
             .child(el("div").class("prose").child(prose::blocks(&real.notes())));
         el("section")
             .id("post-mortem")

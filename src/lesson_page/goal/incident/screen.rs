@@ -57,7 +57,7 @@ impl<'a> ConsoleView<'a> {
                 self.banner(title),
                 self.evidence(),
             ),
-            None if step + 1 < steps.len() => {
+            None if !console.is_post_mortem(state) => {
                 ("lesson on-call", self.banner(title), self.evidence())
             }
             None => (

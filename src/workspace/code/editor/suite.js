@@ -50,10 +50,11 @@ export const listed = (words) => LIST.format(words);
  * A step's suite.
  * @param {string} address Of the lesson's suites.
  * @param {string} step
+ * @param {string} [edited] An edited copy's suites as JSON, which stand in for those.
  * @returns {Promise<Suite>}
  */
-export async function loadSuite(address, step) {
-  const response = await fetch(address);
+export async function loadSuite(address, step, edited) {
+  const response = edited ? new Response(edited) : await fetch(address);
   /** @type {Suite[]} */
   const suites = await response.json();
   const suite = suites.find((one) => one.step === step);

@@ -28,6 +28,7 @@ import { untestedLines } from "./untested.js";
  * @typedef {object} Exercise
  * @property {string} address
  * @property {string} step
+ * @property {string} [edited] An edited copy's suites, as JSON.
  * @property {Suite | null | undefined} suite Undefined while it loads; null if it did not.
  * @property {Attempt | undefined} attempt
  * @property {boolean} [isWanted] The tests are to run once the suite has loaded.
@@ -72,14 +73,18 @@ export class Tests {
   /** The open exercise's suite. */
   async suite() {
     const exercise = this.#exercise;
-    return exercise && (exercise.suite ?? loadSuite(exercise.address, exercise.step));
+    return exercise && (exercise.suite ?? loadSuite(exercise.address, exercise.step, exercise.edited));
   }
 
-  /** @param {string} address Of the lesson's suites. @param {string} step Empty for no exercise. */
-  setExercise(address, step) {
+  /**
+   * @param {string} address Of the lesson's suites.
+   * @param {string} step Empty for no exercise.
+   * @param {string} [edited] An edited copy's suites, as JSON.
+   */
+  setExercise(address, step, edited) {
     if (step === (this.#exercise?.step ?? "")) return;
     this.stop();
-    this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, suite: null, attempt: keptAttempt(address, step) }) : undefined;
+    this.#exercise = step ? (this.#exercises.get(step) ?? { address, step, edited, suite: null, attempt: keptAttempt(address, step) }) : undefined;
     this.#told = "";
     if (this.#exercise) {
       this.#exercises.set(step, this.#exercise);
@@ -162,7 +167,7 @@ export class Tests {
   async #load(exercise) {
     if (exercise.suite !== null) return;
     exercise.suite = undefined;
-    exercise.suite = await loadSuite(exercise.address, exercise.step).catch(() => {
+    exercise.suite = await loadSuite(exercise.address, exercise.step, exercise.edited).catch(() => {
       // static/page/start.js looks whether there is a newer version of the site.
       dispatchEvent(new Event("unloaded"));
       return null;

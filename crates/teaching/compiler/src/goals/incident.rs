@@ -11,18 +11,47 @@ pub(super) use response::adapt;
 
 use faultline_curriculum::{Lesson, Link};
 use faultline_incidents::Incident;
-use faultline_parser::folder::INCIDENT;
-use faultline_parser::{Diagnostics, Files, Source};
+use faultline_parser::folder::{self, INCIDENT};
+use faultline_parser::{Diagnostics, Files, Source, manifest, prose};
 
 use super::goals_of;
 use super::links::{check_lessons, link_to};
 use crate::Selection;
+use crate::designs::Designs;
 use file::File;
 
 /// The incident of a lesson that was compiled from these files, if it is one.
 pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     let (_, file) = parse(files, &lesson.slug, &mut Diagnostics::default())?;
-    reader::read(files, &file, lesson, &goals_of(files, lesson)).ok()
+    let goals = goals_of(files, lesson);
+    let Some(edits) = crate::edits_of(files, lesson) else {
+        return reader::read(files, &file, lesson, &goals).ok();
+    };
+    // The file describes all three acts, although the edits may have skipped some.
+    let written = with_written_steps(files, lesson)?;
+    let acts = super::read(files, &written, &mut Diagnostics::default());
+    let acts: Vec<_> = acts.into_iter().map(|(goal, _)| goal).collect();
+    let mut incident = reader::read(files, &file, &written, &acts).ok()?;
+    edits.reword_incident(&written, &goals, &mut incident);
+    Some(incident)
+}
+
+/// An edited lesson with the opening and the steps that its folder has.
+fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
+    let ignored = &mut Diagnostics::default();
+    let folders = folder::sort_out(files, ignored);
+    let folder = folders.iter().find(|folder| folder.slug == lesson.slug)?;
+    let mut manifest = manifest::read(&folder.toml, ignored)?;
+    let slug = folder.slug;
+    Designs { files, slug }.install(&mut manifest, &folder.toml, ignored);
+    let prose = prose::read(&folder.md, &Default::default(), ignored);
+    let mut written = folder::assemble(folder, &manifest, prose);
+    written.opening.code.clone_from(&lesson.opening.code);
+    Some(Lesson {
+        opening: written.opening,
+        steps: written.steps,
+        ..lesson.clone()
+    })
 }
 
 /// The incidents whose post-mortems link to a lesson.

@@ -94,19 +94,7 @@ fn skipped(original: &Original, edits: &Edits, problems: &mut Vec<Problem>) -> V
         let next = (index + 1..skipped.len()).find(|later| !skipped[*later]);
         let is_first = added.iter().all(|slot| *slot > next.unwrap_or(usize::MAX))
             && skipped[..index].iter().all(|is_skipped| *is_skipped);
-        let follows_exercise = index > 0
-            && lesson.steps[index - 1].by_code
-            && !skipped[index - 1]
-            && !added.contains(&index);
-        let is_followed = next.is_some() || added.iter().any(|slot| *slot > index);
-        let goal = original.material.goal(&lesson.steps[index].id);
-        let refusal = if index < original.material.fixed_steps() {
-            "An incident needs its briefing and all of its acts, so this step cannot be skipped."
-        } else if goal.is_some_and(|goal| goal.kind() == Kind::Design) {
-            "The steps that follow give this brief’s answer away, so it cannot be skipped."
-        } else if follows_exercise && is_followed {
-            "This step shows the result of the exercise before it. Reword it, or skip the exercise first."
-        } else if is_first && next.is_none() {
+        let refusal = if is_first && next.is_none() {
             "A lesson needs at least one step."
         } else if is_first && next.is_some_and(|next| sweeps.contains(&lesson.steps[next].id)) {
             "A lesson cannot begin with a chart, so one of the steps before the chart has to stay."
@@ -158,9 +146,23 @@ impl Builder<'_> {
     }
 
     fn skip(&mut self, index: usize) {
-        let lesson = &self.original.material.lesson;
-        let step = &lesson.steps[index];
+        let material = &self.original.material;
+        let (lesson, step) = (&material.lesson, &material.lesson.steps[index]);
         self.unrevealed.extend(step.staging.reveal.iter().cloned());
+        // The exercise's button runs the learner's program, so it cannot lead anywhere else.
+        let is_result = self.stops.last().is_some_and(|stop| stop.step.by_code);
+        if is_result && index + 1 < lesson.steps.len() {
+            let words = ("That is the result.", "This run uses your program.");
+            self.put_outcome(index, &index.to_string(), words, Some(step.staging.clone()));
+            let message = "An exercise has to show its result, so students see that with one \
+                plain sentence in place of this step.";
+            self.report(&step.id, Severity::Warning, message);
+        }
+        if (material.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
+            let message = "The steps that follow describe a solution to this brief, or are \
+                blank on a site without solutions.";
+            self.report(&step.id, Severity::Warning, message);
+        }
         if step.by_code && lesson.solution(Some(step)).is_empty() {
             let message = "This site has no solutions, so the steps that follow will run the \
                 unsolved program, and may not match their text.";
@@ -189,11 +191,6 @@ impl Builder<'_> {
             let message =
                 "The lesson no longer has the step that this one followed, so it now comes last.";
             self.report(&entry.id, Severity::Warning, message);
-        }
-        if index < material.fixed_steps() {
-            let message =
-                "An incident cannot be interrupted, so move this step after its last act.";
-            return self.report(&entry.id, Severity::Error, message);
         }
         let moment = self.moment_of(entry, index).unwrap_or_else(|why| {
             self.report(&entry.id, Severity::Error, why);
@@ -311,12 +308,7 @@ impl Builder<'_> {
         if last.is_some_and(|last| !is_open(last)) {
             return;
         }
-        let slot = last.and_then(|last| Some(last.own? + 1));
-        let moment = match (slot, last) {
-            (None, Some(last)) => last.moment.clone(),
-            _ => self.moments[slot.unwrap_or(index)].clone(),
-        };
-        let (event, say) = match last {
+        let words = match last {
             Some(_) if name == "main" => (
                 "That is the end of the main part.",
                 "Continue to the recap.",
@@ -335,6 +327,23 @@ impl Builder<'_> {
             Reporter { place, problems }.add(None, Severity::Error, "Add at least one step.");
         }
         let staging = last.map(|last| last.step.staging.clone());
+        self.put_outcome(index, name, words, staging);
+    }
+
+    /// Puts a step next that only shows what the last one has led to.
+    fn put_outcome(
+        &mut self,
+        index: usize,
+        name: &str,
+        (event, say): (&str, &str),
+        staging: Option<Staging>,
+    ) {
+        let last = self.stops.last();
+        let slot = last.and_then(|last| Some(last.own? + 1));
+        let moment = match (slot, last) {
+            (None, Some(last)) => last.moment.clone(),
+            _ => self.moments[slot.unwrap_or(index)].clone(),
+        };
         self.stops.push(Stop {
             step: Step {
                 id: format!("{CLOSING}{name}"),

@@ -2,9 +2,11 @@
 
 use faultline_curriculum::{Block, Inline, Lesson, MAX_OPTIONS, plain};
 use faultline_parser::snippet;
+use faultline_systems::text::shortened;
 
 use crate::field::{Field, Place};
 use crate::file::{Edits, Entry};
+use crate::labels::{Label, Rewording, check_placeholders};
 use crate::original::Original;
 use crate::problem::{Problem, Reporter, Severity};
 
@@ -98,14 +100,29 @@ impl<'a> Texts<'a> {
         });
     }
 
-    pub fn labels(&mut self, labels: Vec<&mut String>) {
-        let limit = Field::Labels.limit(&self.report.place);
-        for label in labels {
-            let own = self.entry.and_then(|entry| entry.labels.get(label));
-            let read = |own| required_line(own, limit).map_err(|why| format!("“{label}”: {why}"));
-            if let Some(own) = own.and_then(|own| self.report.accept(Field::Labels, read(own))) {
-                *label = own;
+    pub fn has_labels(&self) -> bool {
+        self.entry.is_some_and(|entry| entry.has(Field::Labels))
+    }
+
+    /// Replaces the labels that `visit` goes through.
+    pub fn labels(&mut self, visit: impl FnOnce(&mut Rewording)) {
+        let Some(entry) = self.entry.filter(|_| self.has_labels()) else {
+            return;
+        };
+        let mut refused = Vec::new();
+        visit(&mut Rewording::with(&mut |label| {
+            let own = read_label(&label, entry.labels.get(&label.words)?);
+            let own = own.map_err(|why| format!("“{}”: {why}", shortened(&label.words, 60)));
+            // Several labels may have the same words.
+            if let Err(why) = &own
+                && !refused.contains(why)
+            {
+                refused.push(why.clone());
             }
+            own.ok()
+        }));
+        for why in refused {
+            self.report.add(Some(Field::Labels), Severity::Error, why);
         }
     }
 
@@ -127,6 +144,14 @@ impl<'a> Texts<'a> {
             link_terms(original, &mut text);
             Ok(text)
         });
+        let source = self.entry.and_then(|entry| entry.get(field));
+        let has_stars =
+            |inline: &Inline| matches!(inline, Inline::Text(text) if text.contains("**"));
+        if source.is_some_and(|source| source.contains("**")) && target.iter().any(has_stars) {
+            let message =
+                "Students will see ** here. For bold, put it right before and after the words.";
+            self.report.add(Some(field), Severity::Warning, message);
+        }
     }
 
     pub fn blocks(&mut self, original: &Original, field: Field, target: &mut Vec<Block>) {
@@ -177,6 +202,15 @@ impl<'a> Texts<'a> {
         }
         (*options, *answer) = (read, index.unwrap_or_default());
     }
+}
+
+/// The text that an instructor has written in place of a label.
+pub(crate) fn read_label(label: &Label, text: &str) -> Result<String, String> {
+    let own = required_line(text, Field::Labels.limit(&Place::About))?;
+    if let Some(count) = label.placeholders {
+        check_placeholders(&own, count)?;
+    }
+    Ok(own)
 }
 
 fn read_options(given: &[String], limit: usize) -> Result<Vec<String>, String> {

@@ -60,12 +60,7 @@ impl Editor {
             material.step(id).is_some() && (asks || is_exercise(id) || material.goal(id).is_some())
         };
         let capture = capture.filter(|capture| !(capture.is_untouched && leads_on(before(index))));
-        while index < steps.len()
-            && (capture.is_some() && is_exercise(before(index))
-                || material.lesson.steps[..material.fixed_steps()]
-                    .iter()
-                    .any(|step| steps[index].id() == Some(&step.id)))
-        {
+        while index < steps.len() && capture.is_some() && is_exercise(before(index)) {
             index += 1;
         }
         let place = Place::Step(self.new_id(entropy));

@@ -3,6 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod editor;
+mod labels;
 mod publishing;
 mod steps;
 mod stored;

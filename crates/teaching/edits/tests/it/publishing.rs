@@ -5,6 +5,7 @@ use faultline_compiler::{
     sweeps_of,
 };
 
+use crate::labels::with_marked_labels;
 use crate::steps::scrambled;
 use crate::{ORIGINALS, SELECTION, pinned};
 
@@ -26,7 +27,7 @@ fn sample() -> String {
 fn a_published_lesson_is_what_the_editor_previewed() {
     let editors: Vec<_> = ORIGINALS
         .iter()
-        .map(|original| scrambled(original, 1))
+        .map(|original| with_marked_labels(scrambled(original, 1)))
         .collect();
     let mut files = SELECTION.files().clone();
     for edits in editors.iter().map(|editor| editor.edits()) {
@@ -52,11 +53,7 @@ fn a_published_lesson_is_what_the_editor_previewed() {
             expected.main_part,
             "{context}"
         );
-        assert_eq!(
-            incident_of(files, lesson).is_some(),
-            expected.is_incident,
-            "{context}"
-        );
+        assert!(incident_of(files, lesson) == expected.incident, "{context}");
     }
 }
 

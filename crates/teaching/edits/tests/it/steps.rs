@@ -164,8 +164,20 @@ fn a_skipped_exercise_leaves_its_solution_on_the_stage() {
         lesson.moment(index).code,
         before.solution(Some(&before.steps[index]))
     );
-    if index + 2 < before.steps.len() {
-        assert!(messages(&skip(index + 1)).contains("result of the exercise"));
+}
+
+#[test]
+fn any_one_step_can_be_skipped_unless_the_lesson_would_begin_with_a_chart() {
+    for original in ORIGINALS.iter() {
+        let before = original.material();
+        for (index, step) in before.lesson.steps.iter().enumerate() {
+            let entry = format!("[[steps]]\nid = '{}'\nskip = true", step.id);
+            let (after, slug) = (edited(&before.lesson.slug, &entry), &before.lesson.slug);
+            let is_before_chart = index == 0 && before.sweeps.contains(&before.lesson.steps[1].id);
+            let is_kept = ids(&after.material.lesson).contains(&&*step.id);
+            assert_eq!(is_kept, is_before_chart, "{slug}: {entry}");
+            assert_sound(before, &after.material, &format!("{slug}: {entry}"));
+        }
     }
 }
 

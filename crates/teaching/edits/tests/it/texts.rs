@@ -160,19 +160,18 @@ fn a_term_opens_its_definition_and_a_goal_takes_its_steps_heading() {
 }
 
 #[test]
-fn a_goals_card_is_reworded_label_by_label() {
-    let mut editor = editor_at("06-quorums", "dials");
-    let (usual, _) = editor.labels().remove(0);
-    assert_eq!(usual, "Bob never misses a successful write");
-    editor.set_label(usual.clone(), "Bob verpasst nichts".to_owned());
-    let goals = format!("{:?}", editor.edited().material.goals);
-    assert!(goals.contains("says: \"Bob verpasst nichts\""));
-    let text = editor.edits().to_text();
-    assert_eq!(Edits::from_text(&text).as_ref(), Ok(editor.edits()));
-    editor.set_label(usual.clone(), String::new());
-    assert!(messages(editor.edited()).contains("cannot be empty"));
-    editor.set_label(usual.clone(), usual);
-    assert!(editor.edits().is_empty());
+fn bold_that_is_not_closed_gets_a_warning() {
+    for (narration, is_warned) in [
+        ("See **node 3 first.", true),
+        ("See ** node 3** first.", true),
+        ("See **node 3** and `2 ** 8`.", false),
+        (r"See \*\* first.", false),
+    ] {
+        let entry = format!("[[steps]]\nid = 'healed'\nnarration = '{narration}'");
+        let edited = edited("09-bully", &entry);
+        assert_eq!(messages(&edited).contains("**"), is_warned, "{narration}");
+        assert_eq!(edited.errors().count(), 0);
+    }
 }
 
 #[test]

@@ -151,6 +151,11 @@ impl Content {
         self.extras.diagnosis.is_some()
     }
 
+    /// An edited copy may have skipped it, and then has nothing to keep secret.
+    pub(crate) fn has_diagnosis_step(&self) -> bool {
+        (self.extras.diagnosis.as_ref()).is_some_and(|id| self.has_goal(id))
+    }
+
     pub(crate) fn may_have_brief(&self) -> bool {
         self.lesson.opening.system == "studio" && !self.extras.goals.is_empty()
     }

@@ -11,14 +11,24 @@ use super::Withheld;
 const NOTICE: &str = "This part describes a solution, so it is not published on this site.";
 
 /// Leaves the starter on the stage after each brief. The steps keep their ids, for saved progress.
-pub fn withhold_debriefs(selection: &mut Selection, course: &mut Course, withheld: &mut Withheld) {
+/// The briefs are those of the `original` course, since its edits may have skipped some.
+pub fn withhold_debriefs(
+    selection: &mut Selection,
+    course: &mut Course,
+    original: &Course,
+    withheld: &mut Withheld,
+) {
+    let unedited = selection.without_edits();
     for lesson in &mut course.lessons {
-        let goals = goals_of(selection.files(), lesson);
+        let Some(original) = original.lesson(&lesson.slug) else {
+            continue;
+        };
+        let goals = goals_of(unedited.files(), original);
         let briefs = Briefs(goals.iter().flat_map(Brief::of).collect());
         if briefs.0.is_empty() {
             continue;
         }
-        let mut ids = briefs.withhold_steps(selection.files(), lesson);
+        let mut ids = briefs.withhold_steps(selection.files(), original, lesson);
         if !ids.is_empty() {
             lesson.remember = vec![Block::Paragraph(notice())];
             withheld.notes.push(format!("{}: the debrief", lesson.slug));
@@ -55,10 +65,14 @@ impl Briefs {
     }
 
     /// Blanks the steps that give an answer away, and returns their ids.
-    fn withhold_steps(&self, files: &Files, lesson: &mut Lesson) -> Vec<String> {
+    fn withhold_steps(&self, files: &Files, original: &Lesson, lesson: &mut Lesson) -> Vec<String> {
         let (written, sweeps) = (lesson.clone(), sweeps_of(files, lesson));
         let (mut ids, mut follows_brief, mut follows_blank) = (Vec::new(), false, false);
+        let is_brief = |step: &Step| self.0.iter().any(|brief| brief.goal().id == step.id);
+        let debrief = original.steps.iter().skip_while(|step| !is_brief(step));
+        let debrief: Vec<_> = debrief.skip(1).map(|step| &step.id).collect();
         for (index, step) in written.steps.iter().enumerate() {
+            follows_brief |= debrief.contains(&&step.id);
             let moment = written.moment(index);
             let brief = self.0.iter().find(|brief| brief.goal().id == step.id);
             let start = brief.map_or(&moment, |brief| &brief.goal().start);

@@ -84,6 +84,55 @@ fn skipping_an_exercise_does_not_publish_its_solution() {
 }
 
 #[test]
+fn skipping_a_brief_does_not_publish_its_debrief() {
+    let slug = "95-you-may-also-like";
+    let own = [
+        ("course.toml".to_owned(), format!("include = ['{slug}']")),
+        edits(slug, "[[steps]]\nid = 'design'\nskip = true"),
+    ];
+    let selection = Selection::new(own.into(), built_in());
+    let course = selection.compile().unwrap();
+    let debrief = course.lessons[0].steps[2].event.clone();
+    let design = course.lessons[0].moment(2).params[0].1.clone();
+    let cache = Cache::new(&FileSystem, None);
+    let whole = Assembly::new(&selection, course.clone(), None);
+    let withheld = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
+    for secret in [&debrief, &design] {
+        assert!(has(&whole, secret) && !has(&withheld, secret), "{secret}");
+    }
+}
+
+#[test]
+fn reworded_tests_and_consoles_are_published_beside_their_originals() {
+    let own = [
+        (
+            "course.toml".to_owned(),
+            "include = ['34-cut-cable', '94-api-errors']".to_owned(),
+        ),
+        edits(
+            "34-cut-cable",
+            "[[steps]]\nid = 'joined'\nlabels = { 'Network partition' = 'Netz geteilt' }",
+        ),
+        edits(
+            "94-api-errors",
+            "[[steps]]\nid = 'diagnose'\nskip = true\nlabels = { 'The API is degraded' = 'Alarm!' }",
+        ),
+    ];
+    let selection = Selection::new(own.into(), built_in());
+    let assembly = Assembly::new(&selection, selection.compile().unwrap(), None);
+    let has = |file: String, words| {
+        String::from_utf8_lossy(&assembly.files()[&format!("course/{file}")]).contains(words)
+    };
+    for (slug, kind, words) in [
+        ("34-cut-cable", "tests.json", "Netz geteilt"),
+        ("94-api-errors", "incident.bin", "Alarm!"),
+    ] {
+        assert!(has(format!("{slug}.{kind}"), words), "{slug}");
+        assert!(!has(format!("{slug}.original.{kind}"), words), "{slug}");
+    }
+}
+
+#[test]
 fn every_article_survives_having_all_its_steps_reworded() {
     let mut files = built_in();
     for lesson in Selection::new(files.clone(), Files::new())

@@ -124,8 +124,9 @@ pub fn original(slug: &str) -> Original {
     let (lesson, extras) = compiled(COURSE.lesson(slug).unwrap());
     let system = faultline_systems::find(&lesson.opening.system).unwrap();
     let (goals, questions) = (goals_of(&FILES, &lesson), questions_of(&FILES, &lesson));
+    let incident = incident_of(&FILES, &lesson);
     Original::new(
-        material(lesson, &extras, goals, questions),
+        material(lesson, &extras, goals, questions, incident),
         system,
         Vec::new(),
     )

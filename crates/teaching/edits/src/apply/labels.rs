@@ -1,0 +1,94 @@
+//! Applying the changes to goals, test suites and an incident.
+
+use std::sync::Arc;
+
+use faultline_curriculum::Lesson;
+use faultline_goals::{Goal, Terms};
+use faultline_incidents::Incident;
+
+use super::texts::Texts;
+use crate::field::{Field, Place};
+use crate::file::Edits;
+use crate::problem::Problem;
+
+impl Edits {
+    /// Applies the changes to the goals that were read for a lesson that has its edits already.
+    pub fn reword_goals(&self, lesson: &Lesson, goals: &mut Vec<Goal>) {
+        reword_goals(self, lesson, goals, &mut Vec::new());
+    }
+
+    /// Applies them to the incident of the `original` lesson, given the goals as they are edited.
+    pub fn reword_incident(&self, original: &Lesson, goals: &[Goal], incident: &mut Incident) {
+        reword_incident(self, original, goals, incident, &mut Vec::new());
+    }
+}
+
+pub(super) fn reword_goals(
+    edits: &Edits,
+    lesson: &Lesson,
+    goals: &mut Vec<Goal>,
+    problems: &mut Vec<Problem>,
+) {
+    goals.retain_mut(|goal| {
+        let step = lesson.steps.iter().find(|step| step.id == goal.id);
+        let place = match step {
+            Some(_) => Place::Step(goal.id.clone()),
+            None => Place::Challenge(goal.id.clone()),
+        };
+        let mut texts = Texts::at(edits, place, problems);
+        if let Some(step) = step {
+            goal.title.clone_from(&step.event);
+        } else if texts.is_skipped() {
+            return false;
+        }
+        if let Some(task) = &mut goal.task {
+            texts.line(Field::Title, &mut goal.title);
+            texts.line(Field::Task, task);
+        }
+        texts.lines(Field::Rules, &mut goal.rules);
+        texts.lines(Field::Hints, &mut goal.hints);
+        texts.labels(|rewording| rewording.goal(goal));
+        true
+    });
+}
+
+/// The console's texts belong to the diagnosis, and the post-mortem's to the last step.
+pub(super) fn reword_incident(
+    edits: &Edits,
+    original: &Lesson,
+    goals: &[Goal],
+    incident: &mut Incident,
+    problems: &mut Vec<Problem>,
+) {
+    let diagnosis = Place::Step(incident.diagnosis.clone());
+    Texts::at(edits, diagnosis, problems).labels(|rewording| rewording.console(incident));
+    if let Some(last) = original.steps.last() {
+        Texts::at(edits, Place::Step(last.id.clone()), problems)
+            .labels(|rewording| rewording.post_mortem(incident));
+    }
+    // The timeline names each action as its card does.
+    let response = goals.iter().find(|goal| goal.id == incident.response);
+    if let Some(Terms::Break(terms)) = response.map(|goal| &goal.terms) {
+        let cards = terms.rules.iter().filter_map(|rule| rule.button());
+        let action = |(command, label): (&str, &str)| (command.to_owned(), label.to_owned());
+        incident.actions = cards.map(action).collect();
+    }
+}
+
+/// An exercise that is judged by its step's checks gets a suite of its own once that is reworded.
+pub(super) fn reword_suites(edits: &Edits, lesson: &mut Lesson, problems: &mut Vec<Problem>) {
+    for step in &lesson.steps {
+        let mut texts = Texts::at(edits, Place::Step(step.id.clone()), problems);
+        let suite = texts.has_labels().then(|| lesson.suite(&step.id));
+        let Some(mut suite) = suite.flatten() else {
+            continue;
+        };
+        texts.labels(|rewording| rewording.suite(&mut suite));
+        let mut suites = lesson.suites.to_vec();
+        match suites.iter_mut().find(|other| other.step == step.id) {
+            Some(former) => *former = suite,
+            None => suites.push(suite),
+        }
+        lesson.suites = Arc::from(suites);
+    }
+}

@@ -1,0 +1,60 @@
+//! The labels of the open form.
+
+use super::Editor;
+use crate::apply::read_label;
+use crate::field::Field;
+use crate::labels::Section;
+
+/// A label as the form shows it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LabelField {
+    /// Where students see it; none if the lesson no longer has it.
+    pub section: Option<Section>,
+    /// The original's words.
+    pub original: String,
+    /// The copy's.
+    pub text: String,
+    /// Whether the run fills anything in.
+    pub has_placeholders: bool,
+    /// Why the copy's words cannot be used.
+    pub problem: Option<String>,
+}
+
+impl Editor {
+    /// Those of its goal, test suite or incident, followed by any that the lesson has dropped.
+    pub fn labels(&self) -> Vec<LabelField> {
+        let mut own = (self.entry().map(|entry| entry.labels.clone())).unwrap_or_default();
+        let mut fields = Vec::new();
+        for label in self.original.labels(&self.selected) {
+            let text = own.remove(&label.words);
+            fields.push(LabelField {
+                section: Some(label.section),
+                has_placeholders: label.placeholders.is_some_and(|count| count > 0),
+                problem: text
+                    .as_ref()
+                    .and_then(|text| read_label(&label, text).err()),
+                text: text.unwrap_or_else(|| label.words.clone()),
+                original: label.words,
+            });
+        }
+        fields.extend(own.into_iter().map(|(original, text)| LabelField {
+            section: None,
+            original,
+            text,
+            has_placeholders: false,
+            problem: None,
+        }));
+        fields
+    }
+
+    /// Changes one of them. The original's own words take the change back.
+    pub fn set_label(&mut self, original: String, text: String) {
+        self.change_entry(Some(Field::Labels), |entry| {
+            if text == original {
+                entry.labels.remove(&original);
+            } else {
+                entry.labels.insert(original, text);
+            }
+        });
+    }
+}

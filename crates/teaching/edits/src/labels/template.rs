@@ -1,0 +1,80 @@
+//! Rewording a text in which a run fills in figures and names.
+//!
+//! An instructor sees a numbered placeholder for each expression, and may move, repeat or drop it.
+//! A copy therefore never has an expression of its own to evaluate.
+
+use faultline_goals::expr::{Expr, Function, Template, Value};
+
+use super::Rewording;
+
+/// Why a text's braces will not do in place of one with so many placeholders.
+pub(crate) fn check_placeholders(text: &str, count: usize) -> Result<(), String> {
+    if parse(text, &vec![Expr::TRUE; count]).is_some() {
+        return Ok(());
+    }
+    Err(match count {
+        0 => "The run fills nothing in here, so leave out the braces.".to_owned(),
+        1 => "Use braces only for {1}, which the run fills in.".to_owned(),
+        _ => format!("Use braces only for {{1}} to {{{count}}}, which the run fills in."),
+    })
+}
+
+fn parse(mut text: &str, values: &[Expr]) -> Option<Template> {
+    let mut parts = Vec::new();
+    while let Some((before, rest)) = text.split_once('{') {
+        let (number, after) = rest.split_once('}')?;
+        let index = number.trim().parse::<usize>().ok()?.checked_sub(1)?;
+        parts.extend([Expr::text(before), values.get(index)?.clone()]);
+        text = after;
+    }
+    parts.push(Expr::text(text));
+    Some(parts)
+}
+
+impl Rewording<'_> {
+    pub(super) fn template(&mut self, template: &mut Template) {
+        let (mut words, mut values) = (String::new(), Vec::new());
+        for part in template.iter() {
+            if let Expr::Literal(Value::Text(text)) = part {
+                words += text;
+            } else {
+                values.push(part.clone());
+                words += &format!("{{{}}}", values.len());
+            }
+        }
+        let own = self.own_words(words.trim(), Some(values.len()));
+        if let Some(own) = own.and_then(|own| parse(&own, &values)) {
+            *template = own;
+        }
+        for part in template {
+            if let Expr::Call(..) = part {
+                self.phrases(part);
+            }
+        }
+    }
+
+    /// The phrases among which an expression chooses. Those that it only compares are not shown.
+    fn phrases(&mut self, expr: &mut Expr) {
+        let shown = match expr {
+            Expr::Literal(Value::Text(text)) => return self.text(text),
+            Expr::Call(Function::Plural, arguments) => return self.nouns(arguments),
+            Expr::Call(Function::If, arguments) => arguments.get_mut(1..).unwrap_or_default(),
+            Expr::Call(Function::List, items) => &mut items[..],
+            _ => return,
+        };
+        shown.iter_mut().for_each(|phrase| self.phrases(phrase));
+    }
+
+    /// Another language's plural needs a form of its own, rather than an added s.
+    fn nouns(&mut self, arguments: &mut Vec<Expr>) {
+        let mut spelt_out = arguments.clone();
+        if let [_, Expr::Literal(Value::Text(noun))] = &arguments[..] {
+            spelt_out.push(Expr::text(&format!("{noun}s")));
+        }
+        let mut reworded = spelt_out.clone();
+        (reworded.iter_mut().skip(1)).for_each(|noun| self.phrases(noun));
+        if reworded != spelt_out {
+            *arguments = reworded;
+        }
+    }
+}

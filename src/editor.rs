@@ -52,6 +52,8 @@ lazy! { editor:
 impl Lazy for Entries {
     async fn load() -> Result<&'static Self, Unloaded> {
         let (entries, style) = join(load(), load_style("editor/style.css")).await;
+        // Only now does static/page/start.js add the editor to the offline copy.
+        dom::announce("editor-loaded");
         style.and(entries)
     }
 }

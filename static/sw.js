@@ -9,22 +9,31 @@ const FILES = {};
 // Other sites on this host have caches of their own in the same place.
 const OURS = `faultline ${registration.scope} `;
 const KEPT = OURS + VERSION;
+// The editor of lessons is kept only on a device that has opened it, so learners never download it.
+const EDITOR = /^(editor\/|editor\.bin$|story_folder\.bin$)/;
 
 addEventListener("install", (event) => event.waitUntil(VERSION ? keep() : skipWaiting()));
 addEventListener("activate", (event) => event.waitUntil(takeOver()));
-addEventListener("message", ({ data }) => data === "take-over" && skipWaiting());
+addEventListener("message", (event) => {
+  if (event.data === "take-over") skipWaiting();
+  if (event.data === "keep-editor") event.waitUntil(keep({ wantsEditor: true }));
+});
 addEventListener("fetch", (event) => {
-  if (VERSION && event.request.method === "GET") event.respondWith(answer(event.request));
+  // A request that refuses stored copies is the page asking which version the server has.
+  const { method, cache } = event.request;
+  if (VERSION && method === "GET" && cache !== "no-store") event.respondWith(answer(event.request));
 });
 
 // This version is there when all of it is there. One file at a time, so that the page's own
 // requests come first; an installation that was cut short goes on where it ended. Only files that
 // have changed since an earlier version are downloaded.
-async function keep() {
+async function keep({ wantsEditor = false } = {}) {
   const [cache, earlier] = await Promise.all([caches.open(KEPT), earlierCopies()]);
   const program = Object.keys(FILES).find((path) => path.endsWith("/app.js")) ?? "";
   const [folder] = program.split("/");
+  const hasEditor = wantsEditor || [...earlier.keys()].some((place) => EDITOR.test(place));
   for (const [path, integrity] of Object.entries(FILES)) {
+    if (EDITOR.test(placeOf(path)) && !hasEditor) continue;
     if (await cache.match(path)) continue;
     const copies = earlier.get(placeOf(path)) ?? [];
     const copy = await unchanged(copies, integrity, folder).catch(() => undefined);
@@ -105,14 +114,15 @@ async function answer(request) {
   const file = isPage ? origin + pathname.replace(/\/index\.html$/, "/") : request;
   if (isPage && (await cache.match(`${file}/`, { ignoreVary: true }))) return Response.redirect(`${file}/`);
   const kept = await cache.match(isPage && isLessonPage(file) ? "./" : file, { ignoreVary: true });
-  if (!kept && /^[0-9a-f]+\/live\//.test(request.url.slice(registration.scope.length))) return keepOnUse(cache, file);
+  const place = placeOf(request.url);
+  if (!kept && (place.startsWith("live/") || EDITOR.test(place))) return keepOnUse(cache, file);
   return kept ?? (pathname.endsWith(".still.json") ? fetchStill(request) : fetch(request));
 }
 
-// The live room is kept only by those who use it, so that it survives a reload without the site.
+// The live room and the editor are kept by those who use them, to survive a reload without the site.
 async function keepOnUse(cache, file) {
   const response = await fetch(file);
-  // The site has been replaced, and this version's room with it. Make way for the new version.
+  // The site has been replaced, and this version's file with it. Make way for the new version.
   if (response.status === 404) {
     if (registration.waiting) registration.waiting.postMessage("take-over");
     else await registration.unregister();

@@ -95,6 +95,9 @@ async function keep() {
   window.addEventListener("take-over", () => registration.waiting?.postMessage("take-over"));
   watch();
   tell();
+  const keepEditor = async () => (await worker.ready).active?.postMessage("keep-editor");
+  window.addEventListener("editor-loaded", keepEditor);
+  if (document.getElementById("editor/style.css")) keepEditor();
   // This protects the copy when the disk fills up. Firefox would ask the reader.
   if (!isWebKit && !CSS.supports("-moz-appearance", "none")) await navigator.storage?.persist?.();
 }

@@ -38,8 +38,9 @@ function kept(files) {
  * Installs a site beside some caches, checks its copy, and returns what was downloaded.
  * @param {Files} files
  * @param {Record<string, Kept>} caches
+ * @param {Files} [wanted] The files that the copy is to have, if not all.
  */
-async function install(files, caches) {
+async function install(files, caches, wanted = files) {
   const hashes = Object.entries(files).map(([path, content]) => {
     return [path, `sha256-${createHash("sha256").update(content).digest("base64")}`];
   });
@@ -72,7 +73,7 @@ async function install(files, caches) {
       return new Response(files[path]);
     },
   });
-  for (const [path, content] of Object.entries(files)) {
+  for (const [path, content] of Object.entries(wanted)) {
     assert.equal(await caches[`faultline ${SCOPE} new`].get(address(path))?.text(), content);
   }
   return downloaded;
@@ -91,4 +92,18 @@ test("a damaged copy is replaced, and another site's is left alone", async () =>
     [`faultline ${SCOPE}other/ old`]: kept(files),
   };
   assert.deepEqual(await install(site(NEW, "Same."), caches), [`${NEW}/app.js`]);
+});
+
+test("the editor is downloaded only by a device that has had it before", async () => {
+  /** @type {(folder: string, program: string) => Files} */
+  const withEditor = (folder, program) => ({
+    ...site(folder, "Same."),
+    [`${folder}/editor.bin`]: program,
+    [`${folder}/editor/style.css`]: "The editor's styles.",
+  });
+  const files = withEditor(NEW, "The new editor.");
+  const learner = { [`faultline ${SCOPE} old`]: kept(site(OLD, "Same.")) };
+  assert.deepEqual(await install(files, learner, site(NEW, "Same.")), []);
+  const instructor = { [`faultline ${SCOPE} old`]: kept(withEditor(OLD, "The old editor.")) };
+  assert.deepEqual(await install(files, instructor), [`${NEW}/editor.bin`]);
 });

@@ -53,6 +53,15 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
     visit("offline", kept_visit(&site), async |page| {
         kept(page).await?;
         page.assert_clean().await?;
+        let parts =
+            "caches.keys().then(([name]) => caches.open(name)).then((cache) => cache.keys())
+            .then((files) => files.map(({ url }) => url.split('/').pop()))";
+        let parts: Vec<String> = serde_json::from_value(awaited(page, parts).await?)?;
+        let has = |name: &str| parts.iter().any(|part| part == name);
+        ensure!(
+            has("lesson_copy.bin") && !has("editor.bin"),
+            "a learner needs to open edited lessons, but not their editor"
+        );
         let off = json!({
             "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0,
         });

@@ -9,8 +9,12 @@ use super::screen::{Msg, Open, Screen};
 use crate::app::el::{El, button_of, el};
 
 /// Each section's title, and what to do in the preview to see its words.
-const SECTIONS: [(Section, &str, &str); 6] = [
-    (Section::Card, "Words on the goal\u{2019}s card", ""),
+const SECTIONS: [(Section, &str, &str); 7] = [
+    (
+        Section::Card,
+        "Words on the goal\u{2019}s card",
+        "Sentences that the page composes, such as those on a budget or on the runs that passed, stay in English.",
+    ),
     (
         Section::Coaching,
         "Prompts that teach the controls",
@@ -22,9 +26,14 @@ const SECTIONS: [(Section, &str, &str); 6] = [
         "To see one, play the goal in the preview.",
     ),
     (
-        Section::Tests,
-        "The tests\u{2019} words",
-        "They describe the tests, but do not change them. {} stands for what was measured.",
+        Section::Specification,
+        "The exercise\u{2019}s goal and requirements",
+        "They describe the tests, but do not change them. Keep any {} or {%}, where a failed test puts its figure.",
+    ),
+    (
+        Section::Scenarios,
+        "The tests\u{2019} names and descriptions",
+        "",
     ),
     (Section::Console, "The console, in every step", ""),
     (Section::PostMortem, "The post-mortem", ""),

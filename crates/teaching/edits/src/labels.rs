@@ -22,8 +22,10 @@ pub enum Section {
     Verdicts,
     /// The prompts that teach a brief's controls.
     Coaching,
-    /// An exercise's specification and scenarios.
-    Tests,
+    /// An exercise's goal and requirements.
+    Specification,
+    /// The names and descriptions of its tests.
+    Scenarios,
     /// An incident's alert, charts, timeline and runbook.
     Console,
     /// The account of the real outage.
@@ -90,7 +92,7 @@ impl<'a> Rewording<'a> {
                 self.section = Section::Verdicts;
                 self.templates(causes.iter_mut().flat_map(|cause| &mut cause.refuted));
             }
-            Terms::Design(_) => self.brief(goal),
+            Terms::Design(_) => return self.brief(goal),
         }
         self.section = Section::Verdicts;
         self.template(&mut goal.won);
@@ -106,8 +108,13 @@ impl<'a> Rewording<'a> {
         self.section = Section::Coaching;
         self.texts(terms.coach.iter_mut().map(|prompt| &mut prompt.say));
         self.section = Section::Verdicts;
-        for credit in terms.credits.iter_mut().flatten() {
-            self.templates([&mut credit.heading, &mut credit.advice]);
+        self.template(&mut goal.won);
+        for ((_, verdict), credit) in goal.lost.iter_mut().zip(&mut terms.credits) {
+            match credit {
+                // Its two parts are shown in place of the whole verdict.
+                Some(credit) => self.templates([&mut credit.heading, &mut credit.advice]),
+                None => self.template(verdict),
+            }
         }
         goal.terms = terms.encoded();
     }
@@ -120,11 +127,12 @@ impl<'a> Rewording<'a> {
     }
 
     pub fn suite(&mut self, suite: &mut Suite) {
-        self.section = Section::Tests;
+        self.section = Section::Specification;
         self.text(&mut suite.goal);
         for requirement in &mut suite.requirements {
             self.texts([&mut requirement.text, &mut requirement.found]);
         }
+        self.section = Section::Scenarios;
         for scenario in &mut suite.scenarios {
             self.texts([&mut scenario.name, &mut scenario.detail]);
         }

@@ -53,8 +53,7 @@ impl ConsoleView<'_> {
             (None, Some((name, Benchmark::Known(shift)))) => {
                 (format!("{name}, in our model"), shift.timeline(Time::MAX))
             }
-            (None, Some(_)) => ("In our model".to_owned(), Vec::new()),
-            (None, None) => ("In our model".to_owned(), self.timeline.clone()),
+            (None, _) => ("In our model".to_owned(), Vec::new()),
         };
         let ours = |entry: &Entry| {
             moment(
@@ -87,11 +86,10 @@ impl ConsoleView<'_> {
                     .class("attribution")
                     .child(prose::inlines(&real.attribution())),
             )
-            .child(column(
-                "own-timeline",
-                title,
-                timeline.iter().map(ours).collect(),
-            ))
+            .child_some(
+                has_response
+                    .then(|| column("own-timeline", title, timeline.iter().map(ours).collect())),
+            )
             .child(column(
                 "real-timeline",
                 "The real timeline".to_owned(),

@@ -36,7 +36,7 @@ pub fn incident_of(files: &Files, lesson: &Lesson) -> Option<Incident> {
     Some(incident)
 }
 
-/// An edited lesson with the opening and the steps that its folder has.
+/// An edited lesson with the opening, the length and the steps that its folder has.
 fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
     let ignored = &mut Diagnostics::default();
     let folders = folder::sort_out(files, ignored);
@@ -47,8 +47,14 @@ fn with_written_steps(files: &Files, lesson: &Lesson) -> Option<Lesson> {
     let prose = prose::read(&folder.md, &Default::default(), ignored);
     let mut written = folder::assemble(folder, &manifest, prose);
     written.opening.code.clone_from(&lesson.opening.code);
+    if written.duration.is_empty() {
+        written.duration = faultline_systems::find(&written.opening.system)?
+            .duration
+            .to_string();
+    }
     Some(Lesson {
         opening: written.opening,
+        duration: written.duration,
         steps: written.steps,
         ..lesson.clone()
     })

@@ -1,15 +1,17 @@
 //! Applying the changes to goals, test suites and an incident.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use faultline_curriculum::Lesson;
+use faultline_curriculum::suite::Suite;
 use faultline_goals::{Goal, Terms};
 use faultline_incidents::Incident;
 
 use super::texts::Texts;
 use crate::field::{Field, Place};
 use crate::file::Edits;
-use crate::problem::Problem;
+use crate::problem::{Problem, Severity};
 
 impl Edits {
     /// Applies the changes to the goals that were read for a lesson that has its edits already.
@@ -83,7 +85,13 @@ pub(super) fn reword_suites(edits: &Edits, lesson: &mut Lesson, problems: &mut V
         let Some(mut suite) = suite.flatten() else {
             continue;
         };
+        let distinct = count_names(&suite);
         texts.labels(|rewording| rewording.suite(&mut suite));
+        if count_names(&suite) < distinct {
+            let message = "Two of the tests now have the same name. Give each its own.";
+            texts.report.add(None, Severity::Error, message);
+            continue;
+        }
         let mut suites = lesson.suites.to_vec();
         match suites.iter_mut().find(|other| other.step == step.id) {
             Some(former) => *former = suite,
@@ -91,4 +99,12 @@ pub(super) fn reword_suites(edits: &Edits, lesson: &mut Lesson, problems: &mut V
         }
         lesson.suites = Arc::from(suites);
     }
+}
+
+/// A link to a failed test names its scenario, so the names have to differ.
+fn count_names(suite: &Suite) -> usize {
+    let search = suite.search_scenario();
+    let scenarios = suite.scenarios.iter().chain(&search);
+    let names: BTreeSet<_> = scenarios.map(|scenario| &scenario.name).collect();
+    names.len()
 }

@@ -159,8 +159,8 @@ impl Builder<'_> {
             self.report(&step.id, Severity::Warning, message);
         }
         if (material.goal(&step.id)).is_some_and(|goal| goal.kind() == Kind::Design) {
-            let message = "The steps that follow describe a solution to this brief, or are \
-                blank on a site without solutions.";
+            let message = "The steps that follow describe an answer to this brief, so you may want \
+                to reword them. On a site without solutions, they are blank.";
             self.report(&step.id, Severity::Warning, message);
         }
         if step.by_code && lesson.solution(Some(step)).is_empty() {

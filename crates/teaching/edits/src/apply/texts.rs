@@ -207,6 +207,9 @@ impl<'a> Texts<'a> {
 /// The text that an instructor has written in place of a label.
 pub(crate) fn read_label(label: &Label, text: &str) -> Result<String, String> {
     let own = required_line(text, Field::Labels.limit(&Place::About))?;
+    if own.contains("**") && !label.words.contains("**") {
+        return Err("This text cannot have bold words, so leave out the asterisks.".to_owned());
+    }
     if let Some(count) = label.placeholders {
         check_placeholders(&own, count)?;
     }

@@ -84,8 +84,10 @@ impl Editor {
                 text
             }
         };
+        let is_exercise = (self.original.material.step(id)).is_some_and(|step| step.by_code);
         let title = match place {
             Place::About => "Title and introduction".to_owned(),
+            Place::Step(_) if is_exercise => format!("Exercise: {}", text(Field::Heading, "")),
             Place::Step(_) => text(Field::Heading, "New step"),
             Place::Challenge(_) => text(Field::Title, "Challenge"),
             Place::Question(_) => text(Field::Ask, "New question"),

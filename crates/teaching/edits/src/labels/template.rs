@@ -15,6 +15,7 @@ pub(crate) fn check_placeholders(text: &str, count: usize) -> Result<(), String>
     Err(match count {
         0 => "The run fills nothing in here, so leave out the braces.".to_owned(),
         1 => "Use braces only for {1}, which the run fills in.".to_owned(),
+        2 => "Use braces only for {1} and {2}, which the run fills in.".to_owned(),
         _ => format!("Use braces only for {{1}} to {{{count}}}, which the run fills in."),
     })
 }

@@ -40,6 +40,18 @@ pub fn with_marked_labels(mut editor: Editor) -> Editor {
     editor
 }
 
+/// A brief shows a verdict that gives credit in two parts.
+fn shown_verdicts(goal: &faultline_goals::Goal) -> Vec<Vec<Expr>> {
+    let credits = faultline_briefs::Terms::of(goal).map(|terms| terms.credits);
+    let mut credits = credits.unwrap_or_default().into_iter();
+    let shown = |(_, verdict): &(Expr, Vec<Expr>)| match credits.next().flatten() {
+        Some(credit) => vec![credit.heading, credit.advice],
+        None => vec![verdict.clone()],
+    };
+    let lost = goal.lost.iter().flat_map(shown);
+    lost.chain([goal.won.clone()]).collect()
+}
+
 fn label_with(editor: &Editor, words: &str) -> String {
     let mut labels = editor.labels().into_iter().map(|label| label.original);
     labels.find(|label| label.contains(words)).unwrap()
@@ -54,8 +66,7 @@ fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
         assert!(editor.edits().to_link().is_ok(), "{slug}");
         let after = &editor.edited().material;
         for (new, old) in after.goals.iter().zip(&before.goals) {
-            let verdicts = new.lost.iter().map(|(_, verdict)| verdict);
-            for verdict in verdicts.chain([&new.won]) {
+            for verdict in &shown_verdicts(new) {
                 let is_bare = |part: &Expr| !matches!(part, Expr::Literal(Value::Text(words)) if words.len() > 9);
                 let is_marked = format!("{verdict:?}").contains(MARK);
                 assert!(
@@ -106,6 +117,8 @@ fn a_goals_card_is_reworded_label_by_label() {
     assert!(goals.contains("says: \"Bob verpasst nichts\""));
     let text = editor.edits().to_text();
     assert_eq!(Edits::from_text(&text).as_ref(), Ok(editor.edits()));
+    editor.set_label(usual.clone(), "**Bob".to_owned());
+    assert!(messages(editor.edited()).contains("leave out the asterisks"));
     editor.set_label(usual.clone(), String::new());
     assert!(messages(editor.edited()).contains("cannot be empty"));
     assert!(editor.labels()[0].problem.is_some());
@@ -161,14 +174,26 @@ fn a_reworded_noun_gets_a_plural_of_its_own() {
         let slug = &original.material().lesson.slug;
         let editor = with_marked_labels(Editor::new(original, Edits::of(slug)));
         let goals = &editor.edited().material.goals;
-        let verdicts = goals.iter().flat_map(|goal| &goal.lost);
-        for part in verdicts.flat_map(|(_, verdict)| verdict) {
+        for part in goals.iter().flat_map(shown_verdicts).flatten() {
             if let Expr::Call(Function::Plural, arguments) = part {
                 counted.push(format!("{:?}", &arguments[1..]).matches(MARK).count());
             }
         }
     }
     assert!(!counted.is_empty() && counted.iter().all(|forms| *forms == 2));
+}
+
+#[test]
+fn two_tests_cannot_have_the_same_name() {
+    let suite = |lesson: &faultline_curriculum::Lesson| lesson.suite("joined").unwrap();
+    let usual = suite(&original("34-cut-cable").material().lesson);
+    let mut editor = editor_at("34-cut-cable", "joined");
+    editor.set_label(
+        usual.scenarios[0].name.clone(),
+        usual.scenarios[1].name.clone(),
+    );
+    assert!(messages(editor.edited()).contains("the same name"));
+    assert!(suite(&editor.edited().material.lesson) == usual);
 }
 
 #[test]

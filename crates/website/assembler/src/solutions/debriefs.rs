@@ -28,8 +28,9 @@ pub fn withhold_debriefs(
         if briefs.0.is_empty() {
             continue;
         }
-        let mut ids = briefs.withhold_steps(selection.files(), original, lesson);
-        if !ids.is_empty() {
+        let debrief = briefs.debrief_of(original);
+        let mut ids = briefs.withhold_steps(selection.files(), &debrief, lesson);
+        if !ids.is_empty() || !debrief.is_empty() {
             lesson.remember = vec![Block::Paragraph(notice())];
             withheld.notes.push(format!("{}: the debrief", lesson.slug));
         }
@@ -64,15 +65,20 @@ impl Briefs {
         winners.any(|design| design != *self.0[0].starter())
     }
 
+    /// The ids of the steps that follow the first brief, apart from other briefs.
+    fn debrief_of<'a>(&self, lesson: &'a Lesson) -> Vec<&'a str> {
+        let is_brief = |step: &Step| self.0.iter().any(|brief| brief.goal().id == step.id);
+        let later = lesson.steps.iter().skip_while(|step| !is_brief(step));
+        let debrief = later.filter(|step| !is_brief(step));
+        debrief.map(|step| &*step.id).collect()
+    }
+
     /// Blanks the steps that give an answer away, and returns their ids.
-    fn withhold_steps(&self, files: &Files, original: &Lesson, lesson: &mut Lesson) -> Vec<String> {
+    fn withhold_steps(&self, files: &Files, debrief: &[&str], lesson: &mut Lesson) -> Vec<String> {
         let (written, sweeps) = (lesson.clone(), sweeps_of(files, lesson));
         let (mut ids, mut follows_brief, mut follows_blank) = (Vec::new(), false, false);
-        let is_brief = |step: &Step| self.0.iter().any(|brief| brief.goal().id == step.id);
-        let debrief = original.steps.iter().skip_while(|step| !is_brief(step));
-        let debrief: Vec<_> = debrief.skip(1).map(|step| &step.id).collect();
         for (index, step) in written.steps.iter().enumerate() {
-            follows_brief |= debrief.contains(&&step.id);
+            follows_brief |= debrief.contains(&&*step.id);
             let moment = written.moment(index);
             let brief = self.0.iter().find(|brief| brief.goal().id == step.id);
             let start = brief.map_or(&moment, |brief| &brief.goal().start);

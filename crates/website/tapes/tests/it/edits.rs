@@ -86,19 +86,27 @@ fn skipping_an_exercise_does_not_publish_its_solution() {
 #[test]
 fn skipping_a_brief_does_not_publish_its_debrief() {
     let slug = "95-you-may-also-like";
-    let own = [
-        ("course.toml".to_owned(), format!("include = ['{slug}']")),
-        edits(slug, "[[steps]]\nid = 'design'\nskip = true"),
-    ];
-    let selection = Selection::new(own.into(), built_in());
-    let course = selection.compile().unwrap();
-    let debrief = course.lessons[0].steps[2].event.clone();
-    let design = course.lessons[0].moment(2).params[0].1.clone();
-    let cache = Cache::new(&FileSystem, None);
-    let whole = Assembly::new(&selection, course.clone(), None);
-    let withheld = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
-    for secret in [&debrief, &design] {
-        assert!(has(&whole, secret) && !has(&withheld, secret), "{secret}");
+    for skipped in [&["design"][..], &["design", "debrief"]] {
+        let skip = |id: &&str| format!("[[steps]]\nid = '{id}'\nskip = true\n");
+        let own = [
+            ("course.toml".to_owned(), format!("include = ['{slug}']")),
+            edits(slug, &skipped.iter().map(skip).collect::<String>()),
+        ];
+        let selection = Selection::new(own.into(), built_in());
+        let original = selection
+            .without_edits()
+            .compile()
+            .unwrap()
+            .lessons
+            .remove(0);
+        let recap: String = original.remember[0].plain().chars().take(20).collect();
+        let design = &original.moment(3).params[0].1;
+        let (course, cache) = (selection.compile().unwrap(), Cache::new(&FileSystem, None));
+        let whole = Assembly::new(&selection, course.clone(), None);
+        let withheld = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
+        for secret in [&original.steps[3].event, design, &recap] {
+            assert!(has(&whole, secret) && !has(&withheld, secret), "{secret}");
+        }
     }
 }
 

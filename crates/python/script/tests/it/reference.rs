@@ -11,7 +11,7 @@ use rustpython_compiler::ast::{AnyParameterRef, Expr, Stmt, StmtClassDef, StmtFu
 use rustpython_compiler::parser::parse_module;
 use serde_json::{Value, json};
 
-const STUB: &str = "static/code/faultline.pyi";
+const STUB: &str = "docs/faultline.pyi";
 const LIBRARY: &str = "crates/python/script/python/library/faultline.py";
 const SYSTEMS_COMMENT: &str = "\n# Systems: ";
 
@@ -183,7 +183,7 @@ fn api_markdown(entries: &[Entry]) -> String {
         "# API reference\n\n\
          <!-- Generated from {STUB} by crates/python/script/tests/it/reference.rs. -->\n\n\
          This page lists what a [learner's program](learner-code.md) can use in each system.\n\
-         For completion and type checking in your own editor, save [faultline.pyi](../{STUB}) \
+         For completion and type checking in your own editor, save [faultline.pyi](faultline.pyi) \
          beside your program.\n\
          A system's built-ins need no import, but importing them tells the editor what they are: \
          `from faultline import Worker`.\n"

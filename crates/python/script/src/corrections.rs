@@ -6,6 +6,7 @@
 mod arguments;
 mod containers;
 mod format;
+mod memory_views;
 mod numbers;
 mod regexes;
 mod sorting;
@@ -25,6 +26,7 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     arguments::install(vm);
     containers::install(vm)?;
     format::install(vm);
+    memory_views::install(vm);
     numbers::install(vm);
     regexes::install(vm)?;
     strings::install(vm);

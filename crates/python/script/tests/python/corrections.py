@@ -42,3 +42,18 @@ assert round(float("inf"), -2) == float("inf")
 assert list(reversed("café"[::2])) == ["f", "c"]
 assert b" \v".isspace() and not b"".isspace()
 assert base64.b64decode(base64.b64encode("é".encode())).decode() == "é"
+
+for data in [b"", b"a", b"abc", b"abcd"]:
+    for first in [slice(None), slice(None, None, -1), slice(None, None, 2)]:
+        for second in [
+            slice(9, None),
+            slice(-9, None, -1),
+            slice(8, 6, -4),
+            slice(None, None, -1),
+            slice(1, None, 2),
+        ]:
+            view, wanted = memoryview(bytearray(data))[first], data[first]
+            assert bytes(view[second]) == wanted[second]
+            assert view.__getitem__(second).tolist() == list(wanted[second])
+            view[second] = wanted[second]
+            assert view.tobytes() == wanted

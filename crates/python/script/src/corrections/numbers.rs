@@ -28,6 +28,15 @@ pub fn install(vm: &VirtualMachine) {
     for slot in [&slots.divmod, &slots.right_divmod] {
         slot.store(Some(|a, b, vm| divide(a, b, vm, |both| vm.new_pyobj(both))));
     }
+    for class in [int, vm.ctx.types.bool_type] {
+        wrap_slot!(class.slots.as_number.true_divide, |original,
+                                                       a: &PyObject,
+                                                       b: &PyObject,
+                                                       vm: &VirtualMachine|
+         -> PyResult {
+            Ok(with_signed_zero(original(a, b, vm)?, a, b, vm))
+        });
+    }
     wrap_method(float, "__round__", vm, round_float);
     wrap_method(int, "__round__", vm, round_int);
     wrap_method(int, "to_bytes", vm, |original, args, vm| {
@@ -95,6 +104,27 @@ fn divide(
         floor => floor,
     };
     Ok(result((quotient, remainder)))
+}
+
+/// RustPython divides integers as a fraction, whose zero has no sign, but `0 / -4` is -0.0.
+fn with_signed_zero(
+    quotient: PyObjectRef,
+    a: &PyObject,
+    b: &PyObject,
+    vm: &VirtualMachine,
+) -> PyObjectRef {
+    let is_negative = |operand: &PyObject| {
+        let integer = operand.downcast_ref::<PyInt>();
+        integer.is_some_and(|integer| integer.as_bigint().sign() == Sign::Minus)
+    };
+    let value = quotient
+        .downcast_ref::<PyFloat>()
+        .map(|float| float.to_f64());
+    if value == Some(0.0) && is_negative(a) != is_negative(b) {
+        vm.new_pyobj(-0.0_f64)
+    } else {
+        quotient
+    }
 }
 
 /// The second argument of `__round__`: whether it is negative, and its magnitude up to `most`.

@@ -38,6 +38,8 @@ assert re.findall(rb"(a)|(b)", b"b") == [(b"", b"b")]
 assert re.sub("[ab]", lambda m: {"a": "x"}.get(m[0]), "abc") == "xc"
 
 assert json.dumps([2**-25]) == str([2**-25]) == "[2.9802322387695312e-08]"
+assert str([0 / -4, False / -4, -1 / 10**400]) == "[-0.0, -0.0, -0.0]"
+assert str([0 / 4, -1 / -(10**400), -1 / 4]) == "[0.0, 0.0, -0.25]"
 assert round(float("inf"), -2) == float("inf")
 assert list(reversed("café"[::2])) == ["f", "c"]
 assert b" \v".isspace() and not b"".isspace()

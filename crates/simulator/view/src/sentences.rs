@@ -24,8 +24,7 @@ pub fn view(view: &View) -> Vec<String> {
             title.push_str(", ");
             title.push_str(&view.term);
         }
-        title.push('.');
-        out.push(title);
+        out.push(picture::ended(title));
     }
     out.extend(headline(view));
     picture::details(&view.stage, &mut out);
@@ -50,7 +49,7 @@ pub fn mechanism(view: &View) -> Vec<String> {
 #[must_use]
 pub fn headline(view: &View) -> Option<String> {
     let words = picture::block(&view.headline);
-    (!words.is_empty()).then(|| words + ".")
+    (!words.is_empty()).then(|| picture::ended(words))
 }
 
 /// One panel: in short, then in detail.

@@ -31,7 +31,7 @@ pub fn link(link: &Link) -> String {
     begin.say(if link.lost { ", lost" } else { "" }).0
 }
 
-fn ended(words: String) -> String {
+pub(super) fn ended(words: String) -> String {
     match words.ends_with(['.', '!', '?', '…']) {
         true => words,
         false => words + ".",

@@ -1,5 +1,6 @@
 //! The same moments in words.
 
+use faultline_view::picture::text;
 use faultline_view::sentences::{panel, view};
 
 use crate::common;
@@ -11,6 +12,14 @@ fn panels_in_words() {
         out.push_str(&format!("# {name}\n{}\n\n", panel(&one).join("\n")));
     }
     insta::assert_snapshot!("panels", out);
+}
+
+#[test]
+fn a_title_or_headline_that_is_a_sentence_gets_no_second_full_stop() {
+    let mut stage = common::view();
+    (stage.title, stage.term) = ("Who leads?".into(), "".into());
+    stage.headline = text("It has no field echo.");
+    assert_eq!(view(&stage)[..2], ["Who leads?", "It has no field echo."]);
 }
 
 #[test]

@@ -33,14 +33,16 @@ export function page(still, { isPhone, showsTools }) {
 }
 
 /** @type {(still: Still, showsTools: boolean) => string} */
-function header({ slug, title, subtitle }, showsTools) {
+function header({ slug, system, title, subtitle }, showsTools) {
   const spare = "plain wide-only";
+  const hashLabel = '<span class="wide-only">Hash playground</span><span class="narrow-only">Hashes</span>';
   return `<header class="top ${when(!showsTools, "brief")}">
     <a class="logo" href="#/">
       <svg viewBox="0 0 22 16"><path d="M1 8h7l2-6 3 12 2-6h6"/></svg><span class="wide-only"></span>
     </a>
     <a class="title" id="title" href="read/${slug}/"><h1>${title}</h1><small class="wide-only">${subtitle}</small></a>
     <span class="space"></span>
+    ${when(system === "sharding", `<a class="plain" id="hash-playground" href="#/hash">${hashLabel}</a>`)}
     <a class="plain" id="article" href="read/${slug}/">Article</a>
     ${button("compare", spare, "Compare")}${button("share-run", spare, "Share")}
     ${button("more-toggle", "plain", "More")}

@@ -1,6 +1,7 @@
 /** A lesson's first frame, from crates/website/assembler/src/opening/still.rs. Its texts are HTML. */
 export interface Still {
   slug: string;
+  system: string;
   title: string;
   subtitle: string;
   heading: string;

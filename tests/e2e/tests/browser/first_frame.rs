@@ -28,7 +28,7 @@ const STILL: &str = "document.querySelector('.first-frame')?.shadowRoot";
 /// The places of a step's parts, and its words.
 const LAYOUT: &str = "((root) => {
     const all = (selector) => [...root.querySelectorAll(selector)];
-    const words = '#title h1, #article, #event, #say, #go, .answer, #jump, #tools';
+    const words = '#title h1, #hash-playground, #article, #event, #say, #go, .answer, #jump, #tools';
     const box = (part) => Object.values(part.getBoundingClientRect().toJSON()).map(Math.round);
     return [all(words).map((part) => part.textContent), all(`${words}, #stages, #press-play`).map(box)];
 })";

@@ -51,6 +51,7 @@ pub fn of(
     let stages: Vec<_> = sizes.iter().map(draw).collect();
     Some(json!({
         "slug": escaped(&lesson.slug),
+        "system": escaped(&lesson.opening.system),
         "title": escaped(&lesson.title),
         "subtitle": escaped(&lesson.subtitle),
         "heading": escaped(&html::unbroken(heading)),

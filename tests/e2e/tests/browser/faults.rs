@@ -83,6 +83,8 @@ async fn lose_and_delay_a_message(page: &Page) -> Result<()> {
     lesson::follow(page, "#/09-bully").await?;
     open_panel(page, "#panel-faults").await?;
     page.wait_for(&format!("{MAP} .target")).await?;
+    // The panel has narrowed the stage, whose buttons move only when it is next painted.
+    lesson::frames(page).await?;
     // A message is named by its sender and a number.
     let message = format!("{MAP} .target[data-target*='.']");
     let flies = format!("return document.querySelector({message:?})?.dataset.target ?? null;");

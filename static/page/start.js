@@ -2,6 +2,7 @@
 // A script of its own, because the page's security policy forbids inline ones.
 
 import { followFragment, home, lessons, route } from "./address.js";
+import { firstPaint } from "./first-paint.js";
 import { setting, showStill } from "./still.js";
 
 // The folder of this version of the site: program, lessons and looks.
@@ -131,21 +132,32 @@ followFragment();
 if (window.top !== window && !isReplay) import(new URL("room/slides.js", site)).catch(() => {});
 const { slug: lesson, query } = route();
 // The program works without either.
-if (lesson) preview(lesson, !query).catch(() => {});
+const previewed = lesson ? preview(lesson, !query).catch(() => {}) : Promise.resolve();
 window.addEventListener("hashchange", () => showOpening().catch(() => {}));
+
+function isFromOfflineCopy() {
+  try {
+    return Boolean(navigator.serviceWorker?.controller);
+  } catch {
+    return false; // A sandboxed frame may not even ask.
+  }
+}
+
+// The files below are useless without the main module, which takes far longer to arrive, so they
+// leave the connection to the first words. With an offline copy, there is no connection to share.
+if (published && !isFromOfflineCopy()) await firstPaint(previewed);
 
 prefetchCourse("index.bin");
 if (lessons.includes(lesson)) prefetchCourse(`${lesson}.bin`);
 
 // Asks for whatever else the first stage needs, which the program would ask for one round trip after
-// another. The first words go first; on a slow connection the main module is still arriving by then.
+// another. On a slow connection, the main module is still arriving.
 async function prefetchStage(prefetchParts) {
-  const titles = lesson && (await allTitles());
-  await new Promise((resolve) => setTimeout(resolve, 300));
   if (!lesson) {
     prefetchCourse("outline.bin");
     return prefetchParts(["course_page"]);
   }
+  const titles = await allTitles();
   if (!Object.hasOwn(titles, lesson)) return;
   const [, parts, protocol] = titles[lesson];
   if (protocol) prefetchCourse(`${protocol}.protocol.bin`);
@@ -157,7 +169,7 @@ async function prefetchStage(prefetchParts) {
 
 // The published program's main module, with the parts that this address needs beside it.
 async function downloadProgram() {
-  const modules = ["loader.js", "app.js"].map((name) => import(new URL(name, site)));
+  const modules = ["loader.js", "parts.js", "app.js"].map((name) => import(new URL(name, site)));
   const [{ download, prefetch }] = await Promise.all(modules);
   return download("app", prefetchStage(prefetch).catch(() => {}));
 }
@@ -171,7 +183,7 @@ const fonts = Object.entries({ regular: "400", bold: "600 700" }).map(async ([na
 const fontsSettled = Promise.allSettled(fonts);
 
 try {
-  const isCompressed = document.querySelector("link[href$='/loader.js']");
+  const isCompressed = document.querySelector("link[href$='/app.bin']");
   const compiled = isCompressed ? downloadProgram() : fetch(new URL("app_bg.wasm", site));
   const [program, code] = await Promise.all([import(new URL("app.js", site)), compiled, fontsSettled]);
   await program.default({ module_or_path: code });

@@ -35,10 +35,11 @@ const PROFILE: &str = "page";
 /// A slow link must not lie idle, but the first frame's few files may overtake the program.
 const PRELOAD: [&str; 2] = [
     r#"<link rel="preload" href="app_bg.wasm" as="fetch" type="application/wasm" crossorigin>"#,
-    r#"<link rel="modulepreload" href="loader.js">
-    <link rel="modulepreload" href="parts.js">
-    <link rel="preload" href="app.bin" as="fetch" crossorigin fetchpriority="low">"#,
+    r#"<link rel="preload" href="app.bin" as="fetch" crossorigin fetchpriority="low">"#,
 ];
+
+/// Once the program is split, `start.js` asks for its scripts after the first paint instead.
+const SCRIPT_PRELOAD: &str = r#"<link rel="modulepreload" href="app.js">"#;
 
 /// Builds the site in `dist/`.
 pub fn run(context: &Context, url: Option<&SiteAddress>) -> Result<()> {
@@ -119,7 +120,10 @@ fn build_small(
     bundle(context, packages, &site.folder)?;
     let path = site.folder.join(INDEX);
     let html = fs::read_to_string(&path)?;
-    ensure!(html.contains(PRELOAD[0]), "{INDEX} has no {}", PRELOAD[0]);
+    for link in [SCRIPT_PRELOAD, PRELOAD[0]] {
+        ensure!(html.contains(link), "{INDEX} has no {link}");
+    }
+    let html = html.replace(SCRIPT_PRELOAD, "");
     Ok(fs::write(path, html.replace(PRELOAD[0], PRELOAD[1]))?)
 }
 

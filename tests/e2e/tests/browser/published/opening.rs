@@ -1,11 +1,56 @@
 //! The lesson opened cold. `cargo xtask bench --page` holds it to a second.
 
 use anyhow::Result;
-use faultline_e2e::{Visit, visit};
+use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
 use crate::browser::support::layout;
 use crate::browser::support::lesson::{self, SHARDING};
+
+/// Holds back the still, and the timer that gives up on it.
+const HOLD_STILL: &str = "{
+    timers.holdFromMs = 500;
+    const released = new Promise((resolve) => (window.releaseStill = resolve));
+    const { fetch } = window;
+    window.fetch = async (address, options) => {
+        if (String(address).endsWith('.still.json')) await released;
+        return fetch(address, options);
+    };
+}";
+const HAS_MAIN_MODULE: &str =
+    "performance.getEntriesByType('resource').some(({ name }) => name.endsWith('/app.bin'))";
+const SMALL_FILES: &str = r"return performance.getEntriesByType('resource')
+    .map(({ name }) => name.split('/').pop())
+    .filter((name) => /^(app|loader|parts)\.js$|^index\.bin$|\.woff2$/.test(name));";
+
+async fn open_without_still(page: &Page) -> Result<()> {
+    page.before_load(HOLD_STILL).await?;
+    page.open(SHARDING).await?;
+    page.until(HAS_MAIN_MODULE).await
+}
+
+#[tokio::test]
+async fn only_the_main_module_downloads_beside_the_first_words() -> Result<()> {
+    visit("first-words", Visit::default(), async |page| {
+        open_without_still(page).await?;
+        assert_eq!(page.run(SMALL_FILES).await?, json!([]));
+        page.run("releaseStill();").await?;
+        page.wait_for(".stage canvas[width]").await?;
+        assert_ne!(page.run(SMALL_FILES).await?, json!([]));
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_still_that_never_arrives_does_not_hold_up_the_lesson() -> Result<()> {
+    visit("stalled-still", Visit::default(), async |page| {
+        open_without_still(page).await?;
+        page.run("timers.release();").await?;
+        lesson::shown(page).await
+    })
+    .await
+}
 
 #[tokio::test]
 async fn the_lesson_is_drawn_with_nothing_cached() -> Result<()> {

@@ -15,6 +15,10 @@ use crate::{driver, setting};
 
 /// Scrolls to an element, and gives its middle if a click there would reach it.
 const CLICK_POINT: &str = "
+    // After a change of size or view, the stage's buttons move only when it is next painted.
+    if (document.querySelector(arguments[0])?.matches('.target')) {
+        await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve))));
+    }
     const element = document.querySelector(arguments[0]);
     if (!element) throw new Error(`no element ${arguments[0]}`);
     const middle = () => {

@@ -109,10 +109,8 @@ async fn refuses_other_files(page: &Page, before: &Moment) -> Result<()> {
         page.wait_for_text(".notice", why).await?;
         page.click("#dismiss").await?;
     }
-    ensure!(
-        lesson::moment(page).await? == *before,
-        "the run has changed"
-    );
+    let after = lesson::moment(page).await?;
+    ensure!(after == *before, "{before:?} has changed to {after:?}");
     Ok(())
 }
 

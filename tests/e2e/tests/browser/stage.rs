@@ -125,7 +125,9 @@ async fn a_lesson_plays_into_its_first_step(page: &Page) -> Result<()> {
 async fn a_fault_offers_the_way_back(page: &Page) -> Result<()> {
     let (said, before) = (content(page, "#say").await?, lesson::done(page).await?);
 
-    // In presenter mode, and on the full-size stage.
+    // In presenter mode, and on the full-size stage. The browser would enter full screen at any time.
+    page.run("Element.prototype.requestFullscreen = async () => {};")
+        .await?;
     press(page, "f1".chars()).await?;
     press(page, ['1']).await?;
     let size = "return document.getElementById('stages').clientHeight;";

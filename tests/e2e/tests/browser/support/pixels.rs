@@ -3,6 +3,8 @@
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, eventually};
 
+use super::lesson;
+
 /// Functions of JavaScript over canvases: `painted(canvas)`, `hash(canvas)`.
 pub const SCRIPT: &str = include_str!("pixels.js");
 
@@ -17,14 +19,10 @@ pub async fn painted(page: &Page, selector: &str) -> Result<bool> {
 
 /// A hash of each picture that a selector finds, after what is about to be painted.
 pub async fn hashes(page: &Page, selector: &str) -> Result<Vec<String>> {
-    page.updated().await?;
-    let script = format!(
-        "{SCRIPT} const done = arguments[0];
-        requestAnimationFrame(() => requestAnimationFrame(() =>
-            done([...document.querySelectorAll('{selector}')].map(hash))));"
-    );
-    let found = page.client.execute_async(&script, Vec::new()).await?;
-    serde_json::from_value(found).context("hashes of canvases")
+    // A canvas that was resized in one frame is painted late in the next.
+    lesson::frames(page).await?;
+    let script = format!("{SCRIPT} return [...document.querySelectorAll('{selector}')].map(hash);");
+    serde_json::from_value(page.run(&script).await?).context("hashes of canvases")
 }
 
 /// The [`hashes`] once further frames leave them as they are.

@@ -104,6 +104,9 @@ pub async fn visit_in_any_browser<Test>(name: &str, test: Test) -> Result<()>
 where
     Test: AsyncFnOnce(&Page) -> Result<()>,
 {
+    // The drivers of Firefox and WebKit allow only one session at a time.
+    static DRIVER: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+    let _turn = DRIVER.lock().await;
     let site = Site::new(&dist()?, "/")?;
     let client = browsers::any().await?;
     let page = Page::new(client.clone(), site.address());

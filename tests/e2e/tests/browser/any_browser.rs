@@ -47,6 +47,8 @@ async fn plays(page: &Page) -> Result<()> {
 
 /// The program that stands there runs.
 async fn runs_a_program(page: &Page) -> Result<()> {
+    // In a window as narrow as WebKit's, an open panel takes the editor's place.
+    page.click("#close-panel").await?;
     page.click("#code-run").await?;
     eventually(async || {
         let said = content(page, "#code-said").await?;

@@ -4,12 +4,12 @@ use anyhow::Result;
 use faultline_e2e::{Page, Visit, visit};
 use serde_json::json;
 
-use crate::browser::support::layout;
 use crate::browser::support::lesson::{self, SHARDING};
+use crate::browser::support::{clock, layout};
 
-/// Holds back the still, and the timer that gives up on it.
+/// How long the page waits for its first words.
+const LONGEST_WAIT_MS: u32 = 500;
 const HOLD_STILL: &str = "{
-    timers.holdFromMs = 500;
     const released = new Promise((resolve) => (window.releaseStill = resolve));
     const { fetch } = window;
     window.fetch = async (address, options) => {
@@ -24,6 +24,7 @@ const SMALL_FILES: &str = r"return performance.getEntriesByType('resource')
     .filter((name) => /^(app|loader|parts)\.js$|^index\.bin$|\.woff2$/.test(name));";
 
 async fn open_without_still(page: &Page) -> Result<()> {
+    clock::hold_timers(page, LONGEST_WAIT_MS).await?;
     page.before_load(HOLD_STILL).await?;
     page.open(SHARDING).await?;
     page.until(HAS_MAIN_MODULE).await
@@ -46,7 +47,7 @@ async fn only_the_main_module_downloads_beside_the_first_words() -> Result<()> {
 async fn a_still_that_never_arrives_does_not_hold_up_the_lesson() -> Result<()> {
     visit("stalled-still", Visit::default(), async |page| {
         open_without_still(page).await?;
-        page.run("timers.release();").await?;
+        clock::release_timers(page).await?;
         lesson::shown(page).await
     })
     .await

@@ -20,6 +20,7 @@
 
 mod axis;
 mod backend;
+mod comparison;
 mod labels;
 mod layer;
 mod layout;
@@ -49,6 +50,8 @@ pub struct Chart {
     y: Axis,
     lines: Vec<Line>,
     bars: Vec<Bar>,
+    /// Those of an earlier run, drawn in grey beside them.
+    bars_before: Vec<Bar>,
     lanes: Vec<Lane>,
     layer: Option<layer::Shared>,
     levels: Vec<(String, f64)>,
@@ -56,6 +59,8 @@ pub struct Chart {
     shades: Vec<Stretch>,
     notes: Vec<Note>,
     cursor: Option<f64>,
+    /// The time after which the run has yet to be played.
+    present: Option<f64>,
     placeholder: String,
     highlighted: Vec<String>,
 }
@@ -104,7 +109,7 @@ impl Chart {
             label: label.into(),
             states: vec![Stretch::new(0.0, value.max(0.0), "", tone)],
             value: words.into(),
-            expected: None,
+            ..Lane::default()
         });
         self
     }
@@ -250,7 +255,7 @@ impl Chart {
 
     /// Widens its axes to those of another chart of the same quantity, so that the two compare.
     pub(crate) fn share_scale(&mut self, other: &Self) {
-        if self.y.is_like(&other.y) && self.x.is_like(&other.x) {
+        if self.is_comparable(other) {
             self.x.range = self.x.range.and(other.x_extent());
             self.y.range = self.y.range.and(other.y_extent());
         }

@@ -13,6 +13,8 @@
 
 pub mod arrangement;
 pub mod chart;
+#[doc(hidden)]
+pub mod comparison;
 pub mod display;
 #[doc(hidden)]
 pub mod lanes;

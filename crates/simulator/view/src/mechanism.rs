@@ -20,7 +20,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use crate::display::{DisplayList, Rect, Size};
-use crate::panel::{Topology, View};
+use crate::panel::{Label, Topology, View};
 
 /// A system's own drawing of its mechanism at one moment.
 pub trait Diagram {
@@ -33,6 +33,19 @@ pub trait Diagram {
     /// The parts that a lesson can reveal step by step; see [`Pen::shows`].
     fn parts(&self) -> &'static [&'static str] {
         &[]
+    }
+
+    /// Named quantities that it can show beside those of an earlier run.
+    #[doc(hidden)]
+    fn readings(&self) -> Vec<(Label, f64)> {
+        Vec::new()
+    }
+
+    /// The same drawing with an earlier run's [readings](Self::readings) in grey.
+    #[doc(hidden)]
+    fn with_before(&self, before: &[(Label, f64)]) -> Option<Mechanism> {
+        let _ = before;
+        None
     }
 }
 
@@ -56,6 +69,20 @@ impl Mechanism {
     #[must_use]
     pub fn parts(&self) -> &'static [&'static str] {
         self.0.as_ref().map_or(&[], |own| own.parts())
+    }
+
+    /// See [`Diagram::readings`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn readings(&self) -> Vec<(Label, f64)> {
+        self.0.as_ref().map_or_else(Vec::new, |own| own.readings())
+    }
+
+    /// See [`Diagram::with_before`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_before(&self, before: &[(Label, f64)]) -> Option<Self> {
+        self.0.as_ref()?.with_before(before)
     }
 }
 

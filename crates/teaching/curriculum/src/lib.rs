@@ -24,6 +24,7 @@ pub mod question;
 pub mod roadmap;
 pub mod sentences;
 pub mod specimen;
+pub mod slider;
 pub mod staging;
 pub mod suite;
 pub mod theory;

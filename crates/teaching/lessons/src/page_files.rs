@@ -117,6 +117,7 @@ pub fn page_files_of(
                 incident.as_ref().map(|incident| &incident.diagnosis),
                 roadmap.main_part(&lesson.slug),
                 annotations(&applied, lesson),
+                Vec::<faultline_curriculum::slider::StepSlider>::new(),
             )),
         ));
         if !goals.is_empty() {

@@ -3,6 +3,7 @@
 use faultline_curriculum::Lesson;
 use faultline_curriculum::option_order::OptionOrder;
 use faultline_curriculum::roadmap::MainPart;
+use faultline_curriculum::slider::StepSlider;
 use faultline_edits::Annotations;
 use faultline_run::{Run, SavedRun};
 use faultline_session::Session;
@@ -31,6 +32,8 @@ pub struct Extras {
     pub main_part: Option<MainPart>,
     /// Set if it has been edited, whether by its course or by a link.
     pub annotations: Option<Annotations>,
+    /// The settings that its steps offer.
+    pub sliders: Vec<StepSlider>,
     /// The code of the link, if it is somebody's edited copy.
     #[serde(skip)]
     pub copy: Option<String>,

@@ -241,6 +241,14 @@ impl Session {
         done
     }
 
+    /// Has one Undo take back the last two changes, as the positions of one drag need.
+    #[doc(hidden)]
+    pub fn merge_last_changes(&mut self) {
+        if self.undo.len() > 1 {
+            self.undo.pop();
+        }
+    }
+
     /// Whether there is something to undo.
     pub fn can_undo(&self) -> bool {
         !self.undo.is_empty()
@@ -269,7 +277,16 @@ impl Session {
     /// None that this session's own opening did not have.
     #[doc(hidden)]
     pub fn rebuild(&self) -> Result<Vec<Lab>, RunError> {
-        let (panes, _) = self.setup.build(&self.run, &self.edits().commands, 1)?;
+        self.labs_of(&self.edits())
+    }
+
+    /// The same for another run of this system. A program would play this session's recording.
+    ///
+    /// # Errors
+    /// The system refuses one of the run's values or commands.
+    #[doc(hidden)]
+    pub fn labs_of(&self, run: &Run) -> Result<Vec<Lab>, RunError> {
+        let (panes, _) = self.setup.build(run, &run.commands, 1)?;
         Ok(panes.into_iter().map(|pane| pane.lab).collect())
     }
 

@@ -19,7 +19,7 @@ impl Session {
     /// Where the cursor stands; on the way to a far place, how far the foremost pane is.
     pub fn now(&self) -> Time {
         // A fault or a link made during a deferred replay belongs where the user put the cursor.
-        if let Some(wanted) = self.wanted.filter(|_| self.defers_seeking) {
+        if let Some(wanted) = self.wanted.filter(|_| self.is_deferring()) {
             return wanted;
         }
         self.panes
@@ -80,7 +80,7 @@ impl Session {
             all.reached &= progress.reached;
         }
         if all.reached {
-            self.wanted = None;
+            (self.wanted, self.defers_once) = (None, false);
         }
         all
     }
@@ -102,16 +102,30 @@ impl Session {
         self.defers_seeking = self.panes.iter().any(|pane| pane.lab.is_heavy());
     }
 
+    /// Makes a change of which the same holds, whatever the run: a setting may make any run heavy.
+    #[doc(hidden)]
+    pub fn deferring<R>(&mut self, change: impl FnOnce(&mut Self) -> R) -> R {
+        let always = std::mem::replace(&mut self.defers_seeking, true);
+        let result = change(self);
+        (self.defers_seeking, self.defers_once) = (always, !self.is_settled());
+        result
+    }
+
+    fn is_deferring(&self) -> bool {
+        self.defers_seeking || self.defers_once
+    }
+
     /// Whether seeking is deferred and the panes are still behind the cursor.
     #[doc(hidden)]
     pub fn is_catching_up(&self) -> bool {
-        self.defers_seeking && !self.is_settled()
+        self.is_deferring() && !self.is_settled()
     }
 
     fn events_at_once(&self) -> u64 {
-        match self.defers_seeking {
-            true => DEFERRED_EVENTS,
-            false => SETTLE_EVENTS,
+        if self.is_deferring() {
+            DEFERRED_EVENTS
+        } else {
+            SETTLE_EVENTS
         }
     }
 

@@ -79,6 +79,8 @@ pub struct Session {
     wanted: Option<Time>,
     /// A change leaves bringing the cursor back to [`Session::settle`].
     defers_seeking: bool,
+    /// The same for the latest change alone, until the cursor is back.
+    defers_once: bool,
     /// The cursor stands between two events of one instant.
     within_instant: bool,
     undo: Vec<Run>,
@@ -158,6 +160,7 @@ impl Session {
             lead: None,
             wanted: None,
             defers_seeking: false,
+            defers_once: false,
             within_instant: false,
             undo: Vec::new(),
             redo: Vec::new(),
@@ -385,6 +388,22 @@ impl Session {
         let _ = self.restart(&self.edits());
         self.extended = Time::ZERO;
         self.return_to(Time::ZERO);
+    }
+
+    /// Takes back every extension of the timeline unless a command needs it. A cursor beyond the
+    /// end keeps its place within the run's length.
+    #[doc(hidden)]
+    pub fn retract(&mut self) {
+        let length = self.duration().as_nanos();
+        let is_needed = |placed: &Placed| placed.at.as_nanos() >= length;
+        if self.end().as_nanos() <= length || self.placed.iter().any(is_needed) {
+            return;
+        }
+        let cursor = self.target().as_nanos().checked_rem(length);
+        // It ran before, so it runs again.
+        let _ = self.restart(&self.edits());
+        self.extended = Time::ZERO;
+        self.return_to(Time::from_nanos(cursor.unwrap_or_default()));
     }
 
     /// Hashes of each pane's trace up to the cursor, equal on every platform.

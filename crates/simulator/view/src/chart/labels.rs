@@ -216,7 +216,11 @@ impl Labels<'_, '_> {
                 labels.push((
                     end,
                     &line.label,
-                    if line.theory { style } else { style.bold() },
+                    if line.theory || line.is_before {
+                        style
+                    } else {
+                        style.bold()
+                    },
                 ));
             }
         }

@@ -83,6 +83,8 @@ pub(super) enum Sample {
     State,
     /// The predictions for several lines.
     Theory,
+    /// The bars of an earlier run.
+    Before,
 }
 
 impl Sample {
@@ -186,8 +188,14 @@ impl Chart {
             tone: Tone::Ink,
             sample: Sample::Line(Dash::Dashed),
         });
+        let bars_before = self.bars_before.first().map(|_| Key {
+            label: "Before",
+            tone: Tone::Muted,
+            sample: Sample::Before,
+        });
         lines
             .chain(levels)
+            .chain(bars_before)
             .filter(|key| !key.label.is_empty())
             .collect()
     }

@@ -1,22 +1,29 @@
 //! Draws everything of a chart but its text.
 
 use std::cell::Cell;
+use std::ops::Range;
 
 use plotters::coord::types::RangedCoordf64;
 use plotters::prelude::{
     BLACK, Cartesian2d, DrawingArea, IntoDrawingArea, PathElement, Polygon, Rectangle,
 };
 
+use super::axis::Extent;
 use super::backend::{Backend, SUBPIXELS};
 use super::layout::{Layout, Plot, SAMPLE, Sample};
 use super::parts::Join;
-use super::{Chart, Line};
+use super::{Bar, Chart, Line};
 use crate::display::{Dash, DisplayList, Paint, Point, Rect, Stroke};
 use crate::panel::Tone;
 
 /// The opacity of areas and spreads, and of shaded stretches.
 const TINT: f32 = 0.15;
 const SHADE: f32 = 0.08;
+/// The opacity of an earlier run, and of the part of this one that has yet to be played.
+const BEFORE: f32 = 0.55;
+const FUTURE: f32 = 0.6;
+/// The share of a bar's width, or of a lane's height, that is left to an earlier run.
+const BEFORE_SHARE: f64 = 0.25;
 
 pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     backdrop(chart, layout, list);
@@ -25,6 +32,7 @@ pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
         list.add_series(|list| Plotter::new(list, &style, layout).draw(chart));
     }
     lanes(chart, layout, list);
+    present(chart, layout, list);
     axis(layout, list);
     points(chart, layout, list);
     for (key, at) in &layout.key {
@@ -39,6 +47,10 @@ pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
                 list.segments([(*at, sample.at(1.0, 0.0))], stroke);
             }
             Sample::Marker => markers(list, vec![sample.at(0.7, 0.0)], layout.row * 0.22, key.tone),
+            Sample::Before => {
+                let swatch = sample.inset(0.0, -0.2 * layout.row);
+                list.rect(swatch, 1.0, Some(Paint::new(key.tone, BEFORE)), None);
+            }
             Sample::State => {
                 let swatch = sample.inset(0.0, -0.33 * layout.row);
                 labelled_state(list, swatch, key.tone);
@@ -104,21 +116,37 @@ impl<'a> Plotter<'a> {
         for (value, _) in &self.layout.y_ticks {
             self.stroke(&across(*value), Stroke::new(Tone::Muted, 1.0).faded(0.18));
         }
-        for bar in chart.bars.iter().filter(|bar| bar.value.is_finite()) {
-            let gap = (bar.to - bar.from) * 0.04;
-            let corners = self.linear(&[(bar.from + gap, bar.value), (bar.to - gap, 0.0)]);
-            self.style.set(Stroke::new(bar.tone.area(), 0.0));
-            _ = self
-                .area
-                .draw(&Rectangle::new([corners[0], corners[1]], BLACK));
+        let split = if chart.bars_before.is_empty() {
+            0.0
+        } else {
+            BEFORE_SHARE
+        };
+        for bar in &chart.bars_before {
+            let grey = Stroke::new(Tone::Muted, 0.0).faded(BEFORE);
+            self.bar(bar, 0.04..split, grey);
+        }
+        for bar in &chart.bars {
+            self.bar(bar, split + 0.04..0.96, Stroke::new(bar.tone.area(), 0.0));
         }
         for line in &chart.lines {
             self.tints(line);
         }
         for line in chart.lines.iter().filter(|line| line.join != Join::None) {
             let width = row * if line.theory { 0.09 } else { 0.135 };
-            for piece in line.pieces(range) {
-                self.stroke(&piece, Stroke::new(line.tone, width).dashed(line.dash));
+            let stroke = Stroke::new(line.tone, width).dashed(line.dash);
+            let draw = |range: Extent, stroke: Stroke| {
+                for piece in line.pieces(range) {
+                    self.stroke(&piece, stroke);
+                }
+            };
+            match chart.present {
+                _ if line.is_before => draw(range, stroke.faded(BEFORE)),
+                Some(now) if !line.theory => {
+                    let now = now.max(range.low);
+                    draw(Extent { low: now, ..range }, stroke.faded(FUTURE));
+                    draw(Extent { high: now, ..range }, stroke);
+                }
+                _ => draw(range, stroke),
             }
         }
         for (_, value) in &chart.levels {
@@ -127,6 +155,19 @@ impl<'a> Plotter<'a> {
                 Stroke::new(Tone::Ink, row * 0.08).dashed(Dash::Dashed),
             );
         }
+    }
+
+    /// Draws a bar over a part of its width, given as shares.
+    fn bar(&self, bar: &Bar, part: Range<f64>, style: Stroke) {
+        if !bar.value.is_finite() {
+            return;
+        }
+        let x = |share: f64| bar.from + (bar.to - bar.from) * share;
+        let corners = self.linear(&[(x(part.start), bar.value), (x(part.end), 0.0)]);
+        self.style.set(style);
+        _ = self
+            .area
+            .draw(&Rectangle::new([corners[0], corners[1]], BLACK));
     }
 
     fn tints(&self, line: &Line) {
@@ -169,12 +210,25 @@ impl<'a> Plotter<'a> {
 
 fn lanes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     for (index, lane) in chart.lanes.iter().enumerate() {
+        let earlier = if lane.before.is_empty() {
+            0.0
+        } else {
+            BEFORE_SHARE as f32
+        };
+        for state in &lane.before {
+            if state.is_within(layout.plot.x.range) {
+                let rect = layout.state(index, state);
+                let strip = rect.split_bottom(rect.height * earlier * 0.8).1;
+                list.rect(strip, 1.0, Some(Paint::new(Tone::Muted, BEFORE)), None);
+            }
+        }
         for state in lane
             .states
             .iter()
             .filter(|state| state.is_within(layout.plot.x.range))
         {
             let rect = layout.state(index, state);
+            let rect = rect.split_bottom(rect.height * earlier).0;
             // A hairline tells neighbours of one colour apart.
             let rect = if rect.width > 4.0 {
                 rect.split_right(1.0).0
@@ -191,6 +245,35 @@ fn lanes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
             let from = Point::new(layout.plot.x_of(expected), top);
             let stroke = Stroke::new(Tone::Ink, 1.5).dashed(Dash::Dashed);
             list.segments([(from, from.moved(0.0, layout.lane_height))], stroke);
+        }
+    }
+}
+
+/// The cursor on a chart of a whole run: a dotted line with a dot on each series, after which the
+/// lanes are pale.
+fn present(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
+    let Some(now) = chart.present else { return };
+    let (plot, lanes) = (&layout.plot, layout.lanes);
+    let x = plot.x_of(now);
+    if lanes.height > 0.0 {
+        let future = Rect::new(x, lanes.y, lanes.right() - x + 1.0, lanes.height);
+        list.rect(future, 0.0, Some(Paint::new(Tone::Paper, 0.3)), None);
+    }
+    if !plot.x.range.contains(now) {
+        return;
+    }
+    // It is faint enough to pass behind the labels of states.
+    let dotted = Stroke::new(Tone::Ink, 2.0).dashed(Dash::Dotted).faded(0.28);
+    let ends = (Point::new(x, plot.area.y), Point::new(x, lanes.bottom()));
+    list.segments([ends], dotted);
+    let past = Extent {
+        high: now,
+        ..plot.x.range
+    };
+    for line in chart.lines.iter().filter(|line| line.is_measured_now()) {
+        if let Some(point) = line.end(past).filter(|point| point.0 == now) {
+            let fill = Some(line.tone.into());
+            list.circles([plot.place(point)], layout.row * 0.22, fill, None);
         }
     }
 }
@@ -219,7 +302,7 @@ fn axis(layout: &Layout, list: &mut DisplayList) {
 /// Markers, the latest value of each line, and the points that have a note.
 fn points(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     let plot = &layout.plot;
-    for line in chart.lines.iter().filter(|line| !line.theory) {
+    for line in chart.lines.iter().filter(|line| line.is_measured_now()) {
         let mut points = line.points.clone();
         points.retain(|(x, y)| plot.x.range.contains(*x) && y.is_finite());
         if !line.markers {
@@ -229,7 +312,8 @@ fn points(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
                 .iter()
                 .filter(|piece| piece.len() == 1)
                 .map(|piece| piece[0]);
-            points = lone.chain(points.pop()).collect();
+            let latest = points.pop().filter(|_| chart.present.is_none());
+            points = lone.chain(latest).collect();
         }
         let is_crowded = points.len() as f32 * layout.row * 0.4 > plot.area.width;
         let radius = layout.row * if is_crowded { 0.13 } else { 0.2 };

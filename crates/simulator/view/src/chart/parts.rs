@@ -16,6 +16,8 @@ pub struct Line {
     pub(super) area: bool,
     pub(super) markers: bool,
     pub(super) theory: bool,
+    /// It belongs to an earlier run.
+    pub(super) is_before: bool,
 }
 
 /// How a line gets from one point to the next.
@@ -104,6 +106,11 @@ impl Line {
     #[must_use]
     pub fn points(&self) -> &[(f64, f64)] {
         &self.points
+    }
+
+    /// Whether it is neither a prediction nor from an earlier run.
+    pub(super) fn is_measured_now(&self) -> bool {
+        !self.theory && !self.is_before
     }
 
     /// The corners of its unbroken pieces, clipped to a range of x.
@@ -225,6 +232,8 @@ impl Stretch {
 pub(super) struct Lane {
     pub label: String,
     pub states: Vec<Stretch>,
+    /// Those of an earlier run, drawn in grey beneath them.
+    pub before: Vec<Stretch>,
     pub value: String,
     pub expected: Option<f64>,
 }

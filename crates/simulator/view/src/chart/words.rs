@@ -24,6 +24,7 @@ impl Chart {
         out.extend(
             self.lines
                 .iter()
+                .filter(|line| !(line.is_before && line.label.is_empty()))
                 .filter_map(|line| self.line_in_words(line)),
         );
         let bars: Vec<_> = self

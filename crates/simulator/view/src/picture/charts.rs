@@ -27,7 +27,7 @@ impl Block {
         blocks.iter().for_each(|block| block.collect_charts(charts));
     }
 
-    pub(super) fn change_charts(&mut self, change: &mut dyn FnMut(&mut Chart)) {
+    pub(crate) fn change_charts(&mut self, change: &mut dyn FnMut(&mut Chart)) {
         let blocks = match &mut self.content {
             Content::Grid(grid) => &mut grid.blocks,
             Content::Either(blocks) => blocks,

@@ -1,0 +1,86 @@
+//! An earlier run drawn in grey on a chart's axes, and the cursor's place on a whole run.
+
+use super::parts::Join;
+use super::{Bar, Chart, Line};
+use crate::comparison::without_numbers;
+use crate::panel::Tone;
+
+const BEFORE: &str = "Before";
+/// With more grey lines than this, only the highest has a label.
+const LABELLED_MAX: usize = 2;
+
+impl Chart {
+    /// Whether both charts plot the same quantities.
+    pub(crate) fn is_comparable(&self, other: &Self) -> bool {
+        self.y.is_like(&other.y) && self.x.is_like(&other.x)
+    }
+
+    /// Adds the data of a comparable chart in grey, and widens the axes to cover it.
+    pub(crate) fn add_before(&mut self, before: &Self) {
+        if self.bars.is_empty() {
+            self.x.range = self.x.range.and(before.x_extent());
+        }
+        self.y.range = self.y.range.and(before.y_extent());
+        let earlier = self.earlier_lines(before);
+        self.lines.splice(..0, earlier);
+        if before.bars != self.bars {
+            let range = self.x_extent();
+            let is_in_sight = |bar: &&Bar| range.contains(bar.from.midpoint(bar.to));
+            self.bars_before = before.bars.iter().filter(is_in_sight).cloned().collect();
+        }
+        for lane in &mut self.lanes {
+            let name = without_numbers(&lane.label);
+            let same_label = before.lanes.iter().find(|other| other.label == lane.label);
+            let mut lanes = before.lanes.iter();
+            let counterpart =
+                same_label.or_else(|| lanes.find(|other| without_numbers(&other.label) == name));
+            // States that differ by name would all look alike in grey.
+            if let Some(other) = counterpart
+                && other.states != lane.states
+                && other.states.iter().all(|state| state.label.is_empty())
+            {
+                lane.before.clone_from(&other.states);
+            }
+        }
+    }
+
+    /// The lines of `before` that this chart does not repeat.
+    fn earlier_lines(&self, before: &Self) -> Vec<Line> {
+        let is_measured = |line: &&Line| !line.theory && line.join != Join::None;
+        let is_repeated = |line: &Line| self.lines.iter().any(|own| own.points == line.points);
+        let measured = before.lines.iter().filter(is_measured);
+        let changed: Vec<&Line> = measured.clone().filter(|line| !is_repeated(line)).collect();
+        let height = |line: &Line| line.end(self.x.range).map_or(f64::MIN, |(_, y)| y);
+        let highest = changed
+            .iter()
+            .map(|line| height(line))
+            .fold(f64::MIN, f64::max);
+        let highest = changed.iter().position(|line| height(line) == highest);
+        let label = |index: usize, line: &Line| {
+            if changed.len() > LABELLED_MAX {
+                let is_labelled = Some(index) == highest;
+                if is_labelled { BEFORE } else { "" }.to_owned()
+            } else if measured.clone().count() == 1 || line.label.is_empty() {
+                BEFORE.to_owned()
+            } else {
+                format!("{} before", line.label)
+            }
+        };
+        let grey = |(index, line): (usize, &&Line)| Line {
+            label: label(index, line),
+            tone: Tone::Muted,
+            points: line.points.clone(),
+            join: line.join,
+            dash: line.dash,
+            is_before: true,
+            ..Line::default()
+        };
+        changed.iter().enumerate().map(grey).collect()
+    }
+
+    /// Marks the cursor on a chart over time, and fades whatever comes after it.
+    pub(crate) fn set_present(&mut self, seconds: f64) {
+        let is_before_end = self.x.is_time && seconds < self.x.range.high;
+        self.present = is_before_end.then_some(seconds);
+    }
+}

@@ -1,0 +1,132 @@
+//! A run's results beside those of an earlier run. Internal: it may change in any release.
+
+use crate::panel::{Tone, View};
+use crate::picture::{Block, Content, Run, Text};
+
+/// A longer note would squeeze the headline's figure, so it loses its circumstance.
+const NOTE_CHARS_MAX: usize = 30;
+
+/// Draws the results of `before` in grey on the charts of `view`, and has the headline say what it
+/// was. `circumstance` completes that, as in "with a fanout of 1", and may be empty.
+pub fn add_before(view: &mut View, before: &View, circumstance: &str) {
+    let earlier = before.stage.charts();
+    let mut index = 0;
+    view.stage.root.change_charts(&mut |chart| {
+        // Alternatives for different sizes may plot the same quantity, so the position counts first.
+        let mut candidates = earlier.get(index).into_iter().chain(&earlier);
+        if let Some(counterpart) = candidates.find(|other| chart.is_comparable(other)) {
+            chart.add_before(counterpart);
+        }
+        index += 1;
+    });
+    if let Some((now, then)) = Headline::of(view).zip(Headline::of(before)) {
+        add_note(&mut view.headline, &now.note_on(&then, circumstance));
+    }
+}
+
+/// Marks the cursor on the charts of a whole run, and fades whatever comes after it.
+pub fn set_present(view: &mut View, seconds: f64) {
+    let stage = &mut view.stage.root;
+    stage.change_charts(&mut |chart| chart.set_present(seconds));
+}
+
+/// A view's large figure, and the words that say what it counts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Headline {
+    /// Such as "7".
+    pub figure: String,
+    /// Such as "rounds to reach all 12 nodes".
+    pub words: String,
+    /// The start of those words, up to the first change of style or punctuation.
+    subject: String,
+}
+
+impl Headline {
+    /// None if the view has no large figure.
+    pub fn of(view: &View) -> Option<Self> {
+        let (figure, words) = first_figure(&view.headline)?;
+        let plain = |runs: &[Run]| {
+            let text: String = runs.iter().map(|run| &*run.words).collect();
+            let words: Vec<&str> = text.split_ascii_whitespace().collect();
+            words.join(" ")
+        };
+        let first = plain(words.runs.get(..1)?);
+        let subject = first.split([';', ':', '(']).next()?.split(", ").next()?;
+        Some(Self {
+            figure: plain(&figure.runs),
+            words: plain(&words.runs),
+            subject: subject.trim_end_matches([' ', ',']).to_owned(),
+        })
+    }
+
+    /// Whether both figures count the same thing.
+    pub fn is_comparable(&self, other: &Self) -> bool {
+        without_numbers(&self.subject) == without_numbers(&other.subject)
+    }
+
+    /// The figure with the shortest words that identify it.
+    pub fn brief(&self) -> String {
+        format!("{} {}", self.figure, self.subject)
+    }
+
+    fn note_on(&self, before: &Self, circumstance: &str) -> String {
+        if !self.is_comparable(before) {
+            return format!("was {}", before.brief());
+        }
+        let short = if self.figure == before.figure {
+            format!("also {}", before.figure)
+        } else {
+            format!("was {}", before.figure)
+        };
+        let long = format!("{short} {circumstance}");
+        if !circumstance.is_empty() && long.chars().count() <= NOTE_CHARS_MAX {
+            long
+        } else {
+            format!("{short} before")
+        }
+    }
+}
+
+/// A label without its counts and plural endings, so that "1 round" matches "7 rounds".
+pub(crate) fn without_numbers(label: &str) -> Vec<&str> {
+    let words = label.split_whitespace();
+    words
+        .filter(|word| !word.contains(|letter: char| letter.is_ascii_digit()))
+        .map(|word| word.trim_end_matches('s'))
+        .collect()
+}
+
+fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
+    match &block.content {
+        Content::Figure(figure, words) => Some((figure, words)),
+        Content::Grid(grid) => grid.blocks.iter().find_map(first_figure),
+        Content::Either(blocks) => blocks.iter().find_map(first_figure),
+        _ => None,
+    }
+}
+
+/// Adds a grey line to the first figure of each alternative; returns whether there was one.
+fn add_note(block: &mut Block, note: &str) -> bool {
+    if let Some(says) = &mut block.says {
+        *says = format!("{says}; {note}").into();
+    }
+    match &mut block.content {
+        Content::Figure(_, words) => {
+            words.runs.push(Run {
+                words: format!("\n{note}").into(),
+                tone: Tone::Muted,
+                ..Run::default()
+            });
+            true
+        }
+        Content::Grid(grid) => grid.blocks.iter_mut().any(|child| add_note(child, note)),
+        Content::Either(alternatives) => {
+            let mut has_figure = false;
+            for alternative in alternatives {
+                has_figure |= add_note(alternative, note);
+            }
+            has_figure
+        }
+        _ => false,
+    }
+}

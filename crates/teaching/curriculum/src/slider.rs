@@ -1,0 +1,18 @@
+//! The setting that a lesson's step offers as a slider.
+
+use serde::{Deserialize, Serialize};
+
+/// A step's slider.
+#[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
+pub struct StepSlider {
+    /// The step's id.
+    pub step: String,
+    /// The parameter that it sets.
+    pub param: String,
+    /// Its name beside the track.
+    pub label: String,
+    /// The id of the only pane that it changes; empty for all of them.
+    pub pane: String,
+    /// Its values in ascending order, as the parameter reads them. The page adds the run's own.
+    pub stops: Vec<String>,
+}

@@ -1,0 +1,123 @@
+//! The difference between two runs, as the reader made it.
+
+use faultline_design::value::value_text;
+use faultline_run::TimedCommand;
+use faultline_session::label;
+use faultline_sim::Time;
+use faultline_systems::text::{grouped, in_seconds, listed};
+use faultline_systems::{ParamSpec, Value};
+
+use crate::Outcome;
+use crate::topics::Topic;
+
+/// A sentence names at most this many settings.
+const NAMED_MAX: usize = 2;
+
+/// The change that leads from one run to another.
+#[derive(Debug, PartialEq)]
+pub(crate) enum Cause {
+    /// Parameters, each with its value before and after.
+    Settings(Vec<(&'static ParamSpec, [Value; 2])>),
+    /// A command, and the one at the same time that it has replaced.
+    Added(TimedCommand, Option<TimedCommand>),
+    Removed(TimedCommand),
+    Seed,
+    Program,
+    Several,
+}
+
+impl Cause {
+    /// None if the runs are the same.
+    pub fn between(before: &Outcome, after: &Outcome) -> Option<Self> {
+        let (old, new) = (before.run(), after.run());
+        let mut settings = Vec::new();
+        for (earlier, lab) in before.labs().iter().zip(after.labs()) {
+            for (spec, value) in lab.values().iter() {
+                let is_listed = settings.iter().any(|(other, _)| *other == spec);
+                let previous = earlier.values().get(spec.name);
+                if let Some(previous) = previous.filter(|previous| *previous != value && !is_listed)
+                {
+                    settings.push((spec, [previous, value]));
+                }
+            }
+        }
+        let only_in = |these: &[TimedCommand], others: &[TimedCommand]| -> Vec<TimedCommand> {
+            let is_new = |command: &&TimedCommand| !others.contains(command);
+            these.iter().filter(is_new).cloned().collect()
+        };
+        let added = only_in(&new.commands, &old.commands);
+        let removed = only_in(&old.commands, &new.commands);
+        // Other settings or another seed move commands to other nodes, which is no change of its own.
+        let has_own_commands = added.len() > removed.len();
+        Some(match (&added[..], &removed[..]) {
+            _ if old.code != new.code => Self::Program,
+            _ if old.seed != new.seed && settings.is_empty() && !has_own_commands => Self::Seed,
+            _ if old.seed != new.seed || settings.len() > NAMED_MAX => Self::Several,
+            _ if !settings.is_empty() && has_own_commands => Self::Several,
+            _ if !settings.is_empty() => Self::Settings(settings),
+            ([], []) => return None,
+            ([command], []) => Self::Added(command.clone(), None),
+            ([command], [replaced]) => Self::Added(command.clone(), Some(replaced.clone())),
+            ([], [command]) => Self::Removed(command.clone()),
+            _ => Self::Several,
+        })
+    }
+
+    /// The first word of a sentence, and the words for the change that follow it.
+    pub fn lead(&self, topic: Option<&dyn Topic>) -> (&'static str, String) {
+        match self {
+            Self::Settings(settings) => {
+                let phrases = settings
+                    .iter()
+                    .map(|(spec, [_, value])| phrase(topic, spec, *value));
+                ("With", listed(phrases, "and"))
+            }
+            Self::Added(command, _) => ("With", command_phrase(command)),
+            Self::Removed(command) => ("Without", command_phrase(command)),
+            Self::Seed => ("With", "other random choices".to_owned()),
+            Self::Program => ("With", "this program".to_owned()),
+            Self::Several => ("With", "these changes".to_owned()),
+        }
+    }
+
+    /// How things stood before, such as "with a fanout of 1"; empty if that is not one value.
+    pub fn circumstance(&self, topic: Option<&dyn Topic>) -> String {
+        match self {
+            Self::Settings(settings) => match settings[..] {
+                [(spec, [value, _])] => format!("with {}", phrase(topic, spec, value)),
+                _ => String::new(),
+            },
+            Self::Added(_, Some(replaced)) => format!("with {}", command_phrase(replaced)),
+            _ => String::new(),
+        }
+    }
+}
+
+fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
+    if let Some(own) = topic.and_then(|topic| topic.phrase(spec.name, value)) {
+        return own;
+    }
+    let label = spec.label;
+    match value {
+        Value::Bool(_) => format!("{label} {}", value_text(spec, value)),
+        Value::Choice(_) => format!("{label} set to \u{201c}{}\u{201d}", value_text(spec, value)),
+        // The label says what is counted, and "1 nodes" would be wrong.
+        Value::Int(count @ 0..) if !spec.unit.contains(['/', '%', ' ']) => {
+            format!("{label} set to {}", grouped(count.unsigned_abs()))
+        }
+        _ => format!("{label} set to {}", value_text(spec, value)),
+    }
+}
+
+/// A command that holds from the start is a setting; any other is quoted with its time.
+fn command_phrase(command: &TimedCommand) -> String {
+    let words = label::long(&command.text);
+    match command.text.split(' ').next() {
+        Some("loss") if command.at == 0 && command.text == "loss 0" => "no loss".to_owned(),
+        Some("loss" | "size") if command.at == 0 => words,
+        _ => {
+            let at = in_seconds(Time::from_nanos(command.at / 100_000_000 * 100_000_000));
+            format!("\u{201c}{words}\u{201d} at {at}")
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! The questions that a playground answers at one press.
+
+use faultline_run::{Panes, Run, TimedCommand};
+use faultline_session::playground;
+use faultline_sim::Time;
+use faultline_systems::SystemInfo;
+
+use crate::topics;
+
+/// A change to the playground's opening run.
+#[derive(Debug, PartialEq)]
+pub struct Question {
+    /// Completes both "What happens if …?" and "If …, ", as "there are 1,000 nodes" does.
+    pub condition: &'static str,
+    /// Turns the opening run into the one that the answer is compared with.
+    pub(crate) baseline: Changes,
+    /// Turns that run into the answer.
+    pub(crate) change: Changes,
+}
+
+/// Parameters to set, and commands to add after their times in milliseconds.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Changes {
+    pub params: &'static [(&'static str, &'static str)],
+    pub commands: &'static [(u64, &'static str)],
+}
+
+impl Changes {
+    pub const NONE: Self = Self::params(&[]);
+
+    pub const fn params(params: &'static [(&'static str, &'static str)]) -> Self {
+        Self {
+            params,
+            commands: &[],
+        }
+    }
+
+    pub const fn commands(commands: &'static [(u64, &'static str)]) -> Self {
+        Self {
+            params: &[],
+            commands,
+        }
+    }
+
+    pub fn applied_to(&self, mut run: Run) -> Run {
+        for (name, value) in self.params {
+            run.set(Panes::All, &[((*name).to_owned(), (*value).to_owned())]);
+        }
+        for (millis, text) in self.commands {
+            let at = Time::from_millis(*millis).as_nanos();
+            run.place(TimedCommand::new(at, *text));
+        }
+        run
+    }
+}
+
+impl Question {
+    /// The run before the change, and the run after it.
+    pub fn runs(&self, system: &'static SystemInfo) -> [Run; 2] {
+        let fitted = |changes: &Changes, from: &Run| {
+            // The commands so far follow their nodes if the cluster changes size.
+            let resized = Changes::params(changes.params).applied_to(from.clone());
+            let resized = faultline_session::fitted_to_cluster(system, from, resized);
+            Changes::commands(changes.commands).applied_to(resized)
+        };
+        let before = fitted(&self.baseline, &playground::opening(system));
+        let after = fitted(&self.change, &before);
+        [before, after]
+    }
+}
+
+/// The questions of a system's playground; none unless it is one of the key topics.
+pub fn questions(system: &str) -> &'static [Question] {
+    topics::of(system).map_or(&[], |topic| topic.questions())
+}

@@ -27,6 +27,7 @@ mod layout;
 mod paint;
 mod panels;
 mod parts;
+mod visibility;
 mod words;
 
 pub use axis::{Axis, number};
@@ -223,6 +224,7 @@ impl Chart {
             return None;
         };
         paint::shapes(self, &layout, list);
+        visibility::check(self, &layout, &sizes, list);
         let focus = Focus {
             marks: self.highlighted.clone(),
             ..Focus::default()

@@ -19,6 +19,7 @@ pub use target::{Bounds, Target, TargetKind};
 use serde::{Deserialize, Serialize};
 
 use crate::chart::Chart;
+use crate::legibility::Speck;
 use crate::panel::Tone;
 
 /// Shapes in painting order, the last on top, and the targets among them.
@@ -30,9 +31,14 @@ pub struct DisplayList {
     targets: Vec<Target>,
     #[serde(skip)]
     omitted: Vec<String>,
+    /// The first data that was drawn too small to see.
+    #[serde(skip)]
+    pub(crate) speck: Option<Speck>,
     /// The ascending indices of the shapes that plotters drew for a chart.
     #[serde(skip)]
     series: Vec<usize>,
+    #[serde(skip)]
+    pivot: Option<Point>,
     #[serde(skip)]
     pub(crate) scratch: Scratch,
     /// In a picture's drawing, a chart that becomes shapes once its size is known. A variant of
@@ -70,7 +76,20 @@ impl DisplayList {
         self.text.clear();
         self.targets.clear();
         self.omitted.clear();
+        self.speck = None;
         self.series.clear();
+        self.pivot = None;
+    }
+
+    /// The centre of the ring round which a target can be dragged.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn pivot(&self) -> Option<Point> {
+        self.pivot
+    }
+
+    pub(crate) fn set_pivot(&mut self, center: Point) {
+        self.pivot = Some(center);
     }
 
     /// Records text that was left out or cut for lack of room, so that a test can fail on it.

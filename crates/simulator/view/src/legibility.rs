@@ -1,9 +1,10 @@
-//! Finds text in a painted picture that a reader could not read.
+//! Finds text in a painted picture that a reader could not read, and data too small to see.
 //!
 //! Layout follows the size of the canvas, so a picture may run out of room. The blocks of a result
 //! and the pen of a mechanism both record what does not fit, and a native test fails on it.
 
 use crate::display::{DisplayList, Geometry, Paint, Point, Rect, Shape, Size, Text};
+use crate::picture::Sizes;
 
 /// The least size of text on a stage, in pixels at scale 1.
 pub const SMALLEST_TEXT: f32 = 13.0;
@@ -42,6 +43,68 @@ pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
         earlier.push((words, ink));
     }
     faults
+}
+
+/// A sentence on the first chart or heap whose data is too small to see.
+///
+/// It is not among the [`faults`], which decide whether a lesson passes `lint`.
+#[doc(hidden)]
+#[must_use]
+pub fn tiny_data(list: &DisplayList) -> Option<String> {
+    let Speck { dimension, pixels } = list.speck?;
+    let subject = match dimension {
+        Dimension::PlotHeight => "the height of a plot",
+        Dimension::LaneHeight => "the height of a chart's lanes",
+        Dimension::BarLength => "the length of a chart's longest bar",
+        Dimension::BarWidth => "the width of a chart's widest bar",
+        Dimension::LineHeight => "the height of a chart's highest line",
+        Dimension::HeapDot => "the size of the dots in nearly empty heaps",
+        Dimension::QueueDot => "the size of the dots in a queue",
+    };
+    Some(format!("{subject} is only {pixels:.1} px"))
+}
+
+/// A length that decides whether data can be seen.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Dimension {
+    PlotHeight,
+    LaneHeight,
+    BarLength,
+    BarWidth,
+    LineHeight,
+    HeapDot,
+    QueueDot,
+}
+
+impl Dimension {
+    /// In pixels at scale 1.
+    const fn least(self) -> f32 {
+        match self {
+            Self::PlotHeight => 32.0,
+            Self::BarLength => 6.0,
+            Self::HeapDot => 4.0,
+            Self::LaneHeight | Self::LineHeight => 3.0,
+            Self::QueueDot => 2.0,
+            Self::BarWidth => 1.0,
+        }
+    }
+}
+
+/// A dimension that is too small, with its length at scale 1.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Speck {
+    dimension: Dimension,
+    pixels: f32,
+}
+
+impl DisplayList {
+    /// Records a length for [`tiny_data`] if it is too small.
+    pub(crate) fn check_size(&mut self, dimension: Dimension, length: f32, sizes: &Sizes) {
+        let pixels = length * SMALLEST_TEXT / sizes.smallest;
+        if pixels < dimension.least() {
+            self.speck.get_or_insert(Speck { dimension, pixels });
+        }
+    }
 }
 
 /// Whether a visible line crosses a text: one painted over it, or one beneath it that neither a

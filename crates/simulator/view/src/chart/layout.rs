@@ -400,10 +400,11 @@ impl<'a> Layout<'a> {
             }
             explained.push(state.tone);
             // A colour that stands for several labels cannot be explained by one of them.
-            if states
+            let is_unambiguous = states
                 .iter()
-                .all(|other| other.tone != state.tone || other.label == state.label)
-            {
+                .all(|other| other.tone != state.tone || other.label == state.label);
+            let is_listed = |key: &Key| key.sample == Sample::State && key.label == state.label;
+            if is_unambiguous && !keys.iter().any(is_listed) {
                 keys.push(Key {
                     label: &state.label,
                     tone: state.tone,

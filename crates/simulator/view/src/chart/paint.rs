@@ -24,6 +24,8 @@ const BEFORE: f32 = 0.55;
 const FUTURE: f32 = 0.6;
 /// The share of a bar's width, or of a lane's height, that is left to an earlier run.
 const BEFORE_SHARE: f64 = 0.25;
+/// More colours than this could not be told apart in one swatch.
+const SWATCH_TONES_MAX: usize = 3;
 
 pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     backdrop(chart, layout, list);
@@ -53,10 +55,27 @@ pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
             }
             Sample::State => {
                 let swatch = sample.inset(0.0, -0.33 * layout.row);
-                labelled_state(list, swatch, key.tone);
+                let tones = tones_of(chart, key.label, layout.plot.x.range);
+                let width = swatch.width / tones.len() as f32;
+                for (index, tone) in tones.into_iter().enumerate() {
+                    let x = swatch.x + index as f32 * width;
+                    labelled_state(list, Rect { x, width, ..swatch }, tone);
+                }
             }
         }
     }
+}
+
+/// The first few colours of the states with a label, which share one entry of the key.
+fn tones_of(chart: &Chart, label: &str, range: Extent) -> Vec<Tone> {
+    let mut tones = Vec::new();
+    for state in chart.lanes.iter().flat_map(|lane| &lane.states) {
+        if state.label == label && state.is_within(range) && !tones.contains(&state.tone) {
+            tones.push(state.tone);
+        }
+    }
+    tones.truncate(SWATCH_TONES_MAX);
+    tones
 }
 
 /// Shades, marks and the cursor, which reach across the plot and the lanes.

@@ -109,6 +109,16 @@ impl Dots {
         labelled.or_else(|| widest(rect.height)).unwrap_or(flat)
     }
 
+    /// The share of a rectangle's height that a heap fills.
+    pub(super) fn fill(&self, rect: Rect, pitch: f32) -> f32 {
+        self.height(rect.width, pitch) / rect.height
+    }
+
+    /// The diameter of dots at a distance from each other.
+    pub(super) fn diameter(pitch: f32) -> f32 {
+        pitch * DOT
+    }
+
     /// Adds them, at this distance from each other, and tells where those with names are.
     pub fn paint<'a>(
         &'a self,

@@ -358,7 +358,7 @@ impl<'a> Layout<'a> {
         let widths = match columns.len() {
             // What stands alone has the whole width.
             1 => vec![Some(width)],
-            _ => share_out(&columns, gap, width),
+            _ => self.with_even_heaps(grid, share_out(&columns, gap, width)),
         };
         let rows = grid.blocks.chunks(widths.len().max(1)).map(|row| {
             let heights = row.iter().zip(&widths).filter_map(|(block, width)| {
@@ -369,6 +369,29 @@ impl<'a> Layout<'a> {
         });
         let rows = rows.collect();
         (widths, rows)
+    }
+
+    /// Gives the columns of heaps one width, if their other blocks allow it. Otherwise their heights
+    /// would not compare, and the narrowest would shrink the dots of all.
+    fn with_even_heaps(&self, grid: &'a Grid, mut widths: Vec<Option<f32>>) -> Vec<Option<f32>> {
+        let count = widths.len();
+        let column = |index: usize| grid.blocks.iter().skip(index).step_by(count);
+        let is_heap = |block: &Block| {
+            matches!(&block.content, Content::Dots(dots) if !dots.queue)
+                && block.wide.is_none_or(|share| share == 1.0)
+        };
+        let heaps: Vec<usize> = (0..count)
+            .filter(|index| widths[*index].is_some() && column(*index).any(is_heap))
+            .collect();
+        let total: f32 = heaps.iter().filter_map(|index| widths[*index]).sum();
+        let even = total / heaps.len().max(1) as f32;
+        let mut blocks = heaps.iter().flat_map(|index| column(*index));
+        if blocks.all(|block| is_heap(block) || self.width(block).least <= even) {
+            for index in heaps {
+                widths[index] = Some(even);
+            }
+        }
+        widths
     }
 
     /// How much of a width a block takes: words that nothing frames can stand anywhere in it.
@@ -412,7 +435,12 @@ impl<'a> Layout<'a> {
             _ => None,
         };
         let (dx, dy) = self.padding(block);
-        let inner = rect.inset(dx.min(rect.width / 2.0), dy.min(rect.height / 2.0));
+        // The padding of a narrow heap must not take the room of its dots.
+        let share = match block.content {
+            Content::Dots(_) => 0.15,
+            _ => 0.5,
+        };
+        let inner = rect.inset(dx.min(rect.width * share), dy.min(rect.height / 2.0));
         self.placed.push(Placed {
             block,
             rect,

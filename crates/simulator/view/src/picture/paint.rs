@@ -6,12 +6,13 @@ use super::frame::{Fill, FrameShape};
 use super::layout::{Layout, Placed};
 use super::letters::Letters;
 use super::sizes::Sizes;
-use super::{Align, Band, Block, Content, End, Level, Link, Picture, Sign, TextSize};
+use super::{Align, Band, Block, Content, Dots, End, Level, Link, Picture, Sign, TextSize};
 use crate::chart::Margins;
 use crate::display::{
     Anchor, Bounds, DisplayList, Family, Geometry, Paint, Point, Rect, Shape, Size, Stroke,
     TargetKind, Text, Weight,
 };
+use crate::legibility::Dimension;
 use crate::measure;
 use crate::paint::push_node_name;
 use crate::panel::Tone;
@@ -27,6 +28,8 @@ const LABEL_SHIFTS: [f32; 9] = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4, 0.55, 
 /// What a label avoids besides text, each as bad as a shift by so much of its link.
 const COVERS_A_LINK: f32 = 0.7;
 const COVERS_A_BLOCK: f32 = 2.0;
+/// A heap is nearly empty below this share of its height.
+const NEARLY_EMPTY: f32 = 0.33;
 
 /// A link's label, which is placed once everything that it must avoid is drawn.
 struct LinkLabel<'a> {
@@ -178,6 +181,7 @@ fn paint_laid<'a>(
     list: &mut DisplayList,
 ) {
     let first_shape = list.shapes().len();
+    check_dots(&layout, common, list);
     let mut painter = Painter {
         layout,
         place: within,
@@ -200,6 +204,30 @@ fn paint_laid<'a>(
     painter.pointers();
     painter.link_labels(first_shape);
     painter.targets();
+}
+
+/// Reports dots that are too small to see. Tiny ones will do in a heap that is high enough to be
+/// read as a bar.
+fn check_dots(layout: &Layout, common: Common, list: &mut DisplayList) {
+    let mut fullest: Option<f32> = None;
+    for placed in &layout.placed {
+        match &placed.block.content {
+            Content::Dots(dots) if dots.count() == 0 || dots.is_one() => {}
+            Content::Dots(dots) if dots.queue => {
+                let diameter = Dots::diameter(common.lines);
+                list.check_size(Dimension::QueueDot, diameter, &layout.sizes);
+            }
+            Content::Dots(dots) => {
+                let fill = dots.fill(placed.inner, common.heaps);
+                fullest = Some(fill.max(fullest.unwrap_or(0.0)));
+            }
+            _ => {}
+        }
+    }
+    if fullest.is_some_and(|fill| fill < NEARLY_EMPTY) {
+        let diameter = Dots::diameter(common.heaps);
+        list.check_size(Dimension::HeapDot, diameter, &layout.sizes);
+    }
 }
 
 /// Whether a band has a ground, on which the others stand.

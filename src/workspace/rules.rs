@@ -1,38 +1,29 @@
-//! What must hold in a run: each property with its state, and the way to the moment that decided it.
+//! A run's properties, each with its standing and a link to the moment that decided it.
 
-use faultline_systems::{PropertyReport, PropertyState};
+use faultline_systems::ChecklistItem;
 use yew::prelude::*;
 
 use super::clock;
 use super::intent::Intent;
 use crate::app::el::{El, el};
 
-/// A property in a list. Its state shows in a sign, in words for those who do not see it, and in
-/// the colour.
-pub fn rule(report: &PropertyReport, on_intent: &Callback<Intent>) -> El {
-    let (sign, words, class, at) = match report.state {
-        PropertyState::Open if report.kind == "always" => ("✓", "holds so far: ", "open", None),
-        PropertyState::Open => ("…", "not yet: ", "open", None),
-        PropertyState::Held { at } => ("✓", "held: ", "held", Some(at)),
-        PropertyState::Violated { at } => ("✕", "violated: ", "violated", Some(at)),
-    };
-    let moment = at.map(|at| {
+/// A property in a list. Its standing shows in a sign, in words and in the colour.
+pub fn rule(item: &ChecklistItem, on_intent: &Callback<Intent>) -> El {
+    let ChecklistItem { report, standing } = item;
+    let moment = standing.moment().map(|at| {
         let nanos = at.as_nanos();
         let time = clock::short(nanos);
         el("button")
             .class("moment")
             .set("type", "button")
-            .set("title", format!("Go to {time}, when this happened"))
+            .set("title", format!("Go to {time}"))
             .on_click(on_intent.reform(move |_| Intent::Seek(nanos)))
             .text(time)
     });
-    let said = el("span").class("said").text(words);
-    let text = el("span").child(said).text(report.text);
+    let words = el("small").text(standing.words()).child_some(moment);
     el("li")
-        .class(class)
+        .class(report.state.name())
         .set("data-property", report.name)
-        .set("title", report.text)
-        .child(el("span").set("aria-hidden", "true").text(sign))
-        .child(text)
-        .child_some(moment)
+        .child(el("span").set("aria-hidden", "true").text(standing.sign()))
+        .child(el("div").child(el("div").text(report.text)).child(words))
 }

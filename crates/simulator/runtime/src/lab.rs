@@ -18,6 +18,7 @@ use crate::typed::{CommandLine, ReadTyped};
 use crate::{SystemInfo, Values};
 
 mod answer;
+mod checklist;
 mod cluster;
 mod early_end;
 mod fault_marks;
@@ -33,6 +34,8 @@ mod spacetime;
 mod system;
 mod topology;
 
+#[doc(hidden)]
+pub use checklist::{ChecklistItem, Standing};
 pub use cluster::{ClusterView, MessageStyle};
 pub use early_end::EarlyEnd;
 pub use inspect::{

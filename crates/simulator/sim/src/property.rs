@@ -316,6 +316,14 @@ impl<W> Monitor<W> {
         )
     }
 
+    /// For each property, whether any work has been done; none unless its goal counts work. An
+    /// [ongoing](LivenessState::Ongoing) goal holds until its first deadline even without any.
+    #[doc(hidden)]
+    pub fn work_done(&self) -> impl Iterator<Item = Option<bool>> {
+        let goals = self.watched.iter().map(|(.., liveness)| liveness.as_ref());
+        goals.map(|liveness| liveness?.has_done_work())
+    }
+
     /// The verdict on the property with this name, if there is one.
     pub fn verdict(&self, name: &str) -> Option<Verdict> {
         self.watched

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use faultline_sim::{Span, Time};
 use faultline_systems::testing::{property, replay, seek};
-use faultline_systems::{Lab, Values, find, registry};
+use faultline_systems::{Lab, Standing, Values, find, registry};
 use faultline_testing::seeds;
 
 fn start(system: &str, set: &str, commands: &str, seed: u64) -> Lab {
@@ -134,4 +134,37 @@ fn a_healthy_run_never_misses_a_deadline() {
             }
         }
     }
+}
+
+fn standing(lab: &Lab, name: &str) -> Standing {
+    let mut items = lab.checklist().into_iter();
+    let item = items.find(|item| item.report.name == name);
+    item.expect(name).standing
+}
+
+#[test]
+fn nothing_is_ticked_before_a_message_has_arrived() {
+    for info in registry() {
+        for item in start(info.name, "", "", 1).checklist() {
+            if item.report.kind == "always" {
+                assert_eq!(item.standing, Standing::Untested, "{}", item.report.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_checklist_says_what_each_moment_means() {
+    let mut lab = start("stampede", "protection=stale-lock", "", 1);
+    assert_eq!(standing(&lab, "all_answered"), Standing::Pending);
+    seek(&mut lab, "10s");
+    let words = |lab: &Lab, name| standing(lab, name).words();
+    assert_eq!(words(&lab, "nothing_stale"), "violated at");
+    assert_eq!(words(&lab, "all_answered"), "true since");
+
+    let mut lab = start("stampede", "", "5s crash db; 5s flush; 6s ask", 1);
+    seek(&mut lab, "15s");
+    assert_eq!(words(&lab, "nothing_stale"), "holds so far");
+    assert_eq!(words(&lab, "herd"), "first seen at");
+    assert_eq!(words(&lab, "all_answered"), "overdue since");
 }

@@ -206,6 +206,8 @@ pub(super) trait DynScene {
     fn pace(&self) -> Option<Pace>;
     fn metrics(&self) -> Metrics;
     fn properties(&self) -> Vec<PropertyReport>;
+    /// See [`Monitor::work_done`].
+    fn work_done(&self) -> Vec<Option<bool>>;
     fn text(&self) -> String;
     fn inspect(&self, node: NodeId, into: &mut NodeState);
     /// Calls back with every timer of a node, and when it is due.
@@ -385,6 +387,10 @@ impl<S: System> DynScene for Watched<S> {
             state: state(verdict),
         };
         verdicts.map(report).collect()
+    }
+
+    fn work_done(&self) -> Vec<Option<bool>> {
+        self.monitor.work_done().collect()
     }
 
     fn text(&self) -> String {

@@ -110,6 +110,15 @@ impl Liveness {
         }
     }
 
+    /// Whether any work has been done; none unless the goal counts work.
+    pub fn has_done_work(&self) -> Option<bool> {
+        match self.goal {
+            LivenessState::Ongoing(count) => Some(count > 0),
+            LivenessState::Attempts { succeeded, .. } => Some(succeeded > 0),
+            _ => None,
+        }
+    }
+
     /// The deadline, if it has passed, with the event that started it.
     fn overdue(&self, now: Time) -> Option<Moment> {
         let start = self.waiting?;

@@ -1,0 +1,95 @@
+//! The properties of a run as a reader sees them: only those that were put to the test are ticked.
+
+use faultline_sim::Time;
+
+use super::{Lab, PropertyReport, PropertyState};
+
+/// How far a property has been borne out.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Standing {
+    /// An invariant that nothing has exercised.
+    Untested,
+    /// An invariant that has been exercised, and not violated.
+    HoldsSoFar,
+    /// A goal that is neither met nor overdue, or an example that has not occurred.
+    Pending,
+    /// A goal that has been met since this time.
+    HoldsSince(Time),
+    /// An example that first occurred at this time.
+    Seen(Time),
+    /// An invariant that was violated at this time.
+    Violated(Time),
+    /// A goal that has been overdue since this time.
+    Overdue(Time),
+}
+
+impl Standing {
+    /// A tick, a cross or an ellipsis.
+    pub const fn sign(self) -> &'static str {
+        match self {
+            Self::Untested | Self::Pending => "…",
+            Self::HoldsSoFar | Self::HoldsSince(_) | Self::Seen(_) => "✓",
+            Self::Violated(_) | Self::Overdue(_) => "✕",
+        }
+    }
+
+    /// The standing in words, which its [moment](Self::moment) follows.
+    pub const fn words(self) -> &'static str {
+        match self {
+            Self::Untested => "not tested yet",
+            Self::HoldsSoFar => "holds so far",
+            Self::Pending => "not yet",
+            Self::HoldsSince(_) => "true since",
+            Self::Seen(_) => "first seen at",
+            Self::Violated(_) => "violated at",
+            Self::Overdue(_) => "overdue since",
+        }
+    }
+
+    /// When it was decided.
+    pub const fn moment(self) -> Option<Time> {
+        match self {
+            Self::Untested | Self::HoldsSoFar | Self::Pending => None,
+            Self::HoldsSince(at) | Self::Seen(at) | Self::Violated(at) | Self::Overdue(at) => {
+                Some(at)
+            }
+        }
+    }
+}
+
+/// A property with its standing.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChecklistItem {
+    /// The property, with the state that checks and files report.
+    pub report: PropertyReport,
+    /// The state that a reader is shown.
+    pub standing: Standing,
+}
+
+impl Lab {
+    /// The properties at the cursor, for a reader.
+    ///
+    /// Invariants count as exercised once a message has arrived and, if any goal counts the
+    /// system's work, once some of that is done.
+    #[doc(hidden)]
+    pub fn checklist(&self) -> Vec<ChecklistItem> {
+        let work_done = self.running().work_done();
+        let is_idle = work_done.contains(&Some(false)) && !work_done.contains(&Some(true));
+        let is_exercised = self.kernel().counts().delivered > 0 && !is_idle;
+        let item = |(report, has_done_work): (PropertyReport, Option<bool>)| {
+            let standing = match (report.kind, report.state) {
+                ("always", PropertyState::Violated { at }) => Standing::Violated(at),
+                ("always", _) if is_exercised => Standing::HoldsSoFar,
+                ("always", _) => Standing::Untested,
+                (_, PropertyState::Violated { at }) => Standing::Overdue(at),
+                (_, PropertyState::Open) => Standing::Pending,
+                _ if has_done_work == Some(false) => Standing::Pending,
+                ("sometimes", PropertyState::Held { at }) => Standing::Seen(at),
+                (_, PropertyState::Held { at }) => Standing::HoldsSince(at),
+            };
+            ChecklistItem { report, standing }
+        };
+        let reports = self.properties().into_iter();
+        reports.zip(work_done).map(item).collect()
+    }
+}

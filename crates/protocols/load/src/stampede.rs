@@ -22,7 +22,6 @@ use std::fmt::Write;
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, readable};
-use faultline_runtime::traffic::Percentiles;
 use faultline_runtime::traffic::live;
 use faultline_runtime::{
     CommandError, CommandSpec, Interest, NodeState, OwnCommand, Playground, ReadCommand, Sampled,
@@ -34,7 +33,7 @@ use faultline_view::{Label, View};
 
 use crate::recorders::Count;
 use app::App;
-use clients::Clients;
+use clients::{Clients, Waits};
 use database::Database;
 use expiries::Expiries;
 use process::{
@@ -135,7 +134,7 @@ pub struct Stampede {
     /// The most queries in the database's queue, and the most including those that ran.
     queue_max: u32,
     active_max: u32,
-    latency: Sampled<Option<Percentiles>>,
+    waits: Sampled<Waits>,
     /// The cache hits at the last look.
     hits: u64,
     expiries: Expiries,
@@ -151,6 +150,14 @@ fn nodes(world: &World<Node>) -> (&Clients, &App, &Database) {
             Node::Database(database),
         ] => (clients, app, database),
         _ => unreachable!("there are always these three"),
+    }
+}
+
+/// How long the clients wait at present; they wait for nothing while they are down.
+fn waits(world: &World<Node>) -> Waits {
+    match world.status(CLIENTS) {
+        Some(Status::Down) => Waits::default(),
+        _ => nodes(world).0.waits(world.now()),
     }
 }
 
@@ -252,7 +259,7 @@ impl System for Stampede {
             queue_max: 0,
             waiting: Count::default(),
             active_max: 0,
-            latency: Sampled::new(LATENCY_EVERY),
+            waits: Sampled::new(LATENCY_EVERY),
             hits: 0,
             expiries: Expiries::default(),
             journal: Journal::default(),
@@ -332,8 +339,7 @@ impl System for Stampede {
             .record(now, unless_down(APP, nodes(world).1.waiting));
         self.queue_max = self.queue_max.max(waiting);
         self.active_max = self.active_max.max(running + waiting);
-        let latencies = &nodes(world).0.latencies;
-        self.latency.record(now, || latencies.recent(now));
+        self.waits.record(now, || waits(world));
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {
@@ -348,7 +354,7 @@ impl System for Stampede {
         });
         monitor.eventually_within(
             "all_answered",
-            "Every request gets a response",
+            "Requests are answered, however slowly",
             &[],
             |run| {
                 // The oldest request may queue behind a query for every client and every key.

@@ -11,6 +11,15 @@ const HERD_AT: Span = Span::from_millis(1_500);
 /// The latencies of so much time are shown.
 pub const WINDOW: Span = Span::from_secs(5);
 
+/// How long requests take at one moment. Percentiles alone would hide those stuck in a queue.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Waits {
+    /// Of the requests that were answered recently.
+    pub p95: Option<Span>,
+    /// The age of the oldest request without an answer.
+    pub oldest: Span,
+}
+
 #[derive(Clone, Debug)]
 pub struct Clients {
     /// Draws when they ask, who asks and for what, and nothing else: so every protection gets
@@ -108,9 +117,19 @@ impl Clients {
 
     /// The longest wait so far, with an answer or without.
     pub fn longest_wait(&self, now: Time) -> Span {
+        self.longest.max(self.oldest_wait(now))
+    }
+
+    pub fn waits(&self, now: Time) -> Waits {
+        Waits {
+            p95: self.latencies.recent(now).map(|recent| recent.p95),
+            oldest: self.oldest_wait(now),
+        }
+    }
+
+    fn oldest_wait(&self, now: Time) -> Span {
         let oldest = self.calls.iter().next();
-        let waits = oldest.map_or(Span::ZERO, |(_, sent, _)| now.since(sent));
-        self.longest.max(waits)
+        oldest.map_or(Span::ZERO, |(_, sent, _)| now.since(sent))
     }
 
     pub fn size_bytes(&self) -> usize {

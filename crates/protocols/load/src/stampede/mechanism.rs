@@ -3,7 +3,7 @@
 mod cache;
 mod database;
 
-use faultline_runtime::text::grouped;
+use faultline_runtime::text::{counted, grouped};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::display::{Point, Rect, Stroke};
@@ -190,13 +190,12 @@ impl Diagram for StampedeDiagram {
             (
                 clients,
                 "Clients",
-                [format!("{} open", count(self.waiting)), count(self.waiting)],
-                // A client can have several open, so there may be more than there are clients.
-                if self.waiting == 1 {
-                    "request"
-                } else {
-                    "requests"
-                },
+                // A client can have several, so there may be more than there are clients.
+                [
+                    counted(self.waiting as u64, "request", "requests"),
+                    count(self.waiting),
+                ],
+                "in flight",
             ),
             (
                 app,

@@ -3,24 +3,24 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, stretch, table};
 use faultline_runtime::text::{counted, grouped};
-use faultline_sim::{NodeId, Time};
+use faultline_sim::{NodeId, Span, Time};
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::picture::{Block, Picture, either, figure, text};
 use faultline_view::plural::noun_for;
 use faultline_view::{Label, Tone, View};
 
+use super::clients::Waits;
 use super::mechanism::{self, QUERY, SHARED};
 use super::process::{Asks, Line as LogLine, Request};
-use super::{Stampede, nodes};
-use crate::charts::{self, heaps, over_long_time, over_time, with_detail};
+use super::{Stampede, nodes, waits};
+use crate::charts::{heaps, over_long_time, over_time, with_detail};
 
 /// Lines of the log that are shown, the latest.
 const LOG_ROWS: usize = 8;
 
 pub(super) fn view(run: &Scene<Stampede>) -> View {
     let is_steady = run.config().asks == Asks::Again;
-    let latency =
-        is_steady.then(|| charts::latency(run, &run.system.latency, &nodes(run).0.latencies));
+    let latency = is_steady.then(|| waiting_time(run));
     let waiting = counted(
         run.system.waiting.value().into(),
         "request is",
@@ -93,6 +93,18 @@ fn backlog(run: &Scene<Stampede>) -> Chart {
     chart
         .line(Line::new("Requests", SHARED, requests).steps().area())
         .line(Line::new("Queries", QUERY, queries).steps())
+}
+
+fn waiting_time(run: &Scene<Stampede>) -> Chart {
+    let line = |label, tone, of: fn(&Waits) -> Option<Span>| {
+        let seconds = |waits: &Waits| of(waits).map_or(f64::NAN, Span::as_secs_f64);
+        let mut points = run.system.waits.line(|waits| Some(seconds(waits)));
+        points.push((run.now().as_secs_f64(), seconds(&waits(run))));
+        Line::new(label, tone, points)
+    };
+    over_time(run, Axis::new("Waiting time", "seconds"))
+        .line(line("Oldest in flight", SHARED, |waits| Some(waits.oldest)))
+        .line(line("Answered, p95", Tone::Ink, |waits| waits.p95))
 }
 
 /// A line of the application's log.

@@ -318,3 +318,17 @@ fn the_chart_marks_when_the_cache_expired() {
     let lab = run::<Stampede>(&[], &[("5s", "expire"), ("6s", "ask")], "7s", 1);
     expect_said(&lab, &["Cache expires at 5 s."]);
 }
+
+#[test]
+fn requests_stuck_in_the_queue_show_although_the_answered_ones_are_quick() {
+    let set = [
+        ("asks", "again"),
+        ("clients", "1000"),
+        ("ttl", "5s"),
+        ("latency", "100ms"),
+    ];
+    let lab = run::<Stampede>(&set, &[], "20s", 1);
+    let (_, answered) = peak_and_last(&lab, "Waiting time", "Answered, p95");
+    let (_, oldest) = peak_and_last(&lab, "Waiting time", "Oldest in flight");
+    assert!(answered < 0.3 && oldest > 14.0, "{answered}, {oldest}");
+}

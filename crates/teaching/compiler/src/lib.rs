@@ -10,7 +10,7 @@
 //! prose. From format 5, lint also paints each step, and checks that the picture shows what the
 //! text names.
 //!
-//! Goals, incidents and protocols need the feature `python`, and are left out without it.
+//! Goals, incidents, sliders and protocols need the feature `python`, and are left out without it.
 //!
 //! This crate is internal: `faultline-course` re-exports what is promised to others.
 
@@ -40,7 +40,10 @@ mod questions;
 mod scene;
 pub mod screens;
 mod selection;
+#[cfg(feature = "python")]
+mod sliders;
 mod still;
+pub mod stops;
 mod suites;
 mod sweeps;
 mod syllabus;
@@ -70,6 +73,8 @@ pub use options::arrange_options;
 pub use questions::questions_of;
 pub use scene::Scene;
 pub use selection::Selection;
+#[cfg(feature = "python")]
+pub use sliders::sliders_of;
 pub use still::still;
 pub use sweeps::sweeps_of;
 pub use withheld::{is_withheld, withhold};
@@ -180,6 +185,8 @@ fn lint_lessons(
                 engine,
                 &mut diagnostics,
             );
+            #[cfg(feature = "python")]
+            sliders::check(&selection.files, draft, &mut diagnostics);
             if let Some(runner) = engine.and_then(Engine::runner) {
                 for suite in draft.lesson.suites.iter() {
                     suites::try_out(&draft.lesson, suite, runner, &mut diagnostics);

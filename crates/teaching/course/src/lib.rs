@@ -44,6 +44,9 @@ pub mod address {
 pub mod author {
     #[doc(hidden)]
     pub use faultline_compiler::lead_in_sentences_of;
+    #[cfg(feature = "author")]
+    #[doc(hidden)]
+    pub use faultline_compiler::sliders_of;
     pub use faultline_compiler::{
         Selection, arrange_options, compile, lint, lint_watching, migrate, questions_of, screens,
         still, sweeps_of, title_problem,

@@ -5,7 +5,7 @@
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
 //! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the parts of the program and the protocol to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, and what the page needs of its edits |
+//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, and its sliders |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
 //! | `SLUG.questions.bin` | its closing questions |
@@ -24,7 +24,7 @@ use std::collections::BTreeMap;
 
 use faultline_compiler::{
     Applied, Selection, arrange_options, brief_step_of, goals_of, incident_of,
-    lead_in_sentences_of, questions_of, sweeps_of,
+    lead_in_sentences_of, questions_of, sliders_of, sweeps_of,
 };
 use faultline_curriculum::{Course, Lesson, plain};
 use faultline_edits::Annotations;
@@ -117,7 +117,7 @@ pub fn page_files_of(
                 incident.as_ref().map(|incident| &incident.diagnosis),
                 roadmap.main_part(&lesson.slug),
                 annotations(&applied, lesson),
-                Vec::<faultline_curriculum::slider::StepSlider>::new(),
+                sliders_of(sources, lesson),
             )),
         ));
         if !goals.is_empty() {

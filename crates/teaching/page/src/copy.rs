@@ -64,6 +64,10 @@ impl LessonCopy {
         let is_story = edits.story.is_some();
         let annotations = Annotations::of(&edited);
         let Edited { material, .. } = edited;
+        // A step that is kept has the same run as in the original.
+        let mut sliders = extras.sliders.clone();
+        let steps = &material.lesson.steps;
+        sliders.retain(|slider| !is_story && steps.iter().any(|step| step.id == slider.step));
         let extras = Extras {
             goals: material.goals.iter().map(|goal| goal.id.clone()).collect(),
             questions: printed_questions(&material.questions, &material.goals),
@@ -71,6 +75,7 @@ impl LessonCopy {
             diagnosis: extras.diagnosis.clone().filter(|_| !is_story),
             main_part: material.main_part,
             annotations: Some(annotations),
+            sliders,
             skipped: skipped(&original.material().lesson, &material.lesson),
             copy: (!is_story).then(|| code.to_owned()),
             ..Extras::default()

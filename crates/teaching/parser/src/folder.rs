@@ -32,7 +32,7 @@ pub const EDITS_FOLDER: &str = "edits";
 /// What a lesson's folder must hold.
 const LESSON_FILES: [&str; 2] = ["lesson.toml", "lesson.md"];
 /// The file that shapes a lesson's article, which `faultline-article` reads.
-const ARTICLE: &str = "article.toml";
+pub(crate) const ARTICLE: &str = "article.toml";
 /// The file with a lesson's goals.
 pub const GOALS: &str = "goals.toml";
 /// The file with its test suites.

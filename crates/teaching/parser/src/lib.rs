@@ -18,6 +18,8 @@ pub mod write;
 
 // The layouts of a lesson's folder and files, which `docs/lessons.md` describes key by key.
 #[doc(hidden)]
+pub mod article_file;
+#[doc(hidden)]
 pub mod folder;
 #[doc(hidden)]
 pub mod manifest;

@@ -1,6 +1,7 @@
 //! `lesson.toml`: everything about a lesson that a machine acts on. Unknown names are refused.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use faultline_curriculum::Comparison;
 use faultline_sim::FaultKind;
@@ -188,6 +189,50 @@ pub struct StepEntry {
     /// Words of the step's text whose numbers do not come from the run.
     #[serde(default)]
     pub constants: Vec<Text>,
+    /// Without one, the step may offer the slider of its article's figure.
+    pub slider: Option<SliderChoice>,
+}
+
+/// A step's `slider`: a table, or `false`.
+pub enum SliderChoice {
+    Own(SliderEntry),
+    Off,
+}
+
+/// A slider that `lesson.toml` gives a step.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct SliderEntry {
+    pub param: Text,
+    #[serde(default)]
+    pub values: Vec<Spanned<Scalar>>,
+    pub label: Option<Text>,
+    /// The id of the only pane that it changes.
+    pub pane: Option<Text>,
+}
+
+// An untagged enum would lose the places of the table's values.
+impl<'de> de::Deserialize<'de> for SliderChoice {
+    fn deserialize<D: de::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        struct TableOrFalse;
+        impl<'de> de::Visitor<'de> for TableOrFalse {
+            type Value = SliderChoice;
+            fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+                f.write_str("a table such as { param = \"rate\" }, or false")
+            }
+            fn visit_bool<E: de::Error>(self, is_on: bool) -> Result<SliderChoice, E> {
+                if is_on {
+                    return Err(E::invalid_value(de::Unexpected::Bool(is_on), &self));
+                }
+                Ok(SliderChoice::Off)
+            }
+            fn visit_map<A: de::MapAccess<'de>>(self, table: A) -> Result<SliderChoice, A::Error> {
+                let table = de::value::MapAccessDeserializer::new(table);
+                de::Deserialize::deserialize(table).map(SliderChoice::Own)
+            }
+        }
+        deserializer.deserialize_any(TableOrFalse)
+    }
 }
 
 /// Words of a step's text that state the value of a metric.

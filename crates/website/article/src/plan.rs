@@ -1,74 +1,16 @@
 //! `article.toml`: what an author says about a lesson's article.
 
-use std::collections::BTreeMap;
-
 use faultline_curriculum::Lesson;
 use faultline_input::nearest::did_you_mean;
 use faultline_parser::{Diagnostic, Files};
 use faultline_sim::Time;
 use faultline_systems::text::shortened;
-use serde::{Deserialize, Deserializer, de};
-use toml::Spanned;
+
+pub use faultline_parser::article_file::{Plan, Shows, StepPlan, path};
+pub use faultline_parser::manifest::Text;
 
 /// The least and the greatest height of a picture, in pixels.
 pub const HEIGHTS: (u16, u16) = (160, 700);
-
-pub type Text = Spanned<String>;
-
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct Plan {
-    pub omit: Vec<Text>,
-    pub keep: Vec<Text>,
-    pub reword: BTreeMap<Text, String>,
-    pub steps: BTreeMap<Text, StepPlan>,
-}
-
-#[derive(Clone, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct StepPlan {
-    pub section: Option<String>,
-    pub skip: bool,
-    pub heading: Option<bool>,
-    pub before: String,
-    pub after: String,
-    pub title: Option<String>,
-    pub lead: usize,
-    pub solution: Option<String>,
-    pub height: Option<u16>,
-    pub figure: Option<Shows>,
-    pub caption: String,
-    pub slider: Option<Text>,
-    pub values: Vec<toml::Value>,
-    pub label: Option<String>,
-    #[serde(deserialize_with = "time")]
-    pub from: Option<Time>,
-    #[serde(deserialize_with = "time")]
-    pub until: Option<Time>,
-    pub listing: Option<Text>,
-}
-
-/// What a figure shows.
-#[derive(Clone, Copy, Deserialize, PartialEq)]
-#[serde(rename_all = "lowercase")]
-pub enum Shows {
-    None,
-    /// That of the pane which the step follows.
-    Mechanism,
-    /// Those of all panes.
-    Mechanisms,
-    Result,
-    Both,
-}
-
-fn time<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Time>, D::Error> {
-    let text = String::deserialize(from)?;
-    text.parse().map(Some).map_err(de::Error::custom)
-}
-
-pub fn path(slug: &str) -> String {
-    format!("{slug}/article.toml")
-}
 
 /// The file, and the mistakes that were found in it.
 pub struct Source<'a> {
@@ -141,22 +83,6 @@ impl<'a> Source<'a> {
             column: column.count() as u32 + 1,
             message: shortened(message, 400),
         });
-    }
-}
-
-impl Plan {
-    /// A step's id where it stands in the file.
-    pub fn key(&self, step: &str) -> Option<&Text> {
-        self.steps.get_key_value(step).map(|(key, _)| key)
-    }
-
-    pub fn of(&self, step: &str) -> StepPlan {
-        self.steps.get(step).cloned().unwrap_or_default()
-    }
-
-    /// Whether the author has made a choice for any step, which turns its default off for all.
-    pub fn chooses(&self, has_chosen: impl Fn(&StepPlan) -> bool) -> bool {
-        self.steps.values().any(has_chosen)
     }
 }
 

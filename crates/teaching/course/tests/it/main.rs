@@ -26,6 +26,7 @@ mod run_file;
 mod samples;
 mod search;
 mod session;
+mod sliders;
 mod stored;
 mod story;
 mod sweeps;

@@ -44,6 +44,17 @@ fn a_copy_leaves_the_original_and_its_predictions_alone() {
 }
 
 #[test]
+fn a_copy_keeps_the_sliders_of_the_steps_that_it_keeps() {
+    let mut sliders = copy_of(&Edits::of("05-sharding")).extras.sliders;
+    assert_eq!(sliders.remove(0).step, "joined");
+    assert_ne!(sliders, []);
+    let mut editor = Editor::new(&original("05-sharding"), Edits::of("05-sharding"));
+    editor.follow("joined");
+    editor.toggle_skip();
+    assert_eq!(copy_of(editor.edits()).extras.sliders, sliders);
+}
+
+#[test]
 fn a_copy_that_skips_the_closing_steps_still_finishes_its_lesson() {
     let mut editor = Editor::new(&original("09-bully"), Edits::of("09-bully"));
     for id in ["two-leaders", "same-silence", "back", "slow", "patience"] {

@@ -1,0 +1,183 @@
+//! The sliders of a lesson's steps: those in `lesson.toml`, and its article's where they are quick.
+
+use std::ops::Range;
+
+use faultline_curriculum::slider::StepSlider;
+use faultline_curriculum::{Lesson, Step};
+use faultline_goals::{Goal, Terms};
+use faultline_parser::article_file::{self, Plan};
+use faultline_parser::folder::INCIDENT;
+use faultline_parser::manifest::{Manifest, SliderChoice, SliderEntry, StepEntry, text};
+use faultline_parser::{Diagnostics, Files};
+use faultline_run::Run;
+use faultline_run::format::text::normalize;
+use faultline_sim::Time;
+
+use crate::draft::Draft;
+use crate::stops::{Stops, StopsError};
+use crate::{goals_of, is_withheld, sweeps_of};
+
+/// The most events in a whole run, over all its panes, that can still follow a drag.
+const QUICK_EVENTS: u64 = 50_000;
+/// The most characters of a label, which stands beside the track on a phone.
+const MAX_LABEL: usize = 30;
+
+/// The sliders of a lesson that was compiled from these files, in the order of its steps.
+pub fn sliders_of(files: &Files, lesson: &Lesson) -> Vec<StepSlider> {
+    let manifest = files.get(&format!("{}/lesson.toml", lesson.slug));
+    // A story has the slug of the lesson on which it is told, but steps of its own.
+    let manifest = manifest.filter(|_| lesson.story.is_none());
+    let Some(manifest) = manifest.and_then(|text| toml::from_str::<Manifest>(text).ok()) else {
+        return Vec::new();
+    };
+    let article = files.get(&article_file::path(&lesson.slug));
+    let article: Option<Plan> = article.and_then(|text| toml::from_str(text).ok());
+    let article = article.unwrap_or_default();
+    let rules = Rules::new(files, lesson, manifest.steps.get_ref());
+    let slider = |(index, step): (usize, &Step)| {
+        // Edits may have added this step, or skipped earlier ones.
+        let mut entries = rules.entries.iter();
+        let entry = entries.find(|entry| *entry.id.get_ref() == step.id)?;
+        let run = lesson.moment(index);
+        if is_withheld(files, &lesson.slug, &step.id) || !is_published(files, lesson, &run) {
+            return None;
+        }
+        let (stops, label, pane) = match &entry.slider {
+            Some(SliderChoice::Off) => return None,
+            Some(SliderChoice::Own(own)) => {
+                let label = own.label.as_ref().map(|label| label.get_ref().clone());
+                (rules.own(step, &run, own).ok()?, label, text(&own.pane))
+            }
+            None => {
+                let figure = article.of(&step.id);
+                let param = figure.slider.as_ref()?.get_ref();
+                if rules.objection(step, param).is_some() {
+                    return None;
+                }
+                let stops = Stops::new(&run, param, None, &figure.values).ok();
+                let stops = stops.filter(|stops| is_quick(lesson, index, &run, stops))?;
+                (stops, figure.label, String::new())
+            }
+        };
+        Some(StepSlider {
+            step: step.id.clone(),
+            param: stops.spec.name.to_owned(),
+            label: label.unwrap_or_else(|| stops.spec.label.to_owned()),
+            pane,
+            stops: stops.values.iter().map(ToString::to_string).collect(),
+        })
+    };
+    lesson.steps.iter().enumerate().filter_map(slider).collect()
+}
+
+/// Reports the mistakes in the sliders of `lesson.toml`. The article reports those in its own.
+pub(crate) fn check(files: &Files, draft: &Draft, diagnostics: &mut Diagnostics) {
+    let (lesson, entries) = (&draft.lesson, draft.manifest.steps.get_ref());
+    let rules = Rules::new(files, lesson, entries);
+    for (index, (step, entry)) in lesson.steps.iter().zip(entries).enumerate() {
+        if let Some(SliderChoice::Own(own)) = &entry.slider
+            && let Err((span, why)) = rules.own(step, &lesson.moment(index), own)
+        {
+            let message = format!("{:?} cannot have a slider: {why}", own.param.get_ref());
+            diagnostics.add(&draft.toml, span, message);
+        }
+    }
+}
+
+/// Decides which of a lesson's steps may have a slider.
+struct Rules<'a> {
+    /// The steps as their author wrote them, so that an edited lesson keeps its sliders.
+    entries: &'a [StepEntry],
+    goals: Vec<Goal>,
+    /// The ids of the steps that show a sweep.
+    sweeps: Vec<String>,
+    is_incident: bool,
+}
+
+impl<'a> Rules<'a> {
+    fn new(files: &Files, lesson: &Lesson, entries: &'a [StepEntry]) -> Self {
+        let sweeps = sweeps_of(files, lesson).into_iter();
+        Self {
+            entries,
+            goals: goals_of(files, lesson),
+            sweeps: sweeps.map(|sweep| sweep.step).collect(),
+            is_incident: files.contains_key(&format!("{}/{INCIDENT}", lesson.slug)),
+        }
+    }
+
+    fn goal(&self, id: &str) -> Option<&Goal> {
+        self.goals.iter().find(|goal| goal.id == id)
+    }
+
+    /// Why a step cannot have a slider for a parameter, whatever its values.
+    fn objection(&self, step: &Step, param: &str) -> Option<&'static str> {
+        let ids = self.entries.iter().map(|entry| entry.id.get_ref());
+        let next = ids.skip_while(|id| **id != step.id).nth(1);
+        let is_asked_next = next.and_then(|id| self.goal(id)).is_some_and(|goal| {
+            matches!(&goal.terms, Terms::Tune(terms)
+                if terms.settings.iter().any(|setting| setting.param == param))
+        });
+        let is_task = step.by_code || !step.options.is_empty() || self.goal(&step.id).is_some();
+        if self.is_incident {
+            Some("an incident has no sliders")
+        } else if is_task || self.sweeps.contains(&step.id) {
+            Some("this step already has a question, a goal, an exercise or a sweep")
+        } else if is_asked_next {
+            Some("it would give away the answer to the next step's goal")
+        } else {
+            None
+        }
+    }
+
+    /// The stops of a slider in `lesson.toml`, or the place and the reason of its mistake.
+    fn own<'r>(
+        &self,
+        step: &Step,
+        run: &'r Run,
+        entry: &SliderEntry,
+    ) -> Result<Stops<'r>, (Range<usize>, String)> {
+        let (param, pane) = (&entry.param, entry.pane.as_ref());
+        if let Some(why) = self.objection(step, param.get_ref()) {
+            return Err((param.span(), why.to_owned()));
+        }
+        if let Some(label) = &entry.label
+            && !(1..=MAX_LABEL).contains(&label.get_ref().trim().chars().count())
+        {
+            let why = format!("its label needs 1 to {MAX_LABEL} characters");
+            return Err((label.span(), why));
+        }
+        let values = entry.values.iter().map(|value| value.get_ref().clone());
+        let values: Vec<_> = values.collect();
+        let pane_id = pane.map(|pane| pane.get_ref().as_str());
+        Stops::new(run, param.get_ref(), pane_id, &values).map_err(|why| match why {
+            StopsError::Pane { .. } => (pane.unwrap_or(param).span(), why.to_string()),
+            StopsError::Value { index, .. } => (entry.values[index].span(), why.to_string()),
+            StopsError::PanesDiffer => (param.span(), format!("{why}, so name a `pane`")),
+            _ => (param.span(), why.to_string()),
+        })
+    }
+}
+
+/// Whether the run's program, if it has one, is the lesson's. A site without solutions has a
+/// stand-in for some, which can only replay the lesson's own runs.
+fn is_published(files: &Files, lesson: &Lesson, run: &Run) -> bool {
+    let folder = format!("{}/", lesson.slug);
+    let mut own = files.iter().filter(|(path, _)| path.starts_with(&folder));
+    run.code.is_empty()
+        || run.code == lesson.protocol()
+        || own.any(|(_, text)| normalize(text) == run.code)
+}
+
+/// Whether the runs at both ends of a slider stay within [`QUICK_EVENTS`]. A program cannot be
+/// measured without the Python engine, so the author's is trusted and the learner's is not.
+fn is_quick(lesson: &Lesson, step: usize, run: &Run, stops: &Stops) -> bool {
+    if !run.code.is_empty() {
+        return !lesson.steps[..step].iter().any(|step| step.by_code);
+    }
+    let end = lesson.duration.parse().unwrap_or(Time::ZERO);
+    let ends = [stops.values.last(), stops.values.first()];
+    ends.into_iter().flatten().all(|value| {
+        let session = stops.open_with(*value);
+        session.is_ok_and(|mut session| session.seek(end, QUICK_EVENTS).reached)
+    })
+}

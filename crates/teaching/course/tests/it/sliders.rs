@@ -1,0 +1,251 @@
+//! The sliders that a lesson's steps offer.
+
+use faultline_course::author::{Files, compile, lint, sliders_of};
+use faultline_course::{Lesson, Panes, Run, Session};
+
+use crate::lessons::{course, lessons};
+
+const KEY_LESSONS: [&str; 7] = [
+    "03-balancing",
+    "04-rate-limiting",
+    "05-sharding",
+    "06-quorums",
+    "08-gossip",
+    "09-bully",
+    "10-breaker",
+];
+
+/// Each step's `slider` line goes in place of the comment with its id.
+const MANIFEST: &str = r#"track = "workshop"
+title = "Rumours"
+promise = "See an update spread."
+teaches = ["gossip"]
+minutes = 5
+system = "gossip"
+duration = "60s"
+
+[opening]
+seed = 42
+params = { nodes = 5 }
+panes = [
+  { id = "push", title = "Push" },
+  { id = "pull", title = "Pull", set = { mode = "pull" } },
+]
+
+[[steps]]
+id = "first"
+# first
+button = "Go on"
+do.play = "1s"
+
+[[steps]]
+id = "asked"
+# asked
+options = ["Yes", "No"]
+answer = "Yes"
+do.play = "1s"
+
+[[steps]]
+id = "last"
+# last
+"#;
+
+const PROSE: &str = "An update spreads.\n\n## One. {#first}\n\nIt begins.\n\n\
+    ## Two. {#asked}\n\nWill it end?\n\n## Three. {#last}\n\nIt ends.\n\n\
+    ## Recap\n\nIt spreads.\n\n## Read on\n\nNothing.\n";
+
+const EDITS: &str = "format = 9\nlesson = '01-tiny'\nsteps = [{ id = 'first', skip = true }]";
+
+fn small(step: &str, line: &str, article: &str) -> Files {
+    let mut files = crate::tiny::files();
+    let manifest = MANIFEST.replace(&format!("# {step}"), line);
+    files.insert("01-tiny/lesson.toml".into(), manifest);
+    files.insert("01-tiny/lesson.md".into(), PROSE.into());
+    files.insert("01-tiny/article.toml".into(), article.into());
+    files
+}
+
+fn described(files: &Files, lesson: &Lesson) -> Vec<String> {
+    let sliders = sliders_of(files, lesson).into_iter();
+    sliders
+        .map(|slider| {
+            let fields = [slider.step, slider.param, slider.pane, slider.label];
+            format!("{}: {}", fields.join("/"), slider.stops.join(" "))
+        })
+        .collect()
+}
+
+fn offered(files: &Files) -> Vec<String> {
+    described(files, &compile(files).unwrap().lessons[0])
+}
+
+#[test]
+fn each_key_lesson_has_a_slider_in_its_first_six_steps() {
+    let (files, course) = (lessons(), course());
+    for slug in KEY_LESSONS {
+        let lesson = course.lesson(slug).unwrap();
+        let sliders = sliders_of(&files, lesson);
+        let first = sliders.first().map(|slider| &slider.step);
+        let mut early = lesson.steps.iter().take(6);
+        assert!(early.any(|step| Some(&step.id) == first), "{slug}");
+    }
+}
+
+#[test]
+fn every_stop_is_accepted_by_its_steps_run_and_keeps_its_commands() {
+    let (files, course) = (lessons(), course());
+    for lesson in &course.lessons {
+        for slider in sliders_of(&files, lesson) {
+            let index = lesson.steps.iter().position(|step| step.id == slider.step);
+            let start = Run {
+                at: 0,
+                ..lesson.moment(index.unwrap())
+            };
+            let pane = start.panes.iter().position(|pane| pane.id == slider.pane);
+            assert_eq!(pane.is_none(), slider.pane.is_empty(), "{slider:?}");
+            let panes = pane.map_or(Panes::All, Panes::Only);
+            let mut session = Session::open(&course, start).unwrap();
+            let commands = session.command_count();
+            for stop in &slider.stops {
+                let place = format!("{} at {stop}: {slider:?}", lesson.slug);
+                let adjusted = session.adjust(panes, &[(slider.param.clone(), stop.clone())]);
+                assert_eq!(adjusted.err(), None, "{place}");
+                assert!(session.command_count() >= commands, "{place}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_step_offers_its_articles_slider_unless_it_says_otherwise() {
+    let article = "steps.first = { slider = 'fanout', values = [3, 2], label = 'Peers' }";
+    for (line, expected) in [
+        ("", Some("first/fanout//Peers: 1 2 3")),
+        ("slider = false", None),
+        (
+            "slider = { param = 'nodes', values = [10, 3], label = 'Size' }",
+            Some("first/nodes//Size: 3 5 10"),
+        ),
+        (
+            "slider = { param = 'mode', pane = 'pull', label = 'Style' }",
+            Some("first/mode/pull/Style: push pull push-pull"),
+        ),
+    ] {
+        let files = small("first", line, article);
+        assert_eq!(lint(&files, None), [], "{line}");
+        assert_eq!(offered(&files), Vec::from_iter(expected), "{line}");
+    }
+}
+
+#[test]
+fn an_articles_slider_is_left_out_if_it_is_slow_or_at_a_question() {
+    for (article, count) in [
+        ("steps.last = { slider = 'nodes', values = [10] }", 1),
+        ("steps.last = { slider = 'nodes', values = [1000] }", 0),
+        ("steps.asked = { slider = 'nodes', values = [10] }", 0),
+    ] {
+        let files = small("last", "", article);
+        assert_eq!(offered(&files).len(), count, "{article}");
+    }
+    let own = "slider = { param = 'nodes', values = [1000] }";
+    assert_eq!(offered(&small("last", own, "")).len(), 1);
+}
+
+#[test]
+fn a_mistake_is_named_with_its_place() {
+    for (step, slider, culprit, message) in [
+        ("first", "{ param = 'fanot' }", "'fanot'", "did you mean"),
+        ("first", "{ param = 'mode' }", "'mode'", "name a `pane`"),
+        (
+            "first",
+            "{ param = 'mode', pane = 'pul' }",
+            "'pul'",
+            "allowed: push, pull",
+        ),
+        (
+            "first",
+            "{ param = 'fanout', values = [2, -1] }",
+            "-1",
+            "cannot have a slider",
+        ),
+        (
+            "first",
+            "{ param = 'fanout', values = [1] }",
+            "'fanout'",
+            "at least two",
+        ),
+        (
+            "first",
+            "{ param = 'fanout', label = ' ' }",
+            "' '",
+            "1 to 30 characters",
+        ),
+        ("first", "{ parm = 'fanout' }", "parm", "parm"),
+        ("first", "'fanout'", "'fanout'", "a table such as"),
+        ("first", "true", "true", "a table such as"),
+        ("asked", "{ param = 'fanout' }", "'fanout'", "a question"),
+    ] {
+        let line = format!("slider = {slider}");
+        let files = small(step, &line, "");
+        let mistakes = lint(&files, None);
+        let [mistake] = &mistakes[..] else {
+            panic!("{line}: {mistakes:?}")
+        };
+        let mut lines = files["01-tiny/lesson.toml"].lines();
+        let row = lines.position(|text| text == line).unwrap() + 1;
+        let column = line.find(culprit).unwrap() + 1;
+        let said = mistake.to_string();
+        let place = format!("01-tiny/lesson.toml:{row}:{column}: ");
+        assert!(said.starts_with(&place), "{line}: {said}");
+        assert!(said.contains(message), "{line}: {said}");
+    }
+}
+
+#[test]
+fn no_slider_spoils_a_goal_or_an_incident() {
+    let (mut files, course) = (lessons(), course());
+    let incident = course.lesson("91-table-errors").unwrap();
+    assert!(files["91-table-errors/article.toml"].contains("slider = "));
+    assert_eq!(sliders_of(&files, incident), []);
+
+    // The goal "budget" follows "rumour", and asks for `anti_entropy`.
+    let lesson = course.lesson("08-gossip").unwrap();
+    let path = "08-gossip/lesson.toml";
+    let lines = files[path].lines();
+    let lines: Vec<_> = lines.filter(|line| !line.starts_with("slider")).collect();
+    let manifest = lines.join("\n");
+    files.remove("08-gossip/article.toml");
+    for (step, param, count) in [
+        ("rumour", "fanout", 1),
+        ("rumour", "anti_entropy", 0),
+        ("converged", "anti_entropy", 1),
+        ("budget", "fanout", 0),
+        ("rounds-curve", "fanout", 0),
+    ] {
+        let value = if param == "fanout" { "2" } else { "5s" };
+        let id = format!("id = {step:?}\n");
+        let slider = format!("{id}slider = {{ param = {param:?}, values = [{value:?}] }}\n");
+        assert!(manifest.contains(&id), "{step}");
+        files.insert(path.into(), manifest.replace(&id, &slider));
+        assert_eq!(sliders_of(&files, lesson).len(), count, "{step} {param}");
+    }
+}
+
+#[test]
+fn a_program_that_a_site_has_replaced_has_no_slider() {
+    let (files, course) = (lessons(), course());
+    let mut lesson = course.lesson("47-paxos").unwrap().clone();
+    assert_ne!(sliders_of(&files, &lesson), []);
+    lesson.steps[0].action.code = "# Not published.\n".to_owned();
+    assert_eq!(sliders_of(&files, &lesson), []);
+}
+
+#[test]
+fn a_lesson_that_its_course_has_edited_keeps_the_sliders_of_the_steps_that_remain() {
+    let line = "slider = { param = 'fanout', values = [2], label = 'Peers' }";
+    let article = "steps.first = { slider = 'fanout', values = [3] }";
+    let mut files = small("last", line, article);
+    assert_eq!(offered(&files).len(), 2);
+    files.insert("edits/01-tiny.edits.toml".into(), EDITS.into());
+    assert_eq!(offered(&files), ["last/fanout//Peers: 1 2"]);
+}

@@ -1,4 +1,4 @@
-//! Sweeps: *What if?*, and a lesson step's chart. Everything below this module loads on demand.
+//! *Plot a sweep*, and a lesson step's chart. Everything below this module loads on demand.
 
 mod figure;
 mod panel;
@@ -41,9 +41,9 @@ pub fn staged_chart() -> String {
 
 /// The entry points.
 pub struct Sweeps {
-    /// The chart of the current step, with what opens *What if?*, if anything can.
+    /// The chart of the current step, with a callback that opens *Plot a sweep*, if that is offered.
     pub step: fn(&Workspace, Option<Callback<()>>) -> Html,
-    /// The contents of *What if?*, and whether it starts from the current step's chart.
+    /// The contents of *Plot a sweep*, and whether it starts from the current step's chart.
     pub what_if: fn(&Workspace, bool) -> Html,
 }
 

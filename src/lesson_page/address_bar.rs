@@ -19,7 +19,7 @@ impl AddressBar {
         }
     }
 
-    /// The fragment to open with. A sweep in it belongs to *What if?* from now on.
+    /// The fragment to open with. A sweep in it belongs to the sweep dialog from now on.
     pub fn take_opening(&mut self) -> String {
         let opening = self.own.clone();
         if Address::sweep_in(&opening).is_some() {
@@ -41,7 +41,7 @@ impl AddressBar {
         dom::flag(IS_STALE, false);
     }
 
-    /// Takes it back from *What if?*.
+    /// Takes it back from *Plot a sweep*.
     pub fn restore(&mut self) {
         self.replace(&format!("#{}", self.own.trim_end_matches(['?', '&'])));
     }

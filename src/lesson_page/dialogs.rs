@@ -56,7 +56,7 @@ impl PageView<'_> {
             Modal::Share => ("share-dialog", "Share this run"),
             Modal::Backup => ("progress-dialog", "Back up or restore"),
             Modal::Help => ("help-dialog", "Help"),
-            Modal::WhatIf => ("what-if-dialog", "What if?"),
+            Modal::WhatIf => ("what-if-dialog", "Plot a sweep"),
         };
         let content = if modal == Modal::WhatIf {
             self.what_if()

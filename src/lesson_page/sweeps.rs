@@ -1,4 +1,4 @@
-//! Where sweeps appear on a lesson's page: on the stage at some steps, and in *What if?*.
+//! Where sweeps appear on a lesson's page: on the stage at some steps, and in *Plot a sweep*.
 
 use faultline_page::Message;
 use faultline_page::state::{Modal, Placement};
@@ -28,7 +28,7 @@ impl PageView<'_> {
     }
 
     pub(super) fn what_if_button(&self, class: &'static str) -> El {
-        button_of(class, "What if?")
+        button_of(class, "Plot a sweep")
             .id("what-if")
             .set("title", "Plot any metric against any parameter")
             .on_click(self.opens_what_if())

@@ -51,7 +51,7 @@ pub struct Props {
     /// The labels to highlight.
     #[prop_or_default]
     pub marks: Vec<String>,
-    /// Opens the sweep in *What if?*.
+    /// Opens it in *Plot a sweep*.
     #[prop_or_default]
     pub on_edit: Option<Callback<()>>,
     /// Hears of a better metric, if the chart has turned out dull.

@@ -1,4 +1,4 @@
-//! *What if?*: any metric against any parameter.
+//! *Plot a sweep*: any metric against any parameter.
 
 use std::rc::Rc;
 

@@ -79,7 +79,7 @@ impl StudioView<'_> {
             self.press("more-redo", "Redo", Press::Redo),
             self.press("more-compare", "Compare with a copy", Press::Compare),
             self.press("share", "Share", Press::Share),
-            button_of("", "What if?").id("narrow-what-if").on_click(
+            button_of("", "Plot a sweep").id("narrow-what-if").on_click(
                 self.sender
                     .with(|_| Message::ShowModal(Some(Modal::WhatIf))),
             ),

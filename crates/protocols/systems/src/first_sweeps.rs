@@ -1,4 +1,4 @@
-//! The sweep with which *What if?* opens for each system. Listed apart from the systems, these add
+//! Each system's opening sweep in *Plot a sweep*. Listed apart from the systems, these add
 //! nothing to a first visit.
 
 use crate::{Value, Values};

@@ -1,4 +1,4 @@
-//! The fields of *What if?*, and the sweep that they describe.
+//! The fields of *Plot a sweep*, and the sweep that they describe.
 
 use faultline_run::{Panes, Run, TimedCommand};
 use faultline_session::Session;

@@ -1,4 +1,4 @@
-//! Sweeps: *What if?*, a lesson's chart, and the chart of a goal.
+//! Sweeps: *Plot a sweep*, a lesson's chart, and the chart of a goal.
 
 use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Page, Visit, visit};
@@ -40,7 +40,8 @@ async fn links_to_sweeps_open_with_the_command_lines_results() -> Result<()> {
 async fn sweeps_are_made_in_what_if_in_a_step_and_in_a_goal() -> Result<()> {
     visit("sweeps", still(), async |page| {
         clock::hurry_frames(page).await?;
-        (what_if_refuses_mistakes_stops_and_survives_a_reload(page).await).context("What if?")?;
+        (what_if_refuses_mistakes_stops_and_survives_a_reload(page).await)
+            .context("Plot a sweep")?;
         (a_steps_chart_leads_to_a_run_and_back_by_keyboard(page).await).context("a step")?;
         (a_tested_setting_leaves_a_point_beside_the_theory(page).await).context("a goal")
     })

@@ -1,4 +1,4 @@
-//! Sweeps: their values, results and links, the form of *What if?*, and `sweeps.toml`.
+//! Sweeps: their values, results and links, the form of *Plot a sweep*, and `sweeps.toml`.
 
 use faultline_course::author::screens::SCREENS;
 use faultline_course::author::{Files, lint, sweeps_of};

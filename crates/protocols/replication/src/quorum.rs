@@ -11,6 +11,8 @@ mod mechanism;
 mod picture;
 mod playground;
 mod process;
+mod roaming;
+mod summary;
 mod trials;
 
 use std::fmt::Write;
@@ -35,6 +37,8 @@ use faultline_view::{Label, View};
 use availability::Availability;
 use client::{Kind, Request};
 use process::{Ask, CLIENT, KEY, Message, Node, Scenario, Settings, Versioned};
+#[doc(hidden)]
+pub use summary::Summary;
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -334,6 +338,8 @@ impl System for Quorum {
             Network::new(link)
         } else if let Some(bob) = settings.bob() {
             network_between(bob, &settings)
+        } else if settings.is_roaming() {
+            Network::constant(roaming::REPLY_LATENCY)
         } else {
             Network::uniform(LATENCY.0, LATENCY.1)
         };
@@ -413,7 +419,10 @@ impl System for Quorum {
     }
 
     fn is_awaited(run: &Scene<Self>) -> bool {
-        let waits = |id| matches!(run.node(id), Node::Client(client) if !client.open.is_empty());
+        // In an outage, a roaming client always has a request of its own open.
+        let counts = |request: &Request| !(request.own && run.config().is_roaming());
+        let waits =
+            |id| matches!(run.node(id), Node::Client(client) if client.open.iter().any(counts));
         waits(CLIENT) || waits(run.config().reader())
     }
 

@@ -3,11 +3,35 @@
 use faultline_runtime::States;
 use faultline_sim::{NodeId, Time, World};
 
+use super::client::Kind;
 use super::process::{CLIENT, Node};
 
-/// Whether reads and writes were available, over time.
+/// Whether a client can get the replies that it needs.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Standing {
+    Available,
+    /// It reaches enough replicas, but their replies may be lost or late.
+    Unreliable,
+    Unavailable,
+}
+
+impl Standing {
+    pub fn of(world: &World<Node>, client: NodeId, needed: u32) -> Self {
+        let loss = |from, to| world.network().link(from, to).loss_percent;
+        let is_lossless = |id: &NodeId| loss(client, *id) + loss(*id, client) == 0.0;
+        if reachable(world, client).count() < needed as usize {
+            Self::Unavailable
+        } else if reachable(world, client).filter(is_lossless).count() < needed as usize {
+            Self::Unreliable
+        } else {
+            Self::Available
+        }
+    }
+}
+
+/// The standing of reads and of writes, over time.
 #[derive(Clone, Default)]
-pub(super) struct Availability(States<bool>);
+pub(super) struct Availability(States<Standing>);
 
 impl Availability {
     pub fn record(&mut self, world: &World<Node>) {
@@ -16,22 +40,35 @@ impl Availability {
             (settings.reader(), settings.needed_to_read()),
             (CLIENT, settings.w),
         ];
-        let are_met =
-            needs.map(|(client, needed)| reachable(world, client).count() as u32 >= needed);
-        self.0.record(world.now(), are_met);
+        let standings = needs.map(|(client, needed)| Standing::of(world, client, needed));
+        self.0.record(world.now(), standings);
     }
 
     /// Whether reads or writes have ever been unavailable.
     pub fn has_lapsed(&self, now: Time) -> bool {
-        let mut states = self.of_reads(now).chain(self.of_writes(now));
-        states.any(|(is_available, ..)| !is_available)
+        self.has_been(Standing::Unavailable, now)
     }
 
-    pub fn of_reads(&self, now: Time) -> impl Iterator<Item = (bool, Time, Time)> {
+    pub fn has_been_unreliable(&self, now: Time) -> bool {
+        self.has_been(Standing::Unreliable, now)
+    }
+
+    fn has_been(&self, wanted: Standing, now: Time) -> bool {
+        let mut states = self.of_reads(now).chain(self.of_writes(now));
+        states.any(|(standing, ..)| standing == wanted)
+    }
+
+    /// When the standing of this kind of request last changed.
+    pub fn changed_at(&self, kind: &Kind) -> Time {
+        let current = self.0.current().get(usize::from(*kind != Kind::Read));
+        current.map_or(Time::ZERO, |(_, since)| *since)
+    }
+
+    pub fn of_reads(&self, now: Time) -> impl Iterator<Item = (Standing, Time, Time)> {
         self.0.of(NodeId(0), now)
     }
 
-    pub fn of_writes(&self, now: Time) -> impl Iterator<Item = (bool, Time, Time)> {
+    pub fn of_writes(&self, now: Time) -> impl Iterator<Item = (Standing, Time, Time)> {
         self.0.of(NodeId(1), now)
     }
 }

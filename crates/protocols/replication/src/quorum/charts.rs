@@ -7,7 +7,8 @@ use faultline_view::chart::{Axis, Chart, Line, Stretch};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Picture, chart, either};
 
-use super::mechanism::READ;
+use super::availability::Standing;
+use super::mechanism::{READ, UNRELIABLE};
 use super::process::Scenario;
 use super::{Outcome, Quorum};
 use crate::low_pane::chart_or_heaps;
@@ -39,7 +40,7 @@ pub(super) fn results(run: &Scene<Quorum>) -> Picture {
 fn reads(run: &Scene<Quorum>) -> Chart {
     let seconds = match run.config().scenario {
         Scenario::TwoClients => 0.5..=20.0,
-        Scenario::Failures => 4.0..=10.0,
+        Scenario::Failures => 4.0..=14.0,
         _ => 4.0..=20.0,
     };
     let axis = Axis::new("Reads so far", "").whole().including(4.0);
@@ -66,11 +67,12 @@ fn reads(run: &Scene<Quorum>) -> Chart {
     chart
 }
 
-fn lane(states: impl Iterator<Item = (bool, Time, Time)>) -> Vec<Stretch> {
-    let stretch = |(is_available, from, to): (bool, Time, Time)| {
-        let (label, tone) = match is_available {
-            true => ("Available", Tone::Ok),
-            false => ("Unavailable", Tone::Bad),
+fn lane(states: impl Iterator<Item = (Standing, Time, Time)>) -> Vec<Stretch> {
+    let stretch = |(standing, from, to): (Standing, Time, Time)| {
+        let (label, tone) = match standing {
+            Standing::Available => ("Available", Tone::Ok),
+            Standing::Unreliable => ("May fail", UNRELIABLE),
+            Standing::Unavailable => ("Unavailable", Tone::Bad),
         };
         panels::stretch(from, to, label, tone)
     };

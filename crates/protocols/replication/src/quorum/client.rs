@@ -8,6 +8,7 @@ use faultline_sim::{NodeId, OperationId, Outbox, Span, Time, TimerId};
 use faultline_view::Label;
 
 use super::process::{Ask, KEY, Message, Node, Timer, Versioned};
+use super::roaming::{Route, WRITE_EVERY};
 
 /// When the workload begins.
 const FIRST_AFTER: Span = Span::from_millis(500);
@@ -171,7 +172,7 @@ impl Client {
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.requests = out.first_number();
-        if out.config().workload().is_some() {
+        if out.config().workload().is_some() || out.config().is_roaming() {
             out.set_timer(Timer::Next, FIRST_AFTER);
         }
         if !out.disk().hints.is_empty() {
@@ -181,7 +182,11 @@ impl Client {
 
     /// The next request of the workload.
     pub fn next(&mut self, out: &mut Outbox<'_, Node>) {
-        self.reads_next = !self.reads_next;
+        let is_roaming = out.config().is_roaming();
+        if is_roaming {
+            out.set_timer(Timer::Next, WRITE_EVERY);
+        }
+        self.reads_next = is_roaming || !self.reads_next;
         let ask = match self.reads_next {
             true => Ask::Write {
                 value: format!("value_{}", out.disk().issued + 1).into(),
@@ -192,7 +197,10 @@ impl Client {
     }
 
     /// Goes on with the workload after one of its requests.
-    fn go_on(&mut self, out: &mut Outbox<'_, Node>) {
+    fn go_on(&mut self, finished: &Kind, out: &mut Outbox<'_, Node>) {
+        if out.config().is_roaming() && *finished != Kind::Read {
+            return self.begin(Ask::Read, true, out);
+        }
         let Some([before_write, before_read]) = out.config().workload() else {
             return;
         };
@@ -220,15 +228,20 @@ impl Client {
         self.requests = self.requests.wrapping_add(1);
         let request = self.requests;
         let operation = out.begin_operation(KEY, kind.action(None));
+        let (sent, is_roaming) = (out.config().n, out.config().is_roaming());
+        let route = is_roaming.then(|| Route::draw(&kind, out.random()));
         for node in out.config().nodes() {
             let message = match kind.clone() {
                 Kind::Read => Message::Read { request },
                 Kind::Write(new) => Message::Write { new, request },
             };
-            out.send(node, message);
+            match route {
+                Some(route) => out.send_taking(route.latency(node, sent), node, message),
+                None => out.send(node, message),
+            };
         }
         let settings = out.config();
-        let (sent, timeout) = (settings.n, settings.timeout);
+        let timeout = settings.timeout;
         let needed = match kind {
             Kind::Read => settings.r,
             Kind::Write(_) => settings.w,
@@ -379,10 +392,10 @@ impl Client {
         } else {
             out.count(failed, 1);
         }
-        let own = request.own;
-        self.decided = Some(Rc::new(request));
-        if own {
-            self.go_on(out);
+        let request = Rc::new(request);
+        self.decided = Some(Rc::clone(&request));
+        if request.own {
+            self.go_on(&request.kind, out);
         }
     }
 

@@ -13,7 +13,7 @@ use faultline_view::mechanism::{Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
 use super::Quorum;
-use super::availability::reachable;
+use super::availability::{Standing, reachable};
 use super::client::{Kind, Request};
 use super::picture::{is_new, state};
 use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer};
@@ -26,6 +26,7 @@ const RULE: &str = "rule";
 /// Writes and the replicas that hold the newest one are blue; reads are green.
 const WRITE: Tone = Tone::Series(0);
 pub(super) const READ: Tone = Tone::Series(1);
+pub(super) const UNRELIABLE: Tone = Tone::Series(3);
 
 /// Writes, or reads.
 struct Operations {
@@ -48,12 +49,7 @@ struct Operations {
     needed: u32,
     /// The replicas that their client can exchange messages with; none while it is not running.
     reachable: Vec<NodeId>,
-}
-
-impl Operations {
-    fn is_available(&self) -> bool {
-        self.reachable.len() as u32 >= self.needed
-    }
+    standing: Standing,
 }
 
 /// Everything that is drawn around the cluster.
@@ -119,6 +115,7 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             outcome: last.map(|last| outcome(run, last)),
             needed,
             reachable: reachable(run, client).collect(),
+            standing: standing(run, client, needed, last),
         }
     };
     let replied = awaited(run, CLIENT).map(|one| (one.replied(), tone(&one.kind)));
@@ -140,6 +137,17 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
         successive_reads: successive_reads(system),
         replied: replied.unwrap_or_default(),
     })
+}
+
+/// A request that fails although enough replicas are reachable shows that the next one may too.
+fn standing(run: &Scene<Quorum>, client: NodeId, needed: u32, last: Option<&Request>) -> Standing {
+    let has_failed = |last: &Request| {
+        last.answer.is_none() && last.started >= run.system.availability.changed_at(&last.kind)
+    };
+    match Standing::of(run, client, needed) {
+        Standing::Available if last.is_some_and(has_failed) => Standing::Unreliable,
+        standing => standing,
+    }
 }
 
 fn successive_reads(system: &Quorum) -> Option<[u32; 2]> {
@@ -402,11 +410,15 @@ impl Diagram for Quorums {
             sentences.push(format!("The two quorums have {} in common.", nodes(&both)));
         }
         for one in [&self.write, &self.read] {
-            let not = if one.is_available() { "" } else { "un" };
+            let (verdict, caveat) = match one.standing {
+                Standing::Available => ("are available", ""),
+                Standing::Unreliable => ("may fail", ", but replies may be lost or late"),
+                Standing::Unavailable => ("are unavailable", ""),
+            };
             let (name, needed, reachable) = (one.name, one.needed, one.reachable.len());
             sentences.push(format!(
-                "{name}s are {not}available: the client reaches {reachable} of the replicas and \
-                 needs {needed}."
+                "{name}s {verdict}: the client reaches {reachable} of the replicas and needs \
+                 {needed}{caveat}."
             ));
         }
         sentences.extend(self.exchanges.iter().map(|one| one.sentence.clone()));

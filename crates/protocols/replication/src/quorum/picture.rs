@@ -10,6 +10,7 @@ use faultline_sim::{NodeId, Status};
 use faultline_view::picture::{Block, figure, text};
 use faultline_view::{Column, Label, Panel, Table, Tone, View};
 
+use super::availability::Standing;
 use super::client::{Kind, Request};
 use super::process::{CLIENT, Versioned};
 use super::{Quorum, charts, mechanism};
@@ -35,29 +36,39 @@ pub(super) fn view(run: &Scene<Quorum>) -> View {
 }
 
 /// How many reads failed or were stale or, if only writes have been unavailable, how many of those
-/// failed.
+/// failed. A roaming client's figure always counts reads, so that any two of its runs compare.
 fn headline(run: &Scene<Quorum>) -> Block {
+    let out_of = |part: u64, all: u64| format!("{} of {}", grouped(part), grouped(all));
     let share = |part: u64, all: u64| {
         let tone = if part > 0 { Tone::Bad } else { Tone::Ink };
-        figure(format!("{} of {}", grouped(part), grouped(all))).tone(tone)
+        figure(out_of(part, all)).tone(tone)
     };
     let [ok, failed, written, unwritten] =
         ["reads_ok", "reads_failed", "writes_ok", "writes_failed"].map(|name| run.counter(name));
     let (stale, back) = (run.system.stale_reads, run.system.reads_back);
+    let reads = share(failed + stale + back, ok + failed);
+    if run.config().is_roaming() && ok + failed > 0 {
+        if unwritten == 0 {
+            return reads.and("reads were stale\nor failed");
+        }
+        let writes = format!("\n{} writes failed", out_of(unwritten, written + unwritten));
+        let reads = reads.and("reads were stale or failed");
+        return reads.and(writes).tone(Tone::Bad);
+    }
     let mut writes = run.system.availability.of_writes(run.now());
-    if failed + stale + back == 0 && unwritten > 0 && writes.any(|(is_available, ..)| !is_available)
-    {
+    let lacked_replicas = writes.any(|(standing, ..)| standing == Standing::Unavailable);
+    if failed + stale + back == 0 && unwritten > 0 && lacked_replicas {
         return share(unwritten, written + unwritten).and("writes\nfailed");
     }
     if ok + failed == 0 {
         return Block::default();
     }
-    let (part, words) = match failed {
-        0 if stale == 0 && back > 0 => (back, "reads went\nback in time"),
-        0 => (stale + back, "reads\nwere stale"),
-        _ => (failed, "reads\nfailed"),
-    };
-    share(part, ok + failed).and(words)
+    reads.and(match (failed, stale, back) {
+        (0, 0, 1..) => "reads went\nback in time",
+        (0, ..) => "reads\nwere stale",
+        (_, 0, 0) => "reads\nfailed",
+        _ => "reads were stale\nor failed",
+    })
 }
 
 /// The last operation of a kind.

@@ -6,6 +6,17 @@ const WORKLOAD: (&str, &str) = ("scenario", "workload");
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // With R + W = N + 1 and R ≠ W, one step makes reads stale, and reads and writes survive
+        // different numbers of crashes. Three replicas are still enough for both quorums.
+        Scenario {
+            params: &[
+                ("scenario", "roaming"),
+                ("n", "4"),
+                ("w", "3"),
+                ("timeout", "500ms"),
+            ],
+            ..Scenario::titled("A read follows every write")
+        },
         Scenario {
             params: &[WORKLOAD],
             ..Scenario::titled("Overlapping quorums")
@@ -45,7 +56,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Replicas fail at random")
         },
     ],
-    params: &["n", "r", "w", "read_repair", "scenario"],
+    params: &["n", "r", "w", "timeout"],
     actions: &[("Write", "write hello"), ("Read", "read")],
     speed: 0.5,
 };

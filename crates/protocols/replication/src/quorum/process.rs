@@ -35,7 +35,9 @@ pub struct Settings {
     /// What happens automatically: the workshop's three reads and two crashes, alternating writes
     /// and reads on a reliable network, the same on a slow and lossy network, or nothing. In
     /// two-clients, Alice writes and Bob reads on command, from opposite ends of the network. In
-    /// failures, each of 1,000 trials crashes replicas at random, then writes and reads.
+    /// failures, each of 1,000 trials crashes replicas at random, then writes and reads. In roaming,
+    /// each request comes from either end of the row of replicas, and a read follows each write as
+    /// soon as that has finished.
     #[param("Traffic", default = Scenario::Guide)]
     pub scenario: Scenario,
     /// Whether a read writes the newest value back to nodes that replied with an older one.
@@ -71,6 +73,8 @@ pub enum Scenario {
     TwoClients,
     #[choice("Random failures")]
     Failures,
+    #[choice("Roaming client")]
+    Roaming,
 }
 
 impl Settings {
@@ -81,8 +85,16 @@ impl Settings {
             Scenario::Workload => Some([Span::from_millis(400); 2]),
             // The read follows its write at once.
             Scenario::Stale => Some([Span::from_millis(100), Span::ZERO]),
-            Scenario::Guide | Scenario::None | Scenario::TwoClients | Scenario::Failures => None,
+            Scenario::Guide
+            | Scenario::None
+            | Scenario::TwoClients
+            | Scenario::Failures
+            | Scenario::Roaming => None,
         }
+    }
+
+    pub fn is_roaming(&self) -> bool {
+        self.scenario == Scenario::Roaming
     }
 
     /// The second client, if there is one. He is numbered after the replicas.

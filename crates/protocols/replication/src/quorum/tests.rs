@@ -368,3 +368,29 @@ fn trials_leave_a_replica_down_that_the_user_has_crashed() {
     assert_eq!(number(&lab, "write_availability_percent"), 40.0);
     assert_eq!(number(&lab, "read_availability_percent"), 100.0);
 }
+
+#[test]
+fn a_roaming_client_reads_stale_values_exactly_if_the_quorums_need_not_overlap() {
+    for n in 1..=9_u32 {
+        for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
+            let set = format!("scenario=roaming timeout=500ms n={n} r={r} w={w}");
+            let lab = play::<Quorum>(&set, "", "14s", 1);
+            let finished = ["reads_ok", "writes_ok"].map(|name| number(&lab, name));
+            assert_eq!(finished, [27.0; 2], "{}", replay(&lab));
+            let is_stale = number(&lab, "stale_reads") > 0.0;
+            assert_eq!(is_stale, r + w <= n, "{}", replay(&lab));
+        }
+    }
+}
+
+#[test]
+fn the_headline_counts_stale_and_failed_reads_together() {
+    let lab = play::<Quorum>("scenario=stale r=1 w=1", "5s partition client", "9s", 7);
+    let [ok, stale, failed] =
+        ["reads_ok", "stale_reads", "reads_failed"].map(|name| number(&lab, name));
+    let (bad, all) = (stale + failed, ok + failed);
+    expect_said(
+        &lab,
+        &[&format!("{bad} of {all} reads were stale or failed")],
+    );
+}

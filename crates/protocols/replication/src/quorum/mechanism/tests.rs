@@ -167,3 +167,19 @@ fn an_arrow_shows_a_repair_or_a_hint_only_if_there_was_one() {
         }
     }
 }
+
+#[test]
+fn requests_that_may_fail_are_not_called_available() {
+    for (set, commands, verdict) in [
+        ("timeout=500ms", "0s loss 30", "may fail"),
+        ("timeout=10ms", "", "may fail"),
+        (
+            "timeout=500ms",
+            "0s loss 30; 4990ms loss 0",
+            "are available",
+        ),
+    ] {
+        let lab = play::<Quorum>(&format!("scenario=roaming {set}"), commands, "5s", 1);
+        expect(&lab, &[&format!("Writes {verdict}")]);
+    }
+}

@@ -8,6 +8,7 @@ use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::replicas::enclose;
 use super::{Operations, Quorums, RULE};
+use crate::quorum::availability::Standing;
 use crate::quorum::process::CLIENT;
 
 /// The height of a line of text above or below the cluster, in units.
@@ -279,7 +280,11 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
 /// Why the last request failed for want of replicas, or else whether the quorums must overlap.
 fn verdict(quorums: &Quorums) -> (String, &'static str, Tone) {
     let mut both = [&quorums.write, &quorums.read].into_iter();
-    match both.find(|one| one.outcome.is_some() && !one.is_quorum && !one.is_available()) {
+    let lacks_replicas = |operations: &&Operations| {
+        let has_failed = operations.outcome.is_some() && !operations.is_quorum;
+        has_failed && operations.standing == Standing::Unavailable
+    };
+    match both.find(lacks_replicas) {
         Some(one) => {
             let (reachable, kind) = (one.reachable.len(), one.name.to_ascii_lowercase());
             let count = format!("{reachable} reachable, {kind}s need {}", one.needed);

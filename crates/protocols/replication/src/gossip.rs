@@ -6,6 +6,7 @@ mod mechanism;
 mod picture;
 mod process;
 mod progress;
+mod summary;
 mod theory;
 mod tree;
 mod versions;
@@ -28,7 +29,10 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 
 use process::{Command, Message, Mode, Node, Settings};
-use progress::Progress;
+#[doc(hidden)]
+pub use progress::Progress;
+#[doc(hidden)]
+pub use summary::Summary;
 use theory::Epidemic;
 use tree::Tree;
 use versions::Version;
@@ -61,6 +65,17 @@ pub static INFO: SystemInfo = SystemInfo {
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // The update comes just before the first round, so round k ends at about k seconds.
+        Scenario {
+            params: &[
+                ("nodes", "100"),
+                ("lockstep", "on"),
+                ("period", "1s"),
+                ("first_update", "900ms"),
+                ("latency", "200ms"),
+            ],
+            ..Scenario::titled("A hundred nodes in lockstep")
+        },
         Scenario {
             params: &[("nodes", "12"), ("latency", "400ms"), ("timeout", "2s")],
             ..Scenario::titled("Twelve nodes")
@@ -88,7 +103,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Version vectors")
         },
     ],
-    params: &["nodes", "mode", "fanout", "period"],
+    params: &["nodes", "fanout", "mode", "period"],
     actions: &[("Update node 1", "update 1")],
     speed: 1.0,
 };
@@ -106,6 +121,8 @@ pub struct Gossip {
     news: Option<News>,
     /// From the last update until all live nodes knew it.
     spread: Elapsed,
+    /// The messages sent in that time, once it is over.
+    spread_messages: Option<u64>,
     /// From the last restart until all live nodes knew the same.
     catch_up: Elapsed,
     informed: Curve,
@@ -124,6 +141,10 @@ struct News {
     node: NodeId,
     version: Version,
     at: Time,
+    /// The messages that all nodes had sent by then.
+    sent_before: u64,
+    /// The network's loss while it spread; none if that changed.
+    loss_percent: Option<f64>,
 }
 
 /// The live nodes at a moment.
@@ -167,12 +188,25 @@ impl Gossip {
         spread.as_nanos().div_ceil(world.config().period.as_nanos())
     }
 
+    /// The messages sent from the last update until it reached every live node, or else until now.
+    fn spread_messages(&self, world: &World<Node>) -> u64 {
+        let so_far = |news: News| world.counts().sent - news.sent_before;
+        self.spread_messages.or(self.news.map(so_far)).unwrap_or(0)
+    }
+
     fn take_news(&mut self, world: &World<Node>) {
         let updated = |id: NodeId| Some((world.node(id).updated_at?, id));
         if let Some((at, node)) = world.ids().filter_map(updated).max() {
             let version = world.node(node).versions.of(node.0);
-            self.news = Some(News { node, version, at });
+            self.news = Some(News {
+                node,
+                version,
+                at,
+                sent_before: world.counts().sent,
+                loss_percent: Some(world.network().default_link().loss_percent),
+            });
             self.spread.begin(at);
+            self.spread_messages = None;
             self.journal.tell(at, events::update(node, version));
             let mut tree = Tree::new(world.node_count());
             tree.add(node, None, at);
@@ -242,6 +276,7 @@ impl System for Gossip {
             epidemic: Epidemic::of(&settings),
             news: None,
             spread: Elapsed::default(),
+            spread_messages: None,
             catch_up: Elapsed::default(),
             informed: Curve::default(),
             tree: Rc::default(),
@@ -290,6 +325,12 @@ impl System for Gossip {
     }
 
     fn observe(&mut self, world: &World<Node>) {
+        if let Some(news) = &mut self.news
+            && self.spread.goes_on()
+        {
+            let loss_percent = world.network().default_link().loss_percent;
+            news.loss_percent = news.loss_percent.filter(|usual| *usual == loss_percent);
+        }
         let counters = ["changes", "updates", "restarts"].map(|name| world.counter(name));
         let [changes, updates, restarts, events] = self.seen;
         let due = events + u64::from(world.node_count()) / NODES_PER_EVENT;
@@ -325,6 +366,7 @@ impl System for Gossip {
         }
         if census.live > 0 && census.informed == census.live {
             self.spread.end(now);
+            self.spread_messages = Some(self.spread_messages(world));
         }
         if census.agreed {
             self.catch_up.end(now);

@@ -95,7 +95,7 @@ fn columns(run: &Scene<Gossip>) -> Option<Block> {
 
 /// When the last update reached everyone, in seconds, and how many nodes that was. None if the
 /// number has changed since, as when a node restarts without it.
-fn finish(run: &Scene<Gossip>) -> Option<(f64, f64)> {
+pub(super) fn finish(run: &Scene<Gossip>) -> Option<(f64, f64)> {
     let (system, census) = (&run.system, run.system.census(run));
     let at = system.news?.at + system.spread.span(run.now())?;
     let (_, count) = *system
@@ -170,15 +170,20 @@ fn spread(run: &Scene<Gossip>) -> Chart {
         share,
     ));
 
-    if Epidemic::describes(settings) {
+    if let Some(loss_percent) = news.loss_percent.filter(|percent| *percent < 100.0)
+        && Epidemic::describes(settings)
+    {
+        let epidemic = Epidemic::with_loss(settings, loss_percent);
+        let length = 3.0 * BEYOND * epidemic.spread_s();
         // Theory stops at the present too, or it would give away how the run ends.
         let steps = (0..CURVE_POINTS).map(|step| f64::from(step) / f64::from(CURVE_POINTS));
         let times = steps
-            .map(|part| start + part * 3.0 * usual)
+            .map(|part| start + part * length)
             .take_while(|at| *at < now);
-        let expected = |at| (at, percent(system.epidemic.informed(at - start)));
+        let expected = |at| (at, percent(epidemic.informed(at - start)));
         let points = times.chain([now]).map(expected).collect();
-        chart = chart.line(Line::new(theory_label(run), Tone::Ink, points).theory());
+        let label = theory_label(run, loss_percent);
+        chart = chart.line(Line::new(label, Tone::Ink, points).theory());
     }
     if let Some((at, count)) = finish {
         chart = chart.note(
@@ -190,13 +195,15 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     chart.line(Line::new("This run", UPDATE, measured).steps().area())
 }
 
-/// Names what the curve leaves out.
-fn theory_label(run: &Scene<Gossip>) -> &'static str {
+/// Says which faults the curve allows for.
+fn theory_label(run: &Scene<Gossip>, loss_percent: f64) -> &'static str {
     let network = run.network();
     let is_impaired = |id| !run.is_up(id) || network.slowness(id) != 1.0;
-    if network.is_partitioned() || network.has_cuts() || run.ids().any(is_impaired) {
-        "Theory, without faults"
-    } else {
-        "Theory, without loss"
+    let has_faults = network.is_partitioned() || network.has_cuts() || run.ids().any(is_impaired);
+    match (has_faults, loss_percent > 0.0) {
+        (true, true) => "Theory, loss only",
+        (true, false) => "Theory, without faults",
+        (false, true) => "Theory, with loss",
+        (false, false) => "Theory",
     }
 }

@@ -5,10 +5,14 @@ use faultline_sim::{Flight, Span, Status, World};
 use super::process::{Message, Node};
 use super::{Census, Gossip, live};
 
-#[derive(Clone, Copy, PartialEq)]
-pub(super) enum Progress {
+/// The state of the last update. Internal: it may change in any release.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Progress {
+    /// No node has been updated.
     NoUpdate,
+    /// Some live nodes are still without it.
     Spreading,
+    /// Every live node has it.
     Complete,
     /// Every node that has it has stopped passing it on.
     DiedOut,

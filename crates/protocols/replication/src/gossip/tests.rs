@@ -7,8 +7,8 @@ use faultline_runtime::testing::{
 };
 use faultline_testing::seeds;
 
-use super::Gossip;
 use super::mechanism::UPDATE;
+use super::{Gossip, Summary};
 
 /// The spread over the seeds, in order, in milliseconds; every run must inform every node.
 fn spreads(set: Pairs, until: &str, seeds: u64) -> Vec<f64> {
@@ -251,14 +251,22 @@ fn the_chart_draws_the_spread_and_the_theory_only_up_to_the_present() {
 
 #[test]
 fn the_chart_has_no_theory_where_the_model_does_not_fit() {
-    for set in ["hot_rounds=2", "merge=latest", "latency=1s", "lockstep=on"] {
-        let stage = play::<Gossip>(set, "", "5s", 1).view().stage;
+    for (set, commands) in [
+        ("hot_rounds=2", ""),
+        ("merge=latest", ""),
+        ("latency=1s", ""),
+        ("lockstep=on", ""),
+        ("nodes=1000 latency=200ms fanout=10", ""),
+        ("nodes=100", "2s loss 50; 3s loss 0"),
+        ("", "0s loss 100"),
+    ] {
+        let stage = play::<Gossip>(set, commands, "5s", 1).view().stage;
         let labels: Vec<_> = stage.charts()[0]
             .lines()
             .iter()
             .map(|line| line.label())
             .collect();
-        assert_eq!(labels, ["This run"], "{set}");
+        assert_eq!(labels, ["This run"], "{set} {commands}");
     }
 }
 
@@ -313,4 +321,36 @@ fn the_headline_does_not_count_a_node_that_restarts_without_the_update() {
 fn the_headline_of_a_lost_update_is_not_a_count_to_mistake_for_rounds() {
     let lab = play::<Gossip>("nodes=100 merge=latest", "", "30s", 18);
     expect_said(&lab, &["Never reached all nodes", "0 of 100 have it"]);
+}
+
+#[test]
+fn the_theory_follows_the_loss_in_every_mode() {
+    for mode in ["push", "pull", "push-pull"] {
+        let ratio = |seed| {
+            let set = format!("nodes=100 mode={mode}");
+            let stage = play::<Gossip>(&set, "0s loss 50", "90s", seed).view().stage;
+            let half_at = |index: usize| {
+                let mut points = stage.charts()[0].lines()[index].points().iter();
+                points
+                    .find(|(_, percent)| *percent >= 50.0)
+                    .map_or(90.0, |(at, _)| *at)
+            };
+            half_at(1) / half_at(0)
+        };
+        let ratio = mean(&(1..=8).map(ratio).collect::<Vec<_>>());
+        assert!((0.8..1.35).contains(&ratio), "{mode}: {ratio}");
+    }
+}
+
+#[test]
+fn the_cost_is_the_messages_from_the_update_until_everyone_has_it() {
+    let mut lab = play::<Gossip>("nodes=20 first_update=5s", "", "5s", 1);
+    let before = number(&lab, "messages_sent");
+    while number(&lab, "informed") < 20.0 {
+        lab.step();
+    }
+    let cost = number(&lab, "messages_sent") - before;
+    seek(&mut lab, "60s");
+    assert!(before > 0.0 && number(&lab, "messages_sent") > before + cost);
+    assert_eq!(Summary::of(&lab).messages as f64, cost);
 }

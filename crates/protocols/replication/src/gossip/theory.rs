@@ -16,9 +16,19 @@ pub struct Epidemic {
 }
 
 impl Epidemic {
-    /// The epidemic of a cluster.
+    /// The epidemic of a cluster that loses no messages.
     pub fn of(settings: &Settings) -> Self {
-        let ways = |mode| if mode == Mode::PushPull { 2.0 } else { 1.0 };
+        Self::with_loss(settings, 0.0)
+    }
+
+    /// A push needs one message to arrive, and a pull needs both the request and the reply.
+    pub fn with_loss(settings: &Settings, loss_percent: f64) -> Self {
+        let arrives = 1.0 - loss_percent / 100.0;
+        let ways = |mode| match mode {
+            Mode::Push => arrives,
+            Mode::Pull => arrives * arrives,
+            Mode::PushPull => arrives + arrives * arrives,
+        };
         let fanout = f64::from(settings.fanout.min(settings.nodes - 1));
         let rounds = ways(settings.mode) * fanout / settings.period.as_secs_f64();
         let repairs = match settings.anti_entropy {
@@ -33,11 +43,13 @@ impl Epidemic {
     }
 
     /// Whether the model fits a cluster. It has no latency and no common round, and its nodes
-    /// neither forget nor fall silent.
+    /// neither forget nor fall silent. It also spreads a node's contacts evenly over the round. With
+    /// a larger fanout they come all at once, and the curve would run ahead of the first push.
     pub fn describes(settings: &Settings) -> bool {
         !settings.is_rumour()
             && !settings.can_forget()
             && !settings.lockstep
+            && settings.fanout.min(settings.nodes - 1) == 1
             && settings.latency * 5 <= settings.period
     }
 

@@ -81,8 +81,10 @@ fn the_service_says_what_its_weights_and_its_client_do() {
         ),
         ("policy=weighted", "1s slow 1 0.5", "by fixed weights"),
         ("policy=weighted", "1s launch 1 28 2", "by fixed weights"),
-        ("policy=none", "1s rate 7", "1 worker each, 7 requests/s"),
-        ("policy=none", "1s add", "4 servers"),
+        ("policy=none nodes=1", "1s rate 7", "1 worker, 7 requests/s"),
+        ("policy=none nodes=1", "1s add", "No load balancer"),
+        ("policy=none arrivals=none", "1s add", "4 servers"),
+        ("policy=none arrivals=none", "", "1 worker each"),
         (
             "phase=1",
             "1s launch 2 30 4; 1s requests 9",
@@ -100,7 +102,7 @@ fn reference_lines_and_headlines_describe_the_run() {
     for (lab, words) in [
         (
             play::<Gossip>("nodes=50", "0s loss 70; 1s update 1", "9s", 1),
-            "Theory, without loss",
+            "Theory, with loss",
         ),
         (
             play::<Gossip>("", "0s crash 3; 1s update 1", "40s", 1),
@@ -116,7 +118,7 @@ fn reference_lines_and_headlines_describe_the_run() {
         ),
         (
             play::<RateLimit>("capacity=20 refill=2", "", "9s", 1),
-            "Sustained rate is at 20",
+            "Sustained rate is at 2.",
         ),
         (
             play::<Bully>("nodes=5", "1s partition 1|2", "30s", 1),

@@ -1,0 +1,55 @@
+//! A run's result, for the sentence that describes an experiment.
+
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::Span;
+
+use super::picture::finish;
+use super::{Gossip, Progress};
+
+/// How the last update has spread. Internal: it may change in any release.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Summary {
+    /// How far it has come.
+    pub progress: Progress,
+    /// The live nodes that have it.
+    pub informed: u32,
+    /// The nodes that have not crashed.
+    pub live: u32,
+    /// Whether it reached exactly these nodes in `rounds`, and not only after a later restart.
+    pub is_finished: bool,
+    /// From the update until every live node had it, or else until now.
+    pub rounds: u64,
+    /// The same as a time.
+    pub elapsed: Span,
+    /// The messages that all nodes sent in that time.
+    pub messages: u64,
+    /// The rounds that followed the one in which nine nodes in ten had heard it.
+    pub tail_rounds: u64,
+}
+
+impl Summary {
+    /// The summary of a run of this system, at its cursor.
+    pub fn of(lab: &Lab) -> Self {
+        let run = lab.scene::<Gossip>();
+        let (system, census) = (&run.system, run.system.census(run));
+        let rounds = system.spread_rounds(run);
+        Self {
+            progress: system.progress(run, census),
+            informed: census.informed,
+            live: census.live,
+            is_finished: finish(run).is_some(),
+            rounds,
+            elapsed: system.spread.span(run.now()).unwrap_or_default(),
+            messages: system.spread_messages(run),
+            tail_rounds: rounds.saturating_sub(round_of_most(run, census.live).unwrap_or(rounds)),
+        }
+    }
+}
+
+fn round_of_most(run: &Scene<Gossip>, live: u32) -> Option<u64> {
+    let infections = &run.system.tree.infections;
+    let last = infections.get(((live * 9).div_ceil(10) as usize).checked_sub(1)?)?;
+    let taken = last.at.since(run.system.news?.at);
+    Some(taken.as_nanos().div_ceil(run.config().period.as_nanos()))
+}

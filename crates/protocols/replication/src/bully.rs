@@ -7,6 +7,7 @@ mod events;
 mod mechanism;
 mod picture;
 mod process;
+mod summary;
 
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::readable;
@@ -23,6 +24,9 @@ use faultline_view::{Label, View};
 use election::LatestElection;
 use events::Narrator;
 use process::{Election, Message, Node, PollsAsk, Settings, Trouble, id};
+use summary::Takeovers;
+#[doc(hidden)]
+pub use summary::{Summary, Takeover};
 
 /// The registry's entry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -85,6 +89,7 @@ pub struct Bully {
     /// With more than one leader.
     several: Stopwatch,
     election: LatestElection,
+    takeovers: Takeovers,
     narrator: Narrator,
 }
 
@@ -193,8 +198,9 @@ impl System for Bully {
         let (now, leaders) = (world.now(), leaders(world).count());
         if world.ids().all(|node| role(world, node) == Role::Down) {
             // No node remembers that election, so the next one is not a part of it.
-            self.election = LatestElection::default();
+            self.election.clear();
         }
+        self.takeovers.observe(world, self.election.total_sent);
         self.narrator.observe(world, self.roles.current());
         self.roles
             .record(now, world.ids().map(|id| role(world, id)));

@@ -8,11 +8,12 @@ use faultline_view::Tone;
 use faultline_view::chart::{Axis, Chart, Line, Stretch};
 use faultline_view::picture::{Picture, chart, either};
 
-use super::picture::colour;
 use super::process::id;
 use super::{Bully, Role};
 
 const SECONDS: RangeInclusive<f64> = 10.0..=60.0;
+/// The lane says who leads, so one colour and one entry in the legend serve all nodes.
+const LEADS: Tone = Tone::Series(0);
 const SILENCE: Tone = Tone::Series(2);
 
 pub(super) fn results(run: &Scene<Bully>) -> Picture {
@@ -63,7 +64,7 @@ fn with_roles(run: &Scene<Bully>, nodes: &[NodeId], chart: Chart) -> Chart {
     nodes.iter().fold(chart, |chart, &node| {
         let stretch = |(role, from, to): (Role, Time, Time)| {
             let (label, tone) = match role {
-                Role::Leads => ("Leads".to_owned(), colour(node, run.node_count())),
+                Role::Leads => ("Leads".to_owned(), LEADS),
                 Role::Follows(leader) => (format!("Follows {}", id(leader)), Tone::Hair),
                 Role::Silence => ("Silence".to_owned(), SILENCE),
                 Role::Paused => ("Paused".to_owned(), Tone::Muted),

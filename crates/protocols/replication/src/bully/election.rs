@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use faultline_sim::{NodeId, Status, Time, World};
 
-use super::process::{Message, Node, log};
+use super::process::{Node, log};
 
 /// The most steps that are kept, the latest.
 const STEPS_MAX: usize = 32;
@@ -48,9 +48,16 @@ pub struct LatestElection {
     pub steps: VecDeque<Step>,
     /// How many Election, OK and Coordinator messages it has taken.
     pub sent: [u32; 3],
+    /// The messages of all elections so far.
+    pub total_sent: u64,
 }
 
 impl LatestElection {
+    pub fn clear(&mut self) {
+        self.steps.clear();
+        self.sent = [0; 3];
+    }
+
     pub fn record(&mut self, world: &World<Node>, node: NodeId, line: &str) {
         let higher = || (node.0 + 1..world.node_count()).map(NodeId);
         let challenger = line.strip_prefix(log::CHALLENGED);
@@ -83,7 +90,7 @@ impl LatestElection {
         let silence = world.config().timeout.max(world.config().latency * 3);
         let is_over = |last: &Step| last.kind == Kind::Coordinator && at.since(last.at) > silence;
         if self.steps.back().is_some_and(is_over) {
-            *self = Self::default();
+            self.clear();
         }
         let mut step = Step {
             at,
@@ -99,6 +106,7 @@ impl LatestElection {
                 _ => ((node, peer), 2),
             };
             self.sent[counter] += 1;
+            self.total_sent += 1;
             step.peers |= 1 << peer.0;
             step.lost |= u16::from(!is_under_way(world, ends)) << peer.0;
         }
@@ -119,9 +127,6 @@ fn is_under_way(world: &World<Node>, (from, to): (NodeId, NodeId)) -> bool {
     world.status(to) != Some(Status::Down)
         && world.in_flight().any(|flight| {
             (flight.from, flight.to, flight.sent) == (from, to, world.now())
-                && !matches!(
-                    flight.message,
-                    Message::Poll { .. } | Message::PollReply { .. }
-                )
+                && !flight.message.is_ping()
         })
 }

@@ -2,13 +2,13 @@
 
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{seconds, table};
-use faultline_runtime::text::listed;
-use faultline_sim::{NodeId, Time};
-use faultline_view::picture::{Block, figure, text};
+use faultline_runtime::text::{counted, listed};
+use faultline_sim::{NodeId, Span, Time};
+use faultline_view::picture::{Block, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
 
 use super::process::id;
-use super::{Bully, charts, leaders, mechanism};
+use super::{Bully, Summary, charts, leaders, mechanism};
 
 /// Nodes' colours from the highest down, without the palette's grey.
 const COLOURS: [u8; 7] = [0, 1, 3, 2, 4, 5, 7];
@@ -54,21 +54,26 @@ fn who_leads(run: &Scene<Bully>) -> Panel {
     )
 }
 
-/// For how long too many led, or nobody, whichever was longer.
+/// For how long too many led, or nobody, whichever was longer. Where there is room, the cost of the
+/// latest takeover follows.
 fn headline(run: &Scene<Bully>) -> Block {
-    let (several, nobody) = (&run.system.several, &run.system.leaderless);
-    let (several, nobody) = (several.total(run.now()), nobody.longest(run.now()));
-    match several > nobody {
-        true => figure(seconds(several))
-            .tone(Tone::Bad)
-            .and("with several\nleaders"),
-        false if nobody.as_nanos() == 0 && leaders(run).count() == 1 => {
-            figure("1").and("leader at all\ntimes so far")
-        }
-        false => figure(seconds(nobody))
-            .tone(Tone::Bad)
-            .and("without\na leader"),
+    let summary = Summary::of_scene(run);
+    if summary.is_split() {
+        let several = figure(seconds(summary.several)).tone(Tone::Bad);
+        return several.and("with several\nleaders");
     }
+    let leaderless = if summary.leaderless == Span::ZERO {
+        figure("0 s")
+    } else {
+        figure(seconds(summary.leaderless)).tone(Tone::Bad)
+    };
+    let brief = leaderless.clone().and("without\na leader");
+    let Some(takeover) = summary.takeover.filter(|takeover| !takeover.is_return) else {
+        return brief;
+    };
+    let messages = counted(takeover.messages, "message", "messages");
+    let cost = format!("\n{messages} to elect node {}", takeover.leader);
+    either([leaderless.and("without a leader;").and(cost), brief])
 }
 
 /// Every node has a colour, and who follows it wears it: two camps show as two colours.

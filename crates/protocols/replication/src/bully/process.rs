@@ -86,7 +86,14 @@ pub enum Message {
     PollReply { poll: u32, leads: bool },
 }
 
-/// What nodes remind themselves of.
+impl Message {
+    /// Whether it belongs to the failure detector, and not to an election.
+    pub fn is_ping(&self) -> bool {
+        matches!(self, Self::Poll { .. } | Self::PollReply { .. })
+    }
+}
+
+/// A node's timers.
 #[derive(Clone, Debug, Payload)]
 pub enum Timer {
     /// The next look at the leader.

@@ -6,8 +6,10 @@ use faultline_runtime::testing::{
 };
 use faultline_runtime::{Lab, PropertyState};
 use faultline_testing::seeds;
+use faultline_view::display::Size;
+use faultline_view::theme::Theme;
 
-use super::Bully;
+use super::{Bully, Summary};
 
 /// All running nodes follow one leader, and that one alone leads.
 fn assert_leads(lab: &Lab, leader: u32) {
@@ -230,5 +232,25 @@ fn events_tell_why_the_leader_changes() {
             "Node 2 steps down in favour of a higher node.",
             "Every running node now follows node 3.",
         ]
+    );
+}
+
+#[test]
+fn the_legend_explains_leading_and_silence_once_each() {
+    let lab = play::<Bully>("nodes=5 latency=250ms timeout=100ms", "", "15s", 1);
+    let svg = lab.view().stage.charts()[0].svg(Size::new(380.0, 360.0), &Theme::LIGHT);
+    let counts = [">Leads<", ">Silence<"].map(|label| svg.matches(label).count());
+    assert_eq!(counts, [1, 1], "{svg}");
+}
+
+/// Node 1 challenges nodes 2 and 3, node 2 answers and challenges node 3, and then tells both.
+#[test]
+fn a_takeover_counts_only_the_messages_of_its_own_election() {
+    let lab = play::<Bully>("latency=200ms", "3s crash 3; 9s restart 3", "15s", 18);
+    let takeover = Summary::of(&lab).takeover.unwrap();
+    assert_eq!((takeover.leader, takeover.messages), (2, 6));
+    expect_said(
+        &lab,
+        &["3.6 s without a leader", "6 messages to elect node 2"],
     );
 }

@@ -1,0 +1,108 @@
+//! A run's result, for the headline and the sentence that describes an experiment.
+
+use faultline_runtime::{Lab, Scene};
+use faultline_sim::{Span, Time, World};
+
+use super::process::{Node, id};
+use super::{Bully, leaders};
+
+/// The end of a time without a leader. Internal: it may change in any release.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Takeover {
+    /// The ID of the node that then led.
+    pub leader: u32,
+    /// Whether that node had also been the last to lead.
+    pub is_return: bool,
+    /// How long nobody had led.
+    pub gap: Span,
+    /// The Election, OK and Coordinator messages of that election.
+    pub messages: u64,
+}
+
+/// Keeps the latest takeover.
+#[derive(Clone, Default)]
+pub(super) struct Takeovers {
+    latest: Option<Takeover>,
+    last_leader: Option<u32>,
+    leaderless_since: Option<Time>,
+    /// The messages of all elections that are over.
+    settled_sent: u64,
+    /// Whether the election of the latest takeover is still going on.
+    is_counting: bool,
+}
+
+impl Takeovers {
+    /// `total_sent` counts the messages of all elections so far.
+    pub fn observe(&mut self, world: &World<Node>, total_sent: u64) {
+        let now = world.now();
+        let Some(leader) = leaders(world).last().map(id) else {
+            self.leaderless_since.get_or_insert(now);
+            self.is_counting = false;
+            return;
+        };
+        if let Some(since) = self.leaderless_since.take().filter(|since| *since < now) {
+            self.latest = Some(Takeover {
+                leader,
+                is_return: self.last_leader == Some(leader),
+                gap: now.since(since),
+                messages: 0,
+            });
+            self.is_counting = true;
+        }
+        self.last_leader = Some(leader);
+        if let Some(latest) = self.latest.as_mut().filter(|_| self.is_counting) {
+            latest.messages = total_sent - self.settled_sent;
+        }
+        if (self.is_counting || total_sent > self.settled_sent) && is_settled(world) {
+            (self.settled_sent, self.is_counting) = (total_sent, false);
+        }
+    }
+}
+
+fn is_settled(world: &World<Node>) -> bool {
+    world.running().all(|node| !world.node(node).in_election())
+        && world.in_flight().all(|flight| flight.message.is_ping())
+}
+
+/// Who has led, and how steadily. Internal: it may change in any release.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The ID of the highest node that leads now.
+    pub leader: Option<u32>,
+    /// The most leaders that there were at once.
+    pub most_leaders: u32,
+    /// The total time without a leader.
+    pub leaderless: Span,
+    /// The total time with more than one.
+    pub several: Span,
+    /// The latest takeover.
+    pub takeover: Option<Takeover>,
+    /// The messages of all elections, without pings.
+    pub election_messages: u64,
+}
+
+impl Summary {
+    /// The summary of a run of this system, at its cursor.
+    pub fn of(lab: &Lab) -> Self {
+        Self::of_scene(lab.scene())
+    }
+
+    pub(super) fn of_scene(run: &Scene<Bully>) -> Self {
+        let system = &run.system;
+        Self {
+            leader: leaders(run).last().map(id),
+            most_leaders: system.leaders.max() as u32,
+            leaderless: system.leaderless.total(run.now()),
+            several: system.several.total(run.now()),
+            takeover: system.takeovers.latest,
+            election_messages: system.election.total_sent,
+        }
+    }
+
+    /// Whether there were too many leaders for longer than there was none.
+    pub fn is_split(&self) -> bool {
+        self.several > self.leaderless
+    }
+}

@@ -103,7 +103,7 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Version vectors")
         },
     ],
-    params: &["nodes", "fanout", "mode", "period"],
+    params: &["nodes", "fanout", "mode", "hot_rounds"],
     actions: &[("Update node 1", "update 1")],
     speed: 1.0,
 };

@@ -22,6 +22,12 @@ const ROWS_MAX: u32 = 16;
 const CURVE_POINTS: u32 = 192;
 /// The time axis starts out this much longer than the spread is expected to take.
 const BEYOND: f64 = 1.1;
+/// The time axis starts out no longer than this many seconds, however slow the spread.
+const FORESIGHT_SECONDS: f64 = 60.0;
+/// An update that is still on its first node after this many seconds is called out.
+const STALLED_SECONDS: f64 = 5.0;
+/// A line below this percentage cannot be told from the axis.
+const VISIBLE_PERCENT: f64 = 2.0;
 /// There is always room for this many columns, so that two short runs have the same scale.
 const COLUMNS_MIN: u64 = 16;
 /// Only this many of the latest rounds have a column.
@@ -164,7 +170,9 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     } else {
         period
     };
-    let end = now.min(changed + patience).max(start + usual);
+    let end = now
+        .min(changed + patience)
+        .max(start + usual.min(FORESIGHT_SECONDS));
     let mut chart = run.mark_faults(Chart::new(
         Axis::time((start - period).max(0.0), end),
         share,
@@ -191,6 +199,11 @@ fn spread(run: &Scene<Gossip>) -> Chart {
             &format!("Round {}", system.spread_rounds(run)),
             UPDATE,
         );
+    }
+    let is_stalled = system.tree.infections.len() == 1 && now - start >= STALLED_SECONDS;
+    if is_stalled && system.census(run).informed == 1 && percent(1.0) < VISIBLE_PERCENT {
+        let words = format!("Only node {} has it", news.node.0 + 1);
+        return chart.note((now.min(end), percent(1.0)), &words, UPDATE);
     }
     chart.line(Line::new("This run", UPDATE, measured).steps().area())
 }

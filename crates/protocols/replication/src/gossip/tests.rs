@@ -354,3 +354,9 @@ fn the_cost_is_the_messages_from_the_update_until_everyone_has_it() {
     assert!(before > 0.0 && number(&lab, "messages_sent") > before + cost);
     assert_eq!(Summary::of(&lab).messages as f64, cost);
 }
+
+#[test]
+fn the_chart_says_so_if_the_update_never_leaves_its_first_node() {
+    let lab = play::<Gossip>("nodes=100", "0s loss 100", "30s", 1);
+    assert!(lab.view().stage.charts()[0].says("Only node 1 has it"));
+}

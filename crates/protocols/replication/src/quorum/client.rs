@@ -229,14 +229,14 @@ impl Client {
         let request = self.requests;
         let operation = out.begin_operation(KEY, kind.action(None));
         let (sent, is_roaming) = (out.config().n, out.config().is_roaming());
-        let route = is_roaming.then(|| Route::draw(&kind, out.random()));
+        let route = is_roaming.then(|| Route::draw(&kind, sent, out.random()));
         for node in out.config().nodes() {
             let message = match kind.clone() {
                 Kind::Read => Message::Read { request },
                 Kind::Write(new) => Message::Write { new, request },
             };
             match route {
-                Some(route) => out.send_taking(route.latency(node, sent), node, message),
+                Some(route) => out.send_taking(route.latency(node), node, message),
                 None => out.send(node, message),
             };
         }

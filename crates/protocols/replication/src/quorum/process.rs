@@ -36,8 +36,8 @@ pub struct Settings {
     /// and reads on a reliable network, the same on a slow and lossy network, or nothing. In
     /// two-clients, Alice writes and Bob reads on command, from opposite ends of the network. In
     /// failures, each of 1,000 trials crashes replicas at random, then writes and reads. In roaming,
-    /// each request comes from either end of the row of replicas, and a read follows each write as
-    /// soon as that has finished.
+    /// each request reaches a random replica first and then its neighbours, and a read follows each
+    /// write as soon as that has finished.
     #[param("Traffic", default = Scenario::Guide)]
     pub scenario: Scenario,
     /// Whether a read writes the newest value back to nodes that replied with an older one.

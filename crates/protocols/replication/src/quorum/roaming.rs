@@ -1,8 +1,8 @@
-//! The traffic of a client that sends each request from either end of the row of replicas.
+//! The traffic of a client that sends each request from a random place along the row of replicas.
 //!
-//! A write travels slowly along the row, so a read from the other end can overtake it. That exposes
-//! stale reads whenever R + W ≤ N, without any loss. With independent latencies, the one read
-//! quorum that misses a write quorum would hardly ever be drawn in a large cluster.
+//! A write spreads slowly from there, so a read from elsewhere can overtake it. That exposes stale
+//! reads whenever R + W ≤ N, without any loss. With independent latencies, the one read quorum that
+//! misses a write quorum would hardly ever be drawn in a large cluster.
 
 use faultline_sim::{NodeId, Span, Stream};
 
@@ -14,33 +14,33 @@ pub(super) const WRITE_EVERY: Span = Span::from_millis(500);
 pub(super) const REPLY_LATENCY: Span = Span::from_millis(5);
 /// The least and most time from one replica to the next. A write reaches all nine before the next.
 const WRITE_HOP: (Span, Span) = (Span::from_millis(15), Span::from_millis(50));
-const READ_HOP: (Span, Span) = (Span::from_millis(2), Span::from_millis(8));
+const READ_HOP: (Span, Span) = (Span::from_millis(1), Span::from_millis(4));
 
 /// The order and pace in which one request reaches the replicas.
 #[derive(Clone, Copy)]
 pub(super) struct Route {
-    is_reversed: bool,
+    replicas: u32,
+    nearest: u32,
     hop: Span,
 }
 
 impl Route {
-    pub fn draw(kind: &Kind, random: &mut Stream) -> Self {
+    pub fn draw(kind: &Kind, replicas: u32, random: &mut Stream) -> Self {
         let (least, most) = match kind {
             Kind::Read => READ_HOP,
             Kind::Write(_) => WRITE_HOP,
         };
         Self {
-            is_reversed: random.chance(0.5),
+            replicas,
+            nearest: random.range(1, replicas.into()) as u32,
             hop: random.span(least, most),
         }
     }
 
-    pub fn latency(self, replica: NodeId, replicas: u32) -> Span {
-        let hops = if self.is_reversed {
-            replicas + 1 - replica.0
-        } else {
-            replica.0
-        };
-        self.hop * u64::from(hops)
+    /// The replicas get the request one at a time, the nearest first.
+    pub fn latency(self, replica: NodeId) -> Span {
+        let order = |number: u32| (number.abs_diff(self.nearest), number);
+        let hops = (1..=self.replicas).filter(|other| order(*other) <= order(replica.0));
+        self.hop * hops.count() as u64
     }
 }

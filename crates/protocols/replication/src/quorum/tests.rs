@@ -374,11 +374,13 @@ fn a_roaming_client_reads_stale_values_exactly_if_the_quorums_need_not_overlap()
     for n in 1..=9_u32 {
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
             let set = format!("scenario=roaming timeout=500ms n={n} r={r} w={w}");
-            let lab = play::<Quorum>(&set, "", "14s", 1);
-            let finished = ["reads_ok", "writes_ok"].map(|name| number(&lab, name));
-            assert_eq!(finished, [27.0; 2], "{}", replay(&lab));
-            let is_stale = number(&lab, "stale_reads") > 0.0;
-            assert_eq!(is_stale, r + w <= n, "{}", replay(&lab));
+            let has_stale_read = |seed| {
+                let lab = play::<Quorum>(&set, "", "14s", seed);
+                let finished = ["reads_ok", "writes_ok"].map(|name| number(&lab, name));
+                assert_eq!(finished, [27.0; 2], "{}", replay(&lab));
+                number(&lab, "stale_reads") > 0.0
+            };
+            assert_eq!((1..=3).any(has_stale_read), r + w <= n, "{set}");
         }
     }
 }

@@ -169,11 +169,15 @@ fn cost(now: &Summary, then: Option<Summary>) -> String {
 }
 
 fn tail(now: &Summary, then: &Summary) -> String {
-    let contrast = instead_of(&grouped(now.tail_rounds), Some(grouped(then.tail_rounds)));
-    format!(
-        "The last tenth of the nodes add {}{contrast}.",
-        rounds(now.tail_rounds)
-    )
+    let need = match (now.tail_rounds, then.tail_rounds) {
+        (0, 0) => "no extra round, as before".to_owned(),
+        (0, earlier) => format!("no extra round, where they needed {earlier}"),
+        (extra, earlier) => {
+            let contrast = instead_of(&grouped(extra), Some(grouped(earlier)));
+            counted(extra, "extra round", "extra rounds") + &contrast
+        }
+    };
+    format!("The last tenth need {need}.")
 }
 
 /// The detail for an update that has not reached everyone.

@@ -1,7 +1,6 @@
 //! Quorums: stale reads, failed requests, and the latency that larger quorums cost.
 
-use faultline_design::value::{number_text, time_text};
-use faultline_sim::Span;
+use faultline_design::value::number_text;
 use faultline_systems::quorum::Summary;
 use faultline_systems::text::{capitalised, counted, grouped, listed};
 use faultline_systems::{Lab, Value};
@@ -140,7 +139,6 @@ struct Store {
     r: u64,
     w: u64,
     traffic: &'static str,
-    timeout: Span,
     reads: Requests,
     writes: Requests,
     /// Reads that missed an acknowledged write, or went back behind an earlier read.
@@ -160,7 +158,6 @@ impl Store {
             r,
             w,
             traffic: values.choice("scenario"),
-            timeout: values.span("timeout"),
             reads: Requests::of(&readings, "read"),
             writes: Requests::of(&readings, "write"),
             stale: missed + readings.count("reads_back"),
@@ -181,11 +178,10 @@ impl Store {
             (false, true) => ("write", "W"),
             (false, false) => return None,
         };
-        let replicas = counted(self.n, "replica", "replicas");
         let needed = self.r.max(self.w);
         Some(Finding {
             effect: format!(
-                "no {requests} can succeed, because a quorum of {needed} is more than the {replicas}"
+                "no {requests} can succeed, because there are fewer than {needed} replicas"
             ),
             detail: format!("Lower {sizes} to {}, or raise N.", self.n),
         })
@@ -252,10 +248,7 @@ impl Store {
             "Nothing is sent again, so lost messages can leave a request short of its quorum."
                 .to_owned()
         } else {
-            format!(
-                "Too few replicas answer within the timeout of {}.",
-                time_text(self.timeout)
-            )
+            "Too few replicas answer before the timeout.".to_owned()
         }
     }
 

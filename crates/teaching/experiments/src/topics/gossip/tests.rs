@@ -74,7 +74,7 @@ fn pulling_reaches_the_last_nodes_sooner() {
             let [before, after] = summaries(trial);
             after.is_finished && after.tail_rounds < before.tail_rounds
         });
-        assert!(trial.sentence.contains("The last tenth of the nodes add"));
+        assert!(trial.sentence.contains("The last tenth need"));
         assert_compares_rounds(&trial);
     }
 }

@@ -77,6 +77,14 @@ fn some_reads_are_stale_at_a_sum_of_n_and_none_at_one_more() {
 }
 
 #[test]
+fn smaller_quorums_give_more_stale_reads() {
+    on_most_seeds("quorum", SUM_OF_N, QUORUMS_OF_ONE, |trial| {
+        let [before, after] = stores(trial);
+        after.stale > before.stale
+    });
+}
+
+#[test]
 fn writing_to_all_replicas_makes_reads_faster_and_writes_slower() {
     let trial = on_most_seeds("quorum", Changes::NONE, WRITE_TO_ALL, |trial| {
         let [before, after] = stores(trial);
@@ -144,7 +152,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::params(&[("n", "1")]),
-            "1 replica. Lower R and W to 1, or raise N.",
+            "fewer than 3 replicas. Lower R and W to 1, or raise N.",
         ),
         (
             Changes::NONE,
@@ -169,7 +177,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::params(&[("timeout", "10ms")]),
-            "within the timeout of 10 ms",
+            "before the timeout",
         ),
         (
             Changes::NONE,

@@ -15,7 +15,8 @@ async fn shares(page: &Page, pane: usize) -> Vec<f32> {
     let picture = page.cluster(pane).await;
     let heading = picture.label("Share");
     let mut tracks = picture.filled(Tone::Hair).rects();
-    tracks.retain(|track| (track.x..track.right()).contains(&heading.x));
+    // The heading may start to the left of its column, which is the last.
+    tracks.retain(|track| track.right() > heading.x);
     let full = 100.0 * (FAIR_SHARES / tracks.len() as f32).min(1.0);
 
     let mut shares = Vec::new();

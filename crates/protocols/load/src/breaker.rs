@@ -12,6 +12,8 @@ mod events;
 mod mechanism;
 mod picture;
 mod process;
+#[doc(hidden)]
+pub mod report;
 mod server;
 
 use std::convert::Infallible;
@@ -62,9 +64,10 @@ const STORM: &[(&str, &str)] = &[
 
 const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // The outage outlasts several reset timeouts, even if each failure takes a whole timeout.
         Scenario {
-            params: &[("latency", "50ms")],
-            commands: OUTAGE,
+            params: &[("latency", "50ms"), ("pause", "500ms")],
+            commands: &[(2_500, "fail"), (18_000, "recover")],
             ..Scenario::titled("The server fails and recovers")
         },
         Scenario {
@@ -89,10 +92,10 @@ const PLAYGROUND: Playground = Playground {
     ],
     params: &[
         "breaker",
+        "failing",
         "threshold",
         "recovery",
         "error_rate_percent",
-        "pause",
     ],
     actions: &[("Fail the server", "fail"), ("Recover", "recover")],
     ..Playground::PLAIN
@@ -115,6 +118,11 @@ pub struct Breaker {
     calls: Rates<3>,
     /// A lone client's attempts so far: those that succeeded, failed and failed fast.
     outcomes: [Count; 3],
+    /// Those of the failed attempts that timed out.
+    timeouts: Count,
+    /// Times that a breaker opened, and requests that one rejected, while the server was up.
+    opened_while_up: u64,
+    rejected_while_up: u64,
     /// All breakers together, recorded as one node.
     tripped: States<Tripped>,
     last_end: Option<End>,
@@ -282,6 +290,9 @@ impl System for Breaker {
             roles: States::default(),
             calls: Rates::new(Span::from_secs(1), 1),
             outcomes: Default::default(),
+            timeouts: Count::default(),
+            opened_while_up: 0,
+            rejected_while_up: 0,
             tripped,
             last_end: None,
             journal: Journal::default(),
@@ -325,8 +336,15 @@ impl System for Breaker {
 
     fn on_line(&mut self, world: &World<Node>, client: NodeId, line: &Line) {
         events::on_line(self, world, client, line);
-        if let Line::Change { .. } = line {
-            self.count_tripped(world);
+        let is_up = role(world, SERVER) == Role::Works;
+        match *line {
+            Line::Change { to, .. } => {
+                self.opened_while_up += u64::from(is_up && to == State::Open);
+                self.count_tripped(world);
+            }
+            Line::Over { end, .. } => {
+                self.rejected_while_up += u64::from(is_up && end == End::FastFail);
+            }
         }
     }
 
@@ -347,6 +365,7 @@ impl System for Breaker {
             for (outcome, total) in self.outcomes.iter_mut().zip(totals) {
                 outcome.record(now, total as u32);
             }
+            self.timeouts.record(now, count("timeouts") as u32);
         }
         self.queue_max = self.queue_max.max(server(world).station.waiting());
         let [recoveries, failed] = ["recoveries", "failed"].map(count);

@@ -12,6 +12,9 @@ use faultline_view::picture::{
 
 use crate::recorders::SHOWN_SECONDS;
 
+/// The longest stretch of time that [`over_long_time`] shows.
+pub const LONG_SECONDS: f64 = 3.0 * SHOWN_SECONDS;
+
 /// An empty chart of the recent past, with the faults marked.
 pub fn over_time<S: System>(run: &Scene<S>, y: Axis) -> Chart {
     run.time_chart(y, 10.0..=SHOWN_SECONDS)
@@ -19,7 +22,7 @@ pub fn over_time<S: System>(run: &Scene<S>, y: Axis) -> Chart {
 
 /// The same over a longer time, to keep a single outage or burst in sight.
 pub fn over_long_time<S: System>(run: &Scene<S>, y: Axis) -> Chart {
-    run.time_chart(y, 10.0..=3.0 * SHOWN_SECONDS)
+    run.time_chart(y, 10.0..=LONG_SECONDS)
 }
 
 /// The median and the p95 of a moving window. They are grey, because colours stand for nodes.
@@ -36,7 +39,7 @@ pub fn latency<S: System>(
         points.push((run.now().as_secs_f64(), value(&present)));
         Line::new(label, tone, points)
     };
-    over_time(run, Axis::new("Recent latency", "seconds"))
+    over_long_time(run, Axis::new("Recent latency", "seconds"))
         .line(line("p95", Tone::Ink, |all| all.p95))
         .line(line("Median", Tone::Muted, |all| all.p50).area())
         .placeholder("No responses yet")

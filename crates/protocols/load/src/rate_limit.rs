@@ -13,6 +13,8 @@ mod mechanism;
 mod picture;
 mod playground;
 mod process;
+#[doc(hidden)]
+pub mod report;
 mod server;
 
 use std::convert::Infallible;
@@ -246,8 +248,17 @@ impl System for RateLimit {
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Line) {
         events::on_line(&mut self.journal, world, node, line);
         match *line {
-            Line::Answered(Response::Ok(latency)) => self.latencies.record(world.now(), latency),
-            Line::Answered(_) => {}
+            Line::Answered(Response::TimedOut) => {}
+            Line::Answered(response) => {
+                let [passed, rejected] = &mut self.histories[node.index() - 1].responses;
+                let count = if let Response::Ok(latency) = response {
+                    self.latencies.record(world.now(), latency);
+                    passed
+                } else {
+                    rejected
+                };
+                count.record(world.now(), count.value() + 1);
+            }
             Line::Decided { client, decision } => {
                 let (now, gate) = (world.clock_of(SERVER), server(world).gate(client));
                 let shared = world.config().key == Key::Address;

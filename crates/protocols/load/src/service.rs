@@ -19,6 +19,8 @@ mod playground;
 pub mod policy;
 mod process;
 mod questions;
+#[doc(hidden)]
+pub mod report;
 mod server;
 mod settings;
 mod theory;
@@ -128,6 +130,8 @@ pub struct Service {
     /// How many requests each server was given in the moving window, up to which number.
     given: Shares,
     last_given: u32,
+    /// How many requests each server was given in the whole run.
+    given_in_all: Vec<u64>,
     /// The servers that were given the latest requests, oldest first.
     picks: VecDeque<usize>,
     /// How long each server's answers took, milliseconds.
@@ -250,6 +254,7 @@ impl Service {
             answers: Shares::new(window),
             given: Shares::new(window),
             last_given: 0,
+            given_in_all: Vec::new(),
             picks: VecDeque::new(),
             of_server: Vec::new(),
             active_max: 0,
@@ -297,6 +302,17 @@ fn per_second(answers: &Shares, window: Span, now: Time) -> f64 {
         0.0 => 0.0,
         count => count / window.as_secs_f64().min(now.as_secs_f64()),
     }
+}
+
+/// The title and caption of a run whose traffic leaves all servers but the first idle.
+fn unbalanced_titles(world: &World<Node>) -> Option<[String; 2]> {
+    let settings = world.config();
+    let first = settings.first_server();
+    let has_idle_servers = !settings.is_balanced() && world.node_count() > first.0 + 1;
+    (has_idle_servers && settings.arrivals != Pace::None).then(|| {
+        let route = format!("everything goes to server {}", settings.number(first));
+        [Policy::None.label().into(), route]
+    })
 }
 
 /// A policy as the guide writes it.
@@ -348,10 +364,7 @@ impl System for Service {
             .map_or(Span::ZERO, |(_, latency)| latency);
 
         /// The peak number of requests in progress at any one server.
-        "active_max" = {
-            let peak = members(run).iter().map(|one| one.server.peak).max();
-            peak.unwrap_or(0).max(run.system.active_max)
-        };
+        "active_max" = figures::peak(run, &members(run));
 
         /// Requests that the client sent.
         "requests_sent" = run.counter("requests_sent");
@@ -412,6 +425,9 @@ impl System for Service {
 
     /// E.g. "Round robin" and "each in turn".
     fn titles(&self, world: &World<Node>) -> [String; 2] {
+        if let Some(titles) = unbalanced_titles(world) {
+            return titles;
+        }
         let settings = world.config();
         let servers = world.node_count() - settings.first_server().0;
         let nodes = match servers {
@@ -529,6 +545,10 @@ impl System for Service {
             self.last_given = self.last_given.max(number);
             let index = self.index(node);
             self.given.record(now, index);
+            if self.given_in_all.len() <= index {
+                self.given_in_all.resize(index + 1, 0);
+            }
+            self.given_in_all[index] += 1;
             if self.picks.len() == PICKS_MAX {
                 self.picks.pop_front();
             }

@@ -1,7 +1,7 @@
 //! The results: what became of a lone client's requests, or a crowd's load and its successes.
 
 use faultline_runtime::Scene;
-use faultline_runtime::panels::{stretch, table};
+use faultline_runtime::panels::{seconds, stretch, table};
 use faultline_runtime::text::grouped;
 use faultline_sim::{NodeId, Time};
 use faultline_view::chart::{Axis, Chart, Line, Stretch, number};
@@ -11,8 +11,9 @@ use faultline_view::{Label, Panel, Tone, View};
 
 use super::circuit_breaker::State;
 use super::mechanism::{self, REQUEST, RETRY, tone};
-use super::process::{End as CallEnd, Line as LogLine, SERVER, SHOWN, Settings};
-use super::{Breaker, Role, Tripped, ok_percent, sent_in_vain};
+use super::process::{Line as LogLine, SERVER, SHOWN, Settings};
+use super::report::{Measure, Report};
+use super::{Breaker, Role, Tripped, ok_percent};
 use crate::backoff::Backoff;
 use crate::charts::{failure_tone, heaps, if_tall, over_long_time};
 
@@ -49,9 +50,10 @@ pub(super) fn titles(settings: &Settings) -> [String; 2] {
 }
 
 pub(super) fn view(run: &Scene<Breaker>) -> View {
-    let (headline, forms) = match run.system.alone {
-        true => (lone_headline(run), lone_pictures(run)),
-        false => (crowd_headline(run), crowd_pictures(run)),
+    let report = Report::of_scene(run);
+    let (headline, forms) = match report.measure {
+        Measure::Failures => (lone_headline(&report), lone_pictures(run)),
+        _ => (crowd_headline(&report), crowd_pictures(run, &report)),
     };
     let [ok, sent] = ["ok", "attempts"].map(|name| grouped(run.counter(name)));
     let brief = text(format!("{ok} of {sent} attempts have succeeded."));
@@ -65,57 +67,35 @@ pub(super) fn view(run: &Scene<Breaker>) -> View {
     }
 }
 
-/// How many calls were sent in vain, and how many the breaker held back in vain.
-fn lone_headline(run: &Scene<Breaker>) -> Block {
-    let failed = sent_in_vain(run);
-    let words = figure(grouped(failed))
-        .tone(failure_tone(failed > 0))
+/// How many requests were sent in vain, how long that took, and how many were rejected needlessly.
+fn lone_headline(report: &Report) -> Block {
+    let mut words = figure(grouped(report.failed))
+        .tone(failure_tone(report.failed > 0))
         .and("failed after sending");
-    let is_needless =
-        |(began, end): &(Time, CallEnd)| *end == CallEnd::FastFail && works_at(run, *began);
-    match ended(run).filter(is_needless).count() {
+    if let Some(waited) = report.waited {
+        words = words.and(format!(", wasting {}", seconds(waited)));
+    }
+    match report.rejected_while_up {
         0 => words,
-        needless => words.and(format!(",\n{needless} rejected with the server up")),
+        needless => words.and(format!(
+            ",\n{} rejected with the server up",
+            grouped(needless)
+        )),
     }
 }
 
-/// The share of calls that failed. After an outage that would hide the recovery, so the headline
-/// then reads off the end of the chart.
-fn crowd_headline(run: &Scene<Breaker>) -> Block {
-    if has_had_outage(run) {
-        let [ok, sent] = last_second(run);
+fn crowd_headline(report: &Report) -> Block {
+    if report.measure == Measure::Recovery {
+        let [ok, sent] = report.last_second;
         return figure(grouped(ok)).tone(failure_tone(ok == 0)).and(format!(
             "succeeded in the last second,\nand {} were sent",
             grouped(sent)
         ));
     }
-    let percent = 100.0 - ok_percent(run);
+    let percent = report.failed_percent;
     figure(format!("{percent:.1}%"))
         .tone(failure_tone(percent > 0.0))
         .and("of all requests failed")
-}
-
-fn has_had_outage(run: &Scene<Breaker>) -> bool {
-    let mut roles = run.system.roles.of(SERVER, run.now());
-    roles.any(|(role, ..)| role != Role::Works)
-}
-
-/// The calls that succeeded in the last whole second, and the attempts that were sent.
-fn last_second(run: &Scene<Breaker>) -> [u64; 2] {
-    [0, 1].map(|counter| run.system.calls.mean(counter, 1, run.now()) as u64)
-}
-
-/// The calls in the log that are over: when each began, and how it ended.
-fn ended(run: &Scene<Breaker>) -> impl Iterator<Item = (Time, CallEnd)> {
-    run.log().filter_map(|(at, _, line)| match line {
-        LogLine::Over { end, took, .. } => Some((Time(at.0 - took.as_nanos()), *end)),
-        LogLine::Change { .. } => None,
-    })
-}
-
-fn works_at(run: &Scene<Breaker>, time: Time) -> bool {
-    let mut roles = run.system.roles.of(SERVER, run.now());
-    roles.any(|(role, since, until)| role == Role::Works && since <= time && time <= until)
 }
 
 /// An empty chart on which the server's outages are shaded.
@@ -128,7 +108,7 @@ fn with_outages(run: &Scene<Breaker>, y: Axis) -> Chart {
 }
 
 /// One client sends too few requests for a rate, so each is a mark in the lane of its outcome.
-/// A low pane has them all in one lane.
+/// The mark of one that timed out covers the wait. A low pane has them all in one lane.
 fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     let settings = run.config();
     let title = if settings.retries == 0 {
@@ -138,6 +118,7 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     };
     let empty = with_outages(run, Axis::new(title, "one mark each"));
     let width = settings.pause.as_secs_f64().min(1.0) * MARK_WIDTH;
+    let timeouts = rises(&run.system.timeouts.line(run.now()));
     let kinds = [
         ("succeeded", REQUEST),
         ("failed", Tone::Bad),
@@ -146,12 +127,16 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     let (mut apart, mut together, mut said) = (empty, Vec::new(), Vec::new());
     let shown = &run.system.outcomes[..2 + usize::from(settings.breaker)];
     for ((what, tone), count) in kinds.into_iter().zip(shown) {
-        let corners = count.line(run.now());
+        let ends = rises(&count.line(run.now()));
         let marks = |label: &str| -> Vec<Stretch> {
-            let rises = corners.windows(2).filter(|pair| pair[1].1 > pair[0].1);
-            rises
-                .map(|pair| Stretch::new(pair[1].0, pair[1].0 + width, label, tone))
-                .collect()
+            let mark = |end: &f64| {
+                if tone == Tone::Bad && timeouts.contains(end) {
+                    Stretch::new(end - settings.timeout.as_secs_f64(), *end, label, tone)
+                } else {
+                    Stretch::new(*end, end + width, label, tone)
+                }
+            };
+            ends.iter().map(mark).collect()
         };
         let label = format!("{} {what}", grouped(count.value().into()));
         apart = apart.lane(&label, marks(""));
@@ -171,10 +156,16 @@ fn lone_pictures(run: &Scene<Breaker>) -> Vec<Block> {
     vec![apart, chart(low)]
 }
 
+/// The times at which a step line goes up.
+fn rises(corners: &[(f64, f64)]) -> Vec<f64> {
+    let steps = corners.windows(2).filter(|pair| pair[1].1 > pair[0].1);
+    steps.map(|pair| pair[1].0).collect()
+}
+
 /// The load over time or, in a low pane, what the headline counts.
-fn crowd_pictures(run: &Scene<Breaker>) -> Vec<Block> {
-    let low = if has_had_outage(run) {
-        let [ok, sent] = last_second(run);
+fn crowd_pictures(run: &Scene<Breaker>, report: &Report) -> Vec<Block> {
+    let low = if report.measure == Measure::Recovery {
+        let [ok, sent] = report.last_second;
         heaps(&[(ok, "succeeded", REQUEST), (sent, "sent", RETRY)])
     } else {
         let ok = libm::round(ok_percent(run)) as u64;
@@ -183,11 +174,11 @@ fn crowd_pictures(run: &Scene<Breaker>) -> Vec<Block> {
             (100 - ok, "in 100 failed", Tone::Bad),
         ])
     };
-    vec![if_tall(chart(with_states(run, load(run)))), low]
+    vec![if_tall(chart(with_states(run, load(run, report)))), low]
 }
 
 /// What a crowd sends to the server, and how much of it succeeds.
-fn load(run: &Scene<Breaker>) -> Chart {
+fn load(run: &Scene<Breaker>, report: &Report) -> Chart {
     let settings = run.config();
     let line =
         |label, tone, counter| Line::new(label, tone, run.system.calls.line(counter, run.now()));
@@ -197,10 +188,11 @@ fn load(run: &Scene<Breaker>) -> Chart {
     )
     .line(line("Succeeded", REQUEST, 0).area())
     .line(line("Sent", RETRY, 1).dashed(Dash::Dashed));
-    let chart = match run.counter("spared") > 0 && !has_had_outage(run) {
+    let chart = if report.rejected > 0 && report.measure == Measure::FailureRate {
         // These are then the failures that the headline counts.
-        true => chart.line(line("Rejected", Tone::Bad, 2)),
-        false => chart,
+        chart.line(line("Rejected", Tone::Bad, 2))
+    } else {
+        chart
     };
     let slowness = run.network().slowness(SERVER);
     let label = if slowness == 1.0 {

@@ -95,7 +95,7 @@ fn a_call_is_not_in_vain_until_it_has_failed() {
     let mut lab = run::<Breaker>(&[("failing", "hang")], &GUIDE[..1], "2500ms", 1);
     expect_said(&lab, &["0 failed after sending"]);
     seek(&mut lab, "8s");
-    expect_said(&lab, &["3 failed after sending"]);
+    expect_said(&lab, &["3 failed after sending, wasting 3.0"]);
 }
 
 /// Twenty clients keep a server busy for 67 % of its time; it hangs for three seconds.

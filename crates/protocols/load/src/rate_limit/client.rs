@@ -50,8 +50,11 @@ impl Client {
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.calls = Calls::new(TIMEOUT).numbered_after(out.first_number());
-        if matches!(out.me(), GOOD | GREEDY) {
+        if out.me() == GOOD {
             self.follow_rate(out);
+        } else if out.me() == GREEDY {
+            let start = Time::ZERO + out.config().bad_after;
+            self.send_after(start.max(out.now()).since(out.now()), out);
         } else if out.life() == 0 {
             for (after, requests) in bursts(out.config()) {
                 out.set_timer(Timer::Burst { requests }, after);
@@ -61,6 +64,10 @@ impl Client {
 
     /// Sends at the interval that the settings now have.
     pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
+        self.send_after(Span::ZERO, out);
+    }
+
+    fn send_after(&mut self, delay: Span, out: &mut Outbox<'_, Node>) {
         if let Some(timer) = self.next.take() {
             out.cancel_timer(timer);
         }
@@ -83,7 +90,7 @@ impl Client {
             Pace::Even => first.scaled(share),
             Pace::Poisson => first,
         };
-        self.next = Some(out.set_timer(Timer::Next, first));
+        self.next = Some(out.set_timer(Timer::Next, delay + first));
     }
 
     /// The time for a request has come.

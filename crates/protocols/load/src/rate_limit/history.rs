@@ -6,7 +6,7 @@ use faultline_runtime::traffic::Peak;
 use faultline_sim::{Span, Time};
 
 use super::limiter::{Decision, Gate};
-use crate::recorders::Rates;
+use crate::recorders::{Count, Rates};
 
 /// The most corners of the level and the most decisions that are kept, the latest.
 const CORNERS_MAX: usize = 400;
@@ -16,10 +16,12 @@ pub const REQUESTS_MAX: f64 = 150.0;
 /// What passes within this share of a window passes at once.
 const AT_ONCE: f64 = 0.1;
 
-/// The seconds over which the charts count requests: one window, unless that is too short or too
-/// long to watch.
-pub fn period(window: Span) -> u64 {
-    (libm::round(window.as_secs_f64()) as u64).clamp(1, 10)
+/// The requests that passed until the first rejection.
+#[derive(Clone, Copy, Debug)]
+pub struct Burst {
+    pub size: u64,
+    /// When the last of them passed.
+    pub end: Time,
 }
 
 #[derive(Clone, Debug)]
@@ -33,7 +35,12 @@ pub struct History {
     pub per_window: Peak,
     pub at_once: Peak,
     pub passed: u64,
-    /// Requests sent and passed within the [`period`].
+    pub last_passed: Time,
+    /// None until a request is rejected.
+    pub burst: Option<Burst>,
+    /// The client's 200s and 429s so far.
+    pub responses: [Count; 2],
+    /// Requests sent and passed within a second.
     pub rates: Rates<2>,
 }
 
@@ -47,7 +54,10 @@ impl History {
             per_window: Peak::within(window),
             at_once: Peak::within(window.scaled(AT_ONCE)),
             passed: 0,
-            rates: Rates::new(Span::from_secs(period(window)), 10),
+            last_passed: Time::ZERO,
+            burst: None,
+            responses: Default::default(),
+            rates: Rates::new(Span::from_secs(1), 10),
         }
     }
 
@@ -70,6 +80,12 @@ impl History {
             self.passed += 1;
             self.per_window.record(now);
             self.at_once.record(now);
+            self.last_passed = now;
+        } else if self.burst.is_none() {
+            self.burst = Some(Burst {
+                size: self.passed,
+                end: self.last_passed,
+            });
         }
     }
 
@@ -84,6 +100,7 @@ impl History {
             + self.gate.size_bytes()
             + self.level.len() * size_of::<(Time, f64)>()
             + self.decisions.len() * size_of::<(Time, Decision)>()
+            + self.responses.iter().map(Count::size_bytes).sum::<usize>()
             + self.rates.size_bytes()
     }
 

@@ -3,24 +3,23 @@
 use faultline_runtime::Scene;
 use faultline_runtime::panels::table;
 use faultline_runtime::text::grouped;
-use faultline_sim::{NodeId, Span};
+use faultline_sim::NodeId;
 use faultline_view::chart::{Axis, Chart, Line};
 use faultline_view::display::Dash;
 use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::{Block, Picture, column, either, figure, text};
 use faultline_view::{Label, Tone, View};
 
-use super::history::period;
-use super::limiter::{Algorithm, Decision};
+use super::limiter::Algorithm;
 use super::mechanism::{self, PASSED};
-use super::process::{Key, Node, SERVER};
+use super::process::{GOOD, Node};
+use super::report::{Report, Tally, demanding_client};
 use super::{RateLimit, client_title, clients, tally};
-use crate::charts::{heaps, if_tall, stacked};
+use crate::charts::{heaps, if_tall, stacked, with_detail};
 use crate::recorders::SHOWN_SECONDS;
 
-/// The headline looks for a burst in this many windows, cut into this many moments.
-const SHOWN_WINDOWS: f64 = 1.5;
-const MOMENTS: u32 = 22;
+/// A limit of more than this many times the traffic is left out, since it would flatten the lines.
+const LIMIT_IN_SIGHT: f64 = 4.0;
 const SENT: Tone = Tone::Series(2);
 
 pub(super) fn view(run: &Scene<RateLimit>) -> View {
@@ -50,86 +49,39 @@ pub(super) fn view(run: &Scene<RateLimit>) -> View {
     }
 }
 
-/// The peak that a recent burst left on the chart or, without one, how many of the greediest
-/// client's requests got through. Under a shared limit, the good user's matter more.
+/// How many of the most demanding user's requests got through, and their peak. If the good user
+/// has been rejected, that takes the peak's place.
 fn headline(run: &Scene<RateLimit>) -> Block {
-    let settings = run.config();
-    // A small pane has room for only this client's chart.
-    let client = NodeId(run.node_count() - 1);
-    let peak = recent_peak(run, client);
-    if settings.key == Key::User && peak.min(largest_burst(run, client)) >= settings.capacity {
-        let passed = match settings.algorithm {
-            Algorithm::LeakyBucket => "accepted",
-            _ => "passed",
-        };
-        let period = period(settings.quota.window());
-        // The limit is per window, so it says nothing about a period of another length.
-        let limit = if settings.quota.window() == Span::from_secs(period) {
-            format!(", limit\u{a0}{}", settings.capacity)
-        } else {
-            String::new()
-        };
-        let who = client_title(client);
-        let brief = figure(peak.to_string()).and(format!("{passed} in {period}\u{a0}s"));
-        return either([
-            brief.clone().and(format!("{limit}\n({who}'s peak)")),
-            brief.and(format!("\n({who})")),
-        ]);
-    }
-    let tallies = clients(run).map(|(name, id)| (tally(run, &name), client_title(id)));
-    let ([sent, allowed, rejected], who) = tallies
-        .take(if settings.key == Key::Address {
-            1
-        } else {
-            usize::MAX
-        })
-        .max_by_key(|([sent, ..], _)| *sent)
-        .unwrap_or_default();
-    let [sent, allowed, rejected] = [sent, allowed, rejected].map(grouped);
-    figure(allowed)
-        .and(format!("passed, of the {}'s {sent};\n", who.to_lowercase()))
+    let report = Report::of_scene(run);
+    let Tally {
+        sent,
+        passed,
+        rejected,
+    } = report.demanding;
+    let [sent, passed, rejected] = [sent, passed, rejected].map(grouped);
+    let counts = figure(passed)
+        .and(format!("passed, of the {}'s {sent};\n", report.user))
         .and(format!("{rejected} rejected"))
-        .strong()
-}
-
-/// The recent moments, of equal length, the last of which is now: when the first begins and how long
-/// each is, in seconds.
-fn moments(run: &Scene<RateLimit>) -> (f64, f64) {
-    let shown = run.config().quota.window().as_secs_f64() * SHOWN_WINDOWS;
-    let from = (run.clock_of(SERVER).as_secs_f64() - shown).max(0.0);
-    (from, shown / f64::from(MOMENTS))
-}
-
-/// The highest recent point of the line of a client's requests that passed.
-fn recent_peak(run: &Scene<RateLimit>, id: NodeId) -> u32 {
-    let (from, _) = moments(run);
-    let length = run.clock_of(SERVER).as_secs_f64() - from;
-    let since = run.now().as_secs_f64() - length;
-    let line = run.system.history(id).rates.line(1, run.now());
-    let recent = line.into_iter().filter(|(at, _)| *at >= since);
-    recent.map(|(_, passed)| passed as u32).max().unwrap_or(0)
-}
-
-/// The most requests of a client that got through in two adjacent moments.
-fn largest_burst(run: &Scene<RateLimit>, id: NodeId) -> u32 {
-    let (from, length) = moments(run);
-    let decisions = run.system.history(id).decisions.iter();
-    let passed = decisions.filter(|(_, one)| matches!(one, Decision::Pass { .. }));
-    let mut counts = [0; MOMENTS as usize];
-    for (at, _) in passed {
-        let place = ((at.as_secs_f64() - from) / length) as i64;
-        if let Ok(place) = usize::try_from(place)
-            && let Some(count) = counts.get_mut(place)
-        {
-            *count += 1;
-        }
+        .strong();
+    if report.good.rejected > 0 {
+        return counts
+            .and("; the good user had ")
+            .and(format!("{} rejected", grouped(report.good.rejected)))
+            .strong();
     }
-    let sums = counts.windows(2).map(|some| some.iter().sum());
-    sums.max().unwrap_or_default()
+    let (peak, verb) = (grouped(report.peak), passed_label(run).to_lowercase());
+    counts.and(format!("; at most {peak} {verb} in 1\u{a0}s"))
 }
 
-/// A chart for each client, the most demanding first. A small pane has their totals instead, and
-/// so has a shared limit, where the question is who got how much of it.
+/// A leaky bucket accepts a burst at once, but lets it pass slowly.
+fn passed_label(run: &Scene<RateLimit>) -> &'static str {
+    match run.config().algorithm {
+        Algorithm::LeakyBucket => "Accepted",
+        _ => "Passed",
+    }
+}
+
+/// The most demanding user's rates, above everybody's running totals. A small pane has only counts.
 fn stage(run: &Scene<RateLimit>) -> Picture {
     let totals = |(name, id): (Label, NodeId)| {
         let [_, allowed, rejected] = tally(run, &name);
@@ -145,23 +97,14 @@ fn stage(run: &Scene<RateLimit>) -> Picture {
                 .tone(Tone::Bad),
         }
     };
-    let last = run.node_count() - 1;
-    // The others matter only once they have been rejected.
-    let others = (1..last).rev().map(NodeId).filter(|id| {
-        let [.., rejected] = tally(run, &run.name(*id));
-        rejected > 0
-    });
-    let others: Vec<NodeId> = others.collect();
-    let form = match run.config().key {
-        Key::User => {
-            let charts = stacked(
-                rates(run, NodeId(last)),
-                others.iter().map(|id| rates(run, *id)),
-            );
-            let low = others.is_empty().then(|| outcomes(run, NodeId(last)));
-            either([if_tall(charts)].into_iter().chain(low))
-        }
-        Key::Address => column(clients(run).map(|(_, id)| outcomes(run, id).boxed())),
+    let client = demanding_client(run);
+    let (main, detail) = (rates(run, client), running_totals(run));
+    let [.., good_rejected] = tally(run, &run.name(GOOD));
+    let form = if good_rejected > 0 {
+        let boxes = clients(run).map(|(_, id)| outcomes(run, id).boxed());
+        either([if_tall(stacked(main, [detail])), column(boxes)])
+    } else {
+        either([with_detail(main, Some(detail)), outcomes(run, client)])
     };
     Picture::new(either([form, column(clients(run).map(totals)).gap(0.3)]))
 }
@@ -180,30 +123,41 @@ fn outcomes(run: &Scene<RateLimit>, client: NodeId) -> Block {
     .gap(0.2)
 }
 
-/// What a client sent and what passed, in the period before each moment.
+/// An empty chart. Its axes never depend on the settings, so that any two runs can be compared.
+fn over_time(run: &Scene<RateLimit>, y: Axis) -> Chart {
+    run.time_chart(y.whole().including(2.0), 3.0..=SHOWN_SECONDS)
+}
+
+/// A client's requests that were sent and that passed, in the second before each moment.
 fn rates(run: &Scene<RateLimit>, client: NodeId) -> Chart {
-    let settings = run.config();
-    let period = period(settings.quota.window());
-    let unit = match period {
-        1 => "requests per second".into(),
-        _ => format!("requests per {period} s"),
-    };
-    let passed = match settings.algorithm {
-        Algorithm::LeakyBucket => "Accepted",
-        _ => "Passed",
-    };
     let line = |counter| run.system.history(client).rates.line(counter, run.now());
-    let period = period as f64;
-    // Steady traffic needs room for its ripples, while a rare burst should stay in sight.
-    let is_steady = settings.bad_every.as_secs_f64() < period;
-    let longest = if is_steady {
-        SHOWN_SECONDS.min(12.0 * period)
+    let (sent, refill) = (line(0), run.config().refill);
+    let most = sent.iter().map(|(_, rate)| *rate).fold(2.0, f64::max);
+    let chart = over_time(run, Axis::new(client_title(client), "requests per second"))
+        .line(Line::new(passed_label(run), PASSED, line(1)).area())
+        .line(Line::new("Sent", SENT, sent).dashed(Dash::Dashed));
+    if refill <= most * LIMIT_IN_SIGHT {
+        chart.level("Sustained rate", refill)
     } else {
-        SHOWN_SECONDS
-    };
-    let shown = 3.0 * period..=longest;
-    run.time_chart(Axis::new(client_title(client), &unit).whole(), shown)
-        .line(Line::new(passed, PASSED, line(1)).area())
-        .line(Line::new("Sent", SENT, line(0)).dashed(Dash::Dashed))
-        .level("Sustained rate", settings.refill * period)
+        chart
+    }
+}
+
+/// The requests of each user that have passed so far: a burst is a step, and a rate is a slope.
+fn running_totals(run: &Scene<RateLimit>) -> Chart {
+    let mut chart = over_time(run, Axis::new("Passed so far", "requests"));
+    let tones = [Tone::Series(1), Tone::Series(3), PASSED];
+    for (_, client) in clients(run) {
+        let [passed, _] = &run.system.history(client).responses;
+        let is_demanding = client == demanding_client(run);
+        let tone = tones[if is_demanding { 2 } else { client.index() - 1 }];
+        let label = client_title(client).trim_end_matches(" user");
+        chart = chart.line(Line::new(label, tone, passed.line(run.now())).steps());
+    }
+    let [_, rejected] = &run.system.history(GOOD).responses;
+    if rejected.value() == 0 {
+        return chart;
+    }
+    let line = Line::new("Good, rejected", Tone::Bad, rejected.line(run.now()));
+    chart.line(line.steps().dashed(Dash::Dashed))
 }

@@ -10,19 +10,28 @@ macro_rules! watchable {
     };
 }
 
+/// A flood that starts just before the first 5 s window ends, which only a fixed window minds.
+/// Leaving out the first pair gives a token bucket.
+const FLOOD: &[(&str, &str)] = &[
+    ("algorithm", "fixed-window"),
+    ("refill", "1"),
+    ("latency", "100ms"),
+    ("good_every", "2s"),
+    ("bad_after", "4420ms"),
+];
+
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        Scenario {
+            params: FLOOD.split_at(1).1,
+            ..Scenario::titled("A greedy user floods the server")
+        },
         Scenario {
             params: watchable![("bad_every", "400ms")],
             ..Scenario::titled("A greedy client drains its bucket")
         },
         Scenario {
-            params: watchable![
-                ("algorithm", "fixed-window"),
-                ("bad_every", "2s"),
-                ("burst", "10"),
-                ("burst_timing", "boundary")
-            ],
+            params: FLOOD,
             ..Scenario::titled("A burst at the window boundary")
         },
         Scenario {
@@ -38,7 +47,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Clients honour Retry-After")
         },
     ],
-    params: &["algorithm", "capacity", "refill", "bad_every", "key"],
+    params: &["algorithm", "capacity", "refill", "key", "bad_every"],
     actions: &[("Send a burst", "burst good")],
     speed: 1.0,
 };

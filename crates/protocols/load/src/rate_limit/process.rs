@@ -47,6 +47,9 @@ pub struct Settings {
     /// The time between the greedy user's requests.
     #[param("Greedy user's interval", default = "100ms", range = "1ms"..="60s")]
     pub bad_every: Span,
+    /// How long the greedy user waits before it starts to send.
+    #[param("Greedy user starts after", default = "0s", range = "0s"..="60s")]
+    pub bad_after: Span,
     /// Whether requests arrive at even intervals, or at random with the same mean interval.
     #[param("Arrivals", default = Pace::Even)]
     pub arrivals: Pace,

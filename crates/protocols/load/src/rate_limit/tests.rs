@@ -142,12 +142,46 @@ fn the_chart_shows_a_double_burst_only_at_a_fixed_window() {
 }
 
 #[test]
-fn the_results_of_a_shared_limit_are_about_the_good_user() {
+fn the_results_of_a_shared_limit_count_the_good_users_rejections() {
     let lab = run("key=address arrivals=poisson", "", "20s");
     let [good, bad] = numbers(&lab, ["client.good.rejected", "client.bad.rejected"]);
-    testing::expect_said(
-        &lab,
-        &["passed, of the good user's", &format!("; {good} rejected")],
-    );
+    testing::expect_said(&lab, &[&format!("the good user had {good} rejected")]);
+    let (_, drawn) = peak_and_last(&lab, "Passed so far", "Good, rejected");
+    assert_eq!(drawn, good);
     assert!(on_a_phone(&lab, 1).contains(&format!("{bad} rejected")));
+}
+
+#[test]
+fn the_headline_agrees_with_its_charts_at_every_capacity() {
+    for algorithm in ALGORITHMS {
+        for capacity in [1, 5, 50] {
+            let set = format!("algorithm={algorithm} capacity={capacity}");
+            let lab = run(&set, "", "40s");
+            let is_leaky = algorithm == "leaky-bucket";
+            let label = if is_leaky { "Accepted" } else { "Passed" };
+            let (peak, _) = peak_and_last(&lab, "Greedy user", label);
+            let (_, total) = peak_and_last(&lab, "Passed so far", "Greedy");
+            assert_eq!(total, number(&lab, "client.bad.allowed"), "{set}");
+            let figure = format!("{total} passed, of the greedy user's 400");
+            let detail = format!("at most {peak} {} in 1", label.to_lowercase());
+            testing::expect_said(&lab, &[&figure, &detail]);
+        }
+    }
+}
+
+#[test]
+fn the_greedy_user_can_start_late_and_a_restart_does_not_delay_it() {
+    let restarts = "1s crash bad; 2s restart bad; 5s crash bad; 5s restart bad";
+    let sent = |until| number(&run("bad_after=3s", restarts, until), "client.bad.sent");
+    assert_eq!(["3s", "4s", "6s"].map(sent), [0.0, 10.0, 30.0]);
+}
+
+#[test]
+fn the_greedy_user_exceeds_the_limit_in_every_scenario() {
+    for scenario in super::INFO.playground.scenarios {
+        let lab = testing::run::<RateLimit>(scenario.params, &[], "20s", scenario.seed);
+        let names = ["client.good.sent", "client.bad.sent", "client.bad.rejected"];
+        let [good, greedy, rejected] = numbers(&lab, names);
+        assert!(greedy > 2.0 * good && rejected > 0.0, "{}", scenario.title);
+    }
 }

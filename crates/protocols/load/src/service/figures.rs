@@ -1,4 +1,4 @@
-//! The figures that the mechanism and the results share. Those that are measured cover the moving
+//! The figures that the mechanism and the results share. Latency and throughput cover the moving
 //! window, so each is the value at which its chart's line ends.
 
 use faultline_runtime::Scene;
@@ -29,6 +29,17 @@ pub(super) fn latencies(run: &Scene<Service>) -> [String; 2] {
 /// The metric `throughput_per_s`, in words.
 pub(super) fn throughput(run: &Scene<Service>) -> String {
     grouped(libm::round(run.system.throughput(run.now())) as u64)
+}
+
+/// Requests that got a response of any kind before their timeout.
+pub(super) fn answered(run: &Scene<Service>) -> u64 {
+    run.counter("requests_ok") + run.counter("misses") + run.counter("refused")
+}
+
+/// The most requests that any one server has had at once.
+pub(super) fn peak(run: &Scene<Service>, members: &[Member]) -> u32 {
+    let peaks = members.iter().map(|member| member.server.peak);
+    peaks.fold(run.system.active_max, u32::max)
 }
 
 /// How long a request takes on a server that has nothing else to do.

@@ -6,7 +6,7 @@ use faultline_runtime::Sampled;
 use faultline_sim::{NodeId, Span, Status, Time, World};
 
 use super::process::Node;
-use crate::recorders::SHOWN_SECONDS;
+use crate::charts::LONG_SECONDS;
 
 /// This many servers are recorded one by one.
 pub const FOLLOWED: usize = 5;
@@ -14,38 +14,59 @@ const SECOND: Span = Span::from_secs(1);
 
 #[derive(Clone)]
 pub struct Load {
-    means: Means,
+    seconds: Seconds,
     /// The load of the busiest server and the average, which take a look at every server.
     overall: Sampled<[f64; 2]>,
     /// The highest load that a response has reported since the last sample.
     peak: u32,
+    /// The highest load that any server had had by the last sample.
+    record: u32,
 }
 
-/// The mean load of each followed server in each second. Samples would miss short requests.
+/// How a second's load is reduced to one number.
+#[derive(Clone, Copy)]
+pub enum Statistic {
+    Mean,
+    Peak,
+}
+
+/// The load of each followed server in one second.
+#[derive(Clone, Copy, Default)]
+struct Second {
+    /// Request-seconds, which are the mean once the second is over.
+    sums: [f64; FOLLOWED],
+    peaks: [f64; FOLLOWED],
+}
+
+/// The followed servers' load, second by second. Samples would miss short requests.
 #[derive(Clone, Default)]
-struct Means {
-    past: VecDeque<(Time, [f64; FOLLOWED])>,
-    /// The start of the current second, and the request-seconds from then until `counted`.
+struct Seconds {
+    past: VecDeque<(Time, Second)>,
+    /// The current second runs from `start`, and has been measured until `counted`.
     start: Time,
     counted: Time,
-    sums: [f64; FOLLOWED],
+    unfinished: Second,
     current: [f64; FOLLOWED],
 }
 
-impl Means {
+impl Seconds {
     fn advance(&mut self, now: Time) {
         while self.counted < now {
             let end = self.start + SECOND;
             let elapsed = now.min(end).since(self.counted);
-            for (sum, load) in self.sums.iter_mut().zip(self.current) {
+            for (sum, load) in self.unfinished.sums.iter_mut().zip(self.current) {
                 *sum += load * elapsed.as_secs_f64();
             }
             self.counted += elapsed;
             if self.counted == end {
-                if self.past.len() > SHOWN_SECONDS as usize {
+                if self.past.len() > LONG_SECONDS as usize {
                     self.past.pop_front();
                 }
-                self.past.push_back((end, std::mem::take(&mut self.sums)));
+                self.past.push_back((end, self.unfinished));
+                self.unfinished = Second {
+                    peaks: self.current,
+                    ..Second::default()
+                };
                 self.start = end;
             }
         }
@@ -55,45 +76,53 @@ impl Means {
 impl Load {
     pub fn new() -> Self {
         Self {
-            means: Means::default(),
+            seconds: Seconds::default(),
             overall: Sampled::new(Span::from_millis(250)),
             peak: 0,
+            record: 0,
         }
     }
 
     pub fn record(&mut self, world: &World<Node>) {
-        self.means.advance(world.now());
-        for (current, load) in self.means.current.iter_mut().zip(loads(world)) {
-            *current = load;
+        let seconds = &mut self.seconds;
+        seconds.advance(world.now());
+        for (index, load) in loads(world).take(FOLLOWED).enumerate() {
+            seconds.current[index] = load;
+            seconds.unfinished.peaks[index] = seconds.unfinished.peaks[index].max(load);
         }
         self.overall.record(world.now(), || {
-            overall(world, std::mem::take(&mut self.peak))
+            let broken = new_record(world, self.record);
+            self.record = self.record.max(broken);
+            overall(world, std::mem::take(&mut self.peak).max(broken))
         });
     }
 
-    /// Every peak ends with a response, so none falls between two samples.
+    /// A peak ends with a response, so it shows even if it falls between two samples.
     pub fn on_response(&mut self, active: u32) {
         self.peak = self.peak.max(active);
     }
 
     /// The line of one of the followed servers, up to now.
-    pub fn of_server(&self, index: usize, now: Time) -> Vec<(f64, f64)> {
-        let mut means = self.means.clone();
-        means.advance(now);
+    pub fn of_server(&self, index: usize, statistic: Statistic, now: Time) -> Vec<(f64, f64)> {
+        let mut seconds = self.seconds.clone();
+        seconds.advance(now);
+        let point = |(end, second): &(Time, Second)| match statistic {
+            Statistic::Mean => (end.as_secs_f64(), second.sums[index]),
+            Statistic::Peak => (end.as_secs_f64(), second.peaks[index]),
+        };
         let mut line = vec![(0.0, 0.0)];
-        line.extend(
-            means
-                .past
-                .iter()
-                .map(|(end, all)| (end.as_secs_f64(), all[index])),
-        );
-        line.push((now.as_secs_f64(), line[line.len() - 1].1));
+        line.extend(seconds.past.iter().map(point));
+        let latest = match statistic {
+            Statistic::Peak if now > seconds.start => seconds.unfinished.peaks[index],
+            _ => line[line.len() - 1].1,
+        };
+        line.push((now.as_secs_f64(), latest));
         line
     }
 
     /// The lines of the busiest server and of the average, up to now.
     pub fn busiest_and_average(&self, world: &World<Node>) -> [Vec<(f64, f64)>; 2] {
-        let present = overall(world, self.peak);
+        let present = overall(world, self.peak.max(new_record(world, self.record)));
         std::array::from_fn(|index| {
             let mut line = self.overall.line(|sample| Some(sample[index]));
             line.push((world.now().as_secs_f64(), present[index]));
@@ -110,6 +139,16 @@ fn loads(world: &World<Node>) -> impl ExactSizeIterator<Item = f64> {
         }
         _ => 0.0,
     })
+}
+
+/// The highest load so far if it beats `record`, and otherwise 0. Responses do not report every
+/// peak, because the balancer drops those that come too late.
+fn new_record(world: &World<Node>, record: u32) -> u32 {
+    let peaks = world.nodes().iter().filter_map(|node| match node {
+        Node::Server(server) if server.peak > record => Some(server.peak),
+        _ => None,
+    });
+    peaks.max().unwrap_or(0)
 }
 
 fn overall(world: &World<Node>, peak: u32) -> [f64; 2] {

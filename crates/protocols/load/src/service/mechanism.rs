@@ -23,7 +23,7 @@ use super::figures::whole_percents;
 use super::process::{CLIENT, Message};
 use super::questions::{given_up, request};
 use super::settings::Pace;
-use super::{Member, Service, balancer as balancer_of, client};
+use super::{Member, Service, balancer as balancer_of, client, unbalanced_titles};
 use balancer::Routing;
 use calls::Exchange;
 use readout::Readout;
@@ -73,6 +73,10 @@ pub(super) struct Flow {
     /// How many servers there are, drawn or not.
     servers: usize,
     routing: Option<Routing>,
+    /// The title and caption, if servers stay idle for lack of a load balancer.
+    unbalanced: Option<[String; 2]>,
+    /// The period that the shares cover, such as "last 10 s".
+    window: String,
     readout: Option<Readout>,
     is_fifo: bool,
     /// The client only makes the calls that a user asks for.
@@ -129,6 +133,8 @@ pub(super) fn build(run: &Scene<Service>, members: &[Member]) -> (Topology, Flow
         lanes: drawn.iter().enumerate().map(lane).collect(),
         servers: members.len(),
         routing: Routing::of(run, drawn),
+        unbalanced: unbalanced_titles(run),
+        window: format!("last {} s", number(settings.window.as_secs_f64())),
         readout,
         is_fifo,
         by_hand,
@@ -275,6 +281,9 @@ impl Diagram for Flow {
     fn describe(&self) -> Vec<String> {
         let routing = self.routing.as_ref();
         let mut said = routing.map_or_else(Vec::new, |routing| routing.describe(&self.lanes));
+        if let Some([title, route]) = &self.unbalanced {
+            said.push(format!("{title}: {route}."));
+        }
         said.extend(self.readout.as_ref().map(Readout::describe));
         said.extend(
             self.unconfirmed
@@ -313,6 +322,9 @@ impl Diagram for Flow {
                     .flat_map(|one| one.describe(self.by_hand)),
             );
             said.extend(lane.exchange.as_ref().and_then(Exchange::describe));
+        }
+        if routing.is_some() {
+            said.push(format!("The shares cover the {}.", self.window));
         }
         said
     }

@@ -11,39 +11,43 @@ use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::{Block, Picture, chart, either, figure, text};
 use faultline_view::{Label, Panel, Tone, View};
 
-use super::load::FOLLOWED;
+use super::load::{FOLLOWED, Statistic};
 use super::process::Ended;
 use super::questions::request;
-use super::settings::Pace;
+use super::report::{FEW_MAX, Measure};
 use super::{Member, Service, client, figures, mechanism, members};
-use crate::charts::{self, failure_tone, if_tall, over_time, stacked};
+use crate::charts::{self, failure_tone, if_tall, over_long_time, stacked};
 
-/// Up to this many servers each have a row in the table. More are a crowd.
-const ROWS_MAX: usize = 12;
 /// How many of the latest responses the table lists, and how many requests the chart shows.
 const ANSWERS_MAX: usize = 8;
 const BARS_MAX: usize = 5;
 
 pub(super) fn view(run: &Scene<Service>) -> View {
-    let (arrivals, members) = (run.config().arrivals, members(run));
-    let latency = || charts::latency(run, &run.system.latest, &run.system.latencies);
-    let mut legend = Block::default();
-    let (headline, charts) = match (arrivals, &members[..]) {
-        (Pace::None, _) => (answered(run), chart(latest_requests(run))),
-        (Pace::Closed, [only]) => (median(run), stacked(slowdown(run, only), [latency()])),
-        (Pace::Closed, _) => (pace(run), stacked(throughput(run), [latency()])),
-        (_, crowd) if crowd.len() > ROWS_MAX => {
-            (peak(run, crowd), stacked(load(run, crowd), [latency()]))
-        }
-        (_, few) if few.iter().any(|one| one.down) => (
-            lost(run),
-            stacked(timeouts(run), [latency(), load(run, few)]),
+    let (system, members) = (&run.system, members(run));
+    let measure = Measure::of(run, &members);
+    let latency = || charts::latency(run, &system.latest, &system.latencies);
+    let mean_load = || load(run, &members, Statistic::Mean);
+    let or_tail_bar = |charts| either([if_tall(charts), chart(tail_bar(measure, run))]);
+    let (headline, charts) = match measure {
+        Measure::Answers => (answered(run), chart(latest_requests(run))),
+        Measure::Median => (
+            median(run),
+            stacked(slowdown(run, &members[0]), [latency()]),
         ),
-        (_, few) => {
-            legend = text("p95: only 1 request in 20 is slower.");
-            let lines = if_tall(stacked(latency(), [load(run, few)]));
-            (tail(run), either([lines, chart(tail_bar(run))]))
-        }
+        Measure::Throughput => (pace(run), stacked(throughput(run), [latency()])),
+        Measure::Timeouts => (lost(run), stacked(timeouts(run), [latency(), mean_load()])),
+        Measure::Queues => (
+            peak(run, &members),
+            or_tail_bar(stacked(load(run, &members, Statistic::Peak), [latency()])),
+        ),
+        Measure::Tail => (
+            tail(run, &members),
+            or_tail_bar(stacked(latency(), [mean_load()])),
+        ),
+    };
+    let legend = match measure {
+        Measure::Queues | Measure::Tail => text("p95: only 1 request in 20 is slower."),
+        _ => Block::default(),
     };
     let [ok, sent] = ["requests_ok", "requests_sent"].map(|name| grouped(run.counter(name)));
     let brief = text(format!("{ok} of {sent} requests have succeeded."));
@@ -54,8 +58,8 @@ pub(super) fn view(run: &Scene<Service>) -> View {
         stage: Picture::new(either([charts, brief])),
         cluster,
         mechanism: Mechanism::new(flow),
-        panels: vec![match arrivals {
-            Pace::None => answers(run),
+        panels: vec![match measure {
+            Measure::Answers => answers(run),
             _ => nodes(run, members),
         }],
         ..View::default()
@@ -80,8 +84,7 @@ fn headline(run: &Scene<Service>, value: &str, name: &str, detail: &str) -> Bloc
 }
 
 fn answered(run: &Scene<Service>) -> Block {
-    let answered = run.counter("requests_ok") + run.counter("misses") + run.counter("refused");
-    let [answered, sent] = [answered, run.counter("requests_sent")].map(grouped);
+    let [answered, sent] = [figures::answered(run), run.counter("requests_sent")].map(grouped);
     figure(format!("{answered} of {sent}")).and("requests\nanswered in time")
 }
 
@@ -90,10 +93,14 @@ fn median(run: &Scene<Service>) -> Block {
     figure(median).and("latency")
 }
 
-fn tail(run: &Scene<Service>) -> Block {
+fn tail(run: &Scene<Service>, members: &[Member]) -> Block {
     let [median, p95] = figures::latencies(run);
     let timeouts = run.counter("timeouts");
     let detail = match timeouts {
+        0 if members.len() > FEW_MAX => {
+            let peak = grouped(figures::peak(run, members).into());
+            format!("peak queue length {peak}")
+        }
         0 => format!("median {median}"),
         count => format!("{} timed out", grouped(count)),
     };
@@ -107,14 +114,19 @@ fn lost(run: &Scene<Service>) -> Block {
 }
 
 fn peak(run: &Scene<Service>, members: &[Member]) -> Block {
-    let [_, p95] = figures::latencies(run);
-    let peak = members.iter().map(|one| one.server.peak).max().unwrap_or(0);
-    headline(
-        run,
-        &grouped(peak.into()),
-        "peak queue length",
-        &format!("p95 latency {p95}"),
-    )
+    let peak = grouped(figures::peak(run, members).into());
+    let detail = format!("p95 latency {}", p95_words(Measure::Queues, run));
+    let timeouts = run.counter("timeouts");
+    let detail = match timeouts {
+        0 => detail,
+        count => format!("{detail}, {} timed out", grouped(count)),
+    };
+    headline(run, &peak, "peak queue length", &detail).tone(failure_tone(timeouts > 0))
+}
+
+fn p95_words(measure: Measure, run: &Scene<Service>) -> String {
+    let latency = measure.latency(run);
+    latency.map_or_else(|| "–".into(), |latency| seconds(latency.p95))
 }
 
 fn pace(run: &Scene<Service>) -> Block {
@@ -129,12 +141,13 @@ fn tone(index: usize) -> Tone {
 }
 
 /// A line for each of a few servers, or the busiest of many beside the average.
-fn load(run: &Scene<Service>, members: &[Member]) -> Chart {
-    let axis = Axis::new("Load per server", "unfinished requests");
-    let (chart, load) = (
-        over_time(run, axis.whole().including(2.0)),
-        &run.system.load,
-    );
+fn load(run: &Scene<Service>, members: &[Member], statistic: Statistic) -> Chart {
+    let axis = match statistic {
+        Statistic::Mean => Axis::new("Load per server", "unfinished requests"),
+        Statistic::Peak => Axis::new("Queue length", "waiting or being served"),
+    };
+    let chart = over_long_time(run, axis.whole().including(2.0));
+    let load = &run.system.load;
     if members.len() > FOLLOWED {
         let [busiest, average] = load.busiest_and_average(run);
         return chart
@@ -148,7 +161,7 @@ fn load(run: &Scene<Service>, members: &[Member]) -> Chart {
             chart.line(Line::new(
                 &run.title(one.id),
                 tone(index),
-                load.of_server(index, run.now()),
+                load.of_server(index, statistic, run.now()),
             ))
         })
 }
@@ -157,15 +170,15 @@ fn throughput(run: &Scene<Service>) -> Chart {
     let (system, now) = (&run.system, run.now());
     let mut average = system.throughputs.line(|sample| Some(*sample));
     average.push((now.as_secs_f64(), system.throughput(now)));
-    over_time(run, Axis::new("Throughput", "requests per second").whole())
+    over_long_time(run, Axis::new("Throughput", "requests per second").whole())
         .line(Line::new("Each second", Tone::Muted, system.succeeded.line(0, now)).area())
         .line(Line::new("Average", Tone::Series(0), average))
 }
 
 /// The p95 latency alone, for a place that is too low to tell two lines apart.
-fn tail_bar(run: &Scene<Service>) -> Chart {
-    let p95 = figures::percentiles(run).unwrap_or_default().p95;
-    let [_, words] = figures::latencies(run);
+fn tail_bar(measure: Measure, run: &Scene<Service>) -> Chart {
+    let p95 = measure.latency(run).unwrap_or_default().p95;
+    let words = p95_words(measure, run);
     Chart::new(
         Axis::new("", "").including(0.0),
         Axis::new("Latency", "seconds"),
@@ -175,7 +188,7 @@ fn tail_bar(run: &Scene<Service>) -> Chart {
 
 fn timeouts(run: &Scene<Service>) -> Chart {
     let points = run.system.timeouts.line(run.now());
-    over_time(run, Axis::new("Timeouts", "so far").whole().including(2.0))
+    over_long_time(run, Axis::new("Timeouts", "so far").whole().including(2.0))
         .line(Line::new("", Tone::Bad, points).steps().area())
 }
 
@@ -241,9 +254,9 @@ fn ms(span: Span) -> String {
 
 /// Each server in a row; of many those with the most requests.
 fn nodes(run: &Scene<Service>, mut members: Vec<Member<'_>>) -> Panel {
-    let title = if members.len() > ROWS_MAX {
+    let title = if members.len() > FEW_MAX {
         members.sort_by_key(|one| (Reverse(one.server.station.active()), one.id));
-        members.truncate(ROWS_MAX);
+        members.truncate(FEW_MAX);
         "The busiest servers"
     } else {
         "Servers"

@@ -17,13 +17,28 @@ macro_rules! watchable {
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // Each server can serve about 3 requests a second. So the cluster copes even with one
+        // server at a quarter of its size, and a rate of 10 needs exactly one server more.
+        Scenario {
+            seed: 4,
+            params: &[
+                ("latency", "200ms"),
+                ("load_factor", "33"),
+                ("slow_load_factor", "37"),
+                ("discipline", "fifo"),
+                ("policy", "round-robin"),
+                ("rate", "5"),
+                ("timeout", "10s"),
+            ],
+            ..Scenario::titled("Three equal servers")
+        },
         Scenario {
             params: watchable![
                 ("policy", "round-robin"),
                 ("rate", "4"),
                 ("demand", "exponential")
             ],
-            ..Scenario::titled("Three equal servers")
+            ..Scenario::titled("Some requests are heavier")
         },
         Scenario {
             params: watchable![("policy", "round-robin"), ("rate", "3"), ("slow_node", "3")],

@@ -5,7 +5,7 @@ use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{Label, NodeStatus, Tone, Topology};
 
-use super::{Flow, LANES_MAX, Lane, Readout, calls, queue};
+use super::{Flow, LANES_MAX, Lane, Readout, calls, phrase, queue};
 
 /// The least height of a lane, and the height from which it has room for captions, in units.
 const LOWEST: f32 = 1.5;
@@ -115,6 +115,13 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         if is_roomy(area) || pen.is_narrow() && area.height >= (count + 2.0) * LOWEST * unit {
             area = area.split_top(unit * HEADING).1;
         }
+    }
+    if let Some([name, route]) = flow.unbalanced.as_ref().filter(|_| is_roomy(area)) {
+        let (row, rest) = area.split_top(unit * HEADING);
+        let name = pen.text(name, row.at(0.0, 0.5), pen.body(Tone::Ink).bold());
+        let at = Point::new(name.right() + unit * 0.5, row.center().y);
+        pen.text_within(&[route, ""], at, pen.small(Tone::Muted), row.right() - at.x);
+        area = rest;
     }
     let heading = if flow.by_hand && flow.routing.is_none() && !flow.is_fifo {
         0.0
@@ -264,14 +271,28 @@ pub fn paint(flow: &Flow, mut cluster: Topology, pen: &mut Pen) {
         width if width < 19.0 * unit => "Each box is a worker",
         _ => "Each disc is a request being served",
     };
-    for (words, (x, width)) in [
-        (queue, columns.tray),
-        (workers, columns.inside),
-        (if is_uneven { "Takes" } else { "Share" }, columns.share),
-    ] {
+    let (style, y) = (pen.small(Tone::Muted), headings.center().y);
+    let mut free_from = area.x;
+    for (words, (x, width)) in [(queue, columns.tray), (workers, columns.inside)] {
         if width > 0.0 && headings.height > 0.0 {
-            let at = Point::new(x, headings.center().y);
-            pen.text(words, at, pen.small(Tone::Muted));
+            free_from = pen.text(words, Point::new(x, y), style).right() + unit * 0.6;
+        }
+    }
+    if let (x, 1.0..) = columns.share {
+        if is_uneven {
+            pen.text("Takes", Point::new(x, y), style);
+        } else {
+            // The column is narrow, so its heading may start above the servers.
+            let window = format!("({})", flow.window);
+            let width = style.width("Share") + style.width(&window) + style.size * 0.5;
+            let start = x.min(area.right() - width);
+            let (start, window) = if start >= free_from {
+                (start, &*window)
+            } else {
+                (x, "")
+            };
+            let pieces = [("Share", style), (window, style)];
+            phrase(pen, &pieces, Point::new(start, y));
         }
     }
     if let (Some(routing), Some(mut title)) = (&flow.routing, title) {

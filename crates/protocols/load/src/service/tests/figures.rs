@@ -39,3 +39,16 @@ fn a_crash_is_measured_in_timeouts() {
     assert_eq!(peak_and_last(&lab, "Timeouts", "").1, lost);
     expect_said(&lab, &[&format!("{lost} timed out, of")]);
 }
+
+#[test]
+fn the_peak_queue_length_is_the_top_of_its_chart_at_every_size() {
+    for nodes in [1, 3, 8, 20] {
+        let set = format!("nodes={nodes} rate={} discipline=fifo", nodes * 20);
+        // The slow server's responses come too late to report its load.
+        let lab = run(&set, "1s slow 1 10; 9s slow 1 0.1", "12s");
+        let line = if nodes > 5 { "Busiest" } else { "Server 1" };
+        let (peak, _) = peak_and_last(&lab, "Queue length", line);
+        assert_eq!(peak, number(&lab, "active_max"), "{nodes} servers");
+        expect_said(&lab, &[&format!("{peak} peak queue length")]);
+    }
+}

@@ -1,7 +1,7 @@
 //! What the mechanism view shows at known moments.
 
 use faultline_runtime::Lab;
-use faultline_runtime::testing::{illegible, seek};
+use faultline_runtime::testing::{expect_said, illegible, seek};
 use faultline_view::Tone;
 
 use super::run;
@@ -146,5 +146,30 @@ fn a_write_that_timed_out_stays_in_sight_after_the_next_call() {
         let commands = format!("0s pause 1; 0s put k Bob; {resumed} resume 1; 3s get k");
         let list = mechanism_on_a_phone(&run(set, &commands, "5s"), &[]);
         assert_eq!(list.texts().contains(&"PUT k"), is_shown);
+    }
+}
+
+#[test]
+fn a_run_without_a_balancer_says_where_its_requests_go() {
+    let route = "everything goes to server 1";
+    let lab = run("policy=none", "", "2s");
+    expect_described(&lab, &format!("No load balancer: {route}."));
+    expect_said(&lab, &["No load balancer", route]);
+    let drawn = mechanism_on_a_phone(&lab, &[]);
+    assert!(drawn.texts().contains(&"No load balancer"));
+    // Manual requests can go to any server, and a single server needs no balancer.
+    expect_said(&run("policy=none arrivals=none", "", "2s"), &["3 servers"]);
+    expect_said(&run("policy=none nodes=1", "", "2s"), &["One server"]);
+}
+
+#[test]
+fn the_shares_name_the_window_that_they_cover() {
+    for (window, words) in [("10s", "last 10 s"), ("2500ms", "last 2.5 s")] {
+        let set = format!("policy=least-connections nodes=5 rate=0.5 window={window}");
+        let lab = run(&format!("{set} discipline=fifo"), "", "30s");
+        expect_described(&lab, &format!("The shares cover the {words}."));
+        let drawn = mechanism_on_a_phone(&lab, &[]);
+        let texts = drawn.texts();
+        assert!(texts.contains(&&*format!("({words})")), "{texts:?}");
     }
 }

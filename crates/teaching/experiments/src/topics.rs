@@ -7,6 +7,7 @@ mod gossip;
 mod hashing;
 mod quorums;
 mod rate_limiting;
+mod requests;
 
 use faultline_systems::{Lab, Value};
 

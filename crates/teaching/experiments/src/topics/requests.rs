@@ -1,0 +1,83 @@
+//! Wording that the topics about serving requests share.
+
+use faultline_systems::text::{capitalised, counted, grouped};
+use faultline_view::chart::number;
+
+use crate::words::instead_of;
+
+/// Such as "1 request" or "0.5 requests".
+pub fn requests_at(rate: f64) -> String {
+    let noun = if rate == 1.0 { "request" } else { "requests" };
+    format!("{} {noun}", number(rate))
+}
+
+/// A run's report, and that of the run before it.
+pub struct Runs<'a, R> {
+    pub now: &'a R,
+    pub before: Option<&'a R>,
+}
+
+impl<R> Runs<'_, R> {
+    /// The contrast that follows a count: " instead of 13", ", as before" or nothing.
+    pub fn contrast(&self, count: impl Fn(&R) -> u64) -> String {
+        let earlier = self.before.map(|report| grouped(count(report)));
+        instead_of(&grouped(count(self.now)), earlier)
+    }
+
+    /// A value followed by its contrast, where both runs have one.
+    pub fn compared(&self, words: impl Fn(&R) -> Option<String>) -> Option<String> {
+        let now = words(self.now)?;
+        let contrast = instead_of(&now, self.before.and_then(words));
+        Some(now + &contrast)
+    }
+
+    /// Whether there is an earlier run, and it has the same value.
+    pub fn is_same<T: PartialEq>(&self, value: impl Fn(&R) -> T) -> bool {
+        self.before
+            .is_some_and(|before| value(before) == value(self.now))
+    }
+}
+
+/// Such as "1 request fails" or "3 requests fail".
+pub fn requests_that(count: u64, singular: &str, plural: &str) -> String {
+    let verb = if count == 1 { singular } else { plural };
+    format!("{} {verb}", counted(count, "request", "requests"))
+}
+
+/// Joins clauses into a sentence; empty if there are none.
+pub fn sentence_of(clauses: impl IntoIterator<Item = Option<String>>) -> String {
+    let clauses: Vec<String> = clauses.into_iter().flatten().collect();
+    if clauses.is_empty() {
+        return String::new();
+    }
+    let words = clauses.join(", and ");
+    // The sentence before may end in a number, and "3. 47 requests" would read as one.
+    if words.starts_with(|letter: char| letter.is_ascii_digit()) {
+        format!("In all, {words}.")
+    } else {
+        capitalised(&words) + "."
+    }
+}
+
+/// Fails unless every setting gives a short sentence that is well formed, with an earlier run
+/// and without one.
+#[cfg(test)]
+pub fn expect_sentences(system: &str, changes: &[crate::question::Changes]) {
+    use crate::question::Changes;
+
+    let topic = super::of(system).unwrap();
+    for change in changes {
+        let trial = crate::testing::Trial::new(system, Changes::NONE, *change, None);
+        println!("{}\n  {}", trial.sentence, trial.headline());
+        assert!(!trial.sentence.contains(" set to "), "{}", trial.sentence);
+        let (after, before) = (trial.after(), trial.before());
+        for (now, earlier) in [(after, Some(before)), (before, Some(after)), (after, None)] {
+            let super::Finding { effect, detail } = topic.finding(now, earlier);
+            let words = format!(" {effect}. {detail}");
+            let flaws = ["NaN", " inf ", "  ", " 1 requests", " 1 times", " ,", ".."];
+            assert!(!flaws.iter().any(|flaw| words.contains(flaw)), "{words}");
+            assert!(words.chars().count() <= 190, "{words}");
+            assert!(earlier.is_some() || !words.contains("instead"), "{words}");
+        }
+    }
+}

@@ -32,6 +32,8 @@ pub mod strategies;
 mod summary;
 mod theory;
 #[doc(hidden)]
+pub mod totals;
+#[doc(hidden)]
 pub mod verdicts;
 
 use std::convert::Infallible;

@@ -15,6 +15,7 @@ use crate::rpc::Rpc;
 pub use crate::service::SIZES;
 use crate::service::Service;
 use crate::sharding::Sharding;
+use crate::sharding::totals::replication_note;
 use crate::stampede::Stampede;
 use crate::transactions::Transactions;
 use crate::{Lab, ParamSpec, Value, hosted, protocol};
@@ -64,6 +65,7 @@ pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
             let has_outage = lab.commands().iter().any(|command| command.text == "fail");
             has_outage.then(|| "While the server is failing, every request fails.".into())
         }
+        ("sharding", "replicas") => replication_note(lab.scene()),
         ("raft", "election_timeout" | "timeout_randomness") => {
             let is_forced = lab
                 .commands()

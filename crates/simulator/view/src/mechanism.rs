@@ -9,6 +9,8 @@ mod cluster;
 mod controls;
 mod glyphs;
 mod pen;
+#[doc(hidden)]
+pub mod ring_key;
 
 pub use callout::{Callout, Side};
 pub use cluster::{ClusterLayout, Spot};
@@ -21,6 +23,7 @@ use std::rc::Rc;
 
 use crate::display::{DisplayList, Rect, Size};
 use crate::panel::{Label, Topology, View};
+use ring_key::{FoundKey, KeyMove};
 
 /// A system's own drawing of its mechanism at one moment.
 pub trait Diagram {
@@ -45,6 +48,20 @@ pub trait Diagram {
     #[doc(hidden)]
     fn with_before(&self, before: &[(Label, f64)]) -> Option<Mechanism> {
         let _ = before;
+        None
+    }
+
+    /// The key that a move leads to; none if the drawing cannot place it.
+    #[doc(hidden)]
+    fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
+        let _ = wanted;
+        None
+    }
+
+    /// The same drawing, following another key.
+    #[doc(hidden)]
+    fn with_key(&self, name: &str) -> Option<Mechanism> {
+        let _ = name;
         None
     }
 }
@@ -83,6 +100,20 @@ impl Mechanism {
     #[must_use]
     pub fn with_before(&self, before: &[(Label, f64)]) -> Option<Self> {
         self.0.as_ref()?.with_before(before)
+    }
+
+    /// See [`Diagram::find_key`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
+        self.0.as_ref()?.find_key(wanted)
+    }
+
+    /// See [`Diagram::with_key`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_key(&self, name: &str) -> Option<Self> {
+        self.0.as_ref()?.with_key(name)
     }
 }
 

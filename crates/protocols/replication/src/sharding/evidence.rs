@@ -18,7 +18,7 @@ pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
     let name = keys.hasher.name()?;
     let tone = |is_good| if is_good { Tone::Ink } else { Tone::Bad };
     let (headline, picture, verdict) = match keys.settings.picture {
-        Pictured::Placement => return None,
+        Pictured::Placement | Pictured::Totals => return None,
         Pictured::Collisions => {
             let collisions = Collisions::new(keys.names(), &keys.hashes);
             let distinct = collisions.total - collisions.count;

@@ -3,6 +3,7 @@
 
 mod dial;
 mod loads;
+mod locator;
 mod lookup;
 mod remainders;
 pub(super) mod ring;
@@ -10,11 +11,14 @@ mod rule;
 mod samples;
 mod stage;
 
+use std::rc::Rc;
+
 use faultline_runtime::text::{counted, grouped, listed};
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
+use faultline_view::mechanism::ring_key::{FoundKey, KeyMove};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
-use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Sharding;
 use super::client::LookUp;
@@ -24,6 +28,7 @@ use super::picture::tone;
 use super::placement::{Edit, Key, KeySet, StoreId};
 use super::process::{CLIENT, Message, Node};
 use dial::Dial;
+use locator::Locator;
 use lookup::Lookup;
 use remainders::Remainders;
 use ring::Ring;
@@ -55,7 +60,8 @@ pub const PARTS: &[&str] = &[
 /// Among more nodes than this, links between storage nodes would hide everything else.
 const LINKED_NODES_MAX: u32 = 9;
 
-/// Everything that is drawn around the cluster.
+/// Everything that is drawn around the cluster. Its variants for the reader share the larger parts.
+#[derive(Clone)]
 struct Shards {
     /// What happened last, and what that means for the keys.
     title: String,
@@ -63,18 +69,30 @@ struct Shards {
     /// The part of the note that needs no ring beside it; empty before any change.
     progress: String,
     /// None under the strategies that have no ring.
-    ring: Option<Ring>,
+    ring: Option<Rc<Ring>>,
     /// Takes the place of everything else while the look-up is hidden.
-    dial: Option<Dial>,
+    dial: Option<Rc<Dial>>,
     /// Under modulo hashing: examples of the hash function if that is on trial, or else of the rule.
-    samples: Option<Samples>,
-    remainders: Option<Remainders>,
+    samples: Option<Rc<Samples>>,
+    remainders: Option<Rc<Remainders>>,
     /// Each member with its number of keys.
     loads: Vec<(StoreId, usize)>,
-    lookup: Lookup,
+    /// The same in an earlier run, by name; empty without one.
+    loads_before: Vec<(Label, f64)>,
+    locator: Locator,
+    own_lookup: Rc<Lookup>,
+    /// The key that the reader has picked instead of the run's own.
+    moved_key: Option<Rc<Lookup>>,
     virtual_nodes: u32,
     /// Each member with its weight.
     members: Vec<(StoreId, u8)>,
+}
+
+impl Shards {
+    /// The key that the picture follows.
+    fn lookup(&self) -> &Lookup {
+        self.moved_key.as_ref().unwrap_or(&self.own_lookup)
+    }
 }
 
 /// `held` are the keys that each storage node is the holder of.
@@ -90,9 +108,10 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         (None, 1) => "One node has every key".to_owned(),
         (None, count) => format!("{count} nodes share the keys"),
     };
-    let (members, ring) = (nodes.members.iter(), is_ring.then(|| Ring::new(run, held)));
+    let (members, locator) = (nodes.members.iter(), Locator::new(run));
+    let ring = is_ring.then(|| Rc::new(Ring::new(run, &locator, held)));
     let progress = progress(run, held);
-    let note = match ring.as_ref().and_then(Ring::crowd) {
+    let note = match ring.as_deref().and_then(Ring::crowd) {
         Some((keys, _)) => format!(
             "{} keys hash to almost the same spot.",
             grouped(keys as u64)
@@ -107,11 +126,16 @@ pub fn diagram(run: &Scene<Sharding>, held: &[KeySet]) -> Mechanism {
         note,
         progress,
         ring,
-        dial: Dial::new(run),
-        samples: (is_modulo && keys.compares_hashes()).then(|| Samples::new(run)),
-        remainders: Remainders::new(run).filter(|_| is_modulo && !keys.compares_hashes()),
+        dial: Dial::new(run).map(Rc::new),
+        samples: (is_modulo && keys.compares_hashes()).then(|| Rc::new(Samples::new(run))),
+        remainders: Remainders::new(&locator)
+            .filter(|_| is_modulo && !keys.compares_hashes())
+            .map(Rc::new),
         loads: nodes.members.iter().map(load).collect(),
-        lookup: Lookup::new(run),
+        loads_before: Vec::new(),
+        own_lookup: Rc::new(Lookup::new(run, &locator)),
+        moved_key: None,
+        locator,
         virtual_nodes: keys.settings.virtual_nodes,
         members: members.map(|node| (*node, nodes.weight(*node))).collect(),
     })
@@ -281,18 +305,49 @@ impl Diagram for Shards {
                 "The shares of the ring and the numbers of virtual nodes are {shares}."
             ));
         }
-        sentences.extend(self.dial.as_ref().map(Dial::describe));
-        sentences.extend(self.samples.iter().flat_map(Samples::describe));
-        sentences.extend(self.remainders.iter().flat_map(Remainders::describe));
+        let moved_key = self.moved_key.as_deref();
+        sentences.extend(self.dial.as_ref().map(|dial| dial.describe(moved_key)));
+        sentences.extend(self.samples.iter().flat_map(|samples| samples.describe()));
+        sentences.extend(self.remainders.iter().flat_map(|table| table.describe()));
         // On a dial, the owner is for the learner to find until the client asks it.
-        if self.dial.is_none() || self.lookup.request().is_some() {
-            sentences.extend(self.lookup.describe());
+        if self.dial.is_none() || moved_key.is_some() || self.own_lookup.request().is_some() {
+            sentences.extend(self.lookup().describe());
         }
         sentences
     }
 
     fn parts(&self) -> &'static [&'static str] {
         PARTS
+    }
+
+    fn readings(&self) -> Vec<(Label, f64)> {
+        let reading = |&(node, keys): &(StoreId, usize)| (node.to_string().into(), keys as f64);
+        self.loads.iter().map(reading).collect()
+    }
+
+    fn with_before(&self, before: &[(Label, f64)]) -> Option<Mechanism> {
+        Some(Mechanism::new(Self {
+            loads_before: before.to_vec(),
+            ..self.clone()
+        }))
+    }
+
+    fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
+        let from = self.lookup().place().map(|(_, turn)| turn);
+        let key = self.locator.find(wanted, from)?;
+        let owner = Lookup::of_key(&key, &self.locator).owner();
+        Some(FoundKey {
+            name: key.to_string().into(),
+            summary: format!("The key {key} belongs to node {owner}."),
+        })
+    }
+
+    fn with_key(&self, name: &str) -> Option<Mechanism> {
+        let lookup = Lookup::of_key(&self.locator.named(name)?, &self.locator);
+        Some(Mechanism::new(Self {
+            moved_key: Some(Rc::new(lookup)),
+            ..self.clone()
+        }))
     }
 }
 

@@ -1,6 +1,7 @@
 //! Who holds which keys, what has moved since the last change, and whether a key is lost: kept up
 //! to date by looking at the disks after every event.
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use faultline_runtime::{Curve, Elapsed};
@@ -11,6 +12,7 @@ use super::census::Census;
 use super::events::Narrator;
 use super::placement::{Edit, Key, KeySet, Placement, STORES_MAX, StoreId};
 use super::process::{CLIENT, Cluster, Disk, Node};
+use super::totals::Alternative;
 
 /// A change of the list of nodes.
 #[derive(Clone)]
@@ -22,6 +24,8 @@ pub struct Change {
     /// The nodes before it, and the keys that each storage node was the holder of.
     pub before: Rc<Placement>,
     pub held: Rc<[KeySet]>,
+    /// Computed once for all checkpoints, because it places every key again.
+    pub(super) alternatives: Rc<OnceCell<Vec<Alternative>>>,
 }
 
 /// What the run shows of its past.
@@ -78,6 +82,10 @@ impl Sharding {
 
     /// The nodes in force.
     pub fn nodes(&self) -> &Placement {
+        self.shared_nodes()
+    }
+
+    pub(super) fn shared_nodes(&self) -> &Rc<Placement> {
         &self.cluster.nodes
     }
 
@@ -136,6 +144,7 @@ impl Sharding {
                 edit,
                 held: holders(world, &before).into(),
                 before,
+                alternatives: Rc::default(),
             });
         }
         self.census = Census::default();

@@ -1,10 +1,13 @@
 //! What there is to see: keys on nodes, what moved, and how good a hash is.
 
+mod charts;
+#[cfg(test)]
+mod tests;
+
 use faultline_runtime::Scene;
 use faultline_runtime::panels::{expected as theory, series, steps, table};
 use faultline_runtime::text::{counted, grouped};
 use faultline_sim::Status;
-use faultline_view::chart::{Axis, Bar, Chart};
 use faultline_view::picture::*;
 use faultline_view::{Column, Label, Panel, Series, SeriesMark, Table, Tone, View};
 
@@ -13,11 +16,12 @@ use super::hash_quality::chi_square_limit;
 use super::hasher::Hasher;
 use super::mechanism;
 use super::moves::{Change, Sharding, holders};
-use super::placement::{EQUAL_WEIGHTS, KeySet, Keyspace, Placement, StoreId};
+use super::placement::{KeySet, Keyspace, Placement, StoreId};
+use super::process::Pictured;
 use super::{asked, expected, max_over_mean, moved, unevenness};
 
-/// The most nodes whose full names or counts fit side by side.
-const COUNTS_MAX: usize = 5;
+/// The most boxes of dots that fit side by side on a phone. More nodes get bars.
+const BOXES_MAX: usize = 5;
 
 /// Keys that the last change moved, and the series' grey for the rest.
 const MOVED: Tone = Tone::Bad;
@@ -55,11 +59,17 @@ pub fn view(run: &Scene<Sharding>) -> View {
     }
     panels.extend(moment.moves().map(Panel::Table));
     panels.push(Panel::Series(moment.moved_over_time()));
-    let pictures = keys.evidence.as_deref().cloned().unwrap_or_else(|| View {
-        headline: moment.headline(),
-        stage: moment.stage(),
-        mechanism: mechanism::diagram(run, &moment.held),
-        ..View::default()
+    let pictures = keys.evidence.as_deref().cloned().unwrap_or_else(|| {
+        let (headline, stage) = match keys.settings.picture {
+            Pictured::Totals => moment.totals(),
+            _ => (moment.headline(), moment.stage()),
+        };
+        View {
+            headline,
+            stage,
+            mechanism: mechanism::diagram(run, &moment.held),
+            ..View::default()
+        }
     });
     View {
         cluster: mechanism::cluster(run, &moment.held),
@@ -143,12 +153,12 @@ impl Moment<'_> {
     /// Every key is a dot in the box of the node that holds it. Until there is a move or a key to
     /// follow, a chart of the load says more.
     fn stage(&self) -> Picture {
-        let homes: Vec<_> = self.shown.iter().map(|node| self.home(*node)).collect();
-        let boxes =
-            grid((0..3).map(|line| homes.iter().map(move |home| home[line].clone()))).gap(0.4);
+        let has_boxes = self.shown.len() <= BOXES_MAX;
         let keys = match (self.change(), self.asked) {
-            (None, None) => either([self.loads(), boxes]),
-            _ => boxes,
+            (None, _) if !has_boxes => self.loads(),
+            (None, None) => either([self.loads(), self.boxes()]),
+            _ if has_boxes => self.boxes(),
+            _ => self.piles(),
         };
         let followed = self.asked.map(|(asked, now)| {
             let key = asked.key.to_string();
@@ -157,37 +167,29 @@ impl Moment<'_> {
                 Some(_) => format!("{key} stayed on {now}"),
                 None => format!("{key} lives on {now}"),
             };
-            text(words).strong().points_to(key).optional()
+            let line = text(words).strong().optional();
+            if has_boxes { line.points_to(key) } else { line }
         });
         Picture::new(column([keys].into_iter().chain(followed)).gap(0.4))
     }
 
-    /// Each node's keys against an equal share. The counts stand beneath the bars, because the
-    /// share's line would run through those of an even spread.
-    fn loads(&self) -> Block {
-        let bar = |(index, node): (usize, &StoreId)| {
-            let (tone, label) = match self.run.status(node.node()) {
-                Some(Status::Up) => (tone(*node), ""),
-                Some(Status::Paused) => (Tone::Muted, "paused"),
-                Some(Status::Down) | None => (Tone::Bad, "down"),
-            };
-            Bar::category(index, self.load(*node) as f64, tone).label(label)
-        };
-        let fair = self.nodes.copy_count() as f64 / self.nodes.members.len() as f64;
-        let is_weighted = self.nodes.weights != EQUAL_WEIGHTS;
-        let plot = |has_counts: bool| {
-            let name = |node: &StoreId| match has_counts {
-                true => format!("{node}: {}", grouped(self.load(*node))),
-                false => node.to_string(),
-            };
-            Chart::new(
-                Axis::categories("Node", self.shown.iter().map(name).collect()),
-                Axis::new("Keys on each node", "").whole(),
-            )
-            .bars(self.shown.iter().enumerate().map(bar))
-            .level(if is_weighted { "Average" } else { "Fair share" }, fair)
-        };
-        chart(plot(self.shown.len() <= COUNTS_MAX)).says(plot(false).describe().join(" "))
+    fn boxes(&self) -> Block {
+        let homes: Vec<_> = self.shown.iter().map(|node| self.home(*node)).collect();
+        grid((0..3).map(|line| homes.iter().map(move |home| home[line].clone()))).gap(0.4)
+    }
+
+    /// The text alternative of a node's keys.
+    fn said_of(&self, node: StoreId) -> String {
+        let load = self.load(node);
+        match self.run.status(node.node()) {
+            Some(Status::Up) if self.change().is_some() => {
+                let moved = grouped(load - self.stayed(node) as u64);
+                format!("{node}: {}. Of those, {moved} moved there", grouped(load))
+            }
+            Some(Status::Up) => format!("{node}: {}", grouped(load)),
+            _ if self.run.is_down(node.node()) => format!("{node}: down"),
+            _ => format!("{node}: paused"),
+        }
     }
 
     /// How many of its keys a node already held before the last change.
@@ -217,30 +219,14 @@ impl Moment<'_> {
             heap(load - stayed, MOVED, true),
         ])
         .soft();
-        let mut said = format!("{node}: {}", grouped(load));
-        if self.change().is_some() {
-            said += &format!(". Of those, {} moved there", grouped(load - stayed));
-        }
-        let mut name = text(match self.shown.len() <= COUNTS_MAX {
-            true => node.long_name(),
-            false => node.to_string(),
-        });
+        let (said, mut name) = (self.said_of(node), text(node.long_name()));
         if self.run.status(node.node()) != Some(Status::Up) {
             keys = keys.outlined(Tone::Bad);
-            let state = if self.run.is_down(node.node()) {
-                "down"
-            } else {
-                "paused"
-            };
-            said = format!("{node}: {state}");
             name = text(said.clone()).tone(Tone::Bad);
         }
         let is_new = self.change().is_some_and(|change| !change.before.has(node));
-        let count = match (self.shown.len() <= COUNTS_MAX, is_new) {
-            (true, true) => format!("new, {}", counted(load, "key", "keys")),
-            (true, false) => counted(load, "key", "keys"),
-            (false, _) => grouped(load),
-        };
+        let prefix = if is_new { "new, " } else { "" };
+        let count = format!("{prefix}{}", counted(load, "key", "keys"));
         [
             keys.node(node.to_string()).says(said),
             name.strong().centred().says(""),

@@ -136,8 +136,8 @@ pub struct Keyspace {
     /// None if a learner's router places the keys.
     pub strategy: Option<Strategy>,
     pub hasher: Hasher,
-    names: Vec<String>,
-    pub hashes: Vec<Hash>,
+    names: Rc<[String]>,
+    pub hashes: Rc<[Hash]>,
     /// How wide the hashes are.
     width_bits: u32,
     /// The ring reaches at least this far.
@@ -176,20 +176,23 @@ impl Keyspace {
             settings,
             strategy,
             hasher,
-            names,
+            names: names.into(),
             width_bits,
             largest,
             evidence: None,
             steps_per_key: steps as f64 / f64::from(count),
             avalanche: OnceCell::new(),
-            hashes,
+            hashes: hashes.into(),
             placements: RefCell::default(),
         };
         if let Hasher::Learner(_) = keys.hasher {
             // A program is asked in the same order whoever looks at the run.
             keys.avalanche();
         }
-        if keys.settings.picture != Pictured::Placement {
+        if matches!(
+            keys.settings.picture,
+            Pictured::Collisions | Pictured::Avalanche
+        ) {
             keys.evidence = (on_demand::table().evidence)(&keys);
         }
         keys
@@ -268,7 +271,7 @@ impl Keyspace {
         if let Some(known) = placements.iter().find(is_same) {
             return Rc::clone(known);
         }
-        let placement = Rc::new(Placement::new(self, members, weights));
+        let placement = Rc::new(Placement::new(self, self.strategy, members, weights));
         placements.push_front(Rc::clone(&placement));
         placements.truncate(REMEMBERED);
         placement
@@ -304,11 +307,16 @@ impl Display for Placement {
 }
 
 impl Placement {
-    fn new(keys: &Keyspace, members: &[StoreId], weights: Weights) -> Self {
+    pub(super) fn new(
+        keys: &Keyspace,
+        strategy: Option<Strategy>,
+        members: &[StoreId],
+        weights: Weights,
+    ) -> Self {
         let names = members.iter().map(|member| member.long_name()).collect();
         let weight = |place: u32| u32::from(weights[members[place as usize].index()]);
         let points = |place| keys.settings.virtual_nodes * weight(place);
-        let placer = Placer::with(keys.strategy, names, &points, keys.hasher.clone());
+        let placer = Placer::with(strategy, names, &points, keys.hasher.clone());
         let replication = members.len().min(keys.settings.replicas as usize);
         let ranking = placer.rank(&keys.names, &keys.hashes, replication);
         let places = ranking.places.into_iter();

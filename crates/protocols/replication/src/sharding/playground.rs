@@ -5,9 +5,15 @@ use faultline_runtime::{Playground, Scenario};
 /// Few enough look-ups to follow each of them.
 const CALM: (&str, &str) = ("lookups_per_s", "2");
 const NO_CHANGE: (&str, &str) = ("change", "none");
+const TOTALS: (&str, &str) = ("picture", "totals");
 
 pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
+        // At this pace, one node can hand over all 1,000 keys before the run ends.
+        Scenario {
+            params: &[CALM, TOTALS, ("transfer_gap", "8ms")],
+            ..Scenario::titled("100 virtual nodes each")
+        },
         Scenario {
             params: &[
                 CALM,
@@ -20,11 +26,12 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("A small ring gains a node")
         },
         Scenario {
-            params: &[CALM, ("transfer_gap", "15ms")],
-            ..Scenario::titled("100 virtual nodes each")
-        },
-        Scenario {
-            params: &[CALM, ("strategy", "modulo"), ("transfer_gap", "15ms")],
+            params: &[
+                CALM,
+                TOTALS,
+                ("strategy", "modulo"),
+                ("transfer_gap", "15ms"),
+            ],
             ..Scenario::titled("Modulo hashing moves most keys")
         },
         Scenario {
@@ -46,13 +53,7 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Three replicas survive a lost disk")
         },
     ],
-    params: &[
-        "strategy",
-        "nodes",
-        "virtual_nodes",
-        "replicas",
-        "lookups_per_s",
-    ],
+    params: &["strategy", "nodes", "virtual_nodes", "change", "replicas"],
     actions: &[("Add a node", "add"), ("Look up key_42", "lookup key_42")],
     speed: 0.5,
 };

@@ -73,8 +73,8 @@ pub struct Settings {
     /// clockwise.
     #[param("Replicas", unit = "per key", default = 1, range = 1..=4)]
     pub replicas: u32,
-    /// What the stage draws: where the keys are, which keys have the same hash, or how often each
-    /// bit of a key flips each bit of its hash.
+    /// What the stage draws: where the keys are, which keys have the same hash, how often each bit
+    /// of a key flips each bit of its hash, or charts of the moves and the load.
     #[param("Picture", default = Pictured::Placement)]
     pub picture: Pictured,
 }
@@ -87,6 +87,8 @@ pub enum Pictured {
     Collisions,
     #[choice("Avalanche")]
     Avalanche,
+    #[choice("Totals")]
+    Totals,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]

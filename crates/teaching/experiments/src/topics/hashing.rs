@@ -1,22 +1,248 @@
-//! To be written.
+//! Hashing: how many keys move when the nodes change, and how evenly the nodes share the keys.
 
+#[cfg(test)]
+mod tests;
+
+use faultline_systems::sharding::hashing::Strategy;
+use faultline_systems::sharding::totals::{Flow, Move, Totals, replication_note};
+use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 
 use super::{Finding, Topic};
 use crate::Question;
+use crate::question::Changes;
+use crate::words::instead_of;
+
+/// From this multiple of a fair share, the fullest node is a cost worth naming.
+const OVERLOADED: f64 = 1.5;
+
+const MANY_NODES: Changes = Changes::params(&[("nodes", "25")]);
+const MODULO: Changes = Changes::params(&[("strategy", "modulo")]);
+const ONE_POINT: Changes = Changes::params(&[("virtual_nodes", "1")]);
+const NODE_LEAVES: Changes = Changes::params(&[("change", "remove")]);
+const REPLICATED: Changes = Changes::params(&[("replicas", "3")]);
+
+const QUESTIONS: &[Question] = &[
+    question("the cluster starts with 25 nodes", MANY_NODES),
+    question("modulo hashing places the keys", MODULO),
+    question("each node has only one point", ONE_POINT),
+    question("a node leaves instead of joining", NODE_LEAVES),
+    question("every key has 3 replicas", REPLICATED),
+];
+
+const fn question(condition: &'static str, change: Changes) -> Question {
+    Question {
+        condition,
+        baseline: Changes::NONE,
+        change,
+    }
+}
 
 pub(super) struct Hashing;
 
 impl Topic for Hashing {
     fn questions(&self) -> &'static [Question] {
-        &[]
+        QUESTIONS
     }
 
-    fn phrase(&self, _: &str, _: Value) -> Option<String> {
-        None
+    fn phrase(&self, param: &str, value: Value) -> Option<String> {
+        let words = match (param, value) {
+            (_, Value::Int(count)) => {
+                let (singular, plural) = match param {
+                    "nodes" => ("node", "nodes"),
+                    "virtual_nodes" => ("virtual node each", "virtual nodes each"),
+                    "keys" => ("key", "keys"),
+                    "replicas" => ("replica", "replicas"),
+                    _ => return None,
+                };
+                return Some(counted(count.unsigned_abs(), singular, plural));
+            }
+            ("strategy", Value::Choice("modulo")) => "modulo hashing",
+            ("strategy", Value::Choice("ring")) => "a hash ring",
+            ("strategy", Value::Choice("rendezvous")) => "rendezvous hashing",
+            ("strategy", Value::Choice("jump")) => "jump hashing",
+            ("change", Value::Choice("add")) => "a node joining",
+            ("change", Value::Choice("remove")) => "a node leaving",
+            ("change", Value::Choice("none")) => "no planned change",
+            ("transfer", Value::Choice("acknowledged")) => "acknowledgements",
+            ("transfer", Value::Choice("unacknowledged")) => "no acknowledgements",
+            _ => return None,
+        };
+        Some(words.to_owned())
     }
 
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
-        crate::sentence::from_headline(after, before)
+        let now = Totals::of(after.scene());
+        let then = before.map(|lab| Totals::of(lab.scene()));
+        let then = then.as_ref();
+        let Finding { effect, detail } = match (Subject::of(&now, then), &now.last_move) {
+            (Subject::Losses, _) => return losses(&now, then),
+            (Subject::Moves, Some(last_move)) => moves(&now, last_move, then),
+            _ => balance(&now, then),
+        };
+        let caveat = unfinished(&now)
+            .or_else(|| replication_note(after.scene()))
+            .or_else(|| then.and_then(|then| storage(&now, then).or_else(|| sameness(&now, then))));
+        Finding {
+            effect,
+            detail: caveat.unwrap_or(detail),
+        }
     }
+}
+
+/// The figure that a sentence leads with.
+enum Subject {
+    Losses,
+    Moves,
+    Balance,
+}
+
+impl Subject {
+    fn of(now: &Totals, then: Option<&Totals>) -> Self {
+        // Virtual nodes are there to even out the load, and change the moves only by chance.
+        let has_other_points = then.is_some_and(|then| {
+            now.virtual_nodes != then.virtual_nodes && now.strategy == Some(Strategy::Ring)
+        });
+        if now.lost > 0 || then.is_some_and(|then| then.lost > 0) {
+            Self::Losses
+        } else if has_other_points || now.last_move.is_none() {
+            Self::Balance
+        } else {
+            Self::Moves
+        }
+    }
+}
+
+fn percent(share: f64) -> String {
+    format!("{share:.1}%")
+}
+
+/// A count of keys or, with replicas, of copies.
+fn held(totals: &Totals, count: u64) -> String {
+    let singular = if totals.replication == 1 {
+        "key"
+    } else {
+        "copy"
+    };
+    counted(count, singular, totals.noun())
+}
+
+/// The contrast for a count whose noun has just been named.
+fn instead_of_count(now: u64, then: Option<u64>) -> String {
+    instead_of(&grouped(now), then.map(grouped))
+}
+
+fn losses(now: &Totals, then: Option<&Totals>) -> Finding {
+    let lost = counted(now.lost, "key is", "keys are");
+    let contrast = instead_of_count(now.lost, then.map(|then| then.lost));
+    let moved = now.last_move.as_ref().map(|last_move| {
+        let share = percent(last_move.percent);
+        format!("Of all the {}, {share} reach a new node.", now.noun())
+    });
+    Finding {
+        effect: format!("{lost} lost{contrast}"),
+        detail: moved.unwrap_or_default(),
+    }
+}
+
+fn moves(now: &Totals, last_move: &Move, then: Option<&Totals>) -> Finding {
+    let share = percent(last_move.percent);
+    let earlier = then.and_then(|then| then.last_move.as_ref());
+    let contrast = instead_of(&share, earlier.map(|earlier| percent(earlier.percent)));
+    let flow = match &last_move.flow {
+        Flow::AllTo(node) => format!(", all to node {node}"),
+        Flow::AllFrom(node) => format!(", all from node {node}"),
+        Flow::Other => String::new(),
+    };
+    // The contrast has named the figure of the strategy that the reader has just left.
+    let left = then.and_then(|then| then.strategy);
+    let mut alternatives = last_move.alternatives.iter();
+    let alternative = alternatives.rfind(|other| Some(other.strategy) != left);
+    let alternative = alternative.map(|other| {
+        let name = match other.strategy {
+            Strategy::Modulo => "Modulo hashing",
+            _ => "A hash ring",
+        };
+        format!("{name} would move {}.", percent(other.percent))
+    });
+    let load = (alternative.is_none() || now.fullest_over_mean >= OVERLOADED).then(|| {
+        let ratio = |totals: &Totals| format!("{:.2}", totals.fullest_over_mean);
+        let (own, contrast) = (ratio(now), instead_of(&ratio(now), then.map(ratio)));
+        let yardstick = now.yardstick();
+        format!("The fullest node has {own} times {yardstick}{contrast}.")
+    });
+    let details: Vec<String> = alternative.into_iter().chain(load).collect();
+    Finding {
+        effect: format!("{share} of the {} move{contrast}{flow}", now.noun()),
+        detail: details.join(" "),
+    }
+}
+
+fn balance(now: &Totals, then: Option<&Totals>) -> Finding {
+    let contrast = instead_of_count(now.fullest, then.map(|then| then.fullest));
+    let effect = format!(
+        "the fullest node has {:.2} times {}: {}{contrast}",
+        now.fullest_over_mean,
+        now.yardstick(),
+        held(now, now.fullest)
+    );
+    let moved = now.last_move.as_ref();
+    let moved = moved.map(|moved| format!("{} of the {} move", percent(moved.percent), now.noun()));
+    let other_ring = then.filter(|then| then.points > 0 && then.virtual_nodes != now.virtual_nodes);
+    let earlier_points = other_ring.map(|then| then.points);
+    let detail = match (earlier_points, moved) {
+        (Some(earlier), moved) if now.points > 0 => format!(
+            "Clients store {} instead of {}{}.",
+            counted(now.points, "point", "points"),
+            grouped(earlier),
+            moved.map_or_else(String::new, |moved| format!(", and {moved}"))
+        ),
+        (_, Some(moved)) => format!("{moved}."),
+        (_, None) => "No node joins or leaves, so no key changes owner.".to_owned(),
+    };
+    Finding { effect, detail }
+}
+
+fn unfinished(now: &Totals) -> Option<String> {
+    let verb = if now.misplaced == 1 { "is" } else { "are" };
+    let misplaced = held(now, now.misplaced);
+    (now.misplaced > 0).then(|| format!("When the run ends, {misplaced} {verb} still misplaced."))
+}
+
+/// The cost of another number of replicas.
+fn storage(now: &Totals, then: &Totals) -> Option<String> {
+    (now.replication != then.replication).then(|| {
+        let contrast = instead_of_count(now.stored, Some(then.stored));
+        format!("The nodes store {}{contrast}.", held(now, now.stored))
+    })
+}
+
+/// If neither the moves nor the load have changed: what has, or what else to try.
+fn sameness(now: &Totals, then: &Totals) -> Option<String> {
+    let figures = |totals: &Totals| {
+        let moved = totals
+            .last_move
+            .as_ref()
+            .map(|moved| percent(moved.percent));
+        (totals.fullest, totals.stored, totals.points, moved)
+    };
+    if figures(now) != figures(then) {
+        return None;
+    }
+    let duration = |totals: &Totals| {
+        let moved = totals
+            .last_move
+            .as_ref()
+            .filter(|_| totals.misplaced == 0)?;
+        Some(format!("{:.1}\u{a0}s", moved.duration.as_secs_f64()))
+    };
+    Some(match (duration(now), duration(then)) {
+        _ if now.virtual_nodes != then.virtual_nodes => {
+            "Only a hash ring has virtual nodes.".to_owned()
+        }
+        (Some(own), Some(earlier)) if own != earlier => {
+            format!("The move takes {own} instead of {earlier}.")
+        }
+        _ => "That does not change the load. Try another strategy or number of nodes.".to_owned(),
+    })
 }

@@ -7,14 +7,16 @@ use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side};
 use faultline_view::{Label, Tone, Topology};
 
 use super::super::hashing::Hash;
-use super::lookup::{Lookup, key_dot, name};
-use super::ring::{Ring, halo, origin};
-use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed};
+use super::lookup::{DRAG_HINTS, FIELD_HEIGHT, FIELD_WIDTH, Lookup, key_dot, key_field, name};
+use super::ring::{Ring, glow, halo, origin};
+use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed, tone};
 
 /// SHA-256 puts a fifth node so close to the first that they would cover each other.
 const NODES_MAX: usize = 4;
 /// Neighbours are drawn at least so many turns apart, to leave room for a key between them.
 const GAP: f32 = 0.072;
+/// From this radius of its track, in units, a key has room for its owner beneath its name.
+const ROOMY_TRACK: f32 = 8.4;
 
 pub struct Dial {
     /// Each storage node's place in turns, including those that have left.
@@ -50,17 +52,26 @@ impl Dial {
         })
     }
 
-    pub fn describe(&self) -> String {
+    pub fn describe(&self, moved: Option<&Lookup>) -> String {
         let nodes = self
             .nodes
             .iter()
             .map(|(node, turn)| (format!("node {node}"), *turn));
-        let places = nodes.chain(self.key.clone());
+        let moved = moved.and_then(Lookup::place);
+        let moved = moved.map(|(name, turn)| (name.to_owned(), turn as f32));
+        let places = nodes.chain(self.key.clone()).chain(moved);
         let places = places.map(|(name, turn)| format!("{name} is at {:.0} degrees", turn * 360.0));
         format!("Clockwise from hash 0, {}.", listed(places, "and"))
     }
 
-    pub fn paint(&self, ring: &Ring, lookup: &Lookup, cluster: &Topology, pen: &mut Pen) {
+    /// `lookup` is the run's own, and `moved` is the key that the reader has picked instead.
+    pub fn paint(
+        &self,
+        ring: &Ring,
+        (lookup, moved): (&Lookup, Option<&Lookup>),
+        cluster: &Topology,
+        pen: &mut Pen,
+    ) {
         let (unit, shows_owners) = (pen.unit, pen.shows(OWNERS));
         let area = pen.area.split_bottom(unit * 0.9).0;
         let (center, orbit) = (
@@ -86,7 +97,14 @@ impl Dial {
             pen.reserve(Rect::around(at, unit * 0.2, unit * 0.2));
         }
         let radius = (orbit * 0.125).min(unit * 1.6);
-        self.paint_key(lookup, center, [orbit - radius - unit * 0.7, outer], pen);
+        let radii = [orbit - radius - unit * 0.7, outer];
+        match moved {
+            Some(moved) => self.paint_moved_key(moved, center, radii, pen),
+            None => self.paint_key(lookup, center, radii, pen),
+        }
+        if pen.is_interactive() && (self.key.is_some() || moved.is_some()) {
+            paint_corners(moved.map(Lookup::owner), orbit, pen);
+        }
 
         let mut bare = cluster.clone();
         for node in &mut bare.nodes {
@@ -98,7 +116,11 @@ impl Dial {
         let mut places = vec![center];
         for &(node, _) in &self.nodes {
             let at = center.at_turn(orbit, self.drawn_turn(node));
-            halo(node, at, radius, pen);
+            match moved {
+                Some(moved) if moved.owner() == node => glow(at, radius, pen),
+                Some(_) => {}
+                None => halo(node, at, radius, pen),
+            }
             places.push(at);
         }
         let mut layout = ClusterLayout::at(&bare, pen, area, &places, radius);
@@ -120,26 +142,89 @@ impl Dial {
         turn + pushes.sum::<f32>()
     }
 
-    /// Pins the key to the ring and, once the client asks for it, walks along `track` to its owner.
-    fn paint_key(&self, lookup: &Lookup, center: Point, [track, outer]: [f32; 2], pen: &mut Pen) {
+    /// Pins the run's key to the ring and, once the client asks for it, walks to its owner.
+    fn paint_key(&self, lookup: &Lookup, center: Point, radii: [f32; 2], pen: &mut Pen) {
         let Some((name, turn)) = &self.key else {
             return;
         };
-        let (at, line) = (center.at_turn(track, *turn), pen.outline(Tone::Ink));
-        pen.line(at, center.at_turn(outer, *turn), line);
-        if let Some((progress, owner)) = lookup.request().filter(|(progress, _)| *progress > 0.0) {
-            let way = (self.drawn_turn(owner) - turn).rem_euclid(1.0) * progress;
-            let steps = (way * 40.0).ceil() as u8;
-            let corner =
-                |step| center.at_turn(track, turn + way * f32::from(step) / f32::from(steps));
-            pen.arrow(&(0..=steps).map(corner).collect::<Vec<_>>(), line);
-        }
-        key_dot(at, pen);
-        let around = Rect::around(at, pen.unit * 0.6, pen.unit * 0.6);
-        pen.reserve(around);
-        let label = Callout::new(around, outwards(turn + 0.5));
+        let label = self.pin(*turn, lookup.request(), center, radii, pen);
         pen.callout(label.line(name.clone(), pen.body(Tone::Ink).bold()));
     }
+
+    /// The reader's key, with its owner. The run's own stays as an outline, because the lesson's
+    /// text is about that one.
+    fn paint_moved_key(&self, moved: &Lookup, center: Point, radii: [f32; 2], pen: &mut Pen) {
+        let Some((name, turn)) = moved.place() else {
+            return;
+        };
+        let own_label = self.key.as_ref().filter(|(own, _)| own != name);
+        let own_label = own_label.map(|(own, turn)| {
+            let [at, end] = radii.map(|radius| center.at_turn(radius, *turn));
+            let (paper, line) = (Some(Tone::Paper.into()), pen.outline(Tone::Muted));
+            pen.line(at, end, line);
+            pen.list.circles([at], pen.unit * 0.3, paper, Some(line));
+            label_beside(at, *turn, pen).line(own.clone(), pen.small(Tone::Muted))
+        });
+        let owner = moved.owner();
+        let label = self.pin(turn as f32, Some((1.0, owner)), center, radii, pen);
+        let mut label = label.line(name.to_owned(), pen.body(Tone::Ink).bold());
+        if radii[0] >= pen.unit * ROOMY_TRACK {
+            label = label.line(format!("on node {owner}"), pen.small(tone(owner)).bold());
+        }
+        pen.callout(label);
+        if let Some(label) = own_label {
+            pen.callout(label.optional(true));
+        }
+    }
+
+    /// Draws the yellow key, and a share of its walk along `track` to a node. Returns a label for it.
+    fn pin(
+        &self,
+        turn: f32,
+        walk: Option<(f32, StoreId)>,
+        center: Point,
+        [track, outer]: [f32; 2],
+        pen: &mut Pen,
+    ) -> Callout {
+        let (at, line) = (center.at_turn(track, turn), pen.outline(Tone::Ink));
+        pen.line(at, center.at_turn(outer, turn), line);
+        if let Some((progress, owner)) = walk {
+            // A node that has given way may be drawn just behind a key that it owns.
+            let place = self.nodes[owner.index()].1;
+            let way = ((place - turn).rem_euclid(1.0) + self.drawn_turn(owner) - place) * progress;
+            if way > 0.0 {
+                let steps = (way * 40.0).ceil() as u8;
+                let corner =
+                    |step| center.at_turn(track, turn + way * f32::from(step) / f32::from(steps));
+                pen.arrow(&(0..=steps).map(corner).collect::<Vec<_>>(), line);
+            }
+        }
+        key_dot(at, pen);
+        pen.ring_key(at, center);
+        label_beside(at, turn, pen)
+    }
+}
+
+/// A label without text yet, on the inner side of a key.
+fn label_beside(at: Point, turn: f32, pen: &mut Pen) -> Callout {
+    let around = Rect::around(at, pen.unit * 0.6, pen.unit * 0.6);
+    pen.reserve(around);
+    Callout::new(around, outwards(turn + 0.5))
+}
+
+/// In the lower corners beside the ring: the hint or, once the key has been moved, its owner; and
+/// the field for another key.
+fn paint_corners(owner: Option<StoreId>, orbit: f32, pen: &mut Pen) {
+    let unit = pen.unit;
+    let margin = (pen.area.width / 2.0 - orbit - unit * 10.0).max(0.0);
+    let row = pen.area.inset(margin, 0.0);
+    let row = row.split_bottom(unit * FIELD_HEIGHT).1;
+    let (words, style) = match owner {
+        Some(node) => (format!("Owner: node {node}"), pen.body(tone(node)).bold()),
+        None => (DRAG_HINTS[1].to_owned(), pen.small(Tone::Ink)),
+    };
+    pen.text(&words, row.at(0.0, 0.5), style);
+    key_field(row.split_right(unit * FIELD_WIDTH).1, pen);
 }
 
 /// The side of a place on the ring that faces away from the middle.

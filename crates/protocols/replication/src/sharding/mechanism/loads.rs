@@ -1,15 +1,17 @@
-//! Each node with a bar for its keys.
+//! Each node with a bar for its keys, above a grey one for an earlier run.
 
 use faultline_runtime::text::{counted, grouped};
-use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};
 
 use super::ring::halo;
-use super::{Shards, tone};
+use super::{Shards, StoreId, tone};
 
 /// The bars reach at least to this multiple of a fair share, so that most rings have one scale.
 const SCALE: f32 = 2.2;
+/// The counts of an earlier run are left out if the bars would be shorter than this, in units.
+const BARS_MIN: f32 = 3.5;
 /// The most rows that fit inside a phone's ring.
 pub const NODES_MAX: usize = 6;
 
@@ -19,18 +21,37 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
     let keys = || shards.loads.iter().map(|(_, keys)| *keys);
     let most = keys().max().unwrap_or(0);
     let fair = keys().sum::<usize>() as f32 / count;
-    let full = (fair * SCALE).max(most.max(1) as f32);
+    let before = |node: StoreId| {
+        let (name, mut earlier) = (node.to_string(), shards.loads_before.iter());
+        let (_, keys) = earlier.find(|(other, _)| **other == *name)?;
+        Some(*keys as usize)
+    };
+    let most_before = shards
+        .loads
+        .iter()
+        .filter_map(|(node, _)| before(*node))
+        .max();
+    let full = (fair * SCALE).max(most.max(most_before.unwrap_or(1)).max(1) as f32);
     let pitch = area.height / count;
     let radius = (pitch * 0.42).min(unit * 1.3).min(area.width * 0.07);
     let style = pen.scaled((area.width / unit / 20.0).clamp(1.0, 1.3), Tone::Ink);
-    let words = |keys: usize| match area.width < unit * 12.0 {
-        true => grouped(keys as u64),
-        false => counted(keys as u64, "key", "keys"),
+    let is_narrow = area.width < unit * if most_before.is_some() { 18.0 } else { 12.0 };
+    let words = |keys: usize| {
+        if is_narrow {
+            grouped(keys as u64)
+        } else {
+            counted(keys as u64, "key", "keys")
+        }
     };
+    let (quiet, was) = (pen.small(Tone::Muted), |keys: usize| {
+        format!("was {}", grouped(keys as u64))
+    });
     let bars = area.split_left(radius * 2.6).1;
-    let bars = bars
-        .split_right(style.bold().width(&words(most)) + unit * 0.5)
-        .0;
+    let counts_width = style.bold().width(&words(most)) + unit * 0.5;
+    let was_width = most_before.map(|keys| quiet.width(&was(keys)) + unit * 0.4);
+    let was_width = was_width.filter(|width| bars.width - counts_width - width >= unit * BARS_MIN);
+    let counts_end = area.right() - 2.0 - was_width.unwrap_or(0.0);
+    let bars = bars.split_right(counts_width + was_width.unwrap_or(0.0)).0;
 
     // The rows begin with real nodes, which can be clicked and show their faults.
     let (mut nodes, mut places) = (Topology::default(), Vec::new());
@@ -41,14 +62,20 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
             nodes.nodes.push(own.clone());
             places.push(at);
         }
-        let bar = Rect::new(bars.x, at.y - radius * 0.65, bars.width, radius * 1.3);
+        let mut bar = Rect::new(bars.x, at.y - radius * 0.65, bars.width, radius * 1.3);
+        if let Some(keys) = before(node) {
+            bar = Rect::new(bars.x, at.y - radius * 0.8, bars.width, radius * 1.1);
+            let (top, width) = (at.y + radius * 0.45, bars.width * keys as f32 / full);
+            let thin = Rect::new(bars.x, top, width, radius * 0.35);
+            let grey = Some(Paint::new(Tone::Muted, 0.55));
+            pen.list.rect(thin, (width / 2.0).min(2.0), grey, None);
+            if was_width.is_some() {
+                pen.text(&was(keys), Point::new(counts_end + unit * 0.4, at.y), quiet);
+            }
+        }
         pen.bar(bar, keys as f32 / full, tone(node));
         let style = if keys == most { style.bold() } else { style };
-        pen.text(
-            &words(keys),
-            Point::new(area.right() - 2.0, at.y),
-            style.right(),
-        );
+        pen.text(&words(keys), Point::new(counts_end, at.y), style.right());
     }
     ClusterLayout::at(&nodes, pen, area, &places, radius).paint_unlabelled(&nodes, pen);
 

@@ -4,15 +4,22 @@ use faultline_runtime::Scene;
 use faultline_runtime::text::{grouped, listed, shortened};
 use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
+use faultline_view::mechanism::ring_key::LOCATE;
 use faultline_view::mechanism::{Badge, Pen};
 
 use super::super::hashing::{Hash, Strategy, jump};
 use super::super::placement::{Key, KeyId, Keyspace, Placement, StoreId};
-use super::ring::{marker, node_of, owner_after, placements};
-use super::{Message, Sharding, followed, tone};
+use super::ring::{marker, node_of, owner_after};
+use super::{Locator, Message, Sharding, followed, tone};
 
 /// Virtual nodes without a part in the look-up are drawn only while there are fewer stops than this.
 const STOPS_WANTED: usize = 4;
+
+/// The invitation to drag the key, in a long and a short wording.
+pub const DRAG_HINTS: [&str; 2] = ["Drag the yellow key round the ring", "Drag the yellow key"];
+/// The size of the [`key_field`], in units.
+pub const FIELD_WIDTH: f32 = 7.6;
+pub const FIELD_HEIGHT: f32 = 1.8;
 
 /// A virtual node that the key passes on the ring.
 struct Stop {
@@ -71,21 +78,46 @@ pub fn hash_label(keys: &Keyspace, hash: Hash) -> String {
 }
 
 impl Lookup {
-    pub fn new(run: &Scene<Sharding>) -> Self {
-        let (keys, [before, nodes, both], followed) =
-            (run.config(), placements(run), followed(run));
+    /// The key that the run has located, or that its client looks up.
+    pub fn new(run: &Scene<Sharding>, locator: &Locator) -> Self {
         let located = run.system.located.as_ref();
-        let followed = followed.filter(|_| located.is_none());
-        let key = located
-            .or(followed.map(|one| &one.key))
-            .unwrap_or(&Key::Own(KeyId(0)));
+        let Some(followed) = followed(run).filter(|_| located.is_none()) else {
+            return Self::of_key(located.unwrap_or(&Key::Own(KeyId(0))), locator);
+        };
+        let placed = Self::of_key(&followed.key, locator);
+        let flight = run.in_flight().find(|flight| {
+            matches!(flight.message, Message::Get { request, .. } if *request == followed.request)
+                && flight.to == placed.owner().node()
+        });
+        let progress = flight.map_or(1.0, |flight| {
+            let whole = flight.arrives.since(flight.sent).as_secs_f64();
+            (run.now().since(flight.sent).as_secs_f64() / whole).min(1.0) as f32
+        });
+        let outcome = match (followed.found, &followed.key) {
+            (None, _) if progress < 1.0 => ("The request is on its way", Tone::Muted),
+            (None, _) => ("The client has no reply yet", Tone::Muted),
+            (Some(true), _) => ("The client found the key", Tone::Muted),
+            (Some(false), Key::Own(_)) => ("The key was not there", Tone::Bad),
+            // A made-up key is never stored, and only its placement is of interest.
+            (Some(false), Key::Text(_)) => ("", Tone::Muted),
+        };
+        Self {
+            progress,
+            outcome: Some(outcome),
+            ..placed
+        }
+    }
+
+    /// Where a key belongs, without any request for it.
+    pub fn of_key(key: &Key, locator: &Locator) -> Self {
+        let (keys, [before, nodes, both]) = (&locator.keys, locator.placements());
         let hash = keys.hash(key);
         let (replicas, scores) = nodes.locate(key, hash);
         let count = nodes.members.len();
         let route = match keys.strategy {
             Some(Strategy::Ring) => Route::Ring(
                 keys.range(both).turn(hash) + 1.0,
-                walk(run, hash, &replicas),
+                walk(locator, hash, &replicas),
             ),
             Some(Strategy::Modulo) => {
                 let old = before.members.len();
@@ -102,18 +134,6 @@ impl Lookup {
             }
             None => Route::Router,
         };
-        let flight = run
-            .in_flight()
-            .find(|flight| match (flight.message, followed) {
-                (Message::Get { request, .. }, Some(one)) => {
-                    *request == one.request && flight.to == replicas[0].node()
-                }
-                _ => false,
-            });
-        let progress = flight.map_or(1.0, |flight| {
-            let whole = flight.arrives.since(flight.sent).as_secs_f64();
-            (run.now().since(flight.sent).as_secs_f64() / whole).min(1.0) as f32
-        });
         Self {
             key: name(key),
             hash: hash_label(keys, hash),
@@ -121,15 +141,20 @@ impl Lookup {
             before: before.owner(key, hash),
             replicas,
             route,
-            progress,
-            outcome: followed.map(|one| match (one.found, &one.key) {
-                (None, _) if progress < 1.0 => ("The request is on its way", Tone::Muted),
-                (None, _) => ("The client has no reply yet", Tone::Muted),
-                (Some(true), _) => ("The client found the key", Tone::Muted),
-                (Some(false), Key::Own(_)) => ("The key was not there", Tone::Bad),
-                // A made-up key is never stored, and only its placement is of interest.
-                (Some(false), Key::Text(_)) => ("", Tone::Muted),
-            }),
+            progress: 1.0,
+            outcome: None,
+        }
+    }
+
+    pub fn owner(&self) -> StoreId {
+        self.replicas[0]
+    }
+
+    /// The key's label and its place in turns, if there is a ring.
+    pub fn place(&self) -> Option<(&str, f64)> {
+        match self.route {
+            Route::Ring(turn, _) => Some((&self.key, turn - 1.0)),
+            _ => None,
         }
     }
 
@@ -206,7 +231,9 @@ impl Lookup {
             pen.list
                 .polyline(corners, true, None, Some(Stroke::new(Tone::Ink, 1.5)));
         }
-        key_dot(center.at_turn(radius, from), pen);
+        let at = center.at_turn(radius, from);
+        key_dot(at, pen);
+        pen.ring_key(at, center);
     }
 
     pub fn paint(&self, panel: Rect, pen: &mut Pen) {
@@ -426,8 +453,8 @@ impl Lookup {
 }
 
 /// The virtual nodes from the one before a key to its last replica and its previous owner.
-fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
-    let (keys, [before, nodes, both]) = (run.config(), placements(run));
+fn walk(locator: &Locator, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
+    let (keys, [before, nodes, both]) = (&locator.keys, locator.placements());
     let points = both.placer.points();
     let first = both.placer.points_up_to(hash) + points.len() - 1;
     let (mut stops, mut wanted, mut seeks_previous) = (Vec::new(), replicas, true);
@@ -468,6 +495,11 @@ fn walk(run: &Scene<Sharding>, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
         }
     }
     stops
+}
+
+/// A field in which the reader can type any key.
+pub fn key_field(rect: Rect, pen: &mut Pen) {
+    pen.field(rect, &["Type any key…"], LOCATE);
 }
 
 pub fn key_dot(at: Point, pen: &mut Pen) {

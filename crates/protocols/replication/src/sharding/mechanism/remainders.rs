@@ -1,13 +1,12 @@
 //! Modulo hashing as a worked example: small hashes, their remainders and their nodes.
 
-use faultline_runtime::Scene;
 use faultline_runtime::text::{listed, pluralise};
 use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect};
 use faultline_view::mechanism::{Badge, Pen};
 
-use super::ring::{marker, placements};
-use super::{Sharding, StoreId, tone};
+use super::ring::marker;
+use super::{Locator, StoreId, tone};
 
 /// After so many hashes, the pattern for three and four nodes repeats.
 const HASHES: usize = 12;
@@ -19,8 +18,8 @@ pub struct Remainders {
 
 impl Remainders {
     /// None unless the table holds the whole pattern: a part would show the wrong share of moves.
-    pub fn new(run: &Scene<Sharding>) -> Option<Self> {
-        let [before, after, _] = placements(run);
+    pub fn new(locator: &Locator) -> Option<Self> {
+        let [before, after, _] = locator.placements();
         let mut clusters = vec![before.members.clone(), after.members.clone()];
         clusters.dedup();
         let is_whole = clusters

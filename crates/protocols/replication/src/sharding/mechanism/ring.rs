@@ -10,6 +10,7 @@ use faultline_view::{NodeStatus, Tone, Topology};
 
 use super::super::hashing::{self, Hash};
 use super::super::placement::{KeySet, Placement, STORES_MAX, StoreId};
+use super::locator::Locator;
 use super::lookup::Lookup;
 use super::{Sharding, tone};
 
@@ -56,15 +57,6 @@ pub struct Ring {
     is_settled: bool,
 }
 
-/// The placements before and after the last change, and the one of them that has all virtual
-/// nodes of both.
-pub fn placements(run: &Scene<Sharding>) -> [&Placement; 3] {
-    let after = run.system.nodes();
-    let before = (run.system.change.as_ref()).map_or(after, |change| &change.before);
-    let has_shrunk = before.placer.points().len() > after.placer.points().len();
-    [before, after, if has_shrunk { before } else { after }]
-}
-
 pub fn node_of(nodes: &Placement, point: &hashing::Point) -> StoreId {
     nodes.members[point.owner as usize]
 }
@@ -75,8 +67,8 @@ pub fn owner_after(nodes: &Placement, hash: Hash) -> StoreId {
 }
 
 impl Ring {
-    pub fn new(run: &Scene<Sharding>, held: &[KeySet]) -> Self {
-        let (keys, [before, nodes, both]) = (run.config(), placements(run));
+    pub(super) fn new(run: &Scene<Sharding>, locator: &Locator, held: &[KeySet]) -> Self {
+        let (keys, [before, nodes, both]) = (run.config(), locator.placements());
         let (points, range) = (both.placer.points(), keys.range(both));
         let last = points[points.len() - 1].hash;
         let (mut start, mut from) = (last, range.turn(last) as f32 - 1.0);
@@ -310,16 +302,17 @@ fn emphasis(node: StoreId, pen: &Pen) -> Option<f32> {
     names_a_node.then(|| if is_named(node, pen) { 1.0 } else { 0.3 })
 }
 
-/// Highlights a node that the narration names. Its circle, drawn next, leaves only a rim.
+/// Highlights a node that the narration names.
 pub fn halo(node: StoreId, at: Point, radius: f32, pen: &mut Pen) {
     if is_named(node, pen) {
-        pen.list.circles(
-            [at],
-            radius + pen.unit * 0.33,
-            Some(Tone::Mark.into()),
-            None,
-        );
+        glow(at, radius, pen);
     }
+}
+
+/// Highlights a node. Its circle, drawn next, leaves only a rim.
+pub fn glow(at: Point, radius: f32, pen: &mut Pen) {
+    let fill = Some(Tone::Mark.into());
+    pen.list.circles([at], radius + pen.unit * 0.33, fill, None);
 }
 
 /// A small named circle that stands for a node or one of its virtual nodes.

@@ -31,7 +31,7 @@ fn with_ring(shards: &Shards, ring: &Ring, cluster: &Topology, pen: &mut Pen) {
     let (circle, beside) = columns(area.height.min(area.width * 0.52), pen);
     let hollow = ring.paint(
         if is_wide { circle } else { area },
-        &shards.lookup,
+        shards.lookup(),
         cluster,
         pen,
     );

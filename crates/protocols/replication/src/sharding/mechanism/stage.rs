@@ -1,14 +1,17 @@
 //! Arranges the ring, the cluster, the look-up and the controls for a canvas.
 
+use faultline_runtime::text::counted;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::{ClusterLayout, Pen, Side, TextStyle};
 use faultline_view::{Label, NodeKind, Tone, Topology};
 
+use super::lookup::{DRAG_HINTS, FIELD_HEIGHT, FIELD_WIDTH, key_field};
 use super::ring::{Ring, halo};
 use super::{LOOKUP, OVERVIEW, RULE, Shards, StoreId, TRAFFIC, VIRTUAL_NODES, WEIGHTS, rule, tone};
 
 /// The heights of the parts, in units.
-const SLIDER: f32 = 3.9;
+const TEXT_ROW: f32 = 1.5;
+const KEY_ROW: f32 = FIELD_HEIGHT + 0.4;
 const WEIGHT_ROW: f32 = 4.6;
 const LOW_PANEL: f32 = 7.8;
 const HIGH_PANEL: f32 = 12.4;
@@ -20,7 +23,8 @@ pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
         return;
     }
     if let (Some(ring), Some(dial), false) = (&shards.ring, &shards.dial, pen.shows(LOOKUP)) {
-        dial.paint(ring, &shards.lookup, cluster, pen);
+        let keys = (&*shards.own_lookup, shards.moved_key.as_deref());
+        dial.paint(ring, keys, cluster, pen);
     } else if !pen.shows(OVERVIEW) {
         cluster_alone(shards, cluster, pen);
     } else if pen.area.width < 32.0 * pen.unit {
@@ -58,31 +62,39 @@ fn has_room_for_labels(cluster: &Topology, area: Rect, unit: f32) -> bool {
     area.width >= unit * (3.0 * count).max(20.0) && area.height >= unit * 2.4 * count
 }
 
-/// On a phone the look-up lies beneath the ring, and the heading and the slider stand beside it.
+/// On a phone the look-up lies beneath the ring, and the heading and the notes stand beside it.
 fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let (unit, mut area) = (pen.unit, pen.area);
     if pen.shows(LOOKUP) {
         let (rest, panel) = area.split_bottom(unit * LOW_PANEL);
-        shards.lookup.paint(panel, pen);
+        shards.lookup().paint(panel, pen);
         area = rest.split_bottom(unit * 0.2).0;
     }
-    let has_slider = shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
-    let (main, mut notes) = match shards.ring.is_some() && (has_slider || pen.shows(LOOKUP)) {
+    let has_points = shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
+    let (main, mut notes) = match shards.ring.is_some() && (has_points || pen.shows(LOOKUP)) {
         true => area.split_right(unit * 9.2),
         false => {
             let (notes, main) = area.split_top(unit * 3.7);
             (main, notes)
         }
     };
-    if has_slider {
-        let (rest, row) = notes.split_bottom(unit * SLIDER);
-        slider(shards, row, pen);
+    if offers_key(shards, pen) {
+        let (rest, field) = notes.split_bottom(unit * FIELD_HEIGHT);
+        let (rest, row) = rest.split_bottom(unit * TEXT_ROW);
+        let style = pen.small(Tone::Muted);
+        pen.text_within(&DRAG_HINTS, row.at(0.0, 0.5), style, row.width);
+        key_field(field, pen);
+        notes = rest;
+    }
+    if has_points {
+        let (rest, row) = notes.split_bottom(unit * TEXT_ROW);
+        points(shards, row, pen);
         notes = rest;
     }
     heading(shards, notes, false, pen);
     match &shards.ring {
         Some(ring) => {
-            let hollow = ring.paint(main, &shards.lookup, cluster, pen);
+            let hollow = ring.paint(main, shards.lookup(), cluster, pen);
             compact_cluster(cluster, hollow, pen);
         }
         None => cluster_beside(cluster, main, pen),
@@ -110,12 +122,12 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let (mut cluster_area, details) = rest.split_left(cluster_width);
 
     let hollow =
-        (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, &shards.lookup, cluster, pen));
+        (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, shards.lookup(), cluster, pen));
     // The column is centred if its parts leave room.
     let wanted = match shards.ring {
         Some(_) => {
-            let height = |part, height: f32| f32::from(pen.shows(part)) * (height + 0.4);
-            height(VIRTUAL_NODES, SLIDER) + height(WEIGHTS, WEIGHT_ROW) + HIGH_PANEL + 4.0
+            let weights = f32::from(pen.shows(WEIGHTS)) * (WEIGHT_ROW + 0.4);
+            rows_height(shards, pen) + weights + HIGH_PANEL + 4.0
         }
         None => HIGH_PANEL + 4.0,
     };
@@ -155,26 +167,30 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
 
 fn paint_details(shards: &Shards, mut column: Rect, pen: &mut Pen) {
     let unit = pen.unit;
-    let ring = shards.ring.as_ref();
-    let has_slider = ring.is_some() && pen.shows(VIRTUAL_NODES);
-    let slider_height = if has_slider {
-        unit * (SLIDER + 0.4)
-    } else {
-        0.0
-    };
-    let fits_weights = column.height - slider_height >= unit * (LOW_PANEL + WEIGHT_ROW)
+    let ring = shards.ring.as_deref();
+    let rows = unit * rows_height(shards, pen);
+    let fits_weights = column.height - rows >= unit * (LOW_PANEL + WEIGHT_ROW)
         && column.width >= unit * 3.2 * shards.members.len() as f32;
     let weighted = ring.filter(|_| fits_weights && pen.shows(WEIGHTS));
     let weights_height = weighted.map_or(0.0, |_| unit * (WEIGHT_ROW + 0.4));
     if pen.shows(LOOKUP) {
-        let free = column.height - slider_height - weights_height;
+        let free = column.height - rows - weights_height;
         let (panel, rest) = column.split_top(free.min(unit * HIGH_PANEL));
-        shards.lookup.paint(panel, pen);
+        shards.lookup().paint(panel, pen);
         column = rest;
     }
-    if has_slider {
-        let (row, rest) = column.split_top(slider_height);
-        slider(shards, row.split_top(unit * 0.4).1, pen);
+    if offers_key(shards, pen) {
+        let (row, rest) = column.split_top(unit * KEY_ROW);
+        let (hint, field) = row.split_top(unit * 0.4).1.split_right(unit * FIELD_WIDTH);
+        let (at, style) = (hint.at(0.0, 0.5), pen.small(Tone::Muted));
+        let wordings = [DRAG_HINTS[0], DRAG_HINTS[1], "Drag the key"];
+        pen.text_within(&wordings, at, style, hint.width - unit * 0.3);
+        key_field(field, pen);
+        column = rest;
+    }
+    if ring.is_some() && pen.shows(VIRTUAL_NODES) {
+        let (row, rest) = column.split_top(unit * TEXT_ROW);
+        points(shards, row, pen);
         column = rest;
     }
     if let Some(ring) = weighted {
@@ -228,12 +244,24 @@ fn wrapped(mut text: &str, style: TextStyle, width: f32) -> Vec<&str> {
     lines
 }
 
-fn slider(shards: &Shards, rect: Rect, pen: &mut Pen) {
-    let (title, stops): (_, &[u32]) = match rect.width < 17.0 * pen.unit {
-        true => ("Virtual nodes", &[1, 10, 100, 1_000]),
-        false => ("Virtual nodes per node", &[1, 3, 10, 30, 100, 300, 1_000]),
-    };
-    pen.slider(rect, (title, "virtual_nodes"), stops, shards.virtual_nodes);
+/// Whether the ring has a key that the reader can move.
+fn offers_key(shards: &Shards, pen: &Pen) -> bool {
+    shards.ring.is_some() && pen.shows(LOOKUP) && pen.is_interactive()
+}
+
+/// The height of the rows beneath the look-up, apart from the weights, in units.
+fn rows_height(shards: &Shards, pen: &Pen) -> f32 {
+    let has_points = shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
+    f32::from(offers_key(shards, pen)) * KEY_ROW + f32::from(has_points) * TEXT_ROW
+}
+
+/// Says how many virtual nodes each node has.
+fn points(shards: &Shards, row: Rect, pen: &mut Pen) {
+    let count = |singular, plural| counted(shards.virtual_nodes.into(), singular, plural);
+    let long = count("virtual node per node", "virtual nodes per node");
+    let short = count("point each", "points each");
+    let style = pen.small(Tone::Ink);
+    pen.text_within(&[&long, &short], row.at(0.0, 0.6), style, row.width);
 }
 
 /// A button for each node that steps through the weights 1 to 3, over its share of the ring.

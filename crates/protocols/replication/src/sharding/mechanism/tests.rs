@@ -4,11 +4,14 @@ use faultline_runtime::testing::{play, replay, run, seek};
 use faultline_runtime::text::listed;
 use faultline_runtime::{Interest, Lab};
 use faultline_sim::Time;
-use faultline_view::display::{Bounds, DisplayList, Geometry, Size};
+use faultline_view::View;
+use faultline_view::display::{Bounds, DisplayList, Geometry, Size, TargetKind};
 use faultline_view::legibility;
-use faultline_view::mechanism::{self, Focus};
+use faultline_view::mechanism::ring_key::{KeyMove, LOCATE, RING_KEY};
+use faultline_view::mechanism::{self, CONTROLS, Focus};
 
 use super::{LOOKUP, OVERVIEW, RULE, TRAFFIC};
+use crate::sharding::hashing::Hash;
 use crate::sharding::{INFO, Sharding};
 
 fn expect(lab: &Lab, sentences: &[&str]) {
@@ -125,9 +128,11 @@ fn every_scenario_and_strategy_is_legible() {
             let view = lab.view();
             for (width, height) in [(358, 340), (495, 239), (703, 239), (740, 390), (1640, 660)] {
                 let size = Size::new(width as f32, height as f32);
-                mechanism::paint(&view, size, &Focus::default(), &mut list);
-                let found = legibility::faults(&list, size).into_iter();
-                faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+                for focus in [Focus::default(), on_the_page(&[])] {
+                    mechanism::paint(&view, size, &focus, &mut list);
+                    let found = legibility::faults(&list, size).into_iter();
+                    faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+                }
             }
         }
         assert!(lab.commands().iter().all(|one| one.refused.is_none()));
@@ -176,16 +181,26 @@ fn a_key_is_not_called_lost_while_it_travels() {
 
 const PHONE: (f32, f32) = (358.0, 340.0);
 
-/// The mechanism without some parts. It must be legible.
-fn painted(lab: &Lab, hidden: &[&str], (width, height): (f32, f32)) -> DisplayList {
-    let focus = Focus {
+/// The focus of a page on which the reader can handle the picture.
+fn on_the_page(hidden: &[&str]) -> Focus {
+    Focus {
         hidden: hidden.iter().map(|part| (*part).to_owned()).collect(),
+        hint: "Click a node.",
         ..Focus::default()
-    };
+    }
+}
+
+/// The mechanism without some parts. It must be legible.
+fn painted(lab: &Lab, hidden: &[&str], size: (f32, f32)) -> DisplayList {
+    painted_view(&lab.view(), hidden, size)
+}
+
+fn painted_view(view: &View, hidden: &[&str], (width, height): (f32, f32)) -> DisplayList {
     let (mut list, size) = (DisplayList::new(), Size::new(width, height));
-    mechanism::paint(&lab.view(), size, &focus, &mut list);
+    mechanism::paint(view, size, &on_the_page(hidden), &mut list);
     let faults = legibility::faults(&list, size);
-    assert!(faults.is_empty(), "{width}: {faults:?}: {}", replay(lab));
+    let said = view.mechanism.describe();
+    assert!(faults.is_empty(), "{width}: {faults:?}: {said:?}");
     list
 }
 
@@ -263,6 +278,123 @@ fn a_verdicts_picture_is_in_both_views() {
         assert!(faultline_view::picture::says(&lab.view(), words), "{set}");
         for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
             assert!(painted(&lab, &[], size).texts().contains(&words), "{set}");
+        }
+    }
+}
+
+/// The run of the lesson's step about one key, and the parts that it has yet to reveal.
+fn one_key() -> (Lab, [&'static str; 5]) {
+    let set = "virtual_nodes=1 change=none lookups_per_s=0 keys=100";
+    let lab = play::<Sharding>(set, "100ms lookup key_10", "200ms", 42);
+    (lab, [super::OWNERS, RULE, TRAFFIC, OVERVIEW, LOOKUP])
+}
+
+/// The view after a move of its key, and that key's name.
+fn moved(view: &View, wanted: &KeyMove) -> (View, String) {
+    let name = view.mechanism.find_key(wanted).unwrap().name;
+    let mechanism = view.mechanism.with_key(&name).unwrap();
+    (
+        View {
+            mechanism,
+            ..view.clone()
+        },
+        name.to_string(),
+    )
+}
+
+#[test]
+fn a_dragged_key_snaps_to_the_nearest_real_hash_and_its_owner_follows() {
+    let (lab, hidden) = one_key();
+    let view = lab.view();
+    let before = painted_view(&view, &hidden, PHONE);
+    assert!(before.texts().contains(&"Drag the yellow key"));
+    let place = |name: &str| Hash::of(name).turn();
+    for step in 0..24u8 {
+        let turn = f32::from(step) / 24.0;
+        let (view, key) = moved(&view, &KeyMove::To(turn));
+        let distance = |name: &str| 0.5 - ((place(name) - f64::from(turn)).abs() - 0.5).abs();
+        assert!((0..100).all(|other| distance(&format!("key_{other}")) >= distance(&key)));
+
+        let ahead = |node: &&str| (place(&format!("Node {node}-0")) - place(&key)).rem_euclid(1.0);
+        let nodes = ["A", "B", "C"].into_iter();
+        let owner = nodes.min_by(|a, b| ahead(a).total_cmp(&ahead(b))).unwrap();
+        for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
+            let list = painted_view(&view, &hidden, size);
+            let labels = list.texts();
+            assert!(
+                labels.contains(&&*format!("Owner: node {owner}")),
+                "{labels:?}"
+            );
+            assert!(labels.contains(&&*key), "{labels:?}");
+            let drawn = list.find(TargetKind::Key, RING_KEY).unwrap().bounds.rect();
+            let (drawn, center) = (drawn.center(), list.pivot().unwrap());
+            let real = center.at_turn(center.distance(drawn), place(&key) as f32);
+            assert!(drawn.distance(real) < 0.5, "{key} is not at its hash");
+        }
+    }
+    let (view, _) = moved(&view, &KeyMove::To(0.4));
+    let list = painted_view(&view, &hidden, PHONE);
+    assert!(list.texts().contains(&"key_10"), "the lesson's key is gone");
+}
+
+#[test]
+fn arrow_keys_pass_every_key_in_the_order_of_the_ring() {
+    let lab = play::<Sharding>("keys=5 change=none lookups_per_s=0", "", "1s", 1);
+    let mut keys: Vec<String> = (0..5).map(|number| format!("key_{number}")).collect();
+    keys.sort_by_key(|name| Hash::of(name));
+    let (mut view, _) = moved(&lab.view(), &KeyMove::Named(keys[0].clone()));
+    for (step, order) in [(1e-4, [1, 2, 3, 4, 0]), (-1e-4, [4, 3, 2, 1, 0])] {
+        for index in order {
+            let (next, key) = moved(&view, &KeyMove::By(step));
+            assert_eq!(key, keys[index]);
+            view = next;
+        }
+    }
+}
+
+#[test]
+fn a_typed_key_goes_where_the_client_would_look_it_up() {
+    for strategy in ["ring", "modulo", "rendezvous", "jump"] {
+        let set = format!("strategy={strategy} lookups_per_s=0 keys=50");
+        let mut lab = play::<Sharding>(&set, "4s lookup my cat", "3s", 1);
+        let mechanism = lab.view().mechanism;
+        let find = |name: &str| mechanism.find_key(&KeyMove::Named(name.into()));
+        assert_eq!((find(" "), find(&"x".repeat(65))), (None, None));
+        seek(&mut lab, "4001ms");
+        let cluster = lab.view().cluster;
+        let asked = &cluster.nodes[cluster.messages[0].to as usize].name;
+        let summary = format!("The key my cat belongs to node {asked}.");
+        assert_eq!(find(" my cat ").unwrap().summary, summary);
+    }
+}
+
+#[test]
+fn a_goal_offers_no_other_key() {
+    let (lab, early) = one_key();
+    for hidden in [&early[..], &[]] {
+        let handles = |hidden: &[&str]| {
+            let list = painted(&lab, hidden, PHONE);
+            [(TargetKind::Key, RING_KEY), (TargetKind::Field, LOCATE)]
+                .map(|(kind, id)| list.find(kind, id).is_some())
+        };
+        assert_eq!(handles(hidden), [true; 2]);
+        assert_eq!(handles(&[hidden, &[CONTROLS]].concat()), [false; 2]);
+    }
+}
+
+#[test]
+fn the_bars_say_what_each_node_held_in_an_earlier_run() {
+    let view = |points: u32| {
+        let set = format!("nodes=4 change=none lookups_per_s=0 virtual_nodes={points}");
+        play::<Sharding>(&set, "", "100ms", 42).view()
+    };
+    let (mut after, before) = (view(10), view(3).mechanism.readings());
+    after.mechanism = after.mechanism.with_before(&before).unwrap();
+    for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
+        let list = painted_view(&after, &[TRAFFIC, LOOKUP], size);
+        let labels = list.texts();
+        for label in ["was 131", "was 165", "was 496", "was 208"] {
+            assert!(labels.contains(&label), "{size:?}: {labels:?}");
         }
     }
 }

@@ -1,0 +1,69 @@
+//! Places any key that the reader picks, without changing the run.
+
+use std::rc::Rc;
+
+use faultline_runtime::Scene;
+use faultline_view::mechanism::ring_key::KeyMove;
+
+use super::super::KEY_CHARS_MAX;
+use super::super::placement::{Key, KeyId, Keyspace, Placement};
+use super::{Hasher, Sharding};
+
+/// The keys, and their placements before and after the last change.
+#[derive(Clone)]
+pub struct Locator {
+    pub keys: Keyspace,
+    before: Rc<Placement>,
+    after: Rc<Placement>,
+}
+
+impl Locator {
+    pub fn new(run: &Scene<Sharding>) -> Self {
+        let after = run.system.shared_nodes();
+        let before = (run.system.change.as_ref()).map_or(after, |change| &change.before);
+        Self {
+            keys: run.config().clone(),
+            before: Rc::clone(before),
+            after: Rc::clone(after),
+        }
+    }
+
+    /// The two placements, and the one of them that has all virtual nodes of both.
+    pub fn placements(&self) -> [&Placement; 3] {
+        let (before, after) = (&*self.before, &*self.after);
+        let has_shrunk = before.placer.points().len() > after.placer.points().len();
+        [before, after, if has_shrunk { before } else { after }]
+    }
+
+    /// None if the name is no key, or if only the learner's program could place it.
+    pub fn named(&self, name: &str) -> Option<Key> {
+        let key = self.keys.key(name);
+        let is_placeable = matches!(self.keys.hasher, Hasher::Sha256 | Hasher::Known(_))
+            && (1..=KEY_CHARS_MAX).contains(&name.chars().count());
+        (is_placeable || matches!(key, Key::Own(_))).then_some(key)
+    }
+
+    /// The key that a move leads to. `from` is the present key's place, if there is a ring.
+    pub fn find(&self, wanted: &KeyMove, from: Option<f64>) -> Option<Key> {
+        match wanted {
+            KeyMove::Named(name) => self.named(name.trim()),
+            KeyMove::To(turn) => self.nearest(|place| {
+                let ahead = (place - f64::from(*turn)).rem_euclid(1.0);
+                ahead.min(1.0 - ahead)
+            }),
+            KeyMove::By(step) => {
+                let (target, direction) = (from? + f64::from(*step), f64::from(step.signum()));
+                self.nearest(|place| ((place - target) * direction).rem_euclid(1.0))
+            }
+        }
+    }
+
+    /// The stored key whose place on the ring, in turns, is at the least distance.
+    fn nearest(&self, distance: impl Fn(f64) -> f64) -> Option<Key> {
+        let range = self.keys.range(self.placements()[2]);
+        let distances = self.keys.hashes.iter();
+        let distances = distances.map(|hash| distance(range.turn(*hash)));
+        let (index, _) = distances.enumerate().min_by(|a, b| a.1.total_cmp(&b.1))?;
+        Some(Key::Own(KeyId(index)))
+    }
+}

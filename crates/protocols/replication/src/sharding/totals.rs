@@ -1,0 +1,216 @@
+//! What a run comes to: how evenly the keys are spread, what the last change moved, and what other
+//! strategies would have moved. Internal: it may change in any release.
+
+use faultline_runtime::Scene;
+use faultline_sim::Span;
+
+use super::hasher::Hasher;
+use super::hashing::Strategy;
+use super::moves::{Change, Sharding, holders};
+use super::placement::{EQUAL_WEIGHTS, Edit, KeySet, Placement, StoreId};
+use super::theory::Share;
+
+/// A run's figures at its cursor. With replicas, all counts but `lost` are of copies.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Totals {
+    /// None under a learner's router.
+    pub strategy: Option<Strategy>,
+    /// The setting, which only a ring uses.
+    pub virtual_nodes: u32,
+    /// The points of all nodes on the ring.
+    pub points: u64,
+    /// The copies of each key.
+    pub replication: usize,
+    /// How many keys the nodes should hold together.
+    pub stored: u64,
+    /// The keys on the fullest node.
+    pub fullest: u64,
+    /// The same as a multiple of the average.
+    pub fullest_over_mean: f64,
+    /// Whether the nodes' fair shares differ from the average.
+    pub is_weighted: bool,
+    /// Keys that no disk holds.
+    pub lost: u64,
+    /// Keys that their owner lacks, or that another node still holds.
+    pub misplaced: u64,
+    /// None until the nodes change.
+    pub last_move: Option<Move>,
+}
+
+/// The keys that have moved since the nodes last changed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Move {
+    /// Their share of all keys.
+    pub percent: f64,
+    /// Which nodes they moved between.
+    pub flow: Flow,
+    /// How long that took, or has taken so far.
+    pub duration: Span,
+    /// The hash ring and modulo hashing, apart from the one in use.
+    pub alternatives: Vec<Alternative>,
+}
+
+/// Whether a move involves only the node that changed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Flow {
+    /// No other node gained a key.
+    AllTo(String),
+    /// No other node gave one up.
+    AllFrom(String),
+    /// Keys also moved between other nodes, or none moved.
+    Other,
+}
+
+/// What another strategy would move in the same change, with the same hashes.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Alternative {
+    /// The hash ring or modulo hashing.
+    pub strategy: Strategy,
+    /// The share of all keys.
+    pub percent: f64,
+}
+
+impl Totals {
+    /// Measures a run.
+    pub fn of(run: &Scene<Sharding>) -> Self {
+        let (keys, system, nodes) = (run.config(), &run.system, run.system.nodes());
+        let last_move = system.change.as_ref().map(|change| Move {
+            percent: super::moved(run).percent(),
+            flow: flow(change, &holders(run, nodes)),
+            duration: system.moving.span(run.now()).unwrap_or_default(),
+            alternatives: (change.alternatives)
+                .get_or_init(|| alternatives(run, change))
+                .clone(),
+        });
+        Self {
+            strategy: keys.strategy,
+            virtual_nodes: keys.settings.virtual_nodes,
+            points: nodes.placer.points().len() as u64,
+            replication: nodes.replication,
+            stored: nodes.copy_count() as u64,
+            fullest: super::keys_max(run).into(),
+            fullest_over_mean: super::max_over_mean(run),
+            is_weighted: nodes.weights != EQUAL_WEIGHTS,
+            lost: system.lost as u64,
+            misplaced: system.misplaced as u64,
+            last_move,
+        }
+    }
+
+    /// "keys" or, with replicas, "copies".
+    pub fn noun(&self) -> &'static str {
+        if self.replication == 1 {
+            "keys"
+        } else {
+            "copies"
+        }
+    }
+
+    /// The words for what the fullest node is measured against.
+    pub fn yardstick(&self) -> &'static str {
+        if self.is_weighted {
+            "the average"
+        } else {
+            "its fair share"
+        }
+    }
+}
+
+/// A sentence if the keys have fewer copies than the setting asks for.
+pub fn replication_note(run: &Scene<Sharding>) -> Option<String> {
+    match run.system.nodes().replication {
+        count if count == run.config().settings.replicas as usize => None,
+        1 => Some("There is only one node, so each key has one copy.".to_owned()),
+        count => Some(format!(
+            "There are only {count} nodes, so each key has {count} copies."
+        )),
+    }
+}
+
+fn flow(change: &Change, held: &[KeySet]) -> Flow {
+    let gains = |node: StoreId| !held[node.index()].is_subset(&change.held[node.index()]);
+    let loses = |node: StoreId| !change.held[node.index()].is_subset(&held[node.index()]);
+    let others = || StoreId::all().filter(|node| *node != change.node);
+    if gains(change.node) && !others().any(gains) {
+        Flow::AllTo(change.node.to_string())
+    } else if others().any(gains) && loses(change.node) && !others().any(loses) {
+        Flow::AllFrom(change.node.to_string())
+    } else {
+        Flow::Other
+    }
+}
+
+fn alternatives(run: &Scene<Sharding>, change: &Change) -> Vec<Alternative> {
+    let (keys, after) = (run.config(), run.system.nodes());
+    let can_compare = |strategy: &Strategy| match strategy {
+        _ if keys.strategy == Some(*strategy) => false,
+        // Only a ring has weights.
+        _ if matches!(change.edit, Edit::Weigh(_)) => false,
+        // A ring's points need hashes, and a program must not be called by whoever looks at its run.
+        Strategy::Ring => !matches!(keys.hasher, Hasher::Learner(_)),
+        _ => true,
+    };
+    let measure = |strategy| {
+        let [old, new] = [&*change.before, after]
+            .map(|nodes| Placement::new(keys, Some(strategy), &nodes.members, nodes.weights));
+        let pairs = new.owned.iter().zip(&old.owned);
+        let gained: usize = pairs.map(|(has, had)| has.difference_count(had)).sum();
+        let share = Share {
+            part: gained as u64,
+            whole: new.copy_count() as u64,
+        };
+        Alternative {
+            strategy,
+            percent: share.percent(),
+        }
+    };
+    let strategies = [Strategy::Ring, Strategy::Modulo].into_iter();
+    strategies.filter(can_compare).map(measure).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_runtime::testing::play;
+
+    use super::*;
+
+    fn last_move(set: &str) -> Move {
+        let lab = play::<Sharding>(&format!("lookups_per_s=0 keys=300 {set}"), "", "5s", 1);
+        Totals::of(lab.scene()).last_move.unwrap()
+    }
+
+    #[test]
+    fn an_alternative_is_what_a_run_with_that_strategy_moves() {
+        for set in ["nodes=3", "nodes=10 change=remove", "nodes=5 replicas=2"] {
+            let [ring, modulo, jump] =
+                ["ring", "modulo", "jump"].map(|name| last_move(&format!("{set} strategy={name}")));
+            let measured = [(Strategy::Ring, &ring), (Strategy::Modulo, &modulo)];
+            let measured = measured.map(|(strategy, own)| Alternative {
+                strategy,
+                percent: own.percent,
+            });
+            assert_eq!(ring.alternatives, measured[1..], "{set}");
+            assert_eq!(modulo.alternatives, measured[..1], "{set}");
+            assert_eq!(jump.alternatives, measured, "{set}");
+        }
+    }
+
+    #[test]
+    fn replicas_are_capped_by_the_nodes_and_a_note_says_so() {
+        let note = |set, until| replication_note(play::<Sharding>(set, "", until, 1).scene());
+        let capped = "There are only 3 nodes, so each key has 3 copies.";
+        assert_eq!(note("nodes=2 replicas=4 keys=10", "2s").unwrap(), capped);
+        assert!(note("nodes=2 replicas=3 keys=10", "500ms").is_some());
+        assert_eq!(note("nodes=2 replicas=3 keys=10", "2s"), None);
+    }
+
+    #[test]
+    fn a_ring_moves_only_the_keys_of_the_node_that_changes() {
+        assert_eq!(last_move("change=add").flow, Flow::AllTo("D".into()));
+        assert_eq!(last_move("change=remove").flow, Flow::AllFrom("C".into()));
+        for change in ["add", "remove"] {
+            let modulo = last_move(&format!("strategy=modulo change={change}"));
+            assert_eq!(modulo.flow, Flow::Other);
+        }
+    }
+}

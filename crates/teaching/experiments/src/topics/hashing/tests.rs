@@ -1,0 +1,151 @@
+//! The first experiments with hashing.
+
+use faultline_view::picture::says;
+
+use super::*;
+use crate::testing::{Trial, on_most_seeds};
+
+const SYSTEM: &str = "sharding";
+
+fn totals(lab: &Lab) -> Totals {
+    Totals::of(lab.scene())
+}
+
+fn last_move(lab: &Lab) -> Move {
+    totals(lab).last_move.unwrap()
+}
+
+#[track_caller]
+fn assert_words(trial: &Trial, sentence: &str, headline: &str) {
+    assert_eq!(trial.sentence, sentence);
+    assert_eq!(trial.headline(), headline);
+}
+
+#[test]
+fn the_ring_moves_one_key_in_n_plus_one_and_modulo_all_the_others() {
+    let is_textbook = |lab: &Lab, nodes: f64| {
+        let (moved, fair) = (last_move(lab), 100.0 / (nodes + 1.0));
+        (moved.percent / fair - 1.0).abs() < 0.1
+            && (moved.alternatives[0].percent - (100.0 - fair)).abs() < 2.0
+    };
+    let ten_nodes = Changes::params(&[("nodes", "10")]);
+    let [ten, many] = [(ten_nodes, 10.0), (MANY_NODES, 25.0)].map(|(change, nodes)| {
+        on_most_seeds(SYSTEM, Changes::NONE, change, |trial| {
+            let moved = last_move(trial.after());
+            let is_in_view = |share| {
+                let charts = trial.view.stage.charts();
+                charts.iter().any(|chart| chart.says(&percent(share)))
+            };
+            is_textbook(trial.before(), 3.0)
+                && is_textbook(trial.after(), nodes)
+                && is_in_view(moved.percent)
+                && is_in_view(moved.alternatives[0].percent)
+        })
+    });
+    assert_words(
+        &ten,
+        "With 10 nodes, 9.2% of the keys move instead of 24.6%, all to node K. Modulo hashing \
+         would move 90.8%.",
+        "9.2% of the keys moved fullest node: 1.17 × its fair share was 24.6% with 3 nodes",
+    );
+    assert_words(
+        &many,
+        "With 25 nodes, 3.9% of the keys move instead of 24.6%, all to node Z. Modulo hashing \
+         would move 96.5%.",
+        "3.9% of the keys moved fullest node: 1.43 × its fair share was 24.6% with 3 nodes",
+    );
+}
+
+#[test]
+fn modulo_hashing_moves_keys_between_the_old_nodes() {
+    let trial = on_most_seeds(SYSTEM, Changes::NONE, MODULO, |trial| {
+        let moved = last_move(trial.after());
+        moved.flow == Flow::Other && moved.percent > 70.0
+    });
+    assert_words(
+        &trial,
+        "With modulo hashing, 74.6% of the keys move instead of 24.6%. The fullest node has 1.05 \
+         times its fair share instead of 1.12.",
+        "74.6% of the keys moved fullest node: 1.05 × its fair share was 24.6% with a hash ring",
+    );
+}
+
+#[test]
+fn virtual_nodes_bring_the_fullest_node_near_its_fair_share() {
+    let trial = on_most_seeds(SYSTEM, Changes::NONE, ONE_POINT, |trial| {
+        totals(trial.before()).fullest_over_mean < 1.2
+            && totals(trial.after()).fullest_over_mean > 2.0
+    });
+    assert_words(
+        &trial,
+        "With 1 virtual node each, the fullest node has 2.11 times its fair share: 527 keys \
+         instead of 281. Clients store 4 points instead of 400, and 52.7% of the keys move.",
+        "52.7% of the keys moved fullest node: 2.11 × its fair share was 24.6% before",
+    );
+    assert!(says(&trial.view, "Fair share"));
+}
+
+#[test]
+fn on_a_ring_only_the_keys_of_a_node_that_leaves_move() {
+    let trial = on_most_seeds(SYSTEM, Changes::NONE, NODE_LEAVES, |trial| {
+        last_move(trial.after()).flow == Flow::AllFrom("C".into())
+            && totals(trial.after()).misplaced == 0
+    });
+    assert_words(
+        &trial,
+        "With a node leaving, 39.1% of the keys move instead of 24.6%, all from node C. Modulo \
+         hashing would move 67.2%.",
+        "39.1% of the keys moved fullest node: 1.10 × its fair share was 24.6% with a node joining",
+    );
+}
+
+#[test]
+fn replicas_cost_storage() {
+    let trial = on_most_seeds(SYSTEM, Changes::NONE, REPLICATED, |trial| {
+        let after = totals(trial.after());
+        (after.stored, after.misplaced) == (3_000, 0)
+    });
+    let cost = "The nodes store 3,000 copies instead of 1,000.";
+    assert!(trial.sentence.ends_with(cost), "{}", trial.sentence);
+}
+
+#[test]
+fn the_sentence_is_true_at_the_ends_of_the_settings() {
+    let (set, none) = (Changes::params, Changes::NONE);
+    let mut misses = Vec::new();
+    for (baseline, change, words) in [
+        (none, none, "24.6% of the keys move, all to node D. Modulo"),
+        (none, set(&[("nodes", "1")]), "With 1 node, "),
+        (none, set(&[("keys", "1")]), "With 1 key, "),
+        (none, set(&[("virtual_nodes", "1000")]), "4,000 points"),
+        (none, set(&[("strategy", "jump")]), "Modulo hashing would"),
+        (none, set(&[("change", "none")]), "no key changes owner"),
+        (none, set(&[("lookups_per_s", "0")]), "Try another strategy"),
+        (none, set(&[("transfer_gap", "2ms")]), "The move takes 0."),
+        (none, set(&[("transfer_gap", "100ms")]), "still misplaced"),
+        (MODULO, ONE_POINT, "as before. Only a hash ring has virtual"),
+        (NODE_LEAVES, set(&[("nodes", "1")]), "1.00 times"),
+        (
+            set(&[("nodes", "2")]),
+            set(&[("replicas", "4")]),
+            "only 3 nodes",
+        ),
+        (
+            none,
+            Changes::commands(&[(500, "crash A")]),
+            "still misplaced",
+        ),
+        (
+            Changes::commands(&[(0, "loss 30")]),
+            set(&[("transfer", "unacknowledged")]),
+            "keys are lost instead of 0.",
+        ),
+    ] {
+        let sentence = Trial::new(SYSTEM, baseline, change, None).sentence;
+        println!("{sentence}");
+        if !sentence.contains(words) {
+            misses.push((words, sentence));
+        }
+    }
+    assert!(misses.is_empty(), "{misses:#?}");
+}

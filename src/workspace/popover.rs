@@ -1,9 +1,11 @@
 //! What opens on the stage: the menu of faults beside a node or a message, or a text field.
 
+use faultline_session::Session;
 use faultline_systems::commands::partition_command;
 use faultline_systems::{MessageReport, NodeReport};
 use faultline_view::NodeStatus;
 use faultline_view::display::Rect;
+use faultline_view::mechanism::ring_key::{KeyMove, LOCATE};
 use faultline_view::paint::node_name;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -66,15 +68,23 @@ pub fn menu(title: String) -> El {
 
 /// A text field whose contents complete a command.
 pub fn prompt(workspace: &Workspace, command: &str, anchor: Rect) -> El {
-    let command = command.to_owned();
+    let (command, is_key) = (command.to_owned(), command == LOCATE);
+    let (label, button) = if is_key {
+        ("Any key", "Find its owner")
+    } else {
+        ("Your message", "Send")
+    };
+    let pane = workspace.player.read(Session::followed_pane);
     let send = workspace.on_intent.reform(move |event: SubmitEvent| {
         event.prevent_default();
         let field = dom::document().get_element_by_id(FIRST_ITEM);
         let field = field.and_then(|field| field.dyn_into::<HtmlInputElement>().ok());
-        Intent::Inject(format!(
-            "{command} {}",
-            field.map(|field| field.value()).unwrap_or_default()
-        ))
+        let text = field.map(|field| field.value()).unwrap_or_default();
+        if is_key {
+            Intent::MoveKey(pane, KeyMove::Named(text))
+        } else {
+            Intent::Inject(format!("{command} {text}"))
+        }
     });
     // Hot keys, Escape among them, are off in a text field.
     let on_intent = workspace.on_intent.clone();
@@ -86,7 +96,9 @@ pub fn prompt(workspace: &Workspace, command: &str, anchor: Rect) -> El {
     let field = el("input")
         .class("field")
         .id(FIRST_ITEM)
-        .set("aria-label", "Your message")
+        .set("aria-label", label)
+        .set_some("placeholder", is_key.then_some(label))
+        .set_some("autocapitalize", is_key.then_some("none"))
         .set("autocomplete", "off")
         .flag("required", true)
         .on_key_down(escape);
@@ -99,7 +111,7 @@ pub fn prompt(workspace: &Workspace, command: &str, anchor: Rect) -> El {
         )
         .on_submit(send)
         .child(field)
-        .child(el("button").class("btn primary").text("Send"))
+        .child(el("button").class("btn primary").text(button))
 }
 
 /// The style sheet keeps the menu within the window; this puts it on the side with more room.

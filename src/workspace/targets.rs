@@ -13,8 +13,9 @@ mod pointer;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use faultline_page::stage::overlay;
+use faultline_page::stage::{overlay, ring};
 use faultline_view::display::{DisplayList, TargetKind};
+use faultline_view::mechanism::ring_key::{LOCATE, RING_KEY};
 use faultline_view::paint::node_name;
 use faultline_view::{Label, Selection};
 use gloo_events::{EventListener, EventListenerOptions};
@@ -37,6 +38,12 @@ const PAGE: isize = 10;
 struct Spot {
     kind: TargetKind,
     id: String,
+}
+
+impl Spot {
+    fn is_ring_key(&self) -> bool {
+        self.kind == TargetKind::Key && self.id == RING_KEY
+    }
 }
 
 /// The stage as the reader handles it.
@@ -130,13 +137,14 @@ fn touch(workspace: &Workspace, stage: &Element, first: usize) -> Targets {
 type Handler = fn(&Shared, usize, &Event);
 
 /// What is done on which event within a pane's picture.
-const HANDLERS: [(&str, Handler); 8] = [
+const HANDLERS: [(&str, Handler); 9] = [
     // A mouse that clicks a node leaves the focus where it is: Space still plays.
     ("mousedown", |_, _, event| event.prevent_default()),
     ("pointerdown", drag::on_down),
     ("pointermove", on_move),
     ("pointerup", drag::on_up),
     ("pointercancel", drag::on_cancel),
+    ("touchmove", drag::on_touch_move),
     ("pointerleave", on_leave),
     ("click", on_click),
     ("keydown", on_key),
@@ -253,6 +261,7 @@ fn activate(shared: &Shared, pane: usize, spot: &Spot, label: &str, offers: bool
     let intent = match (spot.kind, stage.selection(pane, spot)) {
         (TargetKind::Action | TargetKind::Cut, _) => Intent::Inject(spot.id.clone()),
         (TargetKind::Field, _) => Intent::Prompt(spot.id.clone(), anchor.unwrap_or_default()),
+        _ if spot.is_ring_key() => Intent::Prompt(LOCATE.to_owned(), anchor.unwrap_or_default()),
         (TargetKind::Setting, _) => {
             let (name, value) = spot.id.split_once('=').unwrap_or_default();
             Intent::Set(name.to_owned(), value.to_owned())
@@ -296,7 +305,11 @@ impl Stage {
                 Some(label) => pane.picture.set_attribute("title", &label),
                 None => pane.picture.remove_attribute("title"),
             };
-            let cursor = if hover.is_some() { "pointer" } else { "" };
+            let cursor = match &hover {
+                Some((_, spot)) if spot.is_ring_key() => "grab",
+                Some(_) => "pointer",
+                None => "",
+            };
             let _ = pane.picture.style().set_property("cursor", cursor);
         }
         self.hover = hover;
@@ -337,6 +350,13 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
     if event.ctrl_key() || event.meta_key() || event.alt_key() {
         return;
     }
+    let focused = shared.borrow().panes[pane].buttons.at(event);
+    let is_on_ring_key = focused.as_ref().is_some_and(|(spot, _)| spot.is_ring_key());
+    if is_on_ring_key && let Some(wanted) = ring::arrow_move(&event.key()) {
+        event.prevent_default();
+        let on_intent = shared.borrow().on_intent.clone();
+        return on_intent.emit(Intent::MoveKey(pane, wanted));
+    }
     let go = match event.key().as_str() {
         "ArrowRight" | "ArrowDown" => Go::By(1),
         "ArrowLeft" | "ArrowUp" => Go::By(-1),
@@ -346,14 +366,13 @@ fn on_key(shared: &Shared, pane: usize, event: &Event) {
         "End" => Go::To(usize::MAX),
         // What these keys do, they do to what has the focus.
         "Delete" | "o" | "h" | "c" | "O" | "H" | "C" => {
-            let found = shared.borrow().panes[pane].buttons.at(event);
             let is_selectable = |(spot, _): &(Spot, String)| {
                 !matches!(
                     spot.kind,
                     TargetKind::Action | TargetKind::Setting | TargetKind::Field
                 )
             };
-            if let Some((spot, label)) = found.filter(is_selectable) {
+            if !is_on_ring_key && let Some((spot, label)) = focused.filter(is_selectable) {
                 activate(shared, pane, &spot, &label, false);
             }
             return;

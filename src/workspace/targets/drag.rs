@@ -1,8 +1,8 @@
-//! Dragging on the stage: a stroke across links partitions the network, and one along a slider
-//! moves it.
+//! Dragging on the stage: a stroke across links partitions the network, and one from a slider or
+//! a ring's key moves that.
 
-use faultline_page::stage::cut::{Line, separates};
-use faultline_page::stage::overlay;
+use faultline_page::stage::cut::{Line, is_on_node, separates};
+use faultline_page::stage::{overlay, ring};
 use faultline_systems::commands::partition_command;
 use faultline_view::Label;
 use faultline_view::display::{DisplayList, Point, TargetKind};
@@ -10,7 +10,7 @@ use faultline_view::paint::node_name;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, PointerEvent};
 
-use super::pointer::place;
+use super::pointer::{place, slop};
 use super::{Shared, Spot, Stage, activate};
 use crate::workspace::intent::Intent;
 
@@ -25,6 +25,10 @@ pub enum Drag {
     Cut { line: Line, travelled: f32 },
     /// It moves a slider, and is over this stop.
     Slide(Spot),
+    /// It took hold of a ring's key at this point.
+    Key { from: Point },
+    /// It started on a node, so it does nothing. If it moves, it is no click either.
+    FromNode { from: Point },
 }
 
 pub fn on_down(shared: &Shared, pane: usize, event: &Event) {
@@ -41,8 +45,12 @@ pub fn on_down(shared: &Shared, pane: usize, event: &Event) {
     else {
         return;
     };
+    let starts_on_node = (stage.player).picture(stage.first + pane, |list| is_on_node(list, from));
     let drag = match stage.at(pane, event) {
         Some((spot, _)) if spot.kind == TargetKind::Setting => Drag::Slide(spot),
+        Some((spot, _)) if spot.is_ring_key() && !stage.cutting => Drag::Key { from },
+        // Whoever has asked to draw a partition may start it anywhere.
+        _ if starts_on_node == Some(true) && !stage.cutting => Drag::FromNode { from },
         _ if stage.cutting || stage.is_mechanism() => Drag::Cut {
             line: Line { from, to: from },
             travelled: 0.0,
@@ -62,11 +70,12 @@ pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
         return false;
     };
     let under = stage.at(pane, event).map(|(spot, _)| spot);
-    let mut stop = None;
+    let pivot = stage.player.picture(stage.first + pane, DisplayList::pivot);
+    let (to, was_dragging) = (place(&picture, event), stage.has_dragged);
+    let (mut stop, mut key_move) = (None, None);
     let has_moved = match &mut stage.drag {
         None => return false,
         Some((_, Drag::Cut { line, travelled })) => {
-            let to = place(&picture, event);
             *travelled += line.to.distance(to);
             line.to = to;
             !line.is_short()
@@ -77,6 +86,14 @@ pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
                 .inspect(|spot| last.clone_from(spot))
                 .is_some()
         }
+        Some((_, Drag::Key { from })) => {
+            // A press that barely moves is a click, which asks for a key's name.
+            let has_moved = was_dragging || from.distance(to) > slop(event) / 2.0;
+            let center = pivot.flatten().filter(|_| has_moved);
+            key_move = center.map(|center| ring::towards(to, center));
+            has_moved
+        }
+        Some((_, Drag::FromNode { from })) => !Line { from: *from, to }.is_short(),
     };
     if has_moved {
         stage.has_dragged = true;
@@ -84,11 +101,22 @@ pub fn on_move(shared: &Shared, pane: usize, event: &PointerEvent) -> bool {
         let _ = picture.set_pointer_capture(event.pointer_id());
         stage.player.repaint();
     }
+    let on_intent = stage.on_intent.clone();
     drop(stage);
     if let Some(stop) = stop {
         activate(shared, pane, &stop, "", false);
     }
+    if let Some(wanted) = key_move {
+        on_intent.emit(Intent::MoveKey(pane, wanted));
+    }
     true
+}
+
+/// A finger that holds the key must not scroll the page, which would cancel its drag.
+pub fn on_touch_move(shared: &Shared, _: usize, event: &Event) {
+    if matches!(shared.borrow().drag, Some((_, Drag::Key { .. }))) {
+        event.prevent_default();
+    }
 }
 
 pub fn on_up(shared: &Shared, pane: usize, _: &Event) {

@@ -2,3 +2,4 @@
 
 pub mod cut;
 pub mod overlay;
+pub mod ring;

@@ -1,6 +1,8 @@
 //! A stroke across the stage, which partitions the network where it crosses links.
 
-use faultline_view::display::Point;
+use faultline_view::display::{DisplayList, Point};
+
+use super::overlay::is_node;
 
 /// Among more nodes than this, any stroke with nodes on both sides crosses a link.
 const DENSE_NODES: usize = 64;
@@ -27,6 +29,12 @@ impl Line {
     }
 }
 
+/// Whether a point is on a node. A stroke from there is an attempt to move it, and cuts nothing.
+pub fn is_on_node(list: &DisplayList, at: Point) -> bool {
+    let mut nodes = list.targets().iter().filter(|target| is_node(target));
+    nodes.any(|node| node.bounds.distance(at) <= 0.0)
+}
+
 /// Whether a stroke passes between two of these places, rather than only pointing between them.
 pub fn separates(stroke: &Line, places: &[Point]) -> bool {
     let side = |left: bool| {
@@ -43,7 +51,20 @@ pub fn separates(stroke: &Line, places: &[Point]) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use faultline_view::display::{Bounds, TargetKind};
+
     use super::*;
+
+    #[test]
+    fn only_a_node_keeps_a_stroke_from_starting() {
+        let mut list = DisplayList::new();
+        for (kind, x) in [(TargetKind::Node, 50.0), (TargetKind::Message, 150.0)] {
+            let (center, radius) = (Point::new(x, 50.0), 20.0);
+            list.add_target(kind, Bounds::Circle { center, radius }, "1", |_| {});
+        }
+        let is_on = |x| is_on_node(&list, Point::new(x, 50.0));
+        assert_eq!([69.0, 72.0, 150.0].map(is_on), [true, false, false]);
+    }
 
     #[test]
     fn a_line_has_two_sides() {

@@ -175,6 +175,11 @@ impl El {
         self.listen(Rc::new(yew::html::onkeydown::Wrapper::new(callback)))
     }
 
+    /// Calls back when a key is let go.
+    pub fn on_key_up(self, callback: Callback<KeyboardEvent>) -> Self {
+        self.listen(Rc::new(yew::html::onkeyup::Wrapper::new(callback)))
+    }
+
     /// Calls back when a pointer is pressed on it.
     pub fn on_pointer_down(self, callback: Callback<PointerEvent>) -> Self {
         self.listen(Rc::new(yew::html::onpointerdown::Wrapper::new(callback)))
@@ -188,6 +193,11 @@ impl El {
     /// Calls back when a pointer is let go.
     pub fn on_pointer_up(self, callback: Callback<PointerEvent>) -> Self {
         self.listen(Rc::new(yew::html::onpointerup::Wrapper::new(callback)))
+    }
+
+    /// Calls back when the browser takes a pointer over, as it does to scroll.
+    pub fn on_pointer_cancel(self, callback: Callback<PointerEvent>) -> Self {
+        self.listen(Rc::new(yew::html::onpointercancel::Wrapper::new(callback)))
     }
 
     /// Calls back when a form is sent.

@@ -1,13 +1,16 @@
 //! The choice of keys and the number of nodes.
 
+use std::rc::Rc;
+
 use faultline_hashes::{Action, Keys, PRESET_COUNTS, Preset};
-use faultline_systems::Value;
 use faultline_systems::sharding::quality::NodeChange;
 use faultline_systems::text::{counted, grouped, shortened};
+use yew::html;
 
 use super::screen::{Modal, Msg, Screen};
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::control::{select, stepper, typed};
+use crate::lesson_page::control::{select, typed};
+use crate::workspace::slider::Slider;
 
 const KEYS_QUOTED: usize = 6;
 
@@ -99,14 +102,26 @@ impl Screen {
         let set = self.link.callback(move |text: String| {
             Msg::Act(Action::SetNodes(text.trim().parse().unwrap_or(count)))
         });
-        let value = |count: u32| Value::Int(count.into());
-        let neighbours = [count - 1, count + 1].map(|next| {
-            (1..=NodeChange::NODES_MAX)
-                .contains(&next)
-                .then(|| value(next))
-        });
+        let stops: Rc<[String]> = (1..=NodeChange::NODES_MAX)
+            .map(|count| count.to_string())
+            .collect();
+        // Each value is one change of the cluster, so a drag must not make one at every stop.
+        let slider = html! {
+            <Slider
+                id="hash-nodes-slider"
+                label="Nodes"
+                {stops}
+                position={f64::from(count - 1)}
+                reading={count.to_string()}
+                waits_for_release=true
+                on_slide={self.link.callback(|stop: usize| Msg::Act(Action::SetNodes(stop as u32 + 1)))}
+            />
+        };
         let field = typed(
-            el("input").id("hash-nodes"),
+            el("input")
+                .class("reading")
+                .id("hash-nodes")
+                .set("inputmode", "numeric"),
             "hash-nodes",
             count.to_string(),
             &set,
@@ -114,6 +129,6 @@ impl Screen {
         el("div")
             .child(el("label").set("for", "hash-nodes").text("Nodes"))
             .child(el("span").text(self.playground.last_change()))
-            .child(stepper(field, "Nodes", value(count), neighbours, &set))
+            .child(el("div").class("hash-nodes").child(slider).child(field))
     }
 }

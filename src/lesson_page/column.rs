@@ -78,6 +78,9 @@ impl PageView<'_> {
                 .state
                 .settings_notice()
                 .map(|words| words.to_owned().into()),
+            revisable: self.state.revisable_setting(),
+            questions: self.questions(),
+            is_lesson: !self.state.content().is_playground(),
         };
         let content = Callback::from(move |tools: &'static Tools| (tools.panel)(&props));
         html! { <Part<Tools> {content} /> }

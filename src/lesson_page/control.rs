@@ -1,11 +1,14 @@
-//! The fields that the *Settings* tab and the studio share. Every change runs the simulation again,
-//! so numbers have steppers rather than sliders.
+//! The fields of settings. The studio has steppers rather than sliders, because its runs are heavy.
 
-use faultline_systems::Value;
+use faultline_page::controls::slider::Track;
+use faultline_page::settings::value_label;
+use faultline_systems::{ParamSpec, Value};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::app::el::{El, button_of, el};
+use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::slider;
 
 /// The names and labels of a setting's choices.
 pub type Options = &'static [(&'static str, &'static str)];
@@ -19,6 +22,49 @@ pub fn typed(field: El, name: impl Into<AttrValue>, text: String, set: &Callback
         .on_change(
             set.reform(|event: Event| event.target_unchecked_into::<HtmlInputElement>().value()),
         )
+}
+
+/// The field in which a slider's value can be typed.
+pub fn number_field(
+    field: El,
+    name: impl Into<AttrValue>,
+    spec: &ParamSpec,
+    value: Value,
+    set: &Callback<String>,
+) -> El {
+    let field = field.class("reading").set("inputmode", input_mode(value));
+    typed(field, name, value_label(spec, value), set)
+}
+
+/// A time needs letters for its unit.
+fn input_mode(value: Value) -> &'static str {
+    match value {
+        Value::Span(_) => "text",
+        _ => "decimal",
+    }
+}
+
+/// The slider of one of the run's settings, given its value and the one that the reader started from.
+pub fn slider(
+    workspace: &Workspace,
+    spec: &'static ParamSpec,
+    track: &Track,
+    [value, original]: [Value; 2],
+    slide: impl Fn(Value) -> Intent + 'static,
+) -> slider::Props {
+    let (stops, on_intent) = (track.stops().to_vec(), &workspace.on_intent);
+    slider::Props {
+        id: None,
+        label: spec.label.into(),
+        stops: stops.iter().map(|stop| value_label(spec, *stop)).collect(),
+        position: track.position(value),
+        reading: value_label(spec, value).into(),
+        origin: (value != original).then(|| track.position(original)),
+        has_ticks: false,
+        waits_for_release: workspace.player.read(|session| !session.code().is_empty()),
+        on_slide: on_intent.reform(move |stop: usize| slide(stops[stop])),
+        on_release: on_intent.reform(|()| Intent::Release),
+    }
 }
 
 /// A text field between − and +, which lead to the `neighbours`, as the down and up arrows do.
@@ -47,13 +93,8 @@ pub fn stepper(
         event.prevent_default();
         Some(next.to_string())
     });
-    // A time needs letters for its unit.
-    let mode = match value {
-        Value::Span(_) => "text",
-        _ => "decimal",
-    };
     let field = field
-        .set("inputmode", mode)
+        .set("inputmode", input_mode(value))
         .on_key_down(ignoring_result(on_arrow));
     el("div")
         .class("stepper")
@@ -76,6 +117,20 @@ pub fn list(field: El, value: Value, options: Options, set: &Callback<String>) -
         .iter()
         .map(|&(name, label)| el("option").set("value", name).text(label));
     select(field, options, chosen.unwrap_or_default(), on_pick)
+}
+
+/// A few choices side by side, so that one press is enough.
+pub fn segments(group: El, value: Value, options: Options, set: &Callback<String>) -> El {
+    let segment = |&(name, label): &(&'static str, &'static str)| {
+        button_of("", label)
+            .set("value", name)
+            .state("aria-pressed", value == Value::Choice(name))
+            .on_click(set.reform(move |_| name.to_owned()))
+    };
+    group
+        .class("segmented")
+        .set("role", "group")
+        .children(options.iter().map(segment))
 }
 
 /// A `select` element that always shows the `chosen` option, also after Undo or a refusal.

@@ -8,6 +8,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Storage;
 use yew::Context;
 
+use super::playground::Playground;
 use super::tools::{CodeTools, Tools};
 use super::{LessonPage, Msg, OpenLesson, goal, menu, phone, studio};
 use crate::app::part::Lazy as _;
@@ -157,6 +158,11 @@ impl LessonPage {
                     Err(_) => None,
                 };
                 page.send_message(Msg::Voting(loaded));
+            }),
+            Effect::LoadExperiments => spawn_local(async move {
+                // The next environment says whether it has loaded.
+                let _ = Playground::load().await;
+                page.send_message(Message::ExperimentsLoaded);
             }),
             Effect::DecodeFeedback(code) => spawn_local(async move {
                 // Damaged feedback is left out, since the run is still worth seeing.

@@ -1,9 +1,10 @@
-//! *Inspect*, the figures: what is measured, what must hold, and the way to the next moment at
-//! which something does.
+//! The *Metrics* tab of *Inspect*: the invariants, the way to the next moment at which something
+//! holds, the latest events and the metrics.
 
 use std::rc::Rc;
 
 use faultline_page::panes;
+use faultline_run::Panes;
 use faultline_session::Session;
 use faultline_view::paint::{preferred_height, title};
 use faultline_view::{Label, Panel, Table, sentences};
@@ -15,7 +16,7 @@ use crate::app::el::{El, el};
 use crate::workspace::intent::Workspace;
 use crate::workspace::picture::Still;
 use crate::workspace::rules::rule;
-use crate::workspace::until;
+use crate::workspace::{events, until};
 
 /// Width for which the pictures' heights are reckoned.
 const WIDTH: f32 = 300.0;
@@ -28,14 +29,19 @@ pub fn content(props: &PanelProps) -> Html {
         .id("found")
         .set("role", "status")
         .text(props.found.clone());
+    let pane = workspace.described_pane(Panes::All);
+    let latest = workspace
+        .player
+        .read(|session| events::latest(session.lab(pane)));
     el("div")
         .class("figures-tab")
-        .child(html! { <Measured workspace={workspace.clone()} /> })
         .child(
             holds(workspace)
                 .child(until::content(workspace))
                 .child(found),
         )
+        .child(latest)
+        .child(html! { <Measured workspace={workspace.clone()} /> })
         .children(panes.filter_map(|pane| pictures(workspace, pane)))
         .child(run(workspace))
         .into()
@@ -63,7 +69,7 @@ pub fn head(text: &str) -> El {
 fn properties(workspace: &Workspace, pane: usize) -> Option<El> {
     let (name, reports) = workspace.player.read(|session| {
         let name = (session.pane_count() > 1).then(|| panes::title(session, pane));
-        (name, session.lab(pane).properties())
+        (name, session.lab(pane).checklist())
     });
     (!reports.is_empty()).then(|| {
         let lines = reports

@@ -117,8 +117,8 @@ impl PageView<'_> {
         let has_text =
             content.is_story() || content.is_course_lesson() && Address::has_text(&dom::fragment());
         let step = self.state.session().step_index();
-        let is_at_end = !self.state.walkthrough().is_off_script(self.state.session())
-            && !content.can_continue_from(step);
+        let leads_back = self.state.is_off_script() && !self.state.has_moved_slider();
+        let is_at_end = !leads_back && !content.can_continue_from(step);
         let has_steps = self.state.panels().modal() == Some(Modal::Steps);
         self.main()
             .class("embed")
@@ -220,6 +220,7 @@ impl PageView<'_> {
                     .set_some("lang", self.lang())
                     .text(self.state.heading()),
             )
+            .child_some(self.step_slider())
             .child_some(has_switch.then(|| self.view_switch()))
             .child_some(self.case_note())
             .into()
@@ -229,7 +230,7 @@ impl PageView<'_> {
     /// keeps its size.
     fn legend(&self) -> Html {
         let playback = self.state.playback();
-        let Some(panel) = legend(&playback.view(0)) else {
+        let Some(panel) = legend(&playback.results(0)) else {
             return Html::default();
         };
         if self.state.stage_view().shown(playback) == Shown::Mechanism {
@@ -241,8 +242,9 @@ impl PageView<'_> {
 
     /// Above the playground's stage.
     fn toolbar(&self) -> Html {
-        let workspace = self.workspace.clone();
-        let content = Callback::from(move |parts: &'static Playground| (parts.toolbar)(&workspace));
+        let (workspace, asked) = (self.workspace.clone(), self.state.question());
+        let content =
+            Callback::from(move |parts: &'static Playground| (parts.toolbar)(&workspace, asked));
         el("div")
             .class("event")
             .child(html! { <Part<Playground> {content} /> })
@@ -253,10 +255,30 @@ impl PageView<'_> {
 
     /// Beneath the playground's stage.
     fn readout(&self) -> Html {
-        let workspace = self.workspace.clone();
-        let content = Callback::from(move |parts: &'static Playground| (parts.readout)(&workspace));
+        let report = self.state.report_on_run();
+        let sentence = el("div")
+            .class("readout")
+            // The panel of the workspace's first tab.
+            .id("task")
+            // It may scroll, which keys can do only where the focus can be.
+            .child_some(report.map(|report| self.finding(&report).set("tabindex", "0")));
         let refused = self.refusal().map(Html::from).unwrap_or_default();
-        html! { <>{ refused }<Part<Playground> {content} /></> }
+        // A phone opens without the settings, among which the questions otherwise stand.
+        let has_questions = self.component.is_phone && self.state.panels().open().is_none();
+        let questions = has_questions.then(|| self.questions()).unwrap_or_default();
+        html! { <>{ refused }{ sentence }{ questions }</> }
+    }
+
+    /// The playground's questions; nothing in a lesson.
+    pub(super) fn questions(&self) -> Html {
+        let content = self.state.content();
+        if !content.is_playground() || content.placement() != Placement::Page {
+            return Html::default();
+        }
+        let (workspace, asked) = (self.workspace.clone(), self.state.question());
+        let content =
+            Callback::from(move |parts: &'static Playground| (parts.questions)(&workspace, asked));
+        html! { <Part<Playground> {content} /> }
     }
 
     fn player_strip(&self, own_marks: Option<Html>) -> Html {

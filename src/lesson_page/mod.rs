@@ -11,6 +11,7 @@ pub mod control;
 mod dialogs;
 mod effects;
 mod ending;
+mod experiment;
 mod faults;
 mod figures;
 mod goal;
@@ -542,6 +543,7 @@ impl LessonPage {
             has_letter_keys: site.letter_keys,
             is_menu_open: menu::is_open(),
             progress: Rc::clone(&site.progress),
+            summarise: playground::Playground::preloaded().map(|parts| parts.summarise),
         }
     }
 

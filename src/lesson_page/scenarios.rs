@@ -1,61 +1,125 @@
-//! A playground's list of scenarios, and the button that starts the chosen one again.
+//! The runs that a playground offers: its questions, its scenarios, and the way back to the start.
 
+use std::rc::Rc;
+
+use faultline_experiments::{Question, questions};
 use faultline_run::Run;
 use faultline_session::{Session, playground};
 use yew::prelude::*;
 
 use super::control::select;
-use crate::app::el::{button_of, el};
+use crate::app::el::{El, button_of, el};
 use crate::workspace::intent::{Intent, Workspace};
-
-/// The list and the button.
-pub(super) fn scenario_list(workspace: &Workspace) -> Html {
-    html! { <Scenarios workspace={workspace.clone()} /> }
-}
 
 #[derive(PartialEq, Properties)]
 struct Props {
     workspace: Workspace,
+    /// The question that the run on the stage answers.
+    asked: Option<&'static Question>,
 }
 
-#[component]
-fn Scenarios(props: &Props) -> Html {
-    let Workspace {
-        player, on_intent, ..
-    } = &props.workspace;
-    let system = player.read(Session::system);
-    let scenarios = system.playground.scenarios;
+/// The run's name above the stage, and *Reset*. Without questions, the name is a list of scenarios.
+pub(super) fn scenario_bar(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
+    html! { <ScenarioBar workspace={workspace.clone()} {asked} /> }
+}
+
+/// *What happens if…*, with the scenarios beneath it; nothing for a system without questions.
+pub(super) fn question_list(workspace: &Workspace, asked: Option<&'static Question>) -> Html {
+    html! { <QuestionList workspace={workspace.clone()} {asked} /> }
+}
+
+/// The index of the scenario that is on the stage. Finding it starts runs, so it is memoised.
+#[hook]
+fn use_scenario(workspace: &Workspace) -> Option<usize> {
+    let player = &workspace.player;
     let run = Run {
         at: 0,
         ..player.read(Session::edits)
     };
-    let current = *use_memo(run, |_| player.read(playground::scenario_of));
-    // Reset goes back to the scenario that the reader's changes began from.
-    let latest = use_mut_ref(|| 0);
-    let again = current.unwrap_or(*latest.borrow());
-    latest.replace(again);
+    let scenario: Rc<Option<usize>> = use_memo(run, |_| player.read(playground::scenario_of));
+    *scenario
+}
 
-    let start = on_intent.reform(move |index: usize| {
-        let run = match scenarios.get(index) {
+fn starts_scenario(workspace: &Workspace) -> Callback<usize> {
+    let system = workspace.player.read(Session::system);
+    workspace.on_intent.reform(move |index: usize| {
+        let run = match system.playground.scenarios.get(index) {
             Some(scenario) => playground::run_of(system, scenario),
             None => playground::opening(system),
         };
         Intent::Start(Box::new(run))
-    });
-    let custom = current
+    })
+}
+
+/// A list that shows `placeholder` unless a scenario is `chosen`.
+fn scenario_select(workspace: &Workspace, chosen: Option<usize>, placeholder: &'static str) -> El {
+    let scenarios = workspace.player.read(Session::system).playground.scenarios;
+    let other = chosen
         .is_none()
-        .then(|| el("option").flag("disabled", true).text("Custom"));
+        .then(|| el("option").flag("disabled", true).text(placeholder));
     let options = scenarios
         .iter()
         .map(|scenario| el("option").text(scenario.title))
-        .chain(custom);
+        .chain(other);
     let field = el("select")
         .id("scenario")
         .set("aria-label", "Scenario")
         .set("title", "Scenario");
+    let chosen = chosen.unwrap_or(scenarios.len());
+    select(field, options, chosen, starts_scenario(workspace))
+}
+
+#[component]
+fn ScenarioBar(props: &Props) -> Html {
+    let workspace = &props.workspace;
+    let system = workspace.player.read(Session::system);
+    let current = use_scenario(workspace);
+    // Reset goes back to the scenario that the reader's changes began from.
+    let latest = use_mut_ref(|| 0);
+    let again = props.asked.map(|_| 0).or(current);
+    let again = again.unwrap_or(*latest.borrow());
+    latest.replace(again);
+
+    let name = if questions(system.name).is_empty() {
+        scenario_select(workspace, current, "Custom")
+    } else {
+        el("h2").id("run-name").text(match (props.asked, current) {
+            (Some(question), _) => format!("What happens if {}?", question.condition),
+            (None, Some(index)) => system.playground.scenarios[index].title.to_owned(),
+            (None, None) => "Your own experiment".to_owned(),
+        })
+    };
     let reset = button_of("btn", "Reset")
         .id("reset")
-        .on_click(start.reform(move |_| again));
-    let list = select(field, options, current.unwrap_or(scenarios.len()), start);
-    html! { <>{ list }{ reset }</> }
+        .on_click(starts_scenario(workspace).reform(move |_| again));
+    html! { <>{ name }{ reset }</> }
+}
+
+#[component]
+fn QuestionList(props: &Props) -> Html {
+    let workspace = &props.workspace;
+    let current = use_scenario(workspace);
+    let questions = questions(workspace.player.read(Session::system).name);
+    if questions.is_empty() {
+        return Html::default();
+    }
+    let item = |question: &'static Question| {
+        let ask = button_of("question", format!("{}?", question.condition))
+            .state("aria-pressed", props.asked == Some(question))
+            .on_click(workspace.on_intent.reform(move |_| Intent::Ask(question)));
+        el("li").child(ask)
+    };
+    let other = current.filter(|index| *index > 0);
+    el("section")
+        .class("questions")
+        .id("questions")
+        .set("aria-labelledby", "questions-title")
+        .child(
+            el("h2")
+                .id("questions-title")
+                .text("What happens if\u{2026}"),
+        )
+        .child(el("ul").children(questions.iter().map(item)))
+        .child(scenario_select(workspace, other, "More\u{2026}"))
+        .into()
 }

@@ -30,6 +30,7 @@ impl PageView<'_> {
             Text::Step(step) => say.child(prose::sentence(step)),
             Text::Question(question) => say.child(prose::inlines(question)),
             Text::OffScript(words) => say.text(*words),
+            Text::Experiment(report) => self.finding(report),
         };
         let step = &self.state.lesson().steps[narration.step];
         let has_passed = self.state.walkthrough().has_passed(self.state.session());
@@ -42,6 +43,7 @@ impl PageView<'_> {
             None => el("div")
                 .class("told")
                 .child(say)
+                .child_some(self.slider_reset())
                 .child_some(narration.offers_why.then(|| self.why(step)))
                 .child_some(summary),
         };

@@ -3,7 +3,9 @@
 mod actions;
 mod row;
 
-use faultline_page::settings::{Group, Key, Setting, Settings, failed_commands, sized_servers};
+use faultline_page::settings::{
+    Group, Key, Setting, Settings, failed_commands, later_commands, sized_servers,
+};
 use faultline_run::Panes;
 use faultline_session::Session;
 use yew::prelude::*;
@@ -15,6 +17,8 @@ use crate::workspace::intent::{Intent, Workspace};
 use actions::Actions;
 use row::Row;
 
+const LATER_EVENTS_MAX: usize = 4;
+
 /// The tab's content.
 pub fn content(props: &PanelProps) -> Html {
     html! {
@@ -23,6 +27,9 @@ pub fn content(props: &PanelProps) -> Html {
             target={props.to}
             fault={props.fault.clone()}
             notice={props.notice.clone()}
+            revisable={props.revisable}
+            questions={props.questions.clone()}
+            is_lesson={props.is_lesson}
         />
     }
 }
@@ -33,6 +40,9 @@ struct Props {
     target: Panes,
     fault: Option<(&'static str, AttrValue)>,
     notice: Option<AttrValue>,
+    revisable: Option<(Key, Panes)>,
+    questions: Html,
+    is_lesson: bool,
 }
 
 #[component]
@@ -58,10 +68,14 @@ fn SettingsTab(props: &Props) -> Html {
             fault: fault.map(|(_, why)| why.clone()),
             chooser: matches!(setting.key, Key::Size(_))
                 .then(|| server_list(servers, server, chosen_server.setter())),
-            on_intent: workspace.on_intent.reform(move |intent| {
-                edited.replace(panes);
-                intent
-            }),
+            is_revisable: props.revisable == Some((setting.key, panes)),
+            workspace: Workspace {
+                on_intent: workspace.on_intent.reform(move |intent| {
+                    edited.replace(panes);
+                    intent
+                }),
+                ..workspace.clone()
+            },
         }
         .view()
     };
@@ -75,6 +89,10 @@ fn SettingsTab(props: &Props) -> Html {
             .child(el("div").children(group.settings.iter().map(row)))
     };
     let failed = workspace.player.read(failed_commands);
+    let notice = el("p")
+        .id("settings-notice")
+        .set("role", "status")
+        .text(props.notice.clone().unwrap_or_default());
     let more = el("details")
         .id("more-settings")
         .child(el("summary").text("More settings"))
@@ -93,8 +111,10 @@ fn SettingsTab(props: &Props) -> Html {
                 .into_iter()
                 .map(|words| el("p").class("fault").text(words)),
         )
+        .child_some(later_events(workspace).filter(|_| props.is_lesson))
         .child(more)
-        .child(notes(props))
+        .child(props.questions.clone())
+        .child(notice)
         .into()
 }
 
@@ -105,19 +125,27 @@ fn server_list(count: u32, chosen: u32, choose: UseStateSetter<u32>) -> El {
     select(field, options, chosen as usize - 1, on_pick)
 }
 
-/// What a change does to the run, and what the last one did to its commands.
-fn notes(props: &Props) -> El {
-    let notice = el("p")
-        .id("settings-notice")
-        .set("role", "status")
-        .text(props.notice.clone().unwrap_or_default());
-    let replay = el("p")
-        .class("muted")
-        .text("Unless marked, changes replay from the start.");
-    el("div")
-        .class("settings-notes")
-        .child(notice)
-        .child(replay)
+/// The commands after the cursor, each of which can be taken out of the experiment.
+fn later_events(workspace: &Workspace) -> Option<El> {
+    let commands = workspace.player.read(later_commands);
+    let item = |(id, words): &(u64, String)| {
+        let id = *id;
+        let remove = button_of("", "remove")
+            .set("aria-label", format!("Remove {words}"))
+            .on_click(workspace.on_intent.reform(move |_| Intent::Remove(id)));
+        el("li").child(el("span").text(words.clone())).child(remove)
+    };
+    let rest = commands.len().saturating_sub(LATER_EVENTS_MAX);
+    let rest = (rest > 0).then(|| el("li").text(format!("and {rest} more on the timeline")));
+    let list = el("ul")
+        .children(commands.iter().take(LATER_EVENTS_MAX).map(item))
+        .child_some(rest);
+    let section = el("div")
+        .class("setting-group")
+        .id("later-events")
+        .child(el("h2").text("Later in this run"))
+        .child(list);
+    (!commands.is_empty()).then_some(section)
 }
 
 fn seed(workspace: &Workspace) -> El {

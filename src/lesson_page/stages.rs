@@ -43,11 +43,12 @@ impl Stages {
         let panes = || 0..session.pane_count();
         let mechanism = |pane: usize| {
             let hidden = pane != followed && !view.shows_every_pane() || shown == Shown::Result;
-            let words = (!hidden).then(|| sentences::mechanism(&playback.view(pane)).join(" "));
+            let words =
+                (!hidden).then(|| sentences::mechanism(&playback.mechanism(pane)).join(" "));
             text(pane, words.unwrap_or_default(), hidden)
         };
         let result = |pane: usize| {
-            let view = playback.view(pane);
+            let view = playback.results(pane);
             let words = match sentences::headline(&view) {
                 Some(headline) => format!("{} {headline}", view.title),
                 None => sentences::view(&view).join(" "),

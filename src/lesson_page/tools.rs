@@ -4,6 +4,7 @@ use faultline_curriculum::Lesson;
 use faultline_page::Message;
 use faultline_page::narration::StepList;
 use faultline_page::program::case::{Evidence, TestCase};
+use faultline_page::settings::Key;
 use faultline_page::share::image::Subject;
 use faultline_page::state::Modal;
 use faultline_run::Panes;
@@ -44,6 +45,12 @@ pub struct PanelProps {
     pub found: AttrValue,
     /// What the last change of a setting did to the run's commands.
     pub notice: Option<AttrValue>,
+    /// The setting whose last change could apply only from now on instead.
+    pub revisable: Option<(Key, Panes)>,
+    /// The playground's questions.
+    pub questions: Html,
+    /// Whether the run belongs to a step, and may hold the events of later ones.
+    pub is_lesson: bool,
 }
 
 /// What a dialog is given.

@@ -406,11 +406,12 @@ impl Inner {
         // On a phone, the stage may be off screen while its run is edited.
         let visible = self.visible
             || playback.session().is_catching_up()
+            || playback.is_computing()
             || slots().any(|slot| slot.visible.get());
         let dirty = || self.dirty || slots().any(|slot| slot.is_asked_for());
         // A run that is being recorded has nothing new to show until it is played.
-        let wanted =
-            visible && (playback.is_busy() || dirty()) && !playback.session().needs_recording();
+        let has_work = playback.is_busy() || playback.is_computing() || dirty();
+        let wanted = visible && has_work && !playback.session().needs_recording();
         let (true, None, Some(closure)) = (wanted, self.frame, &self.on_frame) else {
             return;
         };
@@ -439,6 +440,9 @@ impl Inner {
             playback.skip_gap();
             return FrameOutcome::default();
         }
+        let was_computing = playback.is_computing();
+        let has_result = was_computing && playback.compute(dom::clock_ms);
+        self.dirty |= has_result;
         let has_just_painted = now_ms - self.last_paint_ms < STEP_EVERY_MS;
         let waits = playback.is_playing()
             && self.is_stepped
@@ -446,7 +450,10 @@ impl Inner {
             && !playback.session().is_catching_up();
         let was_busy = playback.is_busy();
         if !self.dirty && (waits || !was_busy) {
-            return FrameOutcome::default();
+            return FrameOutcome {
+                has_painted: false,
+                is_update_due: was_computing && self.take_update_if_due(now_ms),
+            };
         }
         let panes = playback.session().pane_count();
         let mut mechanisms = self.surfaces.iter().skip(panes).take(panes);
@@ -458,7 +465,10 @@ impl Inner {
         playback.advance(tick, dom::clock_ms);
         if playback.session().is_catching_up() && !self.dirty && has_just_painted {
             // The clock already shows the destination, and any rendering would hold up the replay.
-            return FrameOutcome::default();
+            return FrameOutcome {
+                has_painted: false,
+                is_update_due: was_computing && self.take_update_if_due(now_ms),
+            };
         }
         if playback.is_searching() && has_just_painted {
             // What flies by is not looked at: the slider shows how far the search is.
@@ -471,12 +481,12 @@ impl Inner {
         self.paint(playback, self.splits_frames && playback.is_playing());
         self.last_paint_ms = now_ms;
         let has_stopped = was_busy && !playback.is_busy();
-        if has_stopped {
+        if has_stopped || has_result {
             self.last_update_ms = now_ms;
         }
         FrameOutcome {
             has_painted: true,
-            is_update_due: has_stopped || was_busy && self.take_update_if_due(now_ms),
+            is_update_due: has_stopped || has_result || was_busy && self.take_update_if_due(now_ms),
         }
     }
 
@@ -511,7 +521,9 @@ impl Inner {
             .take(panes)
             .filter(|one| one.is_shown());
         let sizes: Vec<Size> = shown.map(Surface::size).collect();
-        let views: Vec<_> = (0..sizes.len()).map(|pane| playback.view(pane)).collect();
+        let views: Vec<_> = (0..sizes.len())
+            .map(|pane| playback.results(pane))
+            .collect();
         let stage = Stage::new(
             views.iter().map(|view| &**view).zip(sizes),
             &playback.focus().marks,
@@ -527,7 +539,7 @@ impl Inner {
             if !is_shown {
                 list.clear();
             } else if (panes..2 * panes).contains(&index) {
-                let view = playback.view(index - panes);
+                let view = playback.mechanism(index - panes);
                 mechanism::paint(&view, canvas.size(), playback.focus(), list);
             }
             if let Some(subjects) = playback.clickable() {

@@ -22,6 +22,7 @@ export function page(still, { isPhone, showsTools }) {
       ${when(!showsTools, "data-tools-hidden")} ${when(isPhone, "data-fills-phone")}>
       <div class="event">
         <h2 id="event" data-reserved="${still.reservedHeading}">${still.heading}</h2>
+        ${when(still.slider, slider(still))}
         ${when(showsTools && !still.isIncident, `<div class="view-switch">${viewSwitch(still, still.stages[0])}</div>`)}
       </div>
       <div class="scene">${editor(still)}<div class="stages" id="stages"></div></div>
@@ -59,6 +60,18 @@ export function viewSwitch({ panes, followed, hasResults }, { shown, hasRoom }) 
     when(runs.length > 1 && shown !== "result", `<div class="runs">${runs.join("")}</div>`) +
     when(hasResults, `<div class="views">${views.join("")}</div>`)
   );
+}
+
+/**
+ * It only keeps the live slider's space, because there is no run to change yet.
+ * @param {Still} still
+ */
+function slider({ slider: label }) {
+  return `<div class="step-slider reserved">
+    <label>${label}</label>
+    <div class="rail"><input type="range" disabled><div class="ticks"></div></div>
+    <input class="reading" disabled>
+  </div>`;
 }
 
 /** @param {Still} still */

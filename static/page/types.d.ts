@@ -11,6 +11,8 @@ export interface Still {
   interim: string | null;
   definitions: string;
   button: string;
+  /** The label of the step's slider. */
+  slider: string | null;
   /** They take the button's place. */
   answers: string[];
   stepCount: number;

@@ -51,6 +51,9 @@ pub struct Options {
     /// Measure the hash playground on the finished page instead, and fail if it misses a budget.
     #[arg(long, exclusive = true)]
     hashes: bool,
+    /// Measure the key playgrounds' sliders on the finished page instead, and fail if they are slow.
+    #[arg(long, exclusive = true)]
+    sliders: bool,
     /// Measure the debugger on the finished page instead, and fail if it misses a budget.
     #[arg(long, exclusive = true)]
     debugger: bool,
@@ -167,7 +170,10 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         return report_page(&of_page(context, "figures", "ten minutes")?);
     }
     if options.studio {
-        return report_studio(&of_page(context, "studio_minutes", "two minutes")?);
+        return report_with_memory(&of_page(context, "studio_minutes", "two minutes")?);
+    }
+    if options.sliders {
+        return report_with_memory(&of_page(context, "slider_drags", "three minutes")?);
     }
     if options.hashes {
         return conclude(&print_times(&of_page(context, "hash_runs", "a minute")?));
@@ -222,8 +228,8 @@ fn report_page(output: &str) -> Result<()> {
     conclude(&missed)
 }
 
-/// The same for the studio.
-fn report_studio(output: &str) -> Result<()> {
+/// The same for a test that also measures memory.
+fn report_with_memory(output: &str) -> Result<()> {
     let memories: Vec<PageMemory> = json_lines(output);
     ensure!(!memories.is_empty(), "no memory was measured");
     let mut missed = print_times(output);

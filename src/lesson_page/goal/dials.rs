@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use faultline_goals::{Chart, Dial, Offer};
 use faultline_view::theme::Theme;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::app::el::{El, button_of, el};
+use crate::workspace::slider::Slider;
 use crate::workspace::sliding_chart::SlidingChart;
 
 /// More values than this make a slider.
@@ -18,9 +18,7 @@ pub fn view(dial: &Dial, on_move: &Callback<String>) -> El {
     if dial.stops.len() > BUTTONS_MAX {
         return el("div")
             .class("dial slider")
-            .set("style", format!("--stops:{}", dial.stops.len()))
             .child(slider(dial, on_move))
-            .child(ticks(dial, on_move))
             .child(label);
     }
     let stop = |(index, stop): (usize, &Offer)| {
@@ -44,37 +42,19 @@ fn choose(stop: &Offer, on_move: &Callback<String>) -> Callback<MouseEvent> {
     on_move.reform(move |_| command.clone())
 }
 
-fn slider(dial: &Dial, on_move: &Callback<String>) -> El {
-    let (stops, last) = (dial.stops.clone(), dial.stops.len() - 1);
-    let on_input = on_move.reform(move |event: InputEvent| {
-        let index = event
-            .target_unchecked_into::<HtmlInputElement>()
-            .value_as_number() as usize;
-        stops[index.min(last)].command.clone()
-    });
-    el("input")
-        .set("type", "range")
-        .set("max", last.to_string())
-        .set("aria-label", dial.label.clone())
-        .set("aria-valuetext", dial.stops[dial.chosen].label.clone())
-        .set("style", format!("--filled:{}%", dial.chosen * 100 / last))
-        .value(dial.chosen.to_string())
-        .on_input(on_input)
-}
-
-/// The values beneath a slider. They can be clicked too; the keyboard has the slider itself.
-fn ticks(dial: &Dial, on_move: &Callback<String>) -> El {
-    let tick = |(index, stop): (usize, &Offer)| {
-        el("span")
-            .class_if("notch", index == dial.chosen, "chosen")
-            .set("data-move", stop.command.clone())
-            .on_click(choose(stop, on_move))
-            .text(stop.label.clone())
-    };
-    el("div")
-        .class("ticks")
-        .set("aria-hidden", "true")
-        .children(dial.stops.iter().enumerate().map(tick))
+fn slider(dial: &Dial, on_move: &Callback<String>) -> Html {
+    let offers = dial.stops.clone();
+    let stops: Rc<[String]> = offers.iter().map(|stop| stop.label.clone()).collect();
+    html! {
+        <Slider
+            label={dial.label.clone()}
+            position={dial.chosen as f64}
+            reading={stops[dial.chosen].clone()}
+            {stops}
+            has_ticks=true
+            on_slide={on_move.reform(move |stop: usize| offers[stop].command.clone())}
+        />
+    }
 }
 
 /// The only setting of a goal, with the results of the values that were tested.

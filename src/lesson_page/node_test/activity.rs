@@ -166,11 +166,11 @@ fn is_for_lessons(message: &Message) -> bool {
 }
 
 fn changes_run(message: &Message) -> bool {
-    use Intent::{Act, Adjust, Cut, Edit, Inject, Place, Remove, Seed, Set};
+    use Intent::{Act, Adjust, Cut, Edit, Inject, Place, Remove, Seed, Set, Slide};
     matches!(
         message,
         Message::Press(Press::Toggle(_))
             | Message::Intent(Act(_) | Cut(true) | Edit { .. } | Inject(_) | Place { .. })
-            | Message::Intent(Adjust(_) | Remove(_) | Seed(_) | Set(..))
+            | Message::Intent(Adjust(_) | Slide(_) | Remove(_) | Seed(_) | Set(..))
     )
 }

@@ -1,6 +1,6 @@
 //! What surrounds a test's stage. static/test defines `<run-verdict>` and `<node-log>`.
 
-use faultline_session::{Session, playground};
+use faultline_session::Session;
 use faultline_view::Selection;
 use yew::prelude::*;
 
@@ -8,8 +8,8 @@ use super::activity::TestActivity;
 use super::{ADDRESS, TITLE};
 use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
-use crate::lesson_page::playground::{EVENTS, event};
 use crate::lesson_page::view::{PageView, Screen};
+use crate::workspace::events;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
 
@@ -68,12 +68,7 @@ fn side(session: &Session, selected: &Selection) -> El {
     let log = el("node-log")
         .set("at", session.now().as_nanos().to_string())
         .set_some("node", node);
-    let events = playground::latest_events(session, EVENTS);
-    let events = el("section")
-        .id("events")
-        .set("aria-label", "Latest events")
-        .set("tabindex", "0")
-        .child(el("h2").text("Latest events"))
-        .child(el("ol").children(events.into_iter().map(event)));
+    // It may scroll, which keys can do only where the focus can be.
+    let events = events::latest(session.lab(session.pane_count() - 1)).set("tabindex", "0");
     el("div").class("test-side").child(log).child(events)
 }

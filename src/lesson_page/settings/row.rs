@@ -1,17 +1,19 @@
-//! One setting on one line: its name, when a change applies, and its field.
+//! One setting: its name and value on one line, its slider beneath, and any remarks.
 
-use faultline_design::value::{number_text, value_text};
 use faultline_page::clock;
-use faultline_page::settings::Setting;
+use faultline_page::settings::{Setting, value_label};
 use faultline_run::Panes;
-use faultline_systems::text::grouped;
 use faultline_systems::{ParamKind, Value};
 use yew::prelude::*;
 
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
-use crate::lesson_page::control::{list, stepper, typed};
-use crate::workspace::intent::Intent;
+use crate::lesson_page::control::{Options, list, number_field, segments, slider};
+use crate::workspace::intent::{Intent, Workspace};
+use crate::workspace::slider::{self, Slider};
+
+/// Choices stand side by side if their labels have at most this many letters in all.
+const SEGMENT_LETTERS_MAX: usize = 20;
 
 pub struct Row {
     pub setting: Setting,
@@ -20,7 +22,9 @@ pub struct Row {
     pub fault: Option<AttrValue>,
     /// What chooses the node that the setting belongs to.
     pub chooser: Option<El>,
-    pub on_intent: Callback<Intent>,
+    /// Whether its last change could apply only from now on instead.
+    pub is_revisable: bool,
+    pub workspace: Workspace,
 }
 
 impl Row {
@@ -46,7 +50,9 @@ impl Row {
             .set("title", spec.help)
             .child(name)
             .child(self.field())
+            .child_some(self.slider())
             .child(help.text(self.description()))
+            .child_some(self.revision())
             .child_some(self.mid_run_change())
             .child_some(self.caveat.map(|words| el("small").text(words)))
             .child_some(fault)
@@ -62,45 +68,50 @@ impl Row {
 
     /// What a screen reader says after the value.
     fn description(&self) -> String {
-        let timing = if self.setting.is_live {
-            "Changes from now on."
-        } else {
-            "Replays from the start."
-        };
         let caveat = self.caveat.as_deref().unwrap_or_default();
-        format!("{timing} {caveat} {}", self.setting.key.spec().help)
+        format!("{caveat} {}", self.setting.key.spec().help)
     }
 
-    /// The unit, whether a change applies from now on, and the way back to the original value.
+    /// The unit, and the way back to the original value.
     fn remarks(&self) -> El {
-        let (setting, spec) = (self.setting, self.setting.key.spec());
-        let unit = Some(spec.unit).filter(|unit| !unit.is_empty() && symbol(unit).is_none());
-        let words = unit
-            .into_iter()
-            .chain(setting.is_live.then_some("from now on"));
-        let words = words.collect::<Vec<_>>().join(", ");
-        let restore = setting.original.map(|original| {
-            let text = match original {
-                Value::Choice(_) => value_text(spec, original),
-                _ => self.number(original),
-            };
-            self.replay_button(format!("was {text}"), original)
-                .set(
-                    "aria-label",
-                    format!("{} was {text}: restore it", spec.label),
-                )
-                .set("title", "Restore this value")
+        let spec = self.setting.key.spec();
+        // A box needs only one press anyway.
+        let original = self.setting.original;
+        let original = original.filter(|value| !matches!(value, Value::Bool(_)));
+        let restore = original.map(|original| {
+            let text = value_label(spec, original);
+            self.replay_button(format!("back to {text}"), original)
+                .set("aria-label", format!("Set {} back to {text}", spec.label))
         });
         el("small")
-            .child(el("span").text(words))
+            .child_some(self.setting.unit().map(|unit| el("span").text(unit)))
             .child_some(restore)
+    }
+
+    fn revision(&self) -> Option<El> {
+        let field = self.id();
+        let revise = self.workspace.on_intent.reform(move |event: MouseEvent| {
+            keep_focus(&event, &field);
+            Intent::OnlyFromNow
+        });
+        let button = button_of("", "Only from now on")
+            .id("only-from-now")
+            .set(
+                "title",
+                "Keep the run so far, and change this at the cursor",
+            )
+            .on_click(revise);
+        self.is_revisable.then(|| el("small").child(button))
     }
 
     /// The change that is in force or, before the first one, the one to come.
     fn mid_run_change(&self) -> Option<El> {
         let (words, at, value) = match (self.setting.since, self.setting.upcoming) {
             (Some(at), _) => ("Changed".to_owned(), at, self.setting.value),
-            (None, Some((at, value))) => (format!("Changes to {}", self.number(value)), at, value),
+            (None, Some((at, value))) => {
+                let text = value_label(self.setting.key.spec(), value);
+                (format!("Changes to {text}"), at, value)
+            }
             (None, None) => return None,
         };
         let at = clock::seconds(at.as_nanos());
@@ -112,27 +123,37 @@ impl Row {
 
     fn replay_button(&self, words: String, value: Value) -> El {
         let (setting, field) = (self.setting, self.id());
-        button_of("", words).on_click(self.on_intent.reform(move |event: MouseEvent| {
-            // The button is about to go. After a tap, this would only bring up a keyboard.
-            if event.detail() == 0 {
-                dom::focus(&field);
-            }
-            setting.set_from_start(value)
-        }))
+        let replay = self.workspace.on_intent.reform(move |event: MouseEvent| {
+            keep_focus(&event, &field);
+            setting.set_to(value)
+        });
+        button_of("", words).on_click(replay)
     }
 
-    fn number(&self, value: Value) -> String {
-        let unit = self.setting.key.spec().unit;
-        let digits = match value {
-            Value::Int(count @ 0..) => grouped(count.unsigned_abs()),
-            _ => number_text(value),
+    fn slider(&self) -> Option<Html> {
+        let setting = self.setting;
+        if matches!(setting.value, Value::Bool(_) | Value::Choice(_)) {
+            return None;
+        }
+        let values = [setting.value, setting.original.unwrap_or(setting.value)];
+        let slide = move |value| setting.slide(value);
+        let props = slider::Props {
+            id: Some(format!("{}-slider", self.id()).into()),
+            ..slider(
+                &self.workspace,
+                setting.key.spec(),
+                &setting.track(),
+                values,
+                slide,
+            )
         };
-        digits + symbol(unit).unwrap_or_default()
+        Some(html! { <Slider ..props /> })
     }
 
     fn field(&self) -> El {
         let (setting, spec, id) = (self.setting, self.setting.key.spec(), self.id());
         let set = self
+            .workspace
             .on_intent
             .reform(move |text: String| setting.set(&text));
         let is_invalid = self.fault.is_some();
@@ -147,6 +168,10 @@ impl Row {
                 )
         };
         match spec.kind {
+            ParamKind::Choice { options, .. } if are_short(options) => {
+                let group = el("div").id(id.clone()).set("aria-label", spec.label);
+                segments(group, setting.value, options, &set)
+            }
             ParamKind::Choice { options, .. } => {
                 list(field("select"), setting.value, options, &set)
             }
@@ -157,20 +182,20 @@ impl Row {
                     .checked(is_on)
                     .on_change(set.reform(move |_| Value::Bool(!is_on).to_string()))
             }
-            _ => {
-                let input = typed(field("input"), id.clone(), self.number(setting.value), &set);
-                let neighbours = [false, true].map(|is_up| setting.step(is_up));
-                stepper(input, spec.label, setting.value, neighbours, &set)
-            }
+            _ => number_field(field("input"), id.clone(), spec, setting.value, &set),
         }
     }
 }
 
-/// The sign that stands in the field in place of a unit beside it.
-fn symbol(unit: &str) -> Option<&'static str> {
-    match unit {
-        "%" => Some("%"),
-        "times" => Some("\u{d7}"),
-        _ => None,
+fn are_short(options: Options) -> bool {
+    let letters: usize = options.iter().map(|(_, label)| label.len()).sum();
+    options.len() <= 3 && letters <= SEGMENT_LETTERS_MAX
+}
+
+/// The button that was pressed is about to go. After a tap, focusing the field would only bring up
+/// a keyboard.
+fn keep_focus(event: &MouseEvent, field: &str) {
+    if event.detail() == 0 {
+        dom::focus(field);
     }
 }

@@ -143,7 +143,11 @@ impl Page {
     pub async fn set(&mut self, name: &str, value: &str) {
         open_settings();
         let field = format!("#param-{name}");
-        change_value(&wait_for(&field).await, value);
+        let control = wait_for(&field).await;
+        match find(&format!("{field} > [value='{value}']:not(option)")) {
+            Some(segment) => segment.click(),
+            None => change_value(&control, value),
+        }
         self.expected.set(name, value).unwrap();
         self.expected.settle(u64::MAX);
         self.arrive().await;

@@ -5,8 +5,12 @@
 mod debugger;
 #[path = "figures/hashes.rs"]
 mod hashes;
+#[path = "figures/memory.rs"]
+mod memory;
 #[path = "figures/room.rs"]
 mod room;
+#[path = "figures/sliders.rs"]
+mod sliders;
 #[path = "figures/studio.rs"]
 mod studio;
 
@@ -177,6 +181,15 @@ async fn studio_minutes() -> Result<()> {
         ..Visit::default()
     };
     visit("studio", wide, studio::minutes).await
+}
+
+#[tokio::test]
+async fn slider_drags() -> Result<()> {
+    let laptop = Visit {
+        size: (1366, 680),
+        ..Visit::default()
+    };
+    visit("sliders", laptop, sliders::drags).await
 }
 
 #[tokio::test]

@@ -4,11 +4,12 @@ use faultline_design::value::value_text;
 use faultline_run::TimedCommand;
 use faultline_session::label;
 use faultline_sim::Time;
-use faultline_systems::text::{grouped, in_seconds, listed};
+use faultline_systems::text::{grouped, listed};
 use faultline_systems::{ParamSpec, Value};
 
 use crate::Outcome;
 use crate::topics::Topic;
+use crate::words::moment;
 
 /// A sentence names at most this many settings.
 const NAMED_MAX: usize = 2;
@@ -116,7 +117,7 @@ fn command_phrase(command: &TimedCommand) -> String {
         Some("loss") if command.at == 0 && command.text == "loss 0" => "no loss".to_owned(),
         Some("loss" | "size") if command.at == 0 => words,
         _ => {
-            let at = in_seconds(Time::from_nanos(command.at / 100_000_000 * 100_000_000));
+            let at = moment(Time::from_nanos(command.at));
             format!("\u{201c}{words}\u{201d} at {at}")
         }
     }

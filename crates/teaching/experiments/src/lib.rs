@@ -13,6 +13,7 @@ mod cause;
 mod outcome;
 mod question;
 mod sentence;
+mod summary;
 #[cfg(test)]
 mod testing;
 mod topics;
@@ -21,3 +22,4 @@ mod words;
 pub use outcome::Outcome;
 pub use question::{Question, questions};
 pub use sentence::{Comparison, Sentence, Violation, explain};
+pub use summary::{Summarise, Summary, summarise};

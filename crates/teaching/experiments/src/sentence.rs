@@ -3,13 +3,13 @@
 use std::fmt;
 
 use faultline_sim::Time;
-use faultline_systems::text::{capitalised, in_seconds};
+use faultline_systems::text::{capitalised, counted, grouped};
 use faultline_systems::{Lab, PropertyState};
 use faultline_view::comparison::Headline;
 
 use crate::cause::Cause;
 use crate::topics::{self, Finding};
-use crate::words::instead_of;
+use crate::words::{instead_of, moment};
 use crate::{Outcome, Question};
 
 /// The complete outcomes that a sentence is about.
@@ -49,7 +49,7 @@ pub struct Violation {
     pub at: Time,
     /// The index of the pane.
     pub pane: usize,
-    /// Its title; empty if it is the only one.
+    /// Its title; empty if the sentence describes no other.
     pub title: String,
 }
 
@@ -66,8 +66,7 @@ impl Violation {
 
     /// Its time, to a tenth of a second.
     pub fn moment(&self) -> String {
-        let tenths = self.at.as_nanos().div_ceil(100_000_000);
-        in_seconds(Time::from_millis(tenths * 100))
+        moment(self.at)
     }
 }
 
@@ -103,78 +102,94 @@ pub fn explain(comparison: Comparison) -> Sentence {
             None => from_headline(lab, earlier),
         }
     };
-    let result = if let [_] = after.labs() {
-        let Finding { effect, detail } = finding(0);
-        let start = if lead.is_empty() {
-            capitalised(&effect)
-        } else {
-            format!(", {effect}")
-        };
-        format!("{start}. {detail}")
+    let described = affected_panes(before, after);
+    let clauses = if let [only] = described[..] {
+        let Finding { effect, detail } = finding(only);
+        format!("{effect}. {detail}")
     } else {
-        let clause = |(pane, title)| format!("{title}: {}.", finding(pane).effect);
-        let clauses: Vec<String> = titles.iter().enumerate().map(clause).collect();
-        let start = if lead.is_empty() { "" } else { ". " };
-        format!("{start}{}", clauses.join(" "))
+        let clause = |(index, pane): (usize, &usize)| {
+            let start = if index == 0 { "in" } else { "In" };
+            let (title, effect) = (&titles[*pane], finding(*pane).effect);
+            format!("{start} \u{201c}{title}\u{201d}, {effect}. ")
+        };
+        described.iter().enumerate().map(clause).collect()
+    };
+    let result = if lead.is_empty() {
+        capitalised(&clauses)
+    } else {
+        format!(", {clauses}")
     };
     Sentence {
         lead,
         change,
         result: result.trim_end().to_owned(),
-        violation: first_violation(after, titles),
+        violation: first_violation(after, &described, titles),
         circumstance: cause.map_or_else(String::new, |cause| cause.circumstance(topic)),
     }
 }
 
+/// The panes whose settings or commands differ from those before, or else all of them.
+fn affected_panes(before: Option<&Outcome>, after: &Outcome) -> Vec<usize> {
+    let all: Vec<usize> = (0..after.labs().len()).collect();
+    let Some(before) = before.filter(|before| before.run().seed == after.run().seed) else {
+        return all;
+    };
+    let differs = |pane: &usize| {
+        let commands = |lab: &Lab| -> Vec<_> {
+            let placed = lab.commands().into_iter();
+            placed.map(|command| (command.at, command.text)).collect()
+        };
+        let (old, new) = (&before.labs()[*pane], &after.labs()[*pane]);
+        old.values() != new.values() || commands(old) != commands(new)
+    };
+    let affected: Vec<usize> = all.iter().copied().filter(differs).collect();
+    if affected.is_empty() { all } else { affected }
+}
+
 /// A broken safety property matters more than a missed deadline, however early that came.
-fn first_violation(outcome: &Outcome, titles: &[String]) -> Option<Violation> {
+fn first_violation(outcome: &Outcome, panes: &[usize], titles: &[String]) -> Option<Violation> {
     let mut violations = Vec::new();
-    for (pane, lab) in outcome.labs().iter().enumerate() {
-        for report in lab.properties() {
+    for &pane in panes {
+        for report in outcome.labs()[pane].properties() {
             if let PropertyState::Violated { at } = report.state {
                 violations.push((report.kind != "always", at, pane, report.text));
             }
         }
     }
     let (_, at, pane, text) = violations.into_iter().min()?;
+    let title = titles.get(pane).filter(|_| panes.len() > 1);
     Some(Violation {
         text,
         at,
         pane,
-        title: titles.get(pane).cloned().unwrap_or_default(),
+        title: title.cloned().unwrap_or_default(),
     })
 }
 
-/// The finding of a system that has no topic of its own.
-pub(crate) fn from_headline(after: &Lab, before: Option<&Lab>) -> Finding {
-    let end = in_seconds(after.now());
-    let is_same = before.is_some_and(|before| before.metrics() == after.metrics());
-    let effect = match Headline::of(&after.view()) {
-        Some(now) => {
-            let earlier = before.and_then(|lab| Headline::of(&lab.view()));
-            let (own, other) = match earlier {
-                Some(then) if !now.is_comparable(&then) => (now.brief(), Some(then.brief())),
-                then => (now.figure.clone(), then.map(|then| then.figure)),
-            };
-            let contrast = instead_of(&own, other);
-            format!("the result after {end} is {}{contrast}", now.brief())
-        }
-        None => {
-            let sent = |lab: &Lab| faultline_systems::text::grouped(lab.kernel().counts().sent);
-            let contrast = instead_of(&sent(after), before.map(sent));
-            format!(
-                "the number of messages in {end} is {}{contrast}",
-                sent(after)
-            )
-        }
+/// The finding of a system that has no topic of its own: its headline, and its cost in messages.
+fn from_headline(after: &Lab, before: Option<&Lab>) -> Finding {
+    let end = moment(after.now());
+    let sent = |lab: &Lab| lab.kernel().counts().sent;
+    let messages = counted(sent(after), "message", "messages")
+        + &instead_of(&grouped(sent(after)), before.map(sent).map(grouped));
+    let Some(now) = Headline::of(&after.view()) else {
+        return Finding {
+            effect: format!("the first {end} take {messages}"),
+            detail: String::new(),
+        };
     };
-    let detail = if is_same {
-        "No metric has changed either. Try a larger change, or add a fault for it to act on."
+    let contrast = match before.and_then(|lab| Headline::of(&lab.view())) {
+        Some(then) if !now.is_comparable(&then) => format!(" (before: {})", then.brief()),
+        then => instead_of(&now.figure, then.map(|then| then.figure)),
+    };
+    let detail = if before.is_some_and(|before| before.metrics() == after.metrics()) {
+        "No metric has changed either. Try a larger change, or add a fault for it to act on.".into()
     } else {
-        ""
+        format!("That takes {messages}.")
     };
     Finding {
-        effect,
-        detail: detail.to_owned(),
+        // A headline may be a phrase or a whole clause, and either can follow a colon.
+        effect: format!("the result after {end} is: {}{contrast}", now.brief()),
+        detail,
     }
 }

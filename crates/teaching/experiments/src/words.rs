@@ -1,5 +1,6 @@
 //! Reading metrics, and the turns of phrase that the topics share.
 
+use faultline_sim::Time;
 use faultline_systems::{Lab, MetricValue, Metrics};
 
 /// A run's metrics at its cursor.
@@ -26,6 +27,12 @@ impl Readings {
     pub fn count(&self, name: &str) -> u64 {
         self.number(name) as u64
     }
+}
+
+/// A moment to a tenth of a second, such as "16.8 s" or "30 s".
+pub(crate) fn moment(at: Time) -> String {
+    let tenths = at.as_nanos() / 100_000_000;
+    format!("{}\u{a0}s", tenths as f64 / 10.0)
 }
 
 /// " instead of 13", ", as before" or, without an earlier value, nothing. Values are compared as

@@ -33,7 +33,7 @@ pub enum Effect {
     StopTimer(Timer),
     /// Puts this fragment in the address bar, or leaves the one that is there.
     WriteAddress(Option<String>),
-    /// Takes the address bar back from *What if?*.
+    /// Takes the address bar back from *Plot a sweep*.
     RestoreAddress,
     /// Follows a link to this fragment.
     Navigate(String),
@@ -71,6 +71,9 @@ pub enum Effect {
     /// Loads a [`Lecture`](crate::vote::Lecture), and answers with
     /// [`Message::VotingLoaded`](crate::Message::VotingLoaded).
     LoadVoting,
+    /// Loads [`Environment::summarise`](crate::Environment::summarise), and answers with
+    /// [`Message::ExperimentsLoaded`](crate::Message::ExperimentsLoaded).
+    LoadExperiments,
     /// Decodes a grader's feedback, and answers with [`Message::Graded`](crate::Message::Graded)
     /// unless it is damaged.
     DecodeFeedback(String),

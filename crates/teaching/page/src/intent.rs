@@ -3,10 +3,12 @@
 
 use faultline_curriculum::Check;
 use faultline_curriculum::puzzle::Puzzle;
+use faultline_experiments::Question;
 use faultline_reader::console::Staged;
 use faultline_run::{Action, Run};
 use faultline_view::Selection;
 use faultline_view::display::Rect;
+use faultline_view::mechanism::ring_key::KeyMove;
 
 use crate::panel::Panel;
 use crate::program::case::{CaseResult, TestCase};
@@ -23,10 +25,20 @@ pub enum Intent {
     Prompt(String, Rect),
     /// A command at the cursor, and then time running to show what comes of it.
     Inject(String),
+    /// To look at another key on the hash ring of a pane.
+    MoveKey(usize, KeyMove),
     /// Another value for a parameter, from a control that is drawn on the stage.
     Set(String, String),
     /// A change in the *Settings* tab.
     Adjust(Box<Change>),
+    /// The same from a slider that is still held. All of a drag is one change.
+    Slide(Box<Change>),
+    /// The slider has been let go.
+    Release,
+    /// The last change of a setting is to apply only from the cursor on.
+    OnlyFromNow,
+    /// One of the playground's questions.
+    Ask(&'static Question),
     /// Another seed.
     Seed(u64),
     /// Another run, from its beginning.
@@ -37,6 +49,13 @@ pub enum Intent {
     Puzzle(Box<Puzzle>),
     /// The cursor there: nanoseconds.
     Seek(u64),
+    /// The moment at which a run violates an invariant.
+    ShowMoment {
+        /// The index of its pane.
+        pane: usize,
+        /// In nanoseconds.
+        at: u64,
+    },
     /// A command on the timeline: at a time in nanoseconds, or at the cursor.
     Place {
         /// When; none: where the cursor stands.

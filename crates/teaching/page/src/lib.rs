@@ -15,6 +15,7 @@
 //! | what a screen reader hears of the run | `speech.rs` |
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how a lesson ends | [`quiz`], then [`completion`] and [`recap`] |
+//! | when the whole run's result is shown, and a step's slider | [`experiment`] |
 //! | how time runs | [`playback`] |
 //! | something that takes the page over | [`activity`], as [`goal`], [`incident`], [`brief`] and [`studio`] do |
 //!
@@ -29,7 +30,7 @@
 //! | the space-time diagram's window and steps | [`spacetime`] |
 //! | what charts and tables of metrics show | [`metrics`] |
 //! | what the *Settings* tab offers | [`settings`] |
-//! | a stepper's values, or a command's form | [`controls`] |
+//! | a slider's or a stepper's values, or a command's form | [`controls`] |
 //! | what the editor says about a program | [`program`] |
 //! | how an edited copy opens, and the editor's preview | [`copy`], [`preview`] |
 //! | what a lab's instructor is told | [`lab`] |
@@ -46,6 +47,7 @@ pub mod completion;
 pub mod controls;
 pub mod copy;
 mod effect;
+pub mod experiment;
 pub mod faults;
 pub mod goal;
 pub mod incident;

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use faultline_curriculum::question::Question;
 use faultline_curriculum::suite::Feedback;
+use faultline_experiments::Summarise;
 use faultline_reader::walkthrough::Screens;
 use faultline_run::Panes;
 use faultline_storage::progress::Progress;
@@ -71,6 +72,8 @@ pub enum Message {
     SpeakerQuestion(String),
     /// What records programs has loaded, or has failed to.
     RecorderLoaded,
+    /// [`Environment::summarise`] has loaded, or has failed to.
+    ExperimentsLoaded,
     /// The lesson's goals or incident have loaded, or have failed to.
     ActivityLoaded(Option<Box<dyn Activity>>),
     /// What takes a class's votes has loaded, or has failed to.
@@ -116,4 +119,6 @@ pub struct Environment {
     pub is_menu_open: bool,
     /// The reader's progress in every lesson.
     pub progress: Rc<Progress>,
+    /// The function that draws and explains an experiment, once it has loaded.
+    pub summarise: Option<Summarise>,
 }

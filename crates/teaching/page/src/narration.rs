@@ -5,6 +5,7 @@ use faultline_curriculum::{Inline, Step};
 use faultline_exports::html::unbroken;
 use faultline_reader::walkthrough::Onward;
 
+use crate::experiment::Report;
 use crate::keys::Press;
 use crate::{LessonState, question};
 
@@ -18,6 +19,8 @@ const EDITED_PROTOCOL: &str = "The stage runs your version of the protocol, whic
     on. Your edits are saved.";
 const CHANGED_RUN: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
     describes it. Keep experimenting, or return to the step you were on.";
+const UNANSWERED: &str = "You have changed this run, and its result stays hidden because this step \
+    asks you to predict one. Play it to see what happens, or return to the question.";
 
 /// What stands beneath the stage.
 #[derive(Debug)]
@@ -69,6 +72,8 @@ pub enum Text {
     Question(Vec<Inline>),
     /// In place of a text that the reader's changes have made untrue.
     OffScript(&'static str),
+    /// The effect of those changes.
+    Experiment(Report),
 }
 
 /// The black button, or the answers in its place.
@@ -102,13 +107,16 @@ impl MainButton {
 impl LessonState {
     /// Whether the run on the stage is the one that the step's text describes.
     pub(crate) fn is_narrated(&self) -> bool {
-        self.content.is_playground() || !self.walkthrough.is_changed(self.session())
+        self.content.is_playground()
+            || !(self.walkthrough.is_changed(self.session()) || self.has_moved_slider())
     }
 
     /// Whether the step's text has to make way, because it may no longer be true of the run.
-    pub(crate) fn is_off_script(&self) -> bool {
+    pub fn is_off_script(&self) -> bool {
         let is_goal = self.activity.has_stage() || self.awaits_goal();
-        !self.content.is_playground() && !is_goal && self.walkthrough.is_off_script(self.session())
+        !self.content.is_playground()
+            && !is_goal
+            && (self.walkthrough.is_off_script(self.session()) || self.has_moved_slider())
     }
 
     fn shows_other_run(&self) -> bool {
@@ -129,7 +137,9 @@ impl LessonState {
         }
         let step = lesson.steps.get(session.step_index());
         let is_task = self.awaits_goal() || step.is_some_and(|step| step.by_code);
-        let heading = if self.shows_other_run() {
+        let heading = if self.has_moved_slider() {
+            "The same step, with your setting"
+        } else if self.shows_other_run() {
             "Your own experiment"
         } else if is_task && self.walkthrough.shows_bars(session) {
             // The step's heading sets a task, which begins after the vote.
@@ -173,13 +183,19 @@ impl LessonState {
             return Some(Narration {
                 step: index,
                 preface: None,
-                text: Text::OffScript(match session.has_edited_protocol() {
-                    true => EDITED_PROTOCOL,
-                    false => CHANGED_RUN,
-                }),
+                text: match self.report_on_run() {
+                    Some(report) => Text::Experiment(report),
+                    None if session.has_edited_protocol() => Text::OffScript(EDITED_PROTOCOL),
+                    None if walkthrough.awaits_answer(session) => Text::OffScript(UNANSWERED),
+                    None => Text::OffScript(CHANGED_RUN),
+                },
                 offers_why: false,
                 test_summary: None,
-                button: MainButton::Onward("Back to the lesson"),
+                button: if self.has_moved_slider() {
+                    self.main_button(index)
+                } else {
+                    MainButton::Onward("Back to the lesson")
+                },
                 presenter_action: None,
             });
         }

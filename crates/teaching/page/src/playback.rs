@@ -2,12 +2,14 @@
 
 pub mod lateness;
 mod motion;
+mod outlook;
 #[cfg(test)]
 mod tests;
 mod viewed;
 
 use std::rc::Rc;
 
+use faultline_experiments::{Summarise, Summary};
 use faultline_goals::Subject;
 use faultline_session::{Search, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
@@ -15,6 +17,7 @@ use faultline_view::View;
 use faultline_view::mechanism::Focus;
 
 use motion::Motion;
+use outlook::Outlook;
 use viewed::Viewed;
 
 /// Events that one frame may process; what is left waits for the next, so that the page
@@ -28,6 +31,8 @@ const SEARCH_EVENTS: u64 = 16;
 /// The same for a heavy run that is catching up: nearly two frames, and well short of a long task.
 const CATCH_UP_MS: f64 = 28.0;
 const CATCH_UP_EVENTS: u64 = 1_000;
+/// The time per frame for a result that nobody is waiting for.
+const BACKGROUND_MS: f64 = 5.0;
 
 /// One animation frame.
 #[derive(Clone, Copy, Debug)]
@@ -44,6 +49,7 @@ pub struct Tick {
 pub struct Playback {
     session: Viewed,
     motion: Motion,
+    pub(crate) outlook: Outlook,
     search: Option<Search>,
     /// How the last search ended, until that is read.
     search_result: Option<SearchResult>,
@@ -62,6 +68,7 @@ impl Playback {
         Self {
             motion: Motion::new(session.now(), speed),
             session: Viewed::new(session),
+            outlook: Outlook::default(),
             search: None,
             search_result: None,
             is_held: false,
@@ -81,6 +88,69 @@ impl Playback {
     /// What a pane shows at the cursor.
     pub fn view(&self, pane: usize) -> Rc<View> {
         self.session.look(pane)
+    }
+
+    /// Has a hash ring follow the reader's key, or the run's own again.
+    pub(crate) fn show_key(&mut self, name: Option<faultline_view::Label>) {
+        self.session.show_key(name);
+        self.needs_paint = true;
+    }
+
+    /// The result of the whole run, if the stage shows that.
+    pub fn summary(&self) -> Option<&Rc<Summary>> {
+        let fits = |summary: &&Rc<Summary>| summary.pane_count() == self.session.pane_count();
+        self.outlook.summary().filter(fits)
+    }
+
+    /// A pane's results as the stage shows them: those of the whole run, or else up to the cursor.
+    pub fn results(&self, pane: usize) -> Rc<View> {
+        let (view, seconds) = (self.view(pane), self.session.now().as_secs_f64());
+        match self.summary() {
+            Some(summary) => Rc::new(summary.results(pane, &view, seconds)),
+            None => view,
+        }
+    }
+
+    /// A pane's mechanism as the stage shows it, which may include the run before a change.
+    pub fn mechanism(&self, pane: usize) -> Rc<View> {
+        let view = self.view(pane);
+        let compared = self
+            .summary()
+            .and_then(|summary| summary.mechanism(pane, &view));
+        compared.map_or(view, Rc::new)
+    }
+
+    /// Whether the result of the whole run needs more frames.
+    pub fn is_computing(&self) -> bool {
+        self.outlook.is_computing()
+    }
+
+    /// Does one frame's share of that, and returns whether the result has arrived.
+    pub fn compute(&mut self, clock_ms: impl Fn() -> f64) -> bool {
+        let budget_ms = match (self.outlook.is_awaited(), self.session.is_catching_up()) {
+            (true, false) => CATCH_UP_MS,
+            // Catching up takes a share of the same frame.
+            (true, true) => CATCH_UP_MS / 2.0,
+            (false, _) => BACKGROUND_MS,
+        };
+        let deadline_ms = clock_ms() + budget_ms;
+        self.outlook
+            .advance(&self.session, || clock_ms() < deadline_ms)
+    }
+
+    /// Has the outlook computed up to a time, once `summarise` has loaded.
+    pub(crate) fn look_ahead(&mut self, end: Time, summarise: Option<Summarise>) {
+        self.outlook.set_summarise(summarise);
+        self.outlook.set_end(end);
+        // A paused stage has no other reason to ask for a frame.
+        self.needs_paint |= self.is_computing() && !self.is_busy();
+    }
+
+    /// Goes back to results up to the cursor, and returns whether that is a change.
+    pub(crate) fn clear_outlook(&mut self) -> bool {
+        let had_summary = self.outlook.clear();
+        self.needs_paint |= had_summary;
+        had_summary
     }
 
     /// Changes the run, which ends any search.
@@ -254,7 +324,8 @@ impl Playback {
     /// Does one frame's share of playing, searching or catching up. `clock_ms` limits the last two.
     pub fn advance(&mut self, tick: Tick, clock_ms: impl Fn() -> f64) {
         if self.session.is_catching_up() {
-            let deadline_ms = clock_ms() + CATCH_UP_MS;
+            let share = if self.is_computing() { 0.5 } else { 1.0 };
+            let deadline_ms = clock_ms() + CATCH_UP_MS * share;
             while !self.session.settle(CATCH_UP_EVENTS).reached && clock_ms() < deadline_ms {}
             self.motion.target = self.session.now();
             self.skip_gap();

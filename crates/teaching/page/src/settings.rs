@@ -4,14 +4,16 @@ mod actions;
 mod caveat;
 pub(crate) mod latency;
 mod setting;
+mod timeline;
 
 use faultline_run::Panes;
-use faultline_session::{Session, label};
+use faultline_session::Session;
 use faultline_systems::{ParamSpec, live};
 
-use crate::{clock, panes};
+use crate::panes;
 pub use actions::{actions, removable_nodes};
-pub use setting::{Change, Key, Setting};
+pub use setting::{Change, Key, Setting, value_label};
+pub use timeline::{failed_commands, later_commands};
 
 /// How many parameters the tab opens on, counting one that is compared once for each run.
 const MAIN_COUNT: usize = 5;
@@ -149,29 +151,4 @@ fn group_title(session: &Session, panes: Panes) -> String {
         (Panes::All, _) => "All runs".to_owned(),
         (Panes::Only(pane), _) => format!("{} run", panes::ordinal(pane)),
     }
-}
-
-/// A sentence for each command that has had no effect in a run that it was meant for.
-pub fn failed_commands(session: &Session) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for command in session.commands() {
-        let at = clock::seconds(command.at.as_nanos());
-        let words = label::long(&command.text);
-        let subject = format!("\u{201c}{words}\u{201d} at {at} had no effect");
-        if let Some(why) = &command.refused {
-            sentences.push(format!("{subject}: {why}."));
-            continue;
-        }
-        let meant = session.panes_of(command.id).unwrap_or_default();
-        for pane in (0..session.pane_count()).filter(|pane| meant.contain(*pane)) {
-            let lab = session.lab(pane);
-            let why = match session.id_in_pane(command.id, pane) {
-                Some(id) => lab.command(id).and_then(|own| own.refused),
-                None => Some("it does not fit that cluster".to_owned()),
-            };
-            let run = panes::ordinal(pane).to_lowercase();
-            sentences.extend(why.map(|why| format!("{subject} in the {run} run: {why}.")));
-        }
-    }
-    sentences
 }

@@ -56,14 +56,22 @@ impl Speech {
     /// Notes what the reader is about to do.
     pub fn observe(&mut self, message: &Message, session: &Session) {
         match message {
-            Message::Intent(Intent::Adjust(_) | Intent::Seed(_) | Intent::Set(..)) => {
+            Message::Intent(
+                Intent::Adjust(_)
+                | Intent::Slide(_)
+                | Intent::OnlyFromNow
+                | Intent::Seed(_)
+                | Intent::Set(..),
+            ) => {
                 self.before_setting = Some(session.edits());
             }
             Message::Intent(Intent::Edit { .. } | Intent::Remove(_)) => {
                 (self.news, self.results_in_ms) = (None, Some(0.0));
             }
             Message::Press(Press::Undo | Press::Redo | Press::Again | Press::Keep(_))
-            | Message::Intent(Intent::Start(_) | Intent::Code(_) | Intent::Counterexample(..)) => {
+            | Message::Intent(
+                Intent::Start(_) | Intent::Ask(_) | Intent::Code(_) | Intent::Counterexample(..),
+            ) => {
                 (self.news, self.results_in_ms, self.quiet_ms) = (None, None, GAP_MS);
             }
             Message::Press(
@@ -77,7 +85,6 @@ impl Speech {
         if before == after {
             return;
         }
-        // A slider that is still moving keeps putting the announcement off.
         self.quiet_ms = GAP_MS / 2.0;
         let mut at_cursor = after
             .commands
@@ -106,6 +113,7 @@ impl LessonState {
         self.speech.pass_time(self.playback.last_frame_ms());
         self.note_changes();
         let mut sentences = self.commentary();
+        sentences.extend(self.take_spoken_sentence());
         sentences.extend(self.newly_opened_words());
         let has_spoken = !sentences.is_empty();
         if has_spoken {
@@ -162,7 +170,7 @@ impl LessonState {
         self.speech.owes_time &= !is_playing;
         let is_on_its_way =
             session.needs_recording() || session.is_catching_up() || self.playback.is_searching();
-        if is_on_its_way || self.selection.popover().is_some() {
+        if is_on_its_way || self.selection.popover().is_some() || self.experiment.is_dragging() {
             return Vec::new();
         }
         let (now, pane) = (session.now(), self.stage_view.followed(session));
@@ -174,6 +182,10 @@ impl LessonState {
             return Vec::from_iter(time);
         }
 
+        if self.report_on_run().is_some() {
+            // The experiment's sentence tells the result of a change.
+            self.speech.results_in_ms = None;
+        }
         let speech = &mut self.speech;
         let moment = (now, session.fingerprint());
         speech.news.take_if(|news| !news.continues_to(pane, now));

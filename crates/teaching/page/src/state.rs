@@ -19,6 +19,7 @@ use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
 
 use crate::activity::ActivitySlot;
+use crate::experiment::Experiment;
 use crate::playback::{HasPlayback, Playback};
 use crate::speech::Speech;
 use crate::update::settings::SettingsNotice;
@@ -57,6 +58,7 @@ pub struct LessonState {
     pub(crate) status: Status,
     pub(crate) speech: Speech,
     pub(crate) settings_notice: Option<SettingsNotice>,
+    pub(crate) experiment: Experiment,
     pub(crate) editor: EditorState,
     pub(crate) exercise: ExerciseState,
     pub(crate) search: SearchState,

@@ -125,6 +125,7 @@ impl LessonState {
             status: Default::default(),
             speech: Default::default(),
             settings_notice: None,
+            experiment: Default::default(),
             editor: Default::default(),
             exercise: Default::default(),
             search: Default::default(),
@@ -195,6 +196,7 @@ impl LessonState {
                 self.with_voting(|voting, page| voting.sync(page));
             }
         }
+        looks_different |= self.follow_experiment();
         looks_different |= self.speak();
         if self.session().step_index() != step {
             self.make_room_for_step();
@@ -273,6 +275,10 @@ impl LessonState {
             Message::Graded(feedback) => self.show_graded_test(*feedback),
             // Every update ends by asking for the recording that it needs.
             Message::RecorderLoaded => {}
+            Message::ExperimentsLoaded => {
+                let has_loaded = self.environment.summarise.is_some();
+                self.experiment.note_loaded(has_loaded);
+            }
             // These mean something only to an activity.
             Message::ActivityLoaded(_)
             | Message::Goal(_)

@@ -15,7 +15,7 @@ mod raster;
 mod still;
 
 use faultline_compiler::{
-    Selection, arrange_options, incident_of, lead_in_sentences_of, sweeps_of,
+    Selection, arrange_options, incident_of, lead_in_sentences_of, sliders_of, sweeps_of,
 };
 use faultline_curriculum::{Course, Lesson};
 use faultline_run::Engine;
@@ -44,6 +44,8 @@ pub(crate) struct Opening {
     lead_in_sentences: usize,
     is_incident: bool,
     shows_sweep: bool,
+    /// The label of the first step's slider.
+    slider: Option<String>,
 }
 
 impl Opening {
@@ -52,7 +54,10 @@ impl Opening {
         arrange_options(sources, &mut shown);
         let main_part = selection.roadmap(course).main_part(&lesson.slug);
         let is_first = |id: &str| lesson.steps.first().is_some_and(|step| step.id == id);
+        let mut sliders = sliders_of(sources, lesson).into_iter();
+        let slider = sliders.find(|slider| is_first(&slider.step));
         Self {
+            slider: slider.map(|slider| slider.label),
             lesson: shown,
             step_count: main_part.map_or(lesson.steps.len(), |part| part.steps),
             lead_in_sentences: lead_in_sentences_of(sources, lesson),

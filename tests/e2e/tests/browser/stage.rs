@@ -34,7 +34,9 @@ async fn playgrounds_are_broken_and_tuned() -> Result<()> {
         // A run that stands still leaves the processor to the test.
         page.prefer(&[("prefers-reduced-motion", "reduce")]).await?;
         page.resize(1280, 800).await?;
-        (n_r_and_w_have_steppers(page).await).context("quorums")
+        (n_r_and_w_have_sliders(page).await).context("quorums")?;
+        (a_drag_and_a_question_are_answered_at_once(page).await).context("gossip")?;
+        (a_steps_slider_keeps_its_step(page).await).context("a step")
     })
     .await
 }
@@ -47,7 +49,7 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     // Faster, and without slow motion.
     press(page, "q++".chars()).await?;
     let first = leader(page, "").await?;
-    page.wait_for_text("#invariants", "leader").await?;
+    page.wait_for_text("#say", "without a leader").await?;
 
     stage::click(page, &first).await?;
     page.wait_for("#popover").await?;
@@ -55,7 +57,10 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.click("[data-item=Crash]").await?;
     comes_to(page, &format!("crash {first}")).await?;
     let second = leader(page, &first).await?;
+    lesson::open_panel(page, "#tab-figures").await?;
+    page.wait_for_text(".holds", "leader").await?;
     page.wait_for_text("#events", &second).await?;
+    lesson::open_panel(page, "#panel-settings").await?;
 
     stage::cut(page, 0.58).await?;
     page.wait_for(".mark[aria-label^=partition]").await?;
@@ -74,14 +79,14 @@ async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.until("!document.querySelector('.room')").await
 }
 
-async fn n_r_and_w_have_steppers(page: &Page) -> Result<()> {
+async fn n_r_and_w_have_sliders(page: &Page) -> Result<()> {
     lesson::follow(page, "#/quorum").await?;
     for (name, key, rule) in [
-        ("n", Key::Up, "R + W = 4 ≤ N = 4"),
-        ("r", Key::Up, "R + W = 5 > N = 4"),
-        ("w", Key::Down, "R + W = 4 ≤ N = 4"),
+        ("n", Key::Up, "R + W = 5 ≤ N = 5"),
+        ("r", Key::Up, "R + W = 6 > N = 5"),
+        ("w", Key::Down, "R + W = 5 ≤ N = 5"),
     ] {
-        let field = format!("#param-{name}");
+        let field = format!("#param-{name}-slider");
         ensure!(
             page.wait_for(&field).await?.is_displayed().await?,
             "{field} is hidden"
@@ -95,11 +100,49 @@ async fn n_r_and_w_have_steppers(page: &Page) -> Result<()> {
     page.assert_accessible().await
 }
 
+/// Drags a slider's thumb from its left end to a share of its width.
+async fn drag_slider(page: &Page, slider: &str, share: f64) -> Result<()> {
+    let (left, _, width, _) = page.wait_for(slider).await?.rectangle().await?;
+    let (_, y) = stage::middle(page, slider).await?;
+    let points = [0.02, share / 2.0, share].map(|share| (left + share * width, y));
+    stage::drag(page, &points).await
+}
+
+async fn a_drag_and_a_question_are_answered_at_once(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/gossip").await?;
+    drag_slider(page, "#param-fanout-slider", 0.6).await?;
+    page.wait_for_text("#say mark", "fanout of").await?;
+    // The whole drag is compared with its start, and is one change.
+    page.wait_for("#stage canvas[aria-label*='with a fanout of 1']")
+        .await?;
+    page.click("#undo").await?;
+    page.until("document.getElementById('param-fanout').value === '1'")
+        .await?;
+
+    page.click("#questions .question").await?;
+    page.wait_for_text("#say", "If ").await?;
+    page.wait_for_text("#run-name", "What happens if").await?;
+    assert_sound(page, "body", false, "an answered question").await
+}
+
+async fn a_steps_slider_keeps_its_step(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/05-sharding?step=three-points").await?;
+    let (said, step) = (content(page, "#say").await?, lesson::step(page).await?);
+    drag_slider(page, "#step-slider", 0.4).await?;
+    page.wait_for_text("#say mark", "10").await?;
+    ensure!(lesson::step(page).await? == step, "it is another step");
+    page.assert_accessible().await?;
+    page.click("#slider-back").await?;
+    page.wait_for_text("#say", &said).await?;
+    Ok(())
+}
+
 #[tokio::test]
 async fn a_lessons_stage_plays_and_takes_faults_and_text() -> Result<()> {
     visit("lead-in", Visit::default(), async |page| {
         (a_lesson_plays_into_its_first_step(page).await).context("the lead-in")?;
         (a_fault_offers_the_way_back(page).await).context("a fault")?;
+        (the_ring_answers_the_hand(page).await).context("the ring")?;
         (what_is_typed_into_the_chat_is_committed_as_text(page).await).context("the chat")
     })
     .await
@@ -149,6 +192,39 @@ async fn a_fault_offers_the_way_back(page: &Page) -> Result<()> {
     comes_to(page, &before).await?;
     press(page, ['f']).await?;
     page.until("!document.querySelector('.room')").await
+}
+
+async fn the_ring_answers_the_hand(page: &Page) -> Result<()> {
+    lesson::follow(page, "#/05-sharding?step=three").await?;
+    let (said, before) = (content(page, "#say").await?, lesson::done(page).await?);
+    let shows = async |words: &str| {
+        let canvas = format!("{MECHANISM} canvas[aria-label*='{words}']");
+        page.wait_for(&canvas).await.map(drop)
+    };
+    let key = target("ring-key");
+    let from = stage::middle(page, &key).await?;
+    let (canvas, node) = (format!("{MECHANISM} canvas"), target("B"));
+    let (x, y) = stage::middle(page, &canvas).await?;
+    let node = stage::middle(page, &node).await?;
+
+    // The top of the ring belongs to node B, and node A's arc begins about 70 degrees further on.
+    stage::drag(page, &[from, (x + 100.0, y), (x, y - 100.0)]).await?;
+    shows("Its owner is node B").await?;
+    page.run(&format!("document.querySelector({key:?}).focus();"))
+        .await?;
+    press(page, [char::from(Key::Up); 8]).await?;
+    shows("Its owner is node A").await?;
+
+    // This stroke crosses a link, but starts on a node.
+    stage::drag(page, &[node, (x + 60.0, y + 60.0), (x - 150.0, y + 60.0)]).await?;
+
+    stage::click(page, "locate").await?;
+    let field = page.wait_for("#popover input").await?;
+    field.send_keys("key_528\n").await?;
+    shows("key_528 walks clockwise to node C").await?;
+    ensure!(content(page, "#say").await? == said, "the text has changed");
+    ensure!(lesson::done(page).await? == before, "the run has changed");
+    Ok(())
 }
 
 async fn what_is_typed_into_the_chat_is_committed_as_text(page: &Page) -> Result<()> {

@@ -1,15 +1,5 @@
-// Measures a replay in the studio. It must run before the page loads, to see the program's memory.
+// Measures a replay in the studio.
 (() => {
-  /** @type {Set<WebAssembly.Memory>} */
-  const memories = new Set();
-  const buffer = Object.getOwnPropertyDescriptor(WebAssembly.Memory.prototype, "buffer")?.get;
-  Object.defineProperty(WebAssembly.Memory.prototype, "buffer", {
-    get() {
-      memories.add(this);
-      return buffer?.call(this);
-    },
-  });
-
   const painted = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
   /**
@@ -28,9 +18,7 @@
       longestMs = Math.max(longestMs, performance.now() - last);
       last = performance.now();
     } while (slider.hasAttribute("aria-busy"));
-    // WebAssembly's memory never shrinks, so its size is its peak.
-    const wasmBytes = [...memories].reduce((sum, memory) => sum + memory.buffer.byteLength, 0);
-    return { ms: last - start, longestMs, wasmBytes, reachedMs: slider.valueAsNumber };
+    return { ms: last - start, longestMs, reachedMs: slider.valueAsNumber };
   }
 
   Object.assign(window, { measureSeek });

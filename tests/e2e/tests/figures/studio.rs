@@ -8,7 +8,7 @@ use faultline_e2e::Page;
 use serde_json::json;
 use tokio::time::sleep;
 
-use super::print;
+use super::{memory, print};
 
 const DESIGN: &str = include_str!("../../../../crates/protocols/studio/tests/benchmark.toml");
 const MINUTE_MS: u32 = 60_000;
@@ -19,6 +19,7 @@ const FRAME_BUDGET_MS: f64 = 100.0;
 const MEMORY_BUDGET_MB: f64 = 200.0;
 
 pub async fn minutes(page: &Page) -> Result<()> {
+    memory::watch(page).await?;
     page.before_load(include_str!("studio.js")).await?;
     minute(page, 1).await?;
     minute(page, 10).await
@@ -58,11 +59,7 @@ async fn minute(page: &Page, thousands: u32) -> Result<()> {
             seek["reachedMs"] == MINUTE_MS,
             "the run stopped short: {seek}"
         );
-        let heap = page.devtools("Runtime.getHeapUsage", json!({})).await?;
-        let wasm_bytes = seek["wasmBytes"].as_f64().filter(|bytes| *bytes > 0.0);
-        let bytes = wasm_bytes.context("no memory was seen")?
-            + heap["totalSize"].as_f64().context("no heap was seen")?;
-        megabytes = megabytes.max(bytes / 1e6);
+        megabytes = megabytes.max(memory::megabytes(page).await?);
         times.push(seek["ms"].clone());
         frames.push(seek["longestMs"].clone());
     }

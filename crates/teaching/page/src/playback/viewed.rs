@@ -5,7 +5,9 @@ use std::ops::{Deref, DerefMut};
 use std::rc::Rc;
 
 use faultline_session::Session;
-use faultline_view::View;
+use faultline_view::{Label, View};
+
+use crate::stage::ring::MovedKey;
 
 /// A session that keeps the views of its panes until something may have changed it: the stage and
 /// what is open beneath it show the same moment.
@@ -13,6 +15,7 @@ pub struct Viewed {
     session: Session,
     /// Those that were looked at, with their panes.
     views: RefCell<Vec<(usize, Rc<View>)>>,
+    moved_key: RefCell<Option<MovedKey>>,
 }
 
 impl Viewed {
@@ -20,6 +23,7 @@ impl Viewed {
         Self {
             session,
             views: RefCell::default(),
+            moved_key: RefCell::default(),
         }
     }
 
@@ -28,13 +32,29 @@ impl Viewed {
         &mut self.session
     }
 
+    pub fn show_key(&mut self, name: Option<Label>) {
+        *self.moved_key.get_mut() = name.map(|name| MovedKey::new(name, &self.session));
+        self.views.get_mut().clear();
+    }
+
+    fn with_moved_key(&self, mut view: View) -> View {
+        let mut moved_key = self.moved_key.borrow_mut();
+        moved_key.take_if(|key| key.has_lapsed(&self.session));
+        if let Some(key) = &*moved_key
+            && let Some(mechanism) = view.mechanism.with_key(&key.name)
+        {
+            view.mechanism = mechanism;
+        }
+        view
+    }
+
     /// What a pane shows at the cursor.
     pub fn look(&self, pane: usize) -> Rc<View> {
         let mut views = self.views.borrow_mut();
         if let Some((_, view)) = views.iter().find(|(of, _)| *of == pane) {
             return Rc::clone(view);
         }
-        let view = Rc::new(self.session.view(pane));
+        let view = Rc::new(self.with_moved_key(self.session.view(pane)));
         views.push((pane, Rc::clone(&view)));
         view
     }

@@ -4,10 +4,11 @@ use faultline_design::value::{self, BareTime};
 use faultline_run::Panes;
 use faultline_session::Session;
 use faultline_sim::Time;
+use faultline_systems::text::grouped;
 use faultline_systems::{ParamKind, ParamSpec, Value, Values, live};
 
 use super::latency;
-use crate::controls::stepper;
+use crate::controls::slider::Track;
 use crate::intent::Intent;
 
 pub(super) const LOSS_COMMAND: &str = "loss";
@@ -41,10 +42,11 @@ static SIZE: ParamSpec = ParamSpec {
     },
 };
 
-/// Where the buttons beside a size, and beside a share that changes in mid-run, stop. A step of 1%
-/// would have no visible effect.
-const SIZES: &[f64] = &[0.25, 0.5, 1.0, 2.0, 3.0, 4.0, 6.0, 8.0];
-const PERCENTAGES: &[f64] = &[0.0, 10.0, 20.0, 30.0, 50.0, 70.0, 90.0, 100.0];
+/// Where the sliders of a size and of a percentage stop.
+const SIZES: &[f64] = &[0.25, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 4.0, 6.0, 8.0];
+const PERCENTAGES: &[f64] = &[
+    0.0, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 100.0,
+];
 
 /// What a setting sets.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -94,7 +96,7 @@ pub struct Setting {
     pub since: Option<Time>,
     /// Its next change on the timeline after the cursor, and the value from then on.
     pub upcoming: Option<(Time, Value)>,
-    /// Whether a change applies from now on, rather than replaying the run.
+    /// Whether it can also change in mid-run.
     pub is_live: bool,
 }
 
@@ -105,9 +107,70 @@ pub struct Change {
     pub(crate) panes: Panes,
     /// The value, or why the reader's text is not one.
     pub(crate) value: Result<Value, String>,
-    pub(crate) is_from_now: bool,
+    /// Whether the change could be made in mid-run instead.
+    pub(crate) is_live: bool,
     /// A value from the start replaces the changes up to this time, or else up to the cursor.
     pub(crate) until: Option<Time>,
+}
+
+impl Change {
+    pub(crate) fn to(key: Key, panes: Panes, value: Value) -> Self {
+        Self::new(key, panes, Ok(value))
+    }
+
+    /// A bare time is read in the unit in which the `shown` value is written.
+    pub(crate) fn typed(key: Key, panes: Panes, shown: Value, text: &str) -> Self {
+        let spec = key.spec();
+        let value = value::read(spec, text, BareTime::shown_for(shown));
+        Self::new(key, panes, value.map_err(|error| error.about(spec.label)))
+    }
+
+    fn new(key: Key, panes: Panes, value: Result<Value, String>) -> Self {
+        Self {
+            key,
+            panes,
+            value,
+            is_live: false,
+            until: None,
+        }
+    }
+
+    pub(crate) fn until(self, until: Time) -> Self {
+        let until = Some(until);
+        Self { until, ..self }
+    }
+}
+
+/// A value as its control shows it.
+pub fn value_label(spec: &ParamSpec, value: Value) -> String {
+    let digits = match value {
+        Value::Choice(_) | Value::Bool(_) => return value::value_text(spec, value),
+        Value::Int(count @ 0..) => grouped(count.unsigned_abs()),
+        _ => value::number_text(value),
+    };
+    digits + symbol(spec.unit).unwrap_or_default()
+}
+
+/// The sign that follows a number in place of a unit beside the label.
+fn symbol(unit: &str) -> Option<&'static str> {
+    match unit {
+        "%" => Some("%"),
+        "times" => Some("\u{d7}"),
+        _ => None,
+    }
+}
+
+/// The value with which the step's or the playground's own run starts, of a setting that only a
+/// command sets.
+fn authored_value(session: &Session, pane: usize, spec: &ParamSpec, prefix: &str) -> Option<Value> {
+    let commands = session.lesson()?.moment(session.step_index()).commands;
+    let mut at_start = commands
+        .iter()
+        .filter(|command| command.at == 0 && command.panes.contain(pane));
+    match at_start.find_map(|command| command.text.strip_prefix(prefix)) {
+        Some(text) => spec.kind.read(text),
+        None => Some(spec.kind.default_value()),
+    }
 }
 
 impl Setting {
@@ -148,7 +211,18 @@ impl Setting {
             Key::Param(_) if latest.is_none() && scripted.is_none() => originals[pane].as_ref(),
             _ => None,
         };
-        let original = original.and_then(|values| values.get(spec.name));
+        let original = match key {
+            Key::Param(_) => original.and_then(|values| values.get(spec.name)),
+            _ if latest
+                .as_ref()
+                .is_some_and(|command| command.at > Time::ZERO) =>
+            {
+                None
+            }
+            Key::Loss | Key::Size(_) => prefix
+                .as_deref()
+                .and_then(|prefix| authored_value(session, pane, spec, prefix)),
+        };
         Some(Self {
             key,
             panes,
@@ -169,46 +243,50 @@ impl Setting {
         })
     }
 
-    /// What its − or + leads to; none at the end of its range.
-    pub fn step(&self, is_up: bool) -> Option<Value> {
-        let spec = self.key.spec();
-        let (now, stops) = match (self.value, self.key) {
-            (Value::Float(now), Key::Size(_)) => (now, SIZES),
-            (Value::Float(now), _) if self.is_live && spec.unit == "%" => (now, PERCENTAGES),
-            _ => return stepper::step(&spec.kind, self.value, is_up),
-        };
-        let next = if is_up {
-            stops.iter().find(|stop| **stop > now)
-        } else {
-            stops.iter().rfind(|stop| **stop < now)
-        };
-        spec.kind.read(&next?.to_string())
+    /// The unit to show beside its label, unless its value includes it.
+    pub fn unit(&self) -> Option<&'static str> {
+        Some(self.key.spec().unit).filter(|unit| !unit.is_empty() && symbol(unit).is_none())
     }
 
-    /// Gives it what the reader has typed or chosen.
+    /// Where its slider stops.
+    pub fn track(&self) -> Track {
+        let spec = self.key.spec();
+        let listed = match (self.key, spec.kind) {
+            (Key::Size(_), _) => SIZES,
+            (_, ParamKind::Float { max, .. }) if spec.unit == "%" && max <= 100.0 => PERCENTAGES,
+            _ => return Track::of(&spec.kind),
+        };
+        let allowed = listed
+            .iter()
+            .filter_map(|stop| spec.kind.read(&stop.to_string()));
+        Track::new(allowed.chain(spec.kind.extremes()))
+    }
+
+    /// Gives it what the reader has typed or chosen, from the start of the run.
     pub fn set(&self, text: &str) -> Intent {
-        let spec = self.key.spec();
-        let value = value::read(spec, text, BareTime::shown_for(self.value));
-        self.change(value.map_err(|error| error.about(spec.label)), self.is_live)
+        Intent::Adjust(self.complete(Change::typed(self.key, self.panes, self.value, text)))
     }
 
-    /// Replays the run with a value from the start, even if the setting could change in mid-run.
-    pub fn set_from_start(&self, value: Value) -> Intent {
-        self.change(Ok(value), false)
+    /// The same for a value.
+    pub fn set_to(&self, value: Value) -> Intent {
+        Intent::Adjust(self.complete(Change::to(self.key, self.panes, value)))
     }
 
-    fn change(&self, value: Result<Value, String>, is_from_now: bool) -> Intent {
+    /// The same in the middle of a drag.
+    pub fn slide(&self, value: Value) -> Intent {
+        Intent::Slide(self.complete(Change::to(self.key, self.panes, value)))
+    }
+
+    fn complete(&self, change: Change) -> Box<Change> {
         // An upcoming change to the same value would be left with nothing to do.
-        let repeated = self.upcoming.filter(|(_, next)| value.as_ref() == Ok(next));
-        let until = repeated.map(|(at, _)| at);
+        let repeated = self
+            .upcoming
+            .filter(|(_, next)| change.value.as_ref() == Ok(next));
         let can_be_live = |value: &Value| !live::needs_replay(self.key.spec(), *value);
-        let is_from_now = is_from_now && value.iter().all(can_be_live);
-        Intent::Adjust(Box::new(Change {
-            key: self.key,
-            panes: self.panes,
-            value,
-            is_from_now,
-            until,
-        }))
+        Box::new(Change {
+            is_live: self.is_live && change.value.iter().all(can_be_live),
+            until: repeated.map(|(at, _)| at),
+            ..change
+        })
     }
 }

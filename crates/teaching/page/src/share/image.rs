@@ -1,7 +1,9 @@
 //! The stage as one image: any of its panes, with their legend and the time.
 
 use std::ops::Range;
+use std::rc::Rc;
 
+use faultline_experiments::Summary;
 use faultline_session::Session;
 use faultline_studio::picture;
 use faultline_view::arrangement::{Arrangement, Shown};
@@ -31,6 +33,8 @@ pub struct Subject {
     pub cluster: Option<usize>,
     /// What is highlighted, and what the step or the goal still hides.
     pub focus: Focus,
+    /// The result of the whole run, if that takes the place of the results at the cursor.
+    pub summary: Option<Rc<Summary>>,
 }
 
 impl Subject {
@@ -46,6 +50,7 @@ impl Subject {
                 hint: "",
                 ..page.playback.focus().clone()
             },
+            summary: page.playback.summary().cloned(),
         }
     }
 
@@ -128,7 +133,20 @@ impl Subject {
     }
 
     fn views(&self, session: &Session) -> Vec<View> {
-        self.panes(session).map(|pane| session.view(pane)).collect()
+        let view = |pane: usize| {
+            let at_cursor = session.view(pane);
+            let Some(summary) = &self.summary else {
+                return at_cursor;
+            };
+            let whole = summary.results(pane, &at_cursor, session.now().as_secs_f64());
+            View {
+                headline: whole.headline,
+                legend: whole.legend,
+                stage: whole.stage,
+                ..summary.mechanism(pane, &at_cursor).unwrap_or(at_cursor)
+            }
+        };
+        self.panes(session).map(view).collect()
     }
 }
 

@@ -32,7 +32,7 @@ pub(super) fn overview(playback: &Playback, pane: usize) -> String {
 pub(super) fn results(playback: &Playback) -> String {
     let session = playback.session();
     let results = (0..session.pane_count()).filter_map(|pane| {
-        let headline = headline(&playback.view(pane))?;
+        let headline = headline(&playback.results(pane))?;
         let run = panes::subject(session, pane);
         Some(format!("{run} shows {headline}"))
     });

@@ -104,6 +104,13 @@ impl StageView {
         self.chosen.take_if(|shown| *shown == Shown::Result);
     }
 
+    /// Shows the results unless both pictures fit, or the reader has chosen.
+    pub(crate) fn prefer_results(&mut self) {
+        if !self.has_room {
+            self.chosen.get_or_insert(Shown::Result);
+        }
+    }
+
     /// A new step is shown as its author meant it.
     pub(crate) fn begin_step(&mut self) {
         *self = Self {

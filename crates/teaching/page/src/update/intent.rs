@@ -35,6 +35,7 @@ impl LessonState {
             Intent::Prompt(command, anchor) => {
                 self.open_popover(Selected::default(), Some(command), anchor);
             }
+            Intent::MoveKey(pane, wanted) => self.move_key(pane, &wanted),
             Intent::Cut(is_partitioning) => {
                 self.playback.pause();
                 self.selection.set_partitioning(is_partitioning);
@@ -55,11 +56,26 @@ impl LessonState {
             }
             Intent::Set(name, value) => self.set_on_stage(name, value),
             Intent::Adjust(change) => self.adjust(*change),
+            Intent::Slide(change) => {
+                self.begin_drag();
+                self.adjust(*change);
+            }
+            Intent::Release => self.end_drag(),
+            Intent::OnlyFromNow => self.apply_only_from_now(),
+            Intent::Ask(question) => self.ask(question),
             Intent::Seed(seed) => self.set_seed(seed),
             Intent::Act(action) => self.act(&action),
-            Intent::Start(run) => self.start_scenario(&run),
+            Intent::Start(run) => {
+                self.playback.show_key(None);
+                self.start_scenario(&run);
+            }
 
             Intent::Seek(at) => self.seek(Time::from_nanos(at)),
+            Intent::ShowMoment { pane, at } => {
+                self.stage_view.choose(ViewChoice::Follow(pane));
+                self.stage_view.watch();
+                self.seek(Time::from_nanos(at));
+            }
             Intent::Until(check) => self.playback.search(self.search.look_for(check)),
             Intent::Hold => self.playback.pause(),
             Intent::Staged(staged) => self.show_staged(staged),

@@ -43,7 +43,7 @@ impl LessonState {
         self.emit(save);
     }
 
-    /// *What if?* has the processor and the address bar while it is open.
+    /// *Plot a sweep* has the processor and the address bar while it is open.
     pub(super) fn show_modal(&mut self, modal: Option<Modal>) {
         if modal == Some(Modal::WhatIf) {
             self.playback.pause();
@@ -79,7 +79,7 @@ impl LessonState {
     }
 
     /// Closes it, and lets time run as it did before.
-    pub(super) fn dismiss_popover(&mut self) {
+    pub(crate) fn dismiss_popover(&mut self) {
         let resume_until = self.selection.popover().and_then(|open| open.resume_until);
         self.close_popover();
         if let Some(until) = resume_until {

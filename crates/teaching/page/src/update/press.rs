@@ -46,6 +46,7 @@ impl LessonState {
                 self.status.announce(words);
             }
             Press::Extend => {
+                self.experiment.note_extension();
                 if self.playback.change(Session::extend) {
                     self.playback.play_to_end();
                 }
@@ -134,6 +135,7 @@ impl LessonState {
         }
         let step = self.session().step_index();
         self.status.set_invalid_parameter(None);
+        self.forget_setting();
         let has_changed = self.playback.change(change);
         self.walkthrough.stop();
         if self.session().step_index() != step {

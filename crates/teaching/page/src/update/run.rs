@@ -12,6 +12,7 @@ impl LessonState {
         &mut self,
         change: impl FnOnce(&mut Session) -> Result<T, RunError>,
     ) -> Option<T> {
+        self.forget_setting();
         self.status.report(self.playback.change(change))
     }
 
@@ -31,7 +32,7 @@ impl LessonState {
 
     /// Places a command at the cursor, and plays on to show what comes of it. If it is refused, the
     /// stage's menu stays open, with the text that was typed.
-    pub(super) fn inject(&mut self, text: &str) {
+    pub(crate) fn inject(&mut self, text: &str) {
         let Some(id) = self.place(None, text) else {
             return;
         };
@@ -40,7 +41,17 @@ impl LessonState {
         }
         self.close_popover();
         self.selection.deselect();
+        self.leave_time_for_effect();
         self.play_on_unless_held();
+    }
+
+    /// A command just before the end of a playground's timeline would hardly show in its result.
+    fn leave_time_for_effect(&mut self) {
+        let session = self.session();
+        let is_late = session.end().since(session.now()) * 3 < session.duration();
+        if is_late && self.content.is_playground() && session.code().is_empty() {
+            self.playback.change(Session::extend);
+        }
     }
 
     /// A command that does nothing is no reason to leave the lesson's run.
@@ -67,13 +78,16 @@ impl LessonState {
     }
 
     /// Starts a run of the playground from its beginning.
-    pub(super) fn start_scenario(&mut self, run: &Run) {
+    pub(crate) fn start_scenario(&mut self, run: &Run) {
         self.playback.pause();
         self.close_popover();
         self.status.set_invalid_parameter(None);
+        self.restart_experiment();
         self.try_change(|session| {
             if session.system().protocol.is_none() {
-                return session.go_to(run);
+                session.go_to(run)?;
+                session.retract();
+                return Ok(());
             }
             // An edited protocol is there to be tried on every scenario.
             let code = session.code().to_owned();

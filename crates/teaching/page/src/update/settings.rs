@@ -1,4 +1,4 @@
-//! The reader's changes to settings, from now on or from the start of the run.
+//! The reader's changes to settings, from the start of the run or only from now on.
 
 use faultline_run::{Panes, Run, RunError, TimedCommand};
 use faultline_session::Session;
@@ -7,6 +7,7 @@ use faultline_systems::Value;
 use faultline_view::sentences;
 
 use crate::LessonState;
+use crate::panel::Panel;
 use crate::settings::{Change, Key, latency};
 use crate::state::ViewChoice;
 
@@ -28,35 +29,47 @@ impl LessonState {
         self.selection.target(self.session())
     }
 
-    /// Makes a change from the *Settings* tab, which shows a refusal beside the control.
+    /// Makes a change from the start. The *Settings* tab shows a refusal beside the control.
     pub(super) fn adjust(&mut self, change: Change) {
         let Change { key, panes, .. } = change;
-        let is_from_now = change.is_from_now && self.session().now() > Time::ZERO;
-        let until = change.until;
+        if self.is_leading_in() && self.step_control().is_some() {
+            self.finish_lead_in();
+        }
         let outcome = change.value.and_then(|value| {
             let text = value.to_string();
-            // The focus stays on − or +, so a screen reader would not hear the new number.
-            let spoken = format!("{} is now {text}.", key.spec().label);
-            match key.command(self.session()) {
-                Some(prefix) if is_from_now => self.set_from_now(panes, &prefix, &text),
-                Some(prefix) => self.replay(|session| {
-                    let run = with_value_from_start(session, key, panes, &prefix, text, until);
-                    Ok(session.adjust_to(run)?.notice())
-                }),
-                None if key.spec().name == latency::PARAM => self.replay(|session| {
-                    let run = with_latency(session, key, panes, value);
-                    Ok(session.adjust_to(run)?.notice())
-                }),
-                None => self.set_parameter(panes, key.spec().name.to_owned(), text),
-            }?;
-            if !matches!(value, Value::Choice(_) | Value::Bool(_)) {
-                self.status.announce(spoken);
-            }
-            Ok(())
+            let revisable = change.is_live.then_some((key, panes, value));
+            self.replay(revisable, |session| {
+                let adjusted = match key.command(session) {
+                    Some(prefix) => {
+                        let run =
+                            with_value_from_start(session, key, panes, &prefix, text, change.until);
+                        session.adjust_to(run)
+                    }
+                    None if key.spec().name == latency::PARAM => {
+                        session.adjust_to(with_latency(session, key, panes, value))
+                    }
+                    None => session.adjust(panes, &[(key.spec().name.to_owned(), text)]),
+                };
+                Ok(adjusted?.notice())
+            })
         });
         if let (Ok(()), Panes::Only(pane)) = (&outcome, panes) {
             self.stage_view.choose(ViewChoice::Follow(pane));
         }
+        if self.panels.open() != Some(Panel::Settings) {
+            self.status.report(outcome.clone());
+        }
+        let invalid = outcome.err().map(|why| (key.spec().name, why));
+        self.status.set_invalid_parameter(invalid);
+    }
+
+    /// Moves the last change of a setting from the start of the run to the cursor.
+    pub(super) fn apply_only_from_now(&mut self) {
+        let Some((key, panes, value)) = self.take_back_setting() else {
+            return;
+        };
+        let prefix = key.command(self.session()).unwrap_or_default();
+        let outcome = self.set_from_now(panes, &prefix, &value.to_string());
         let invalid = outcome.err().map(|why| (key.spec().name, why));
         self.status.set_invalid_parameter(invalid);
     }
@@ -69,7 +82,8 @@ impl LessonState {
         } else {
             self.target_panes()
         };
-        let outcome = self.set_parameter(panes, name, value);
+        let params = [(name, value)];
+        let outcome = self.replay(None, |session| Ok(session.adjust(panes, &params)?.notice()));
         self.status.report(outcome);
         // The tab that would show it may be closed.
         if let Some(notice) = self.settings_notice.take() {
@@ -78,24 +92,21 @@ impl LessonState {
     }
 
     pub(super) fn set_seed(&mut self, seed: u64) {
-        let outcome = self.replay(|session| Ok(session.adjust_seed(seed)?.notice()));
+        let outcome = self.replay(None, |session| Ok(session.adjust_seed(seed)?.notice()));
         self.status.report(outcome);
-    }
-
-    fn set_parameter(&mut self, panes: Panes, name: String, value: String) -> Result<(), String> {
-        self.replay(|session| Ok(session.adjust(panes, &[(name, value)])?.notice()))
     }
 
     /// Makes a change that starts the run again, and shows a run that it has affected.
     fn replay(
         &mut self,
+        revisable: Option<(Key, Panes, Value)>,
         change: impl FnOnce(&mut Session) -> Result<Option<String>, RunError>,
     ) -> Result<(), String> {
         self.walkthrough.intervene();
         self.status.set_invalid_parameter(None);
         self.settings_notice = None;
         let before = self.appearances();
-        let notice = self.playback.change(change);
+        let notice = self.replay_as_experiment(revisable, change);
         let notice = notice.map_err(|error| error.to_string())?;
         self.settings_notice = notice.map(|words| SettingsNotice {
             words,
@@ -103,7 +114,9 @@ impl LessonState {
         });
         let after = self.appearances();
         let is_affected = |pane: &usize| before.get(*pane) != after.get(*pane);
-        if !is_affected(&self.stage_view.followed(self.session()))
+        // Runs that are still catching up with the cursor cannot be told apart yet.
+        if self.session().is_settled()
+            && !is_affected(&self.stage_view.followed(self.session()))
             && let Some(pane) = (0..after.len()).find(is_affected)
         {
             self.stage_view.choose(ViewChoice::Follow(pane));
@@ -126,7 +139,7 @@ impl LessonState {
         self.walkthrough.intervene();
         let (session, text) = (self.session(), format!("{prefix}{value}"));
         let now = session.now();
-        // Several presses during one pause leave one mark on the timeline.
+        // Several changes during one pause leave one mark on the timeline.
         let replaced = session.commands().into_iter().rfind(|command| {
             command.at == now
                 && command.text.starts_with(prefix)
@@ -154,6 +167,20 @@ fn without_cursor(session: &Session) -> Run {
         at: 0,
         ..session.edits()
     }
+}
+
+/// Whether a system's network loses messages even without a command.
+fn has_own_loss(session: &Session, panes: Panes) -> bool {
+    let bare = Run {
+        commands: Vec::new(),
+        ..session.edits()
+    };
+    let labs = session.labs_of(&bare).unwrap_or_default();
+    let mut changed = labs
+        .iter()
+        .enumerate()
+        .filter(|(pane, _)| panes.contain(*pane));
+    changed.any(|(_, lab)| lab.kernel().network().default_link().loss_percent > 0.0)
 }
 
 /// The run with another latency from the start, which stays constant if a command had made it so.
@@ -205,6 +232,7 @@ fn with_value_from_start(
     match key {
         Key::Param(spec) => run.set(panes, &[(spec.name.to_owned(), value)]),
         Key::Size(_) if value == "1" => {}
+        Key::Loss if value == "0" && !has_own_loss(session, panes) => {}
         _ => run.place(TimedCommand {
             panes,
             ..TimedCommand::new(0, format!("{prefix}{value}"))

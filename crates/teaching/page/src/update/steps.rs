@@ -2,7 +2,7 @@
 
 use faultline_curriculum::plain;
 use faultline_reader::walkthrough::{Arrival, Onward};
-use faultline_run::RunError;
+use faultline_run::{RunError, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
@@ -23,6 +23,12 @@ impl LessonState {
         }
         if self.withholds_result() {
             return self.finish_lead_in();
+        }
+        if self.has_moved_slider() {
+            // The next step's text describes what the button does to the lesson's own run.
+            self.end_drag();
+            let step = self.session().step_index();
+            self.try_change(|session| session.go_to_step(step));
         }
         match self.walkthrough.onward(self.session()) {
             Onward::Return => self.go_to_step(self.session().step_index()),
@@ -99,7 +105,10 @@ impl LessonState {
         // the run play is none to go deeper.
         let may_arrive = || {
             self.walkthrough.is_playing()
-                || !(self.runs_own_program() || self.lacks_solution() || self.offers_deeper())
+                || !(self.runs_own_program()
+                    || self.lacks_solution()
+                    || self.offers_deeper()
+                    || self.has_moved_slider())
         };
         if !is_busy && self.selection.popover().is_none() && may_arrive() {
             match self.walkthrough.arrive(self.playback.session_unseen()) {
@@ -131,6 +140,7 @@ impl LessonState {
         self.forget_case();
         self.clear_stage();
         self.stage_view.begin_step();
+        self.restart_experiment();
         self.walkthrough.go_back();
         self.activity.enter(Entry::Step);
         self.editor.collapse();
@@ -141,6 +151,7 @@ impl LessonState {
 
     pub(super) fn restart_lesson(&mut self) {
         self.forget_case();
+        self.restart_experiment();
         self.walkthrough.begin_again();
         self.activity.enter(Entry::Step);
         self.clear_stage();
@@ -168,15 +179,29 @@ impl LessonState {
         if let Some(evidence) = self.test_case().and_then(|case| case.result?.evidence) {
             focus.marks.extend(evidence.marks);
         }
-        // Whoever has edited the protocol or a setting needs to see all that it affects.
+        // Whoever has edited the protocol or added a fault needs to see all that it affects. After
+        // a change of setting, the picture stays as it was, so that the two can be compared.
         let experiments = self.is_off_script()
             && !self.content.is_incident()
-            && (self.shows_tools() || self.session().has_changed_settings());
+            && self.shows_tools()
+            && !self.has_only_other_settings();
         if experiments || self.session().has_edited_protocol() {
             focus.hidden.clear();
         }
         focus.hint = "Click a node or message. Drag to partition the network.";
         self.playback.set_focus(focus);
+    }
+
+    /// Whether the run's commands after its start are the step's own, perhaps on other nodes.
+    fn has_only_other_settings(&self) -> bool {
+        let own = self.lesson().moment(self.session().step_index()).commands;
+        let commands = self.session().edits().commands;
+        let mut later = commands.iter().filter(|command| command.at > 0);
+        let essence = |command: &TimedCommand| {
+            let verb = command.text.split(' ').next().map(str::to_owned);
+            (command.at, verb)
+        };
+        later.all(|command| own.iter().any(|other| essence(other) == essence(command)))
     }
 
     fn announce_step(&mut self) {

@@ -86,6 +86,7 @@ impl LessonState {
                     .status
                     .refuse(format!("A run lasts at most {limit} s."));
             }
+            self.experiment.note_extension();
             self.playback.change(|session| session.extend_to(to));
         }
         // Skipping the lead-in only gets the reader to the first step.
@@ -97,18 +98,21 @@ impl LessonState {
         self.playback.seek(to);
     }
 
-    /// In the playground, time does not stop at the end of the timeline.
+    /// In the playground, time does not stop at the end of the timeline. The run grows or, if that
+    /// would change the result that the reader is comparing, plays again.
     fn keep_playground_running(&mut self) {
         let may_grow = |session: &Session| {
             let most = Time::ZERO + session.duration().scaled(PROTOCOL_LENGTHS_MAX);
             session.system().protocol.is_none() || session.end() < most
         };
-        if self.content.is_playground()
-            && !self.activity.has_stage()
-            && self.playback.take_played_out()
-            && may_grow(self.session())
-            && self.playback.change(Session::extend)
-        {
+        let is_playground = self.content.is_playground() && !self.activity.has_stage();
+        if !is_playground || !self.playback.take_played_out() {
+            return;
+        }
+        if self.experiment.repeats() {
+            self.playback.seek(Time::ZERO);
+            self.playback.play_to_end();
+        } else if may_grow(self.session()) && self.playback.change(Session::extend) {
             self.playback.play_to_end();
         }
     }

@@ -39,6 +39,10 @@ impl LessonState {
             } else {
                 Panel::Settings
             });
+            // Where only one picture fits, it is the results that answer a slider.
+            if self.content.is_playground() && self.report_on_run().is_some() {
+                self.stage_view.prefer_results();
+            }
         } else {
             self.panels.close();
             // A pinned panel would bring the tools back in the next lesson.

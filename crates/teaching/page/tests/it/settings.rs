@@ -125,9 +125,18 @@ fn the_stage_switches_to_the_run_that_a_change_affects() {
     let mut tab = Tab::paused("#/10-breaker");
     let followed = |tab: &Tab| tab.state.stage_view().followed(tab.session());
     assert_eq!(followed(&tab), 0);
-    assert!(!tab.press("2").state.playback().focus().hidden.is_empty());
+    let hidden = tab.press("2").state.playback().focus().hidden.clone();
+    assert!(!hidden.is_empty());
     assert_eq!(followed(tab.adjust("threshold", "5")), 1);
-    assert!(tab.state.playback().focus().hidden.is_empty());
+    assert_eq!(tab.state.playback().focus().hidden, hidden);
+    assert!(
+        tab.choose("recover")
+            .state
+            .playback()
+            .focus()
+            .hidden
+            .is_empty()
+    );
 }
 
 #[test]
@@ -135,7 +144,7 @@ fn a_change_in_mid_run_plays_on_in_the_same_view() {
     let mut tab = Tab::paused(SHARDING);
     let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());
     let before = shown(tab.press("2"));
-    assert_eq!(shown(tab.adjust("message_loss", "10")), before);
+    assert_eq!(shown(tab.adjust_from_now("message_loss", "10")), before);
     assert!(tab.is_playing());
 }
 
@@ -166,7 +175,11 @@ fn a_scenario_loses_its_name_until_the_change_is_undone() {
 fn the_rate_changes_from_now_on_or_from_the_start() {
     let mut tab = Tab::paused("#/service");
     let past = tab.seek(14_000).moment();
-    tab.seek(15_000).adjust("rate", "7").adjust("rate", "10");
+    assert!(tab.seek(15_000).state.revisable_setting().is_none());
+    assert!(tab.adjust("rate", "7").state.revisable_setting().is_some());
+    assert_eq!(tab.commands(), "");
+    tab.send(Intent::OnlyFromNow).adjust_from_now("rate", "10");
+    assert!(tab.state.revisable_setting().is_none());
     assert_eq!(tab.commands(), "rate 10");
     let rate = tab.setting("rate", Panes::All);
     assert_eq!(
@@ -174,9 +187,9 @@ fn the_rate_changes_from_now_on_or_from_the_start() {
         (Value::Float(10.0), Some(Time::from_secs(15)))
     );
     assert_eq!(tab.seek(14_000).moment(), past);
-    assert_eq!(tab.setting("rate", Panes::All).value, Value::Float(4.0));
+    assert_eq!(tab.setting("rate", Panes::All).value, Value::Float(5.0));
 
-    tab.seek(15_000).send(rate.set_from_start(rate.value));
+    tab.seek(15_000).send(rate.set_to(rate.value));
     assert_eq!(tab.commands(), "");
     assert_eq!(tab.session().values().float("rate"), 10.0);
     assert_eq!(tab.press("z").commands(), "rate 10");
@@ -185,23 +198,24 @@ fn the_rate_changes_from_now_on_or_from_the_start() {
 #[test]
 fn a_change_can_be_applied_from_the_start_after_rewinding_past_it() {
     let mut tab = Tab::paused("#/service");
-    tab.seek(5_000).adjust("rate", "10");
-    tab.seek(9_000).adjust("rate", "2");
+    tab.seek(5_000).adjust_from_now("rate", "10");
+    tab.seek(9_000).adjust_from_now("rate", "2");
     let rate = tab.seek(1_000).setting("rate", Panes::All);
     let ten = Value::Float(10.0);
     assert_eq!(rate.upcoming, Some((Time::from_secs(5), ten)));
-    assert_eq!(tab.send(rate.set_from_start(ten)).commands(), "rate 2");
+    assert_eq!(tab.send(rate.set_to(ten)).commands(), "rate 2");
     assert_eq!(tab.setting("rate", Panes::All).value, ten);
 }
 
 #[test]
-fn one_press_loses_messages_and_one_doubles_a_server() {
+fn loss_and_a_servers_size_are_sliders_that_apply_from_the_start() {
     let mut tab = Tab::paused("#/service");
     tab.seek(2_000);
-    for name in ["message_loss", "size"] {
+    for (name, stop) in [("size", 2.0), ("message_loss", 10.0)] {
         assert!(names(&tab.settings().shared).contains(&name));
-        let next = tab.setting(name, Panes::All).step(true).unwrap();
-        tab.adjust(name, &next.to_string());
+        let (setting, stop) = (tab.setting(name, Panes::All), Value::Float(stop));
+        assert!(setting.track().stops().contains(&stop));
+        tab.send(setting.slide(stop)).send(Intent::Release);
     }
     assert_eq!(tab.commands(), "size 1 2; loss 10");
     assert_eq!(tab.adjust("size", "1\u{d7}").commands(), "loss 10");

@@ -53,9 +53,10 @@ fn faults_at_one_paused_moment_are_each_told_once() {
         let heard = hear(&mut tab, 1, |tab| {
             tab.send(Intent::Place { at: None, text })
         });
-        assert_eq!(heard, [format!("Node {node} crashes.")]);
+        assert_eq!(heard, [format!("Node {node} crashes."), tab.sentence()]);
     }
-    assert_eq!(hear(&mut tab, 1, |tab| tab.press("z")), ["Undone."]);
+    let heard = hear(&mut tab, 1, |tab| tab.press("z"));
+    assert_eq!(heard, ["Undone.".to_owned(), tab.sentence()]);
     assert_says(tab.press("End").announcement(), "Node 4 becomes the leader");
 }
 
@@ -96,16 +97,19 @@ fn a_goal_that_asks_for_decisions_has_no_commentary() {
 }
 
 #[test]
-fn a_new_setting_is_followed_by_each_headline_figure_unless_it_is_refused() {
+fn a_new_setting_is_followed_by_each_runs_result_unless_it_is_refused() {
     let mut tab = Tab::open(SHARDING);
     let mut set = |keys: &str| {
         let message = Intent::Set("keys".to_owned(), keys.to_owned());
         hear(&mut tab, 3, |tab| tab.send(message)).join(" ")
     };
     let heard = set("500");
+    assert_eq!(heard.matches("of the keys move").count(), 2, "{heard}");
+    assert_eq!(set("many"), "");
+    // A jump of the cursor still gives each headline figure.
+    let heard = hear(&mut tab, 3, |tab| tab.press("End")).join(" ");
     assert_eq!(heard.matches("of 500 keys moved").count(), 2, "{heard}");
     assert_says(heard, "%, or ");
-    assert_eq!(set("many"), "");
 }
 
 #[test]

@@ -61,6 +61,7 @@ pub fn of(
         "definitions": html::definitions(&terms),
         "button": escaped(&step.action.label),
         "answers": Value::from_iter(step.options.iter().map(|option| escaped(option))),
+        "slider": opening.slider.as_deref().map(escaped),
         "stepCount": opening.step_count,
         "isIncident": opening.is_incident,
         "hasResults": views[0].has_results(),

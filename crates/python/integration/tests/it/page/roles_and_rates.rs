@@ -32,7 +32,7 @@ fn a_protocols_rate_changes_from_now_on_and_survives_a_restart() {
     ] {
         let mut tab = Tab::paused(address);
         let past = metric_at(&mut tab, metric, 4);
-        tab.adjust(param, quiet);
+        tab.adjust_from_now(param, quiet);
         assert_eq!(metric_at(&mut tab, metric, 4), past, "{address}");
         let before = metric_at(&mut tab, metric, 9);
         for verb in ["crash", "restart"] {
@@ -44,7 +44,7 @@ fn a_protocols_rate_changes_from_now_on_and_survives_a_restart() {
             tab.setting(param, Panes::All).since,
             Some(Time::from_secs(4))
         );
-        tab.adjust(param, busy);
+        tab.adjust_from_now(param, busy);
         assert!(metric_at(&mut tab, metric, 25) >= before + 4.0, "{address}");
     }
 }
@@ -58,7 +58,7 @@ fn a_copy_of_a_protocol_without_the_method_replays_instead() {
         .replace("on_rate_change(", "start_writing(");
     tab.send(Intent::Code(older)).rest();
     metric_at(&mut tab, "acknowledged", 4);
-    let session = tab.adjust("rate", "180").rest().session();
+    let session = tab.adjust_from_now("rate", "180").rest().session();
     assert_eq!(session.lab(0).values().get("rate"), Some(Value::Int(180)));
 }
 
@@ -87,10 +87,10 @@ fn the_latency_control_follows_and_changes_a_scripted_latency() {
 fn a_data_centres_traffic_changes_from_now_on_but_a_search_replays() {
     let mut tab = Tab::paused("#/datacenter");
     let before = metric_at(&mut tab, "requests_sent", 1);
-    tab.adjust("rate", "5");
+    tab.adjust_from_now("rate", "5");
     let sent = metric_at(&mut tab, "requests_sent", 3) - before;
     assert!((5.0..20.0).contains(&sent), "{sent}");
-    let session = tab.adjust("rate", "10000").session();
+    let session = tab.adjust_from_now("rate", "10000").session();
     assert_eq!(
         session.lab(0).values().get("rate"),
         Some(Value::Float(10_000.0))

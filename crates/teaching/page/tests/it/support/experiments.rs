@@ -92,6 +92,11 @@ impl Tab {
         self.send(self.setting(name, panes).set(text))
     }
 
+    /// Changes a setting, and then has that apply only from the cursor on.
+    pub fn adjust_from_now(&mut self, name: &str, text: &str) -> &mut Self {
+        self.adjust(name, text).send(Intent::OnlyFromNow)
+    }
+
     /// The title and term above each run's results.
     pub fn titles(&self) -> Vec<[String; 2]> {
         let views = (0..self.session().pane_count()).map(|pane| self.state.playback().view(pane));
@@ -190,7 +195,7 @@ fn is_another_step(session: &Session) -> bool {
     })
 }
 
-/// Favours the settings in plain sight, and values a few presses away.
+/// Favours the settings in plain sight, and values a few stops away.
 fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
     let folded = settings.more.len() * usize::from(seed.1 + 1 < CHANGES);
     let offered = settings.all().take(settings.all().count() - folded);
@@ -200,19 +205,13 @@ fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
         .collect();
     let setting = *offered[random(seed) % offered.len()];
     let kind = setting.key.spec().kind;
-    let presses = |is_up| {
-        let next = move |value: &Value| {
-            Setting {
-                value: *value,
-                ..setting
-            }
-            .step(is_up)
-        };
-        std::iter::successors(Some(setting.value), next).take(4)
-    };
+    let track = setting.track();
+    let position = track.position(setting.value);
+    let stops = track.stops().iter().copied();
+    let nearby = stops.filter(|stop| (track.position(*stop) - position).abs() <= 3.0);
     let mut values: Vec<_> = match kind {
         ParamKind::Choice { .. } | ParamKind::Bool { .. } => kind.extremes(),
-        _ => presses(false).chain(presses(true)).collect(),
+        _ => nearby.collect(),
     };
     values.retain(|value| *value != setting.value);
     (setting, values[random((seed, "value")) % values.len()])

@@ -7,7 +7,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_course::author::{
-    arrange_options, goals_of, incident_of, lead_in_sentences_of, questions_of, sweeps_of,
+    arrange_options, goals_of, incident_of, lead_in_sentences_of, questions_of, sliders_of,
+    sweeps_of,
 };
 use faultline_course::handout::closing_questions;
 use faultline_course::suite::Feedback;
@@ -154,6 +155,7 @@ fn compiled(lesson: &Lesson) -> (Lesson, Extras) {
         sweeps: sweeps.into_iter().map(|sweep| sweep.step).collect(),
         diagnosis: incident_of(&FILES, lesson).map(|incident| incident.diagnosis),
         main_part: ROADMAP.main_part(&lesson.slug),
+        sliders: sliders_of(&FILES, lesson),
         ..Extras::default()
     };
     (shown, extras)
@@ -199,6 +201,7 @@ impl Tab {
     pub fn start(opening: Opening, device: Rc<Device>, reduces_motion: bool) -> Self {
         let environment = Environment {
             has_letter_keys: true,
+            summarise: Some(faultline_experiments::summarise),
             reduces_motion,
             progress: Rc::new(device.progress.borrow().clone()),
             ..Environment::default()
@@ -334,6 +337,9 @@ impl Tab {
             let (timer, _) = self.timers.remove(due);
             self.send(Message::Timer(timer));
         }
+        if self.state.playback_mut().compute(|| 0.0) {
+            self.send(Message::Changed);
+        }
         if self.state.playback().is_busy() && !self.session().needs_recording() {
             let tick = Tick {
                 now_ms: self.now_ms.into(),
@@ -371,7 +377,9 @@ impl Tab {
     /// Waits until nothing loads, plays or waits for a timer.
     pub fn rest(&mut self) -> &mut Self {
         self.wait_until(|tab| {
-            tab.pending.is_empty() && tab.timers.is_empty() && !tab.state.playback().is_busy()
+            let playback = tab.state.playback();
+            let is_working = playback.is_busy() || playback.is_computing();
+            tab.pending.is_empty() && tab.timers.is_empty() && !is_working
         })
     }
 }
@@ -514,7 +522,14 @@ impl Tab {
             Text::Step(step) => plain(&step.say),
             Text::Question(question) => plain(&question),
             Text::OffScript(words) => words.to_owned(),
+            Text::Experiment(_) => self.sentence(),
         }
+    }
+
+    /// The sentence on the whole run; empty if the stage shows none.
+    pub fn sentence(&self) -> String {
+        let summary = self.state.report_on_run().and_then(|report| report.summary);
+        summary.map_or_else(String::new, |summary| summary.sentence.to_string())
     }
 
     /// What stands above the text; empty if nothing does.

@@ -1,0 +1,354 @@
+//! Experiments: when the stage shows the result of the whole run, and what it is compared with.
+//!
+//! The run is checked after every update, so a change counts whichever control has made it. In a
+//! playground the baseline is the run as it was when the gesture began. In a lesson it is always
+//! the lesson's own run.
+
+mod step_slider;
+
+use std::rc::Rc;
+
+use faultline_experiments::{Outcome, Question, Summary};
+use faultline_run::{Panes, Run};
+use faultline_session::Session;
+use faultline_sim::Time;
+use faultline_systems::Value;
+use faultline_view::arrangement::Shown;
+
+use crate::panel::Panel;
+use crate::settings::Key;
+use crate::state::{Placement, ViewChoice};
+use crate::{Effect, LessonState};
+pub use step_slider::StepControl;
+
+/// The result beneath the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Report {
+    /// The latest complete result; none before the first.
+    pub summary: Option<Rc<Summary>>,
+    /// While a newer one is being computed, the share that is done, from 0 to 1.
+    pub progress: Option<f64>,
+}
+
+/// The reader's latest change, and the gesture that is making it.
+#[derive(Default)]
+pub(crate) struct Experiment {
+    drag: Option<Drag>,
+    /// How the run was changed since it was last checked.
+    pending: Option<Origin>,
+    /// The setting that was changed last, unless something else has changed since.
+    last_setting: Option<(Key, Panes, Value)>,
+    /// A step's index and its own run, which a program could not record again.
+    lesson_run: Option<(usize, Outcome)>,
+    /// The playground plays the same stretch again, so that its result stays the same.
+    repeats: bool,
+    /// The reader has asked for a longer timeline.
+    is_extended_by_hand: bool,
+    owes_sentence: bool,
+    loading: Loading,
+}
+
+/// A slider that is being held.
+struct Drag {
+    /// The run before it moved.
+    start: Run,
+    has_changed_run: bool,
+}
+
+enum Origin {
+    /// A setting applied from the start. It names the setting if that can also change in mid-run.
+    Setting(Option<(Key, Panes, Value)>),
+    /// The last setting again, only from now on.
+    Revision,
+    Question(&'static Question, Option<Outcome>),
+}
+
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Loading {
+    #[default]
+    NotAsked,
+    Asked,
+    Failed,
+}
+
+impl Experiment {
+    pub fn is_dragging(&self) -> bool {
+        self.drag.is_some()
+    }
+
+    pub fn repeats(&self) -> bool {
+        self.repeats
+    }
+
+    pub fn note_extension(&mut self) {
+        self.is_extended_by_hand = true;
+    }
+
+    pub fn note_loaded(&mut self, has_loaded: bool) {
+        self.loading = if has_loaded {
+            Loading::Asked
+        } else {
+            Loading::Failed
+        };
+    }
+}
+
+impl LessonState {
+    /// The result of the whole run, if the stage shows it or is about to.
+    pub fn report_on_run(&self) -> Option<Report> {
+        if !self.shows_whole_run() || self.experiment.loading == Loading::Failed {
+            return None;
+        }
+        let outlook = &self.playback.outlook;
+        let is_waiting = self.session().needs_recording() || outlook.is_awaited();
+        Some(Report {
+            summary: self.playback.summary().cloned(),
+            progress: is_waiting.then(|| outlook.progress()),
+        })
+    }
+
+    /// The question that the run on the stage answers.
+    pub fn question(&self) -> Option<&'static Question> {
+        self.playback.outlook.question()
+    }
+
+    /// The setting whose last change could apply only from now on instead.
+    pub fn revisable_setting(&self) -> Option<(Key, Panes)> {
+        let (key, panes, _) = self.experiment.last_setting?;
+        let has_begun = self.session().now() > self.session().beginning();
+        (has_begun && !self.experiment.is_dragging()).then_some((key, panes))
+    }
+
+    /// The whole run would answer a question, solve a goal or name an incident's cause.
+    fn shows_whole_run(&self) -> bool {
+        let session = self.session();
+        if self.activity.has_stage() || session.system().takes_design() {
+            return false;
+        }
+        if self.content.is_playground() {
+            // A guide's commands are answered as of now, and an embedded run illustrates a moment.
+            return self.content.placement() == Placement::Page
+                && self.panels.open() != Some(Panel::Terminal);
+        }
+        let is_asking = self.walkthrough.awaits_answer(session) || self.is_voting();
+        self.is_off_script()
+            && !(is_asking || self.content.is_incident() || session.has_edited_protocol())
+    }
+
+    /// Keeps the whole run's result in step with the run; returns whether the page looks different.
+    pub(crate) fn follow_experiment(&mut self) -> bool {
+        if !self.shows_whole_run() {
+            let experiment = &mut self.experiment;
+            (experiment.repeats, experiment.owes_sentence) = (false, false);
+            self.note_origin();
+            return self.playback.clear_outlook();
+        }
+        self.request_wording();
+        if self.session().needs_recording() {
+            return false;
+        }
+        let run = self.session().edits();
+        let outcome = self.playback.outlook.outcome();
+        let has_changed = !outcome.is_some_and(|outcome| outcome.is_of(&run));
+        if has_changed {
+            self.compare_new_run();
+        }
+        self.experiment.pending = None;
+        let end = self.experiment_end(&run);
+        self.playback.look_ahead(end, self.environment.summarise);
+        has_changed
+    }
+
+    /// Where the whole run ends. A lesson's timeline is long enough for its longest step, so the
+    /// charts of any other would scroll past the moment that it is about.
+    fn experiment_end(&self, run: &Run) -> Time {
+        let session = self.session();
+        let timeline_end = session.end().max(session.now());
+        if self.content.is_playground() {
+            return timeline_end;
+        }
+        let usual = session.system().duration;
+        let moment = Time::from_nanos(self.lesson().moment(session.step_index()).at);
+        let last_command = run.commands.iter().map(|command| command.at).max();
+        let settled = Time::from_nanos(last_command.unwrap_or_default()) + usual.scaled(0.5);
+        let end = (Time::ZERO + usual).max(moment).max(settled);
+        if end < session.now() {
+            timeline_end
+        } else {
+            end.min(timeline_end)
+        }
+    }
+
+    /// Without a result to follow, only the offer of *Only from now on* has to be kept true.
+    fn note_origin(&mut self) {
+        match self.experiment.pending.take() {
+            Some(Origin::Setting(setting)) => self.experiment.last_setting = setting,
+            Some(_) => self.experiment.last_setting = None,
+            None => {}
+        }
+    }
+
+    fn request_wording(&mut self) {
+        let is_retry =
+            self.experiment.loading == Loading::Failed && self.experiment.pending.is_some();
+        let is_due = self.experiment.loading == Loading::NotAsked || is_retry;
+        if self.environment.summarise.is_none() && is_due {
+            self.experiment.loading = Loading::Asked;
+            self.emit(Effect::LoadExperiments);
+        }
+    }
+
+    fn compare_new_run(&mut self) {
+        let origin = self.experiment.pending.take();
+        let question = match origin {
+            Some(Origin::Question(question, _)) => Some(question),
+            _ => None,
+        };
+        let outcome = Outcome::of(self.session());
+        let previous = self.playback.outlook.replace(outcome, question);
+        let experiment = &mut self.experiment;
+        experiment.owes_sentence = origin.is_some() || previous.is_some();
+        experiment.repeats = matches!(origin, Some(Origin::Setting(_) | Origin::Question(..)));
+        experiment.last_setting = match origin {
+            Some(Origin::Setting(setting)) => setting,
+            _ => None,
+        };
+        if !self.content.is_playground() {
+            if !self.playback.outlook.has_baseline() {
+                let own = self.lesson_outcome();
+                self.playback.outlook.set_baseline(own);
+            }
+            return;
+        }
+        let drag_start = self.experiment.drag.as_ref().map(|drag| &drag.start);
+        let is_mid_drag = drag_start
+            .zip(previous.as_ref())
+            .is_some_and(|(start, previous)| !previous.is_of(start));
+        match origin {
+            Some(Origin::Question(_, baseline)) => self.playback.outlook.set_baseline(baseline),
+            Some(Origin::Revision) => {}
+            _ if is_mid_drag => {}
+            _ => self.playback.outlook.set_baseline(previous),
+        }
+    }
+
+    fn lesson_outcome(&mut self) -> Option<Outcome> {
+        let (session, step) = (self.playback.session(), self.session().step_index());
+        let kept = self.experiment.lesson_run.take();
+        if let Some((_, outcome)) = kept.filter(|(index, _)| *index == step) {
+            return Some(outcome);
+        }
+        let run = self.lesson().moment(step);
+        let needs_no_recording = run.code.is_empty() && session.code().is_empty();
+        needs_no_recording.then(|| Outcome::of_run(session, &run).ok())?
+    }
+
+    /// The sentence for a screen reader, once the gesture has ended and its result is ready.
+    pub(crate) fn take_spoken_sentence(&mut self) -> Option<String> {
+        let is_ready = self.playback.outlook.is_current() && !self.session().needs_recording();
+        if !self.experiment.owes_sentence || self.experiment.is_dragging() || !is_ready {
+            return None;
+        }
+        self.experiment.owes_sentence = false;
+        Some(self.playback.summary()?.sentence.to_string())
+    }
+
+    /// Replays the run with another setting, without blocking the page. `setting` is given if it
+    /// could also change in mid-run.
+    pub(crate) fn replay_as_experiment<T, E>(
+        &mut self,
+        setting: Option<(Key, Panes, Value)>,
+        change: impl FnOnce(&mut Session) -> Result<T, E>,
+    ) -> Result<T, E> {
+        let session = self.playback.session();
+        let is_own_run = !self.content.is_playground() && !self.walkthrough.is_changed(session);
+        if is_own_run && !session.needs_recording() {
+            self.experiment.lesson_run = Some((session.step_index(), Outcome::of(session)));
+        }
+        // Left to itself, a playground grows longer, and its charts scroll away from the start.
+        let retracts = self.content.is_playground()
+            && self.shows_whole_run()
+            && self.playback.is_playing()
+            && !self.experiment.is_extended_by_hand;
+        let end = session.end();
+        let result = self.playback.change(|session| {
+            session.deferring(|session| {
+                let result = change(session)?;
+                if retracts {
+                    session.retract();
+                }
+                Ok(result)
+            })
+        })?;
+        if self.playback.is_playing() && self.session().end() != end {
+            self.playback.play_to_end();
+        }
+        if let Some(drag) = &mut self.experiment.drag
+            && std::mem::replace(&mut drag.has_changed_run, true)
+        {
+            self.playback.session_unseen().merge_last_changes();
+        }
+        self.experiment.pending = Some(Origin::Setting(setting));
+        Ok(result)
+    }
+
+    /// A slider has been taken hold of, unless it is held already.
+    pub(crate) fn begin_drag(&mut self) {
+        let start = self.session().edits();
+        self.experiment.drag.get_or_insert(Drag {
+            start,
+            has_changed_run: false,
+        });
+    }
+
+    pub(crate) fn end_drag(&mut self) {
+        let Some(drag) = self.experiment.drag.take() else {
+            return;
+        };
+        let now = self.session().edits();
+        if drag.has_changed_run
+            && (Run {
+                at: now.at,
+                ..drag.start
+            }) == now
+        {
+            // It has come back to where it began, so there is nothing to undo.
+            self.playback.change(Session::take_back);
+            self.experiment.last_setting = None;
+        }
+        self.mark_stage_for_step();
+    }
+
+    /// Takes back the last change of a setting, and returns it, to be made again from now on.
+    pub(crate) fn take_back_setting(&mut self) -> Option<(Key, Panes, Value)> {
+        let setting = self.experiment.last_setting.take()?;
+        self.playback.change(Session::take_back);
+        self.experiment.pending = Some(Origin::Revision);
+        Some(setting)
+    }
+
+    /// Any other change of the run leaves nothing for *Only from now on* to revise.
+    pub(crate) fn forget_setting(&mut self) {
+        self.experiment.last_setting = None;
+    }
+
+    /// The next run starts afresh, with nothing to be compared with.
+    pub(crate) fn restart_experiment(&mut self) {
+        self.experiment = Experiment {
+            loading: self.experiment.loading,
+            ..Experiment::default()
+        };
+        self.playback.outlook.restart();
+    }
+
+    /// Plays the run that answers a question, beside the one without its change.
+    pub(crate) fn ask(&mut self, question: &'static Question) {
+        let [before, after] = question.runs(self.session().system());
+        self.start_scenario(&after);
+        let baseline = Outcome::of_run(self.session(), &before).ok();
+        self.experiment.pending = Some(Origin::Question(question, baseline));
+        if !self.stage_view.has_room() {
+            self.stage_view.choose(ViewChoice::Show(Shown::Result));
+        }
+    }
+}

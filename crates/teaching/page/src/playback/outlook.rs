@@ -1,0 +1,150 @@
+//! The whole run and the one before it, computed ahead of the cursor in the playback's frames.
+
+use std::rc::Rc;
+
+use faultline_experiments::{Comparison, Outcome, Question, Summarise, Summary};
+use faultline_session::Session;
+use faultline_sim::Time;
+
+use crate::panes;
+
+/// Events between two looks at the clock.
+const SLICE_EVENTS: u64 = 250;
+
+/// It is empty while the stage shows results only up to the cursor.
+#[derive(Default)]
+pub(crate) struct Outlook {
+    after: Option<Outcome>,
+    before: Option<Outcome>,
+    question: Option<&'static Question>,
+    summarise: Option<Summarise>,
+    /// The latest complete result, which stays on the stage until the next one is ready.
+    summary: Option<Rc<Summary>>,
+    freshness: Freshness,
+}
+
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Freshness {
+    #[default]
+    Current,
+    /// The timeline has grown by itself, so nobody is waiting for the result.
+    Extended,
+    /// The reader has changed the run.
+    Changed,
+}
+
+impl Outlook {
+    pub fn outcome(&self) -> Option<&Outcome> {
+        self.after.as_ref()
+    }
+
+    pub fn has_baseline(&self) -> bool {
+        self.before.is_some()
+    }
+
+    pub fn question(&self) -> Option<&'static Question> {
+        self.question
+    }
+
+    pub fn summary(&self) -> Option<&Rc<Summary>> {
+        self.summary.as_ref()
+    }
+
+    /// Whether the summary describes the run on the stage.
+    pub fn is_current(&self) -> bool {
+        self.summary.is_some() && self.freshness == Freshness::Current
+    }
+
+    /// Whether there is work for the next frame.
+    pub fn is_computing(&self) -> bool {
+        self.freshness != Freshness::Current && self.summarise.is_some()
+    }
+
+    /// Whether the reader is waiting for that work.
+    pub fn is_awaited(&self) -> bool {
+        self.freshness == Freshness::Changed
+    }
+
+    /// The share of the work that is done, from 0 to 1.
+    pub fn progress(&self) -> f64 {
+        let shares: Vec<f64> = self.outcomes().map(Outcome::progress).collect();
+        shares.iter().sum::<f64>() / shares.len().max(1) as f64
+    }
+
+    pub fn set_summarise(&mut self, summarise: Option<Summarise>) {
+        self.summarise = summarise;
+    }
+
+    /// Starts on another run, and returns the outcome of the last one.
+    pub fn replace(
+        &mut self,
+        outcome: Outcome,
+        question: Option<&'static Question>,
+    ) -> Option<Outcome> {
+        (self.question, self.freshness) = (question, Freshness::Changed);
+        self.after.replace(outcome)
+    }
+
+    pub fn set_baseline(&mut self, baseline: Option<Outcome>) {
+        self.before = baseline;
+    }
+
+    /// Has both runs end at the same time.
+    pub fn set_end(&mut self, end: Time) {
+        // A program's answers are known only for as long as it was recorded.
+        self.before
+            .take_if(|before| !before.run().code.is_empty() && before.end() < end);
+        for outcome in self.after.iter_mut().chain(&mut self.before) {
+            if outcome.end() != end && self.freshness == Freshness::Current {
+                self.freshness = Freshness::Extended;
+            }
+            outcome.set_end(end);
+        }
+    }
+
+    /// Drops the outcomes. The summary stays until the next one is ready.
+    pub fn restart(&mut self) {
+        (self.after, self.before, self.freshness) = (None, None, Freshness::Current);
+    }
+
+    /// Drops the summary too, and returns whether there was one.
+    pub fn clear(&mut self) -> bool {
+        std::mem::take(self).summary.is_some()
+    }
+
+    /// Computes for as long as it `has_time`, and returns whether that gave a new summary.
+    pub fn advance(&mut self, session: &Session, has_time: impl Fn() -> bool) -> bool {
+        let Some(summarise) = self.summarise.filter(|_| self.is_computing()) else {
+            return false;
+        };
+        let mut is_first_slice = true;
+        for outcome in self.before.iter_mut().chain(&mut self.after) {
+            while !outcome.is_complete() {
+                if !std::mem::take(&mut is_first_slice) && !has_time() {
+                    return false;
+                }
+                outcome.advance(SLICE_EVENTS);
+            }
+        }
+        self.freshness = Freshness::Current;
+        let Some(after) = &self.after else {
+            return false;
+        };
+        let titles = if after.labs().len() > 1 {
+            panes::titles(session)
+        } else {
+            Vec::new()
+        };
+        self.summary = Some(Rc::new(summarise(Comparison {
+            after,
+            before: self.before.as_ref(),
+            question: self.question,
+            titles: &titles,
+        })));
+        true
+    }
+
+    fn outcomes(&self) -> impl Iterator<Item = &Outcome> {
+        self.after.iter().chain(&self.before)
+    }
+}

@@ -1,0 +1,46 @@
+//! The commands of a run that the *Settings* tab has to mention.
+
+use faultline_session::{Session, label};
+
+use crate::{clock, panes};
+
+/// The id and words of each command after the cursor. A step's run may hold the events of later
+/// steps, which would otherwise spoil an experiment unseen.
+pub fn later_commands(session: &Session) -> Vec<(u64, String)> {
+    let commands = session.commands().into_iter();
+    commands
+        .filter(|command| command.at > session.now())
+        .map(|command| {
+            let at = clock::seconds(command.at.as_nanos());
+            (
+                command.id,
+                format!("{} at {at}", label::long(&command.text)),
+            )
+        })
+        .collect()
+}
+
+/// A sentence for each command that has had no effect in a run that it was meant for.
+pub fn failed_commands(session: &Session) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for command in session.commands() {
+        let at = clock::seconds(command.at.as_nanos());
+        let words = label::long(&command.text);
+        let subject = format!("\u{201c}{words}\u{201d} at {at} had no effect");
+        if let Some(why) = &command.refused {
+            sentences.push(format!("{subject}: {why}."));
+            continue;
+        }
+        let meant = session.panes_of(command.id).unwrap_or_default();
+        for pane in (0..session.pane_count()).filter(|pane| meant.contain(*pane)) {
+            let lab = session.lab(pane);
+            let why = match session.id_in_pane(command.id, pane) {
+                Some(id) => lab.command(id).and_then(|own| own.refused),
+                None => Some("it does not fit that cluster".to_owned()),
+            };
+            let run = panes::ordinal(pane).to_lowercase();
+            sentences.extend(why.map(|why| format!("{subject} in the {run} run: {why}.")));
+        }
+    }
+    sentences
+}

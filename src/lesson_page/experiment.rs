@@ -1,0 +1,122 @@
+//! An experiment on the page: the sentence on its result, and a step's slider.
+
+use faultline_experiments::{Sentence, Violation};
+use faultline_page::experiment::{Report, StepControl};
+use faultline_page::settings::value_label;
+use faultline_systems::Value;
+use yew::prelude::*;
+
+use super::control::{number_field, slider};
+use super::view::PageView;
+use crate::app::el::{El, button_of, el};
+use crate::workspace::intent::Intent;
+use crate::workspace::slider::{self, Slider};
+
+const SLIDER_ID: &str = "step-slider";
+const FIELD_ID: &str = "step-value";
+/// More stops than this have no room for their names.
+const TICKS_MAX: usize = 10;
+
+impl PageView<'_> {
+    /// The sentence, and the progress of the next one. The live region speaks it.
+    pub(super) fn finding(&self, report: &Report) -> El {
+        let words = report
+            .summary
+            .as_ref()
+            .map(|summary| self.finding_words(&summary.sentence));
+        let progress = report.progress.map(|share| {
+            // A program's recording has no measure of its own.
+            let value = (!self.state.session().needs_recording()).then(|| format!("{share:.2}"));
+            el("progress")
+                .id("run-progress")
+                .set("aria-label", "Computing the whole run")
+                .set_some("value", value)
+        });
+        el("p")
+            .class("say finding")
+            .id("say")
+            .state("aria-busy", report.progress.is_some())
+            .child_some(words)
+            .child_some(progress)
+    }
+
+    fn finding_words(&self, sentence: &Sentence) -> El {
+        let change = (!sentence.lead.is_empty()).then(|| {
+            el("span")
+                .text(format!("{} ", sentence.lead))
+                .child(el("mark").text(sentence.change.clone()))
+        });
+        let violation = sentence.violation.as_ref();
+        el("span")
+            .child_some(violation.map(|violation| self.violation(violation)))
+            .child_some(change)
+            .child(el("span").text(sentence.result.clone()))
+    }
+
+    fn violation(&self, violation: &Violation) -> El {
+        let (pane, at) = (violation.pane, violation.at.as_nanos());
+        let show = self
+            .workspace
+            .on_intent
+            .reform(move |_| Intent::ShowMoment { pane, at });
+        let moment = button_of("moment", violation.moment())
+            .set("title", "Go to this moment")
+            .on_click(show);
+        el("span")
+            .class("violation")
+            .id("violation")
+            .text(format!("{} ", violation.claim()))
+            .child(moment)
+            .child(el("span").text(". "))
+    }
+
+    /// The step's slider, if it has one.
+    pub(super) fn step_slider(&self) -> Option<El> {
+        let control = self.state.step_control()?;
+        let (spec, on_intent) = (control.spec, &self.workspace.on_intent);
+        let slid = control.clone();
+        let props = slider::Props {
+            id: Some(SLIDER_ID.into()),
+            label: control.label.clone().into(),
+            has_ticks: control.track.stops().len() <= TICKS_MAX,
+            ..slider(
+                &self.workspace,
+                spec,
+                &control.track,
+                [control.value, control.original],
+                move |value| slid.slide(value),
+            )
+        };
+        let typed = control.clone();
+        let set = on_intent.reform(move |text: String| typed.set(&text));
+        let value = match control.value {
+            Value::Bool(_) | Value::Choice(_) => el("b").text(value_label(spec, control.value)),
+            number => number_field(el("input").id(FIELD_ID), FIELD_ID, spec, number, &set)
+                .set("aria-label", format!("{}, as a number", control.label)),
+        };
+        let slider = el("div")
+            .class("step-slider")
+            .child(el("label").set("for", SLIDER_ID).text(control.label))
+            .child(html! { <Slider ..props /> })
+            .child(value);
+        Some(slider)
+    }
+
+    /// The way back to the lesson's value, once the slider has left it.
+    pub(super) fn slider_reset(&self) -> Option<El> {
+        let StepControl {
+            spec,
+            value,
+            original,
+            ..
+        } = self.state.step_control()?;
+        let step = self.state.session().step_index();
+        let back = self.workspace.on_intent.reform(move |_| {
+            // The button is about to go.
+            crate::app::dom::focus(SLIDER_ID);
+            Intent::Step(step)
+        });
+        let words = format!("Back to {}", value_label(spec, original));
+        (value != original).then(|| button_of("why", words).id("slider-back").on_click(back))
+    }
+}

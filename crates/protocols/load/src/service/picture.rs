@@ -66,21 +66,23 @@ pub(super) fn view(run: &Scene<Service>) -> View {
     }
 }
 
-/// A large figure with its name, and a detail beneath. The text alternative adds the latency of the
-/// whole run, which the metrics report and lessons may quote.
+/// A large figure with its name, and a detail beneath.
 fn headline(run: &Scene<Service>, value: &str, name: &str, detail: &str) -> Block {
-    let whole = run.system.latencies.percentiles().map(|all| {
-        let [median, p95] = [all.p50, all.p95].map(seconds);
-        format!(". Over the whole run, the median latency is {median} and the p95 is {p95}")
-    });
     figure(value)
         .and(name)
         .strong()
         .and(format!("\n{detail}"))
-        .says(format!(
-            "{value} {name}, {detail}{}",
-            whole.unwrap_or_default()
-        ))
+        .says(alternative(run, &format!("{value} {name}, {detail}")))
+}
+
+/// A headline's text alternative adds the latency of the whole run, which the metrics report and
+/// lessons may quote.
+fn alternative(run: &Scene<Service>, headline: &str) -> String {
+    let whole = run.system.latencies.percentiles().map(|all| {
+        let [median, p95] = [all.p50, all.p95].map(seconds);
+        format!(". Over the whole run, the median latency is {median} and the p95 is {p95}")
+    });
+    format!("{headline}{}", whole.unwrap_or_default())
 }
 
 fn answered(run: &Scene<Service>) -> Block {
@@ -113,15 +115,20 @@ fn lost(run: &Scene<Service>) -> Block {
     headline(run, &lost, "timed out", &format!("of {sent} sent"))
 }
 
+/// The latency is a label of its own, so that a lesson can highlight it.
 fn peak(run: &Scene<Service>, members: &[Member]) -> Block {
     let peak = grouped(figures::peak(run, members).into());
-    let detail = format!("p95 latency {}", p95_words(Measure::Queues, run));
-    let timeouts = run.counter("timeouts");
-    let detail = match timeouts {
-        0 => detail,
-        count => format!("{detail}, {} timed out", grouped(count)),
-    };
-    headline(run, &peak, "peak queue length", &detail).tone(failure_tone(timeouts > 0))
+    let p95 = p95_words(Measure::Queues, run);
+    let mut words = format!("{peak} peak queue length, p95 latency {p95}");
+    let mut block = headline(run, &peak, "peak queue length", "p95 latency ")
+        .and(p95)
+        .strong();
+    if let count @ 1.. = run.counter("timeouts") {
+        let timeouts = format!("{} timed out", grouped(count));
+        words = format!("{words}, {timeouts}");
+        block = block.and(", ").and(timeouts).tone(Tone::Bad);
+    }
+    block.says(alternative(run, &words))
 }
 
 fn p95_words(measure: Measure, run: &Scene<Service>) -> String {

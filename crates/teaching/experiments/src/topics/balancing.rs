@@ -6,7 +6,7 @@ use faultline_systems::service::report::{Measure, Queue, Report};
 use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 
-use super::requests::{Runs, requests_at, requests_that, sentence_of};
+use super::requests::{Runs, count, requests_at, requests_that, sentence_of};
 use super::{Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
@@ -57,7 +57,6 @@ impl Topic for Balancing {
     }
 
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
-        let count = |count: i64, noun, nouns| counted(count.unsigned_abs(), noun, nouns);
         Some(match (param, value) {
             ("policy", Value::Choice(policy)) => policy_phrase(policy)?.to_owned(),
             ("rate", Value::Float(rate)) => format!("{} a second", requests_at(rate)),
@@ -202,8 +201,8 @@ impl<'a> Runs<'a, Report> {
             Trend::OneGrows(Queue { server, .. }) => {
                 format!("the queue at server {server} keeps growing, and reaches {peak}")
             }
-            Trend::SomeGrow(count) => {
-                let queues = counted(count as u64, "queue keeps", "queues keep");
+            Trend::SomeGrow(queues) => {
+                let queues = counted(queues as u64, "queue keeps", "queues keep");
                 format!("{queues} growing, and the longest reaches {peak}")
             }
             Trend::AllGrow => format!("every queue keeps growing, and the longest reaches {peak}"),

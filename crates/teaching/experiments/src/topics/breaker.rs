@@ -7,7 +7,7 @@ use faultline_systems::text::{counted, grouped};
 use faultline_systems::{Lab, Value};
 use faultline_view::chart::number;
 
-use super::requests::{Runs, requests_that, sentence_of};
+use super::requests::{Runs, count, requests_that, sentence_of};
 use super::{Finding, Topic};
 use crate::Question;
 use crate::question::Changes;
@@ -56,7 +56,6 @@ impl Topic for Breaker {
     }
 
     fn phrase(&self, param: &str, value: Value) -> Option<String> {
-        let count = |count: i64, noun, nouns| counted(count.unsigned_abs(), noun, nouns);
         Some(match (param, value) {
             ("breaker", Value::Bool(true)) => "a breaker".to_owned(),
             ("breaker", _) => "no breaker".to_owned(),

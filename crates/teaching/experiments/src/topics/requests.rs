@@ -5,6 +5,11 @@ use faultline_view::chart::number;
 
 use crate::words::instead_of;
 
+/// A whole-number setting with its noun.
+pub fn count(value: i64, singular: &str, plural: &str) -> String {
+    counted(value.unsigned_abs(), singular, plural)
+}
+
 /// Such as "1 request" or "0.5 requests".
 pub fn requests_at(rate: f64) -> String {
     let noun = if rate == 1.0 { "request" } else { "requests" };

@@ -42,7 +42,10 @@ use crate::panel::Tone;
 use crate::picture::Sizes;
 use crate::svg::{self, Description};
 use crate::theme::Theme;
-use parts::{Lane, Note};
+use parts::{Lane, Note, OffScale};
+
+/// A limit that is more than this many times the highest value would flatten the data.
+const LIMIT_RATIO_MAX: f64 = 10.0;
 
 /// Lines, bars and lanes over one horizontal axis.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -56,6 +59,8 @@ pub struct Chart {
     lanes: Vec<Lane>,
     layer: Option<layer::Shared>,
     levels: Vec<(String, f64)>,
+    /// Limits above the vertical axis, which are named at its top but not drawn.
+    off_scale: Vec<OffScale>,
     /// Shaded stretches of the horizontal axis; one without a length is a mark.
     shades: Vec<Stretch>,
     notes: Vec<Note>,
@@ -121,6 +126,22 @@ impl Chart {
         if value.is_finite() {
             self.levels.push((label.into(), value));
         }
+        self
+    }
+
+    /// Adds a [level](Self::level) that a setting may put far above the data added so far. It is
+    /// then only named at the top of the plot, with its value and an arrow.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn limit(mut self, label: &str, value: f64) -> Self {
+        let highest = self.y_extent().high;
+        if highest <= 0.0 || !value.is_finite() || value <= highest * LIMIT_RATIO_MAX {
+            return self.level(label, value);
+        }
+        self.off_scale.push(OffScale {
+            words: format!("{label} {} ↑", self.y.text(value)),
+            level: (label.into(), value),
+        });
         self
     }
 
@@ -243,7 +264,7 @@ impl Chart {
         is(&self.y.label)
             || self.lines.iter().any(|line| is(&line.label))
             || self.bars.iter().any(|bar| is(&bar.label))
-            || self.levels.iter().any(|(label, _)| is(label))
+            || self.all_levels().any(|(label, _)| is(label))
             || self.shades.iter().any(|shade| is(&shade.label))
             || self.notes.iter().any(|note| is(&note.words))
             || self.lanes.iter().any(in_lane)
@@ -259,8 +280,24 @@ impl Chart {
     pub(crate) fn share_scale(&mut self, other: &Self) {
         if self.is_comparable(other) {
             self.x.range = self.x.range.and(other.x_extent());
-            self.y.range = self.y.range.and(other.y_extent());
+            self.widen_to(other);
         }
+    }
+
+    /// Widens the vertical axis to another chart's, which may bring limits back onto the scale.
+    fn widen_to(&mut self, other: &Self) {
+        self.y.range = self.y.range.and(other.y_extent());
+        // Rounding the axis up may double it, and an arrow must not point past its limit.
+        let reach = self.y_extent().high * 2.0;
+        let near = self
+            .off_scale
+            .extract_if(.., |limit| limit.level.1 <= reach);
+        self.levels.extend(near.map(|limit| limit.level));
+    }
+
+    fn all_levels(&self) -> impl Iterator<Item = &(String, f64)> {
+        let off_scale = self.off_scale.iter().map(|limit| &limit.level);
+        self.levels.iter().chain(off_scale)
     }
 
     /// Whether it has a vertical scale, unlike a chart of lanes alone.

@@ -71,7 +71,7 @@ impl Headline {
 
     fn note_on(&self, before: &Self, circumstance: &str) -> String {
         if !self.is_comparable(before) {
-            return format!("was {}", before.brief());
+            return format!("before: {}", before.brief());
         }
         let short = if self.figure == before.figure {
             format!("also {}", before.figure)
@@ -87,12 +87,15 @@ impl Headline {
     }
 }
 
-/// A label without its counts and plural endings, so that "1 round" matches "7 rounds".
+/// A label without its counts and plural endings, so that "1 query" matches "7 queries".
 pub(crate) fn without_numbers(label: &str) -> Vec<&str> {
     let words = label.split_whitespace();
     words
         .filter(|word| !word.contains(|letter: char| letter.is_ascii_digit()))
-        .map(|word| word.trim_end_matches('s'))
+        .map(|word| {
+            let stem = word.strip_suffix("ies");
+            stem.unwrap_or_else(|| word.trim_end_matches(['s', 'y']))
+        })
         .collect()
 }
 

@@ -84,7 +84,7 @@ fn stage(run: &Scene<Canary>) -> Picture {
         .time_chart(Axis::new("Error rate of the worst node", "%"), SHOWN)
         .unlabelled_shades()
         .line(Line::new("", Tone::Bad, system.errors.line(now)).steps())
-        .level("Limit", run.config().error_rate_max_percent);
+        .limit("Limit", run.config().error_rate_max_percent);
     let both = column([
         chart(with_phases).high(2.0),
         chart(errors).high(1.0).optional(),

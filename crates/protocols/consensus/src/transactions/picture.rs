@@ -15,7 +15,7 @@ use super::{Transactions, blocked, coordinators, mechanism, totals};
 use crate::past::lane;
 
 /// The least and the most time that the chart shows, in seconds.
-const SHOWN: std::ops::RangeInclusive<f64> = 8.0..=20.0;
+const SHOWN: std::ops::RangeInclusive<f64> = 8.0..=30.0;
 /// Keeps the total of two accounts clear of the labels of faults.
 const HEADROOM: f64 = 250.0;
 /// Colours that no coordinator has.

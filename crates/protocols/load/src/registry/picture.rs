@@ -11,8 +11,8 @@ use faultline_view::{Label, Panel, Tone, View};
 use super::console::port;
 use super::mechanism::{self, LISTED};
 use super::process::{REGISTRY, name};
-use super::{NOBODY, Registry, age, entries};
-use crate::charts::{failure_tone, heaps, if_tall, over_time, with_detail};
+use super::{INFO, NOBODY, Registry, age, entries};
+use crate::charts::{failure_tone, heaps, if_tall, with_detail};
 
 /// Up to so many nodes each has a row of its own.
 const ROWS_MAX: u32 = 16;
@@ -94,6 +94,11 @@ fn stage(run: &Scene<Registry>) -> Picture {
     ])))
 }
 
+/// An empty chart with room for the whole of a playground's run.
+fn over_time(run: &Scene<Registry>, y: Axis) -> Chart {
+    run.time_chart(y, 10.0..=INFO.duration.as_secs_f64())
+}
+
 fn lanes(run: &Scene<Registry>) -> Chart {
     let chart = over_time(run, Axis::new("Registry entries", ""));
     run.config().services().fold(chart, |chart, node| {
@@ -124,7 +129,7 @@ fn counts(run: &Scene<Registry>) -> Chart {
 fn silence(run: &Scene<Registry>) -> Chart {
     over_time(run, Axis::new("Longest wait for a heartbeat", "seconds"))
         .line(Line::new("", LISTED, run.system.silence.line(run)))
-        .level("TTL", run.config().ttl.as_secs_f64())
+        .limit("TTL", run.config().ttl.as_secs_f64())
         .placeholder("No node is listed")
 }
 

@@ -13,7 +13,7 @@ use faultline_view::{Label, Tone, View};
 
 use super::process::{Keep, Line as Happened, SERVER, Semantics};
 use super::{Rpc, mechanism, timeline};
-use crate::charts::{failure_tone, heaps, if_tall, over_time, stacked};
+use crate::charts::{failure_tone, heaps, if_tall, over_long_time, stacked};
 use crate::recorders::Count;
 
 /// A lone client's requests are followed one by one if they are at least this far apart.
@@ -94,7 +94,7 @@ fn totals(run: &Scene<Rpc>) -> Picture {
     let line = |label, tone, index: usize| {
         Line::new(label, tone, system.outcomes[index].line(now)).steps()
     };
-    let outcomes = over_time(
+    let outcomes = over_long_time(
         run,
         Axis::new("Requests", "by how often they ran")
             .whole()
@@ -105,7 +105,7 @@ fn totals(run: &Scene<Rpc>) -> Picture {
     .line(line("Never ran", Tone::Series(3), 2).dashed(Dash::Dashed));
     let cached = counted(system.cached.value().into(), "reply", "replies");
     let table = (run.config().semantics == Semantics::ExactlyOnce).then(|| {
-        over_time(
+        over_long_time(
             run,
             Axis::new("Cached replies", "at the server")
                 .whole()

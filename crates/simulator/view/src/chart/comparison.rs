@@ -6,8 +6,11 @@ use crate::comparison::without_numbers;
 use crate::panel::Tone;
 
 const BEFORE: &str = "Before";
+const THIS_RUN: &str = "This run";
 /// With more grey lines than this, only the highest has a label.
 const LABELLED_MAX: usize = 2;
+/// The same goes for longer names, which would move to the key, where grey lines all look alike.
+const NAME_CHARS_MAX: usize = 10;
 
 impl Chart {
     /// Whether both charts plot the same quantities.
@@ -20,8 +23,14 @@ impl Chart {
         if self.bars.is_empty() {
             self.x.range = self.x.range.and(before.x_extent());
         }
-        self.y.range = self.y.range.and(before.y_extent());
+        self.widen_to(before);
         let earlier = self.earlier_lines(before);
+        // Where the two lines end together, "Before" alone would seem to name this run's.
+        if let ([line], [_]) = (&mut self.lines[..], &earlier[..])
+            && line.label.is_empty()
+        {
+            THIS_RUN.clone_into(&mut line.label);
+        }
         self.lines.splice(..0, earlier);
         if before.bars != self.bars {
             let range = self.x_extent();
@@ -46,7 +55,11 @@ impl Chart {
 
     /// The lines of `before` that this chart does not repeat.
     fn earlier_lines(&self, before: &Self) -> Vec<Line> {
-        let is_measured = |line: &&Line| !line.theory && line.join != Join::None;
+        // Dots would clutter grey lines, and in grey a failure would look like a success.
+        let is_joined = |line: &Line| !line.theory && line.join != Join::None;
+        let is_dotted = !before.lines.iter().any(is_joined);
+        let is_measured =
+            |line: &&Line| is_joined(line) || is_dotted && !line.theory && line.tone != Tone::Bad;
         let is_repeated = |line: &Line| self.lines.iter().any(|own| own.points == line.points);
         let measured = before.lines.iter().filter(is_measured);
         let changed: Vec<&Line> = measured.clone().filter(|line| !is_repeated(line)).collect();
@@ -56,8 +69,11 @@ impl Chart {
             .map(|line| height(line))
             .fold(f64::MIN, f64::max);
         let highest = changed.iter().position(|line| height(line) == highest);
+        let is_long = |line: &&Line| line.label.chars().count() > NAME_CHARS_MAX;
+        let has_one_label =
+            is_dotted || changed.len() > LABELLED_MAX || changed.iter().any(is_long);
         let label = |index: usize, line: &Line| {
-            if changed.len() > LABELLED_MAX {
+            if has_one_label {
                 let is_labelled = Some(index) == highest;
                 if is_labelled { BEFORE } else { "" }.to_owned()
             } else if measured.clone().count() == 1 || line.label.is_empty() {

@@ -228,6 +228,9 @@ impl Labels<'_, '_> {
             let end = Point::new(plot.area.right(), plot.y_of(*value));
             labels.push((end, label, self.style(Tone::Ink)));
         }
+        for limit in &chart.off_scale {
+            labels.push((plot.area.at(1.0, 0.0), &limit.words, self.style(Tone::Ink)));
+        }
         labels.retain(|label| !label.1.is_empty());
         labels.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
         let mut reach = 0.0_f32;

@@ -183,7 +183,9 @@ impl Chart {
             tone: line.tone,
             sample: self.sample(line),
         });
-        let levels = self.levels.iter().map(|(label, _)| Key {
+        let levels = self.levels.iter().map(|(label, _)| label);
+        let off_scale = self.off_scale.iter().map(|limit| &limit.words);
+        let levels = levels.chain(off_scale).map(|label| Key {
             label,
             tone: Tone::Ink,
             sample: Sample::Line(Dash::Dashed),

@@ -21,7 +21,7 @@ const TINT: f32 = 0.15;
 const SHADE: f32 = 0.08;
 /// The opacity of an earlier run, and of the part of this one that has yet to be played.
 const BEFORE: f32 = 0.55;
-const FUTURE: f32 = 0.6;
+const FUTURE: f32 = 0.7;
 /// The share of a bar's width, or of a lane's height, that is left to an earlier run.
 const BEFORE_SHARE: f64 = 0.25;
 /// More colours than this could not be told apart in one swatch.
@@ -151,7 +151,8 @@ impl<'a> Plotter<'a> {
             self.tints(line);
         }
         for line in chart.lines.iter().filter(|line| line.join != Join::None) {
-            let width = row * if line.theory { 0.09 } else { 0.135 };
+            // An earlier run is thin as well as grey, since this run's lines may be grey too.
+            let width = row * if line.is_measured_now() { 0.135 } else { 0.09 };
             let stroke = Stroke::new(line.tone, width).dashed(line.dash);
             let draw = |range: Extent, stroke: Stroke| {
                 for piece in line.pieces(range) {
@@ -321,6 +322,14 @@ fn axis(layout: &Layout, list: &mut DisplayList) {
 /// Markers, the latest value of each line, and the points that have a note.
 fn points(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     let plot = &layout.plot;
+    let is_earlier_scatter = |line: &&Line| line.is_before && line.join == Join::None;
+    for line in chart.lines.iter().filter(is_earlier_scatter) {
+        let points = line.points.iter();
+        let points = points.filter(|(x, y)| plot.x.range.contains(*x) && y.is_finite());
+        let places = points.map(|point| plot.place(*point));
+        let grey = Some(Paint::new(line.tone, BEFORE));
+        list.circles(places, layout.row * 0.13, grey, None);
+    }
     for line in chart.lines.iter().filter(|line| line.is_measured_now()) {
         let mut points = line.points.clone();
         points.retain(|(x, y)| plot.x.range.contains(*x) && y.is_finite());

@@ -238,6 +238,15 @@ pub(super) struct Lane {
     pub expected: Option<f64>,
 }
 
+/// A level that is too high for its chart's scale.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct OffScale {
+    /// Its label and its value.
+    pub level: (String, f64),
+    /// Both as they are written, such as "TTL 300 ↑".
+    pub words: String,
+}
+
 /// Words beside a point.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Note {

@@ -35,7 +35,7 @@ impl Chart {
         if !bars.is_empty() {
             out.push(format!("Bars: {}.", self.points_in_words(&bars, true)));
         }
-        for (label, value) in &self.levels {
+        for (label, value) in self.all_levels() {
             out.push(format!("{label} is at {}.", self.y.text(*value)));
         }
         out.extend(self.layer.iter().flat_map(|layer| layer.0.describe()));

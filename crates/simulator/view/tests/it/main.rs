@@ -4,6 +4,7 @@
 
 mod chart;
 mod common;
+mod comparison;
 mod contrast;
 mod layout;
 mod legibility;
@@ -11,3 +12,4 @@ mod picture;
 mod pictures;
 mod sentences;
 mod spacetime;
+mod tiny_data;

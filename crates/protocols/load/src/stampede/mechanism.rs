@@ -3,11 +3,12 @@
 mod cache;
 mod database;
 
-use faultline_runtime::text::{counted, grouped};
+use faultline_runtime::text::grouped;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
+use faultline_view::plural::noun_for;
 use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyLink, TopologyNode};
 
 use super::process::{APP, Asks, CLIENTS, DATABASE, Message, Protection, Source};
@@ -186,17 +187,14 @@ impl Diagram for StampedeDiagram {
         } = self.database;
         let count = |number: usize| grouped(number as u64);
         let busy = [format!("{running} of {connections}"), count(running)];
+        let large = pen.scaled(if is_narrow { 1.0 } else { 1.3 }, Tone::Ink);
+        let large = large.bold().centered();
+        // A client can have several open, so there may be more than there are clients.
+        let open = format!("{} open", count(self.waiting));
+        let does_open_fit = large.width(&open) <= clients.width;
+        let requests = noun_for(self.waiting, ("request", "requests"));
         let columns = [
-            (
-                clients,
-                "Clients",
-                // A client can have several, so there may be more than there are clients.
-                [
-                    counted(self.waiting as u64, "request", "requests"),
-                    count(self.waiting),
-                ],
-                "in flight",
-            ),
+            (clients, "Clients", [open, count(self.waiting)], &*requests),
             (
                 app,
                 "App with cache",
@@ -214,18 +212,18 @@ impl Diagram for StampedeDiagram {
             let style = pen.body(Tone::Ink).bold().centered();
             pen.text(name, Point::new(x, column.y - 0.85 * unit), style);
             let at = Point::new(x, column.bottom() + unit);
-            let large = pen.scaled(if is_narrow { 1.0 } else { 1.3 }, Tone::Ink);
-            pen.text_within(
-                &[&figure[0], &figure[1]],
-                at,
-                large.bold().centered(),
-                column.width,
-            );
-            pen.text(
-                words,
-                at.moved(0.0, 1.3 * unit),
-                pen.small(Tone::Muted).centered(),
-            );
+            pen.text_within(&[&figure[0], &figure[1]], at, large, column.width);
+            let small = pen.small(Tone::Muted);
+            let mut start = at.moved(-small.width(words) / 2.0, 1.3 * unit);
+            // Without "open", "requests" would read as the total so far. It is a text of its own,
+            // because lessons highlight the noun.
+            if column == clients && !does_open_fit {
+                let width = small.width("open ");
+                start.x = (start.x - width / 2.0).max(1.0);
+                pen.text("open", start, small);
+                start.x += width;
+            }
+            pen.text(words, start, small);
         }
     }
 

@@ -30,6 +30,8 @@ mod slips;
 #[allow(dead_code)]
 #[path = "../../../../teaching/course/tests/it/fuzz/mod.rs"]
 mod fuzz;
+#[path = "../../../../teaching/experiments/tests/settings/mod.rs"]
+mod settings;
 #[path = "../../../../teaching/course/tests/it/lessons/shipped.rs"]
 mod shipped;
 #[allow(dead_code, unused_imports)]

@@ -3,9 +3,10 @@
 use faultline_course::author::screens;
 use faultline_course::{Course, Run, Session, playground};
 use faultline_sim::{Span, Time};
-use faultline_systems::{SystemInfo, registry};
+use faultline_systems::{Standing, SystemInfo, registry};
 
 use crate::lessons::{course, settle};
+use crate::settings;
 
 #[test]
 fn every_scenario_runs_legibly_and_without_a_refused_command() {
@@ -145,4 +146,39 @@ fn events_tell_of_commands_and_name_messages_by_their_kind() {
         message.kind, message.to
     );
     assert_eq!(playground::latest_events(&session, 1), [(then, dropped)]);
+}
+
+#[test]
+fn the_playgrounds_with_a_program_are_legible_at_every_main_setting() {
+    let systems = registry().iter();
+    for system in systems.filter(|system| settings::needs_program(system)) {
+        settings::assert_legible(system, settle);
+    }
+}
+
+#[test]
+fn nothing_is_ticked_until_some_work_has_been_done() {
+    let systems = course().systems();
+    let leases = systems.iter().find(|system| system.name == "leases");
+    let standings = |params: &[(&str, &str)]| -> Vec<Standing> {
+        let run = playground::opening(leases.unwrap());
+        let mut session = Session::open(&Course::default(), run).unwrap();
+        for (name, value) in params {
+            session.set(name, value).unwrap();
+        }
+        settle(&mut session);
+        session.seek(Time::from_secs(20), u64::MAX);
+        let items = session.lab(0).checklist().into_iter();
+        let items = items.filter(|item| item.report.kind != "sometimes");
+        items.map(|item| item.standing).collect()
+    };
+    // Every lease expires before its job is done, so the file is never written.
+    let idle = standings(&[("lease", "1s"), ("work", "5s")]);
+    assert!(idle.contains(&Standing::Pending), "{idle:?}");
+    assert!(idle.iter().all(|state| state.sign() != "✓"), "{idle:?}");
+    let working = standings(&[]);
+    assert!(
+        working.iter().all(|state| state.sign() == "✓"),
+        "{working:?}"
+    );
 }

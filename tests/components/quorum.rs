@@ -80,17 +80,19 @@ async fn the_lanes_show_an_outage_for_as_long_as_too_few_replicas_are_up() {
     page.seek(10_000).await;
 
     let picture = page.results(0).await;
+    let end = page.end() as f32 / 1e3;
     for lane in ["Reads", "Writes"] {
-        assert_lane(&picture, lane, Tone::Ok, &[(0.0, 4.0), (7.0, 10.0)]);
+        assert_lane(&picture, lane, Tone::Ok, &[(0.0, 4.0), (7.0, end)]);
         assert_lane(&picture, lane, Tone::Bad, &[(4.0, 7.0)]);
     }
-    let (failed, ok) = (page.count(0, "reads_failed"), page.count(0, "reads_ok"));
+    let [failed, ok] =
+        ["reads_failed", "reads_ok"].map(|name| page.at(page.end(), |page| page.count(0, name)));
     picture.assert_says(&format!("{failed} of {} reads failed", failed + ok));
 
     // One replica is enough for a read, but a write still needs two.
     page.set("r", "1").await;
     let picture = page.results(0).await;
-    assert_lane(&picture, "Reads", Tone::Ok, &[(0.0, 10.0)]);
+    assert_lane(&picture, "Reads", Tone::Ok, &[(0.0, end)]);
     assert_lane(&picture, "Reads", Tone::Bad, &[]);
     assert_lane(&picture, "Writes", Tone::Bad, &[(4.0, 7.0)]);
 }

@@ -165,6 +165,10 @@ impl Page {
         }
         click(&format!("#show-{view}")).await;
         wait_for(&format!("#stages[data-shown={view}]")).await;
+        until("the whole run's result", || {
+            find("#say[aria-busy=true]").is_none()
+        })
+        .await;
         rest().await;
     }
 
@@ -188,6 +192,11 @@ impl Page {
     /// The expected moment, in milliseconds.
     pub fn now(&self) -> u64 {
         self.expected.now().as_nanos() / 1_000_000
+    }
+
+    /// The end of the timeline, in milliseconds. A playground's results go that far.
+    pub fn end(&self) -> u64 {
+        self.expected.end().as_nanos() / 1_000_000
     }
 
     /// A metric of a pane, according to the simulator.

@@ -84,6 +84,9 @@ pub struct Rates<const N: usize> {
     counters: [u64; N],
     width: Span,
     per_period: usize,
+    /// The index of each recent step that had an event, and the counters at its start.
+    starts: VecDeque<(u64, [u64; N])>,
+    peaks: [u64; N],
 }
 
 impl<const N: usize> Rates<N> {
@@ -95,12 +98,29 @@ impl<const N: usize> Rates<N> {
             counters: [0; N],
             width,
             per_period: steps,
+            starts: VecDeque::new(),
+            peaks: [0; N],
         }
     }
 
     pub fn record(&mut self, now: Time, counters: [u64; N]) {
         self.buckets.record(now, counters);
+        let step = now.as_nanos() / self.width.as_nanos();
+        if self.starts.back().is_none_or(|(last, _)| *last != step) {
+            self.starts.push_back((step, self.counters));
+            let period = self.per_period as u64;
+            self.starts.retain(|(start, _)| start + period > step);
+        }
+        let (_, at_start) = self.starts[0];
+        for (counter, peak) in self.peaks.iter_mut().enumerate() {
+            *peak = (counters[counter] - at_start[counter]).max(*peak);
+        }
         self.counters = counters;
+    }
+
+    /// The highest that a counter's [line](Self::line) has ever been.
+    pub fn peak(&self, counter: usize) -> u64 {
+        self.peaks[counter]
     }
 
     /// When each finished step ended, and how much a counter grew in it.
@@ -138,7 +158,7 @@ impl<const N: usize> Rates<N> {
     }
 
     pub fn size_bytes(&self) -> usize {
-        self.buckets.size_bytes()
+        self.buckets.size_bytes() + self.starts.len() * size_of::<(u64, [u64; N])>()
     }
 }
 
@@ -170,6 +190,18 @@ mod tests {
         rates.record(Time::from_millis(3_050), [10]);
         let line = rates.line(0, Time::from_millis(3_100));
         assert_eq!(line.last(), Some(&(3.1, 10.0)));
+    }
+
+    #[test]
+    fn a_rates_peak_is_its_lines_and_is_never_forgotten() {
+        let mut rates = Rates::new(Span::from_secs(1), 10);
+        for (millis, total) in [(450, 3), (1_350, 7), (1_420, 9)] {
+            rates.record(Time::from_millis(millis), [total]);
+        }
+        let line = rates.line(0, Time::from_secs(3));
+        assert_eq!(line.iter().map(|(_, rate)| *rate as u64).max(), Some(7));
+        rates.record(Time::from_secs(600), [10]);
+        assert_eq!(rates.peak(0), 7);
     }
 
     #[test]

@@ -37,7 +37,7 @@ use faultline_runtime::journal::Journal;
 use faultline_runtime::text::{grouped, pluralise};
 use faultline_runtime::traffic::{Latencies, Percentiles, Shares};
 use faultline_runtime::{
-    Interest, Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo,
+    Curve, Interest, Lab, NodeState, Programmable, ReadCommand, Sampled, Scene, System, SystemInfo,
     Values, metrics,
 };
 use faultline_sim::property::LivenessState;
@@ -47,7 +47,7 @@ use faultline_sim::{
 use faultline_view::{Label, View};
 use litemap::LiteMap;
 
-use crate::recorders::{Count, Rates};
+use crate::recorders::Rates;
 use balancer::Balancer;
 use client::Client;
 #[doc(hidden)]
@@ -147,7 +147,7 @@ pub struct Service {
     /// Successful requests, second by second.
     succeeded: Rates<1>,
     throughputs: Sampled<f64>,
-    timeouts: Count,
+    timeouts: Curve,
     roster: events::Roster,
     journal: Journal,
 }
@@ -264,7 +264,7 @@ impl Service {
             load: Load::new(),
             succeeded: Rates::new(Span::from_secs(1), 1),
             throughputs: Sampled::new(LATENCIES_EVERY),
-            timeouts: Count::default(),
+            timeouts: Curve::default(),
             roster: events::Roster::default(),
             journal: Journal::default(),
         };
@@ -489,7 +489,7 @@ impl System for Service {
         events::on_ended(&mut self.journal, world, ended);
         let (now, latency) = (world.now(), ended.latency);
         if ended.reply.is_none() {
-            self.timeouts.record(now, self.timeouts.value() + 1);
+            self.timeouts.record(now, self.timeouts.max() + 1.0);
         }
         let is_refused = ended
             .reply

@@ -339,7 +339,7 @@ impl System for Quorum {
         } else if let Some(bob) = settings.bob() {
             network_between(bob, &settings)
         } else if settings.is_roaming() {
-            Network::constant(roaming::REPLY_LATENCY)
+            Network::constant(roaming::LINK_LATENCY)
         } else {
             Network::uniform(LATENCY.0, LATENCY.1)
         };
@@ -456,7 +456,8 @@ impl System for Quorum {
             }
         }
         self.seen = answered;
-        self.availability.record(world);
+        let latest = [&self.last_read, &self.last_write].map(Option::as_deref);
+        self.availability.record(world, latest);
     }
 
     fn properties(monitor: &mut Monitor<Scene<Self>>) {

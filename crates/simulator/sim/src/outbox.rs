@@ -114,6 +114,13 @@ impl<'a, P: Process> Outbox<'a, P> {
         self.core.send(self.me, to, message, Some(latency))
     }
 
+    /// Sends a message that takes `extra` longer than the link's own latency.
+    pub fn send_delayed(&mut self, extra: Span, to: NodeId, message: P::Message) -> MessageId {
+        let link = self.core.kernel.network.link(self.me, to).latency;
+        let latency = link.draw(self.random()) + extra;
+        self.send_taking(latency, to, message)
+    }
+
     /// Sets a timer that calls `on_timer` after a span, by the node's [`clock`](Self::clock).
     #[inline]
     pub fn set_timer(&mut self, timer: P::Timer, after: Span) -> TimerId {

@@ -73,8 +73,8 @@ impl Cause {
                     .map(|(spec, [_, value])| phrase(topic, spec, *value));
                 ("With", listed(phrases, "and"))
             }
-            Self::Added(command, _) => ("With", command_phrase(command)),
-            Self::Removed(command) => ("Without", command_phrase(command)),
+            Self::Added(command, _) => ("With", command_phrase(topic, command)),
+            Self::Removed(command) => ("Without", command_phrase(topic, command)),
             Self::Seed => ("With", "other random choices".to_owned()),
             Self::Program => ("With", "this program".to_owned()),
             Self::Several => ("With", "these changes".to_owned()),
@@ -88,7 +88,7 @@ impl Cause {
                 [(spec, [value, _])] => format!("with {}", phrase(topic, spec, value)),
                 _ => String::new(),
             },
-            Self::Added(_, Some(replaced)) => format!("with {}", command_phrase(replaced)),
+            Self::Added(_, Some(replaced)) => format!("with {}", command_phrase(topic, replaced)),
             _ => String::new(),
         }
     }
@@ -111,14 +111,16 @@ fn phrase(topic: Option<&dyn Topic>, spec: &ParamSpec, value: Value) -> String {
 }
 
 /// A command that holds from the start is a setting; any other is quoted with its time.
-fn command_phrase(command: &TimedCommand) -> String {
+fn command_phrase(topic: Option<&dyn Topic>, command: &TimedCommand) -> String {
     let words = label::long(&command.text);
+    let at = moment(Time::from_nanos(command.at));
     match command.text.split(' ').next() {
         Some("loss") if command.at == 0 && command.text == "loss 0" => "no loss".to_owned(),
         Some("loss" | "size") if command.at == 0 => words,
-        _ => {
-            let at = moment(Time::from_nanos(command.at));
-            format!("\u{201c}{words}\u{201d} at {at}")
+        Some("add") if command.text == "add" => {
+            let noun = topic.map_or("node", |topic| topic.node_noun());
+            format!("another {noun} from {at}")
         }
+        _ => format!("\u{201c}{words}\u{201d} at {at}"),
     }
 }

@@ -22,6 +22,11 @@ pub(crate) trait Topic {
     /// none, the control's label is used.
     fn phrase(&self, param: &str, value: Value) -> Option<String>;
 
+    /// The word for the nodes that can be added.
+    fn node_noun(&self) -> &'static str {
+        "node"
+    }
+
     /// The result of a run that has reached its end, compared with an earlier one if there is one.
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding;
 }

@@ -13,6 +13,7 @@ use faultline_systems::{ParamSpec, live};
 use crate::panes;
 pub use actions::{actions, removable_nodes};
 pub use setting::{Change, Key, Setting, value_label};
+pub(crate) use timeline::is_opening_setting;
 pub use timeline::{failed_commands, later_commands};
 
 /// How many parameters the tab opens on, counting one that is compared once for each run.

@@ -27,7 +27,7 @@ pub struct Report {
     /// Attempts that were sent, and those of them that failed.
     pub sent: u64,
     pub failed: u64,
-    /// The time spent waiting for requests that failed; none unless an attempt timed out.
+    /// The time spent waiting for attempts that timed out; none if none did.
     pub waited: Option<Span>,
     /// Attempts that failed fast, and those of them at a time when the server was up.
     pub rejected: u64,
@@ -56,13 +56,14 @@ impl Report {
         } else {
             Measure::FailureRate
         };
+        let timeouts = run.counter("timeouts");
         Self {
             measure,
             has_breaker: run.config().breaker,
             error_percent: run.config().error_rate_percent,
             sent: run.counter("attempts"),
             failed: sent_in_vain(run),
-            waited: (run.counter("timeouts") > 0).then(|| Span(run.counter("waited_ns"))),
+            waited: (timeouts > 0).then(|| run.config().timeout * timeouts),
             rejected: run.counter("spared"),
             rejected_while_up: system.rejected_while_up,
             opened: run.counter("opened"),

@@ -1,6 +1,8 @@
 //! The breaker as the workshop's was measured, and what a storm of retries does without one.
 
-use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
+use faultline_runtime::testing::{
+    Pairs, expect_said, is_violated, number, play, replay, run, seek,
+};
 use faultline_runtime::{Interest, Lab, MetricValue};
 use faultline_sim::Span;
 use faultline_testing::seeds;
@@ -402,4 +404,11 @@ fn a_crowd_without_its_state_machine_still_shows_the_threshold() {
     };
     assert_eq!(shown(&[]), [true, true]);
     assert_eq!(shown(&["crowd-states"]), [true, false]);
+}
+
+#[test]
+fn an_attempt_that_times_out_wastes_time_even_if_its_retry_succeeds() {
+    let set = "failing=hang retries=3 breaker=off";
+    let lab = play::<Breaker>(set, "2s fail; 4s recover", "10s", 1);
+    expect_said(&lab, &["1 failed after sending, wasting 1.0"]);
 }

@@ -50,11 +50,8 @@ impl Client {
 
     pub fn start(&mut self, out: &mut Outbox<'_, Node>) {
         self.calls = Calls::new(TIMEOUT).numbered_after(out.first_number());
-        if out.me() == GOOD {
+        if [GOOD, GREEDY].contains(&out.me()) {
             self.follow_rate(out);
-        } else if out.me() == GREEDY {
-            let start = Time::ZERO + out.config().bad_after;
-            self.send_after(start.max(out.now()).since(out.now()), out);
         } else if out.life() == 0 {
             for (after, requests) in bursts(out.config()) {
                 out.set_timer(Timer::Burst { requests }, after);
@@ -64,17 +61,15 @@ impl Client {
 
     /// Sends at the interval that the settings now have.
     pub fn follow_rate(&mut self, out: &mut Outbox<'_, Node>) {
-        self.send_after(Span::ZERO, out);
-    }
-
-    fn send_after(&mut self, delay: Span, out: &mut Outbox<'_, Node>) {
         if let Some(timer) = self.next.take() {
             out.cancel_timer(timer);
         }
-        let gap = match out.me() {
-            GOOD => out.config().good_every,
-            _ => out.config().bad_every,
+        let settings = out.config();
+        let (gap, start) = match out.me() {
+            GOOD => (settings.good_every, Time::ZERO),
+            _ => (settings.bad_every, Time::ZERO + settings.bad_after),
         };
+        let delay = start.max(out.now()).since(out.now());
         if gap == NEVER {
             return;
         }

@@ -6,7 +6,6 @@ use faultline_sim::{NodeId, Span};
 use super::limiter::{Algorithm, Quota};
 use super::process::{GOOD, Key};
 use super::{RateLimit, client_title, tally};
-use crate::recorders::SHOWN_SECONDS;
 
 /// Fewer requests than this after a burst are too few to give a rate.
 const SUSTAINED_MIN: u64 = 3;
@@ -60,9 +59,6 @@ impl Report {
             let has_rate = later >= SUSTAINED_MIN && history.last_passed > burst.end;
             has_rate.then(|| later as f64 / history.last_passed.since(burst.end).as_secs_f64())
         });
-        let shown_from = run.now().as_secs_f64() - SHOWN_SECONDS;
-        let line = history.rates.line(1, run.now());
-        let shown = line.into_iter().filter(|(at, _)| *at >= shown_from);
         Self {
             algorithm: settings.algorithm,
             quota: settings.quota,
@@ -70,7 +66,7 @@ impl Report {
             good: tally_of(GOOD),
             user: client_title(client).to_lowercase(),
             demanding: tally_of(client),
-            peak: shown.map(|(_, passed)| passed as u64).max().unwrap_or(0),
+            peak: history.rates.peak(1),
             burst: history.burst.map(|burst| burst.size),
             sustained,
             latency: run.system.percentiles().p95,

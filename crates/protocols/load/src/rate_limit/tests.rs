@@ -185,3 +185,9 @@ fn the_greedy_user_exceeds_the_limit_in_every_scenario() {
         assert!(greedy > 2.0 * good && rejected > 0.0, "{}", scenario.title);
     }
 }
+
+#[test]
+fn a_new_rate_does_not_start_the_greedy_user_early() {
+    let lab = run("bad_after=10s", "1s bad-every 200ms", "5s");
+    assert_eq!(number(&lab, "client.bad.sent"), 0.0);
+}

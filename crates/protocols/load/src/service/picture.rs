@@ -194,7 +194,8 @@ fn tail_bar(measure: Measure, run: &Scene<Service>) -> Chart {
 }
 
 fn timeouts(run: &Scene<Service>) -> Chart {
-    let points = run.system.timeouts.line(run.now());
+    let mut points = run.system.timeouts.line(run.now());
+    points.insert(0, (0.0, 0.0));
     over_long_time(run, Axis::new("Timeouts", "so far").whole().including(2.0))
         .line(Line::new("", Tone::Bad, points).steps().area())
 }

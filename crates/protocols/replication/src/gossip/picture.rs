@@ -213,10 +213,14 @@ fn theory_label(run: &Scene<Gossip>, loss_percent: f64) -> &'static str {
     let network = run.network();
     let is_impaired = |id| !run.is_up(id) || network.slowness(id) != 1.0;
     let has_faults = network.is_partitioned() || network.has_cuts() || run.ids().any(is_impaired);
-    match (has_faults, loss_percent > 0.0) {
-        (true, true) => "Theory, loss only",
-        (true, false) => "Theory, without faults",
-        (false, true) => "Theory, with loss",
-        (false, false) => "Theory",
+    let has_loss = loss_percent > 0.0;
+    if has_faults && has_loss {
+        "Theory, loss only"
+    } else if has_faults {
+        "Theory, without faults"
+    } else if has_loss {
+        "Theory, with loss"
+    } else {
+        "Theory"
     }
 }

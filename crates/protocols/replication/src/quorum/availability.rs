@@ -3,8 +3,12 @@
 use faultline_runtime::States;
 use faultline_sim::{NodeId, Time, World};
 
-use super::client::Kind;
+use super::client::Request;
 use super::process::{CLIENT, Node};
+
+/// The two rows of [`States`], which usually has one for each node.
+const READS: NodeId = NodeId(0);
+const WRITES: NodeId = NodeId(1);
 
 /// Whether a client can get the replies that it needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -16,7 +20,7 @@ pub(super) enum Standing {
 }
 
 impl Standing {
-    pub fn of(world: &World<Node>, client: NodeId, needed: u32) -> Self {
+    fn of(world: &World<Node>, client: NodeId, needed: u32) -> Self {
         let loss = |from, to| world.network().link(from, to).loss_percent;
         let is_lossless = |id: &NodeId| loss(client, *id) + loss(*id, client) == 0.0;
         if reachable(world, client).count() < needed as usize {
@@ -31,45 +35,66 @@ impl Standing {
 
 /// The standing of reads and of writes, over time.
 #[derive(Clone, Default)]
-pub(super) struct Availability(States<Standing>);
+pub(super) struct Availability {
+    /// According to the network alone.
+    expected: States<Standing>,
+    /// Also allowing for requests that have failed.
+    observed: States<Standing>,
+}
 
 impl Availability {
-    pub fn record(&mut self, world: &World<Node>) {
+    /// `latest` holds the last read and the last write that have finished.
+    pub fn record(&mut self, world: &World<Node>, latest: [Option<&Request>; 2]) {
         let settings = world.config();
         let needs = [
             (settings.reader(), settings.needed_to_read()),
             (CLIENT, settings.w),
         ];
         let standings = needs.map(|(client, needed)| Standing::of(world, client, needed));
-        self.0.record(world.now(), standings);
+        self.expected.record(world.now(), standings);
+
+        // A request that fails although enough replicas are reachable shows that the next may too.
+        let expected = self.expected.current().iter().zip(latest);
+        let observed = expected.map(|(&(standing, since), request)| {
+            let has_failed =
+                request.is_some_and(|request| request.answer.is_none() && request.started >= since);
+            match standing {
+                Standing::Available if has_failed => Standing::Unreliable,
+                standing => standing,
+            }
+        });
+        self.observed.record(world.now(), observed);
     }
 
     /// Whether reads or writes have ever been unavailable.
     pub fn has_lapsed(&self, now: Time) -> bool {
-        self.has_been(Standing::Unavailable, now)
+        self.was_expected(Standing::Unavailable, now)
     }
 
-    pub fn has_been_unreliable(&self, now: Time) -> bool {
-        self.has_been(Standing::Unreliable, now)
+    /// Whether a quorum has ever depended on links that lose messages.
+    pub fn has_been_lossy(&self, now: Time) -> bool {
+        self.was_expected(Standing::Unreliable, now)
     }
 
-    fn has_been(&self, wanted: Standing, now: Time) -> bool {
-        let mut states = self.of_reads(now).chain(self.of_writes(now));
-        states.any(|(standing, ..)| standing == wanted)
+    fn was_expected(&self, wanted: Standing, now: Time) -> bool {
+        let [reads, writes] = [READS, WRITES].map(|row| self.expected.of(row, now));
+        reads.chain(writes).any(|(standing, ..)| standing == wanted)
     }
 
-    /// When the standing of this kind of request last changed.
-    pub fn changed_at(&self, kind: &Kind) -> Time {
-        let current = self.0.current().get(usize::from(*kind != Kind::Read));
-        current.map_or(Time::ZERO, |(_, since)| *since)
+    /// The current standing of reads and of writes.
+    pub fn current(&self) -> [Standing; 2] {
+        [READS, WRITES].map(|row| {
+            let current = self.observed.current().get(row.index());
+            current.map_or(Standing::Available, |(standing, _)| *standing)
+        })
     }
 
     pub fn of_reads(&self, now: Time) -> impl Iterator<Item = (Standing, Time, Time)> {
-        self.0.of(NodeId(0), now)
+        self.observed.of(READS, now)
     }
 
     pub fn of_writes(&self, now: Time) -> impl Iterator<Item = (Standing, Time, Time)> {
-        self.0.of(NodeId(1), now)
+        self.observed.of(WRITES, now)
     }
 }
 

@@ -236,7 +236,7 @@ impl Client {
                 Kind::Write(new) => Message::Write { new, request },
             };
             match route {
-                Some(route) => out.send_taking(route.latency(node), node, message),
+                Some(route) => out.send_delayed(route.delay(node), node, message),
                 None => out.send(node, message),
             };
         }

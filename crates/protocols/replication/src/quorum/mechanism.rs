@@ -100,7 +100,8 @@ fn tone(kind: &Kind) -> Tone {
 pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
     let (system, settings) = (&run.system, run.config());
     let Settings { n, r, w, .. } = *settings;
-    let of = |name, tone, client, (size, needed), last: Option<&Request>| {
+    let [reads, writes] = system.availability.current();
+    let of = |name, tone, client, (size, needed), last: Option<&Request>, standing| {
         let holders = last.and_then(|last| written_back(run, last));
         let members = last.map_or_else(Vec::new, |last| members(run, last, holders));
         let survivors = members.iter().copied().filter(|id| !run.is_down(*id));
@@ -115,19 +116,27 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             outcome: last.map(|last| outcome(run, last)),
             needed,
             reachable: reachable(run, client).collect(),
-            standing: standing(run, client, needed, last),
+            standing,
         }
     };
     let replied = awaited(run, CLIENT).map(|one| (one.replied(), tone(&one.kind)));
     Mechanism::new(Quorums {
         replicas: n,
-        write: of("Write", WRITE, CLIENT, (w, w), system.last_write.as_deref()),
+        write: of(
+            "Write",
+            WRITE,
+            CLIENT,
+            (w, w),
+            system.last_write.as_deref(),
+            writes,
+        ),
         read: of(
             "Read",
             READ,
             settings.reader(),
             (r, settings.needed_to_read()),
             system.last_read.as_deref(),
+            reads,
         ),
         distances: settings.bob().map(|bob| distances(run, bob)),
         exchanges: settings
@@ -137,17 +146,6 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
         successive_reads: successive_reads(system),
         replied: replied.unwrap_or_default(),
     })
-}
-
-/// A request that fails although enough replicas are reachable shows that the next one may too.
-fn standing(run: &Scene<Quorum>, client: NodeId, needed: u32, last: Option<&Request>) -> Standing {
-    let has_failed = |last: &Request| {
-        last.answer.is_none() && last.started >= run.system.availability.changed_at(&last.kind)
-    };
-    match Standing::of(run, client, needed) {
-        Standing::Available if last.is_some_and(has_failed) => Standing::Unreliable,
-        standing => standing,
-    }
 }
 
 fn successive_reads(system: &Quorum) -> Option<[u32; 2]> {

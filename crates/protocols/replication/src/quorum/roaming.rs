@@ -11,7 +11,7 @@ use super::client::Kind;
 /// Writes follow a fixed schedule. A client that waited for each timeout would send fewer of them
 /// during an outage, which would flatter the store.
 pub(super) const WRITE_EVERY: Span = Span::from_millis(500);
-pub(super) const REPLY_LATENCY: Span = Span::from_millis(5);
+pub(super) const LINK_LATENCY: Span = Span::from_millis(2);
 /// The least and most time from one replica to the next. A write reaches all nine before the next.
 const WRITE_HOP: (Span, Span) = (Span::from_millis(15), Span::from_millis(50));
 const READ_HOP: (Span, Span) = (Span::from_millis(1), Span::from_millis(4));
@@ -38,7 +38,7 @@ impl Route {
     }
 
     /// The replicas get the request one at a time, the nearest first.
-    pub fn latency(self, replica: NodeId) -> Span {
+    pub fn delay(self, replica: NodeId) -> Span {
         let order = |number: u32| (number.abs_diff(self.nearest), number);
         let hops = (1..=self.replicas).filter(|other| order(*other) <= order(replica.0));
         self.hop * hops.count() as u64

@@ -29,7 +29,7 @@ impl Summary {
             needed_to_read: run.config().needed_to_read(),
             reachable: reachable(run, CLIENT).count() as u32,
             had_outage: availability.has_lapsed(run.now()),
-            had_loss: availability.has_been_unreliable(run.now()),
+            had_loss: availability.has_been_lossy(run.now()),
         }
     }
 }

@@ -396,3 +396,16 @@ fn the_headline_counts_stale_and_failed_reads_together() {
         &[&format!("{bad} of {all} reads were stale or failed")],
     );
 }
+
+#[test]
+fn the_network_delays_a_roaming_clients_requests_as_well_as_the_replies() {
+    let lab = play::<Quorum>("scenario=roaming", "0s latency 200-200ms", "5s", 1);
+    assert!(number(&lab, "read_ms") >= 400.0);
+}
+
+#[test]
+fn a_lane_is_not_available_while_its_requests_time_out() {
+    let set = "scenario=roaming n=4 w=3 timeout=50ms";
+    let lab = play::<Quorum>(set, "12s crash 1; 12s crash 2", "14s", 1);
+    expect_said(&lab, &["May fail from 0.55 s to 12 s, Unavailable"]);
+}

@@ -42,6 +42,8 @@ pub struct Totals {
 pub struct Move {
     /// Their share of all keys.
     pub percent: f64,
+    /// The share that will have moved once every transfer has arrived.
+    pub planned_percent: f64,
     /// Which nodes they moved between.
     pub flow: Flow,
     /// How long that took, or has taken so far.
@@ -76,6 +78,7 @@ impl Totals {
         let (keys, system, nodes) = (run.config(), &run.system, run.system.nodes());
         let last_move = system.change.as_ref().map(|change| Move {
             percent: super::moved(run).percent(),
+            planned_percent: gained_percent(&change.before, nodes),
             flow: flow(change, &holders(run, nodes)),
             duration: system.moving.span(run.now()).unwrap_or_default(),
             alternatives: (change.alternatives)
@@ -140,6 +143,17 @@ fn flow(change: &Change, held: &[KeySet]) -> Flow {
     }
 }
 
+/// The share of all copies that belong on a node where they did not before.
+fn gained_percent(old: &Placement, new: &Placement) -> f64 {
+    let pairs = new.owned.iter().zip(&old.owned);
+    let gained: usize = pairs.map(|(has, had)| has.difference_count(had)).sum();
+    let share = Share {
+        part: gained as u64,
+        whole: new.copy_count() as u64,
+    };
+    share.percent()
+}
+
 fn alternatives(run: &Scene<Sharding>, change: &Change) -> Vec<Alternative> {
     let (keys, after) = (run.config(), run.system.nodes());
     let can_compare = |strategy: &Strategy| match strategy {
@@ -153,15 +167,9 @@ fn alternatives(run: &Scene<Sharding>, change: &Change) -> Vec<Alternative> {
     let measure = |strategy| {
         let [old, new] = [&*change.before, after]
             .map(|nodes| Placement::new(keys, Some(strategy), &nodes.members, nodes.weights));
-        let pairs = new.owned.iter().zip(&old.owned);
-        let gained: usize = pairs.map(|(has, had)| has.difference_count(had)).sum();
-        let share = Share {
-            part: gained as u64,
-            whole: new.copy_count() as u64,
-        };
         Alternative {
             strategy,
-            percent: share.percent(),
+            percent: gained_percent(&old, &new),
         }
     };
     let strategies = [Strategy::Ring, Strategy::Modulo].into_iter();
@@ -193,6 +201,14 @@ mod tests {
             assert_eq!(modulo.alternatives, measured[..1], "{set}");
             assert_eq!(jump.alternatives, measured, "{set}");
         }
+    }
+
+    #[test]
+    fn an_unfinished_move_is_compared_by_what_it_will_move() {
+        let finished = last_move("strategy=modulo");
+        let slow = last_move("strategy=modulo transfer_gap=100ms");
+        assert!(slow.percent < finished.percent);
+        assert_eq!(slow.planned_percent, finished.percent);
     }
 
     #[test]

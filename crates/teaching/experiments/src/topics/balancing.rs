@@ -74,6 +74,10 @@ impl Topic for Balancing {
         })
     }
 
+    fn node_noun(&self) -> &'static str {
+        "server"
+    }
+
     fn finding(&self, after: &Lab, before: Option<&Lab>) -> Finding {
         let before = before.map(Report::of);
         let runs = Runs {

@@ -133,7 +133,9 @@ fn why_split(lab: &Lab) -> String {
 
 fn succession(now: &Summary, then: Option<Summary>) -> String {
     let total = duration(now.leaderless);
-    let contrast = instead_of(&total, then.map(|then| duration(then.leaderless)));
+    let earlier = then.map(|then| then.leaderless);
+    let earlier = earlier.filter(|span| *span > Span::ZERO);
+    let contrast = instead_of(&total, earlier.map(duration));
     match (now.leader, now.takeover) {
         (None, _) => format!("no node leads at the end, after {total} without a leader{contrast}"),
         (Some(_), None) => "the cluster is never without a leader".to_owned(),

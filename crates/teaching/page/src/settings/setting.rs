@@ -12,6 +12,7 @@ use crate::controls::slider::Track;
 use crate::intent::Intent;
 
 pub(super) const LOSS_COMMAND: &str = "loss";
+pub(super) const SIZE_COMMAND: &str = "size";
 
 static LOSS: ParamSpec = ParamSpec {
     name: "message_loss",
@@ -76,7 +77,7 @@ impl Key {
                 live::command(session.system().name, spec.name).map(|verb| format!("{verb} "))
             }
             Self::Loss => Some(format!("{LOSS_COMMAND} ")),
-            Self::Size(server) => Some(format!("size {server} ")),
+            Self::Size(server) => Some(format!("{SIZE_COMMAND} {server} ")),
         }
     }
 }
@@ -243,9 +244,15 @@ impl Setting {
         })
     }
 
-    /// The unit to show beside its label, unless its value includes it.
+    /// The unit to show beside its label, unless its value or its label includes it.
     pub fn unit(&self) -> Option<&'static str> {
-        Some(self.key.spec().unit).filter(|unit| !unit.is_empty() && symbol(unit).is_none())
+        let ParamSpec { label, unit, .. } = *self.key.spec();
+        let is_unit = |word: &str| {
+            word.trim_end_matches('s')
+                .eq_ignore_ascii_case(unit.trim_end_matches('s'))
+        };
+        let is_implied = label.split(' ').any(is_unit) || symbol(unit).is_some();
+        (!unit.is_empty() && !is_implied).then_some(unit)
     }
 
     /// Where its slider stops.

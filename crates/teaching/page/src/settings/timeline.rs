@@ -1,8 +1,23 @@
 //! The commands of a run that the *Settings* tab has to mention.
 
+use faultline_run::TimedCommand;
 use faultline_session::{Session, label};
 
+use super::setting::SIZE_COMMAND;
+use super::{Key, latency};
 use crate::{clock, panes};
+
+/// Whether a command is the way in which a setting applies from the start.
+pub(crate) fn is_opening_setting(session: &Session, command: &TimedCommand) -> bool {
+    let keys = session.system().params.iter().map(Key::Param);
+    let keys = keys.chain([Key::Loss]);
+    let mut prefixes = keys.filter_map(|key| key.command(session));
+    let text = &command.text;
+    command.at == 0
+        && (prefixes.any(|prefix| text.starts_with(&prefix))
+            || text.starts_with(latency::PREFIX)
+            || text.starts_with(SIZE_COMMAND))
+}
 
 /// The id and words of each command after the cursor. A step's run may hold the events of later
 /// steps, which would otherwise spoil an experiment unseen.

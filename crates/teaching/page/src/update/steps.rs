@@ -8,6 +8,7 @@ use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
 
 use crate::activity::Entry;
+use crate::settings::is_opening_setting;
 use crate::state::{LeadIn, Modal, Placement};
 use crate::{Control, Effect, LessonState, Region};
 
@@ -192,16 +193,17 @@ impl LessonState {
         self.playback.set_focus(focus);
     }
 
-    /// Whether the run's commands after its start are the step's own, perhaps on other nodes.
+    /// Whether the run's commands, apart from settings, are the step's own, perhaps on other nodes.
     fn has_only_other_settings(&self) -> bool {
         let own = self.lesson().moment(self.session().step_index()).commands;
         let commands = self.session().edits().commands;
-        let mut later = commands.iter().filter(|command| command.at > 0);
+        let is_event = |command: &&TimedCommand| !is_opening_setting(self.session(), command);
+        let mut events = commands.iter().filter(is_event);
         let essence = |command: &TimedCommand| {
             let verb = command.text.split(' ').next().map(str::to_owned);
             (command.at, verb)
         };
-        later.all(|command| own.iter().any(|other| essence(other) == essence(command)))
+        events.all(|command| own.iter().any(|other| essence(other) == essence(command)))
     }
 
     fn announce_step(&mut self) {

@@ -129,14 +129,8 @@ fn the_stage_switches_to_the_run_that_a_change_affects() {
     assert!(!hidden.is_empty());
     assert_eq!(followed(tab.adjust("threshold", "5")), 1);
     assert_eq!(tab.state.playback().focus().hidden, hidden);
-    assert!(
-        tab.choose("recover")
-            .state
-            .playback()
-            .focus()
-            .hidden
-            .is_empty()
-    );
+    tab.choose("crash server");
+    assert!(tab.state.playback().focus().hidden.is_empty());
 }
 
 #[test]

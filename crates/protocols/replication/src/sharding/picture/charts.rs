@@ -118,7 +118,7 @@ impl Moment<'_> {
     }
 }
 
-/// The share that has moved, beside the shares that other strategies would move.
+/// The share that the change moves, beside the shares that other strategies would move.
 fn moves_by_strategy(totals: &Totals, last_move: &Move) -> Chart {
     let others = last_move.alternatives.iter();
     let mut rows: Vec<_> = others
@@ -129,7 +129,7 @@ fn moves_by_strategy(totals: &Totals, last_move: &Move) -> Chart {
         Some(Strategy::Modulo) => rows.len(),
         _ => 0,
     };
-    rows.insert(place, (totals.strategy, last_move.percent, MOVED));
+    rows.insert(place, (totals.strategy, last_move.planned_percent, MOVED));
     let mut plot = Chart::new(
         Axis::new("", "%").between(0.0, 100.0),
         Axis::new("Share that each strategy moves", ""),

@@ -31,6 +31,7 @@ use faultline_sim::{
 };
 use faultline_view::{Label, View};
 
+use crate::charts::LONG_SECONDS;
 use crate::recorders::{Count, Rates};
 use circuit_breaker::{CircuitBreaker, State};
 use commands::scripted;
@@ -289,8 +290,8 @@ impl System for Breaker {
             alone: clients == 1,
             roles: States::default(),
             calls: Rates::new(Span::from_secs(1), 1),
-            outcomes: Default::default(),
-            timeouts: Count::default(),
+            outcomes: std::array::from_fn(|_| Count::covering(LONG_SECONDS)),
+            timeouts: Count::covering(LONG_SECONDS),
             opened_while_up: 0,
             rejected_while_up: 0,
             tripped,

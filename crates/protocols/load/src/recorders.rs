@@ -10,13 +10,18 @@ use faultline_sim::{Span, Time};
 pub const SHOWN_SECONDS: f64 = 40.0;
 /// Changes of a [`Count`] within this time are merged.
 const SLOT: Span = Span::from_millis(100);
-/// Enough slots for [`SHOWN_SECONDS`], and the value before them.
-const SLOTS_MAX: usize = 402;
 
 /// A whole number over time, which starts at zero.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct Count {
     slots: VecDeque<Slot>,
+    slots_max: usize,
+}
+
+impl Default for Count {
+    fn default() -> Self {
+        Self::covering(SHOWN_SECONDS)
+    }
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -28,6 +33,14 @@ struct Slot {
 }
 
 impl Count {
+    /// A count that remembers this many seconds, and the value before them.
+    pub fn covering(seconds: f64) -> Self {
+        Self {
+            slots: VecDeque::new(),
+            slots_max: (seconds / SLOT.as_secs_f64()) as usize + 2,
+        }
+    }
+
     pub fn record(&mut self, now: Time, value: u32) {
         match self.slots.back_mut() {
             Some(slot) if slot.value == value => {}
@@ -35,7 +48,7 @@ impl Count {
                 (slot.last_change, slot.peak, slot.value) = (now, slot.peak.max(value), value);
             }
             _ => {
-                if self.slots.len() == SLOTS_MAX {
+                if self.slots.len() == self.slots_max {
                     self.slots.pop_front();
                 }
                 self.slots.push_back(Slot {
@@ -55,7 +68,7 @@ impl Count {
     /// The corners of a step line up to now.
     pub fn line(&self, now: Time) -> Vec<(f64, f64)> {
         let mut corners = Vec::new();
-        if self.slots.len() < SLOTS_MAX {
+        if self.slots.len() < self.slots_max {
             corners.push((Time::ZERO, 0));
         }
         for slot in &self.slots {
@@ -181,6 +194,15 @@ mod tests {
         assert!(line.contains(&(100.0 - SHOWN_SECONDS, 99.0)));
         assert_eq!(line.last(), Some(&(100.0, 1.0)));
         assert!(count.size_bytes() < 10_000);
+    }
+
+    #[test]
+    fn a_longer_count_still_has_the_start_of_a_busy_run() {
+        let mut count = Count::covering(120.0);
+        for tenths in 1..=1_200 {
+            count.record(Time::from_millis(u64::from(tenths) * 100), tenths);
+        }
+        assert_eq!(count.line(Time::from_secs(120))[0], (0.0, 0.0));
     }
 
     #[test]

@@ -21,6 +21,7 @@ use faultline_runtime::{
 use faultline_sim::{FaultKind, Flight, Link, MessageId, Monitor, Network, NodeId, Time, World};
 use faultline_view::{Label, View};
 
+use crate::charts::LONG_SECONDS;
 use crate::recorders::Count;
 use fates::Fates;
 use process::{Command, Dedup, Line, Message, Node, Order, SERVER, Semantics, Settings};
@@ -160,7 +161,12 @@ impl System for Rpc {
         };
         network.set_default_link(link);
         let nodes = settings.clients + 1;
-        (Self::default(), World::new(settings, nodes, network, seed))
+        let system = Self {
+            outcomes: std::array::from_fn(|_| Count::covering(LONG_SECONDS)),
+            cached: Count::covering(LONG_SECONDS),
+            ..Self::default()
+        };
+        (system, World::new(settings, nodes, network, seed))
     }
 
     fn titles(&self, world: &World<Node>) -> [String; 2] {

@@ -6,8 +6,11 @@ use std::collections::VecDeque;
 
 use faultline_sim::{NodeId, Span, Time};
 
-/// The most changes of state, or things that happened, that are kept, the latest.
-const CHANGES_MAX: usize = 512;
+/// How many of the latest events are kept.
+const EVENTS_MAX: usize = 512;
+/// How many of the latest changes of state are kept: enough for a playground's whole run, even if
+/// its nodes hold one election after another.
+const CHANGES_MAX: usize = 8_192;
 /// The most points of a curve; beyond it, every second one goes.
 const POINTS_MAX: usize = 2_000;
 /// The most samples; beyond it, every second one goes.
@@ -94,7 +97,7 @@ impl<T> Default for Latest<T> {
 impl<T> Latest<T> {
     /// Records an event, evicting the oldest if the log is full.
     pub fn record(&mut self, now: Time, what: T) {
-        if self.0.len() == CHANGES_MAX {
+        if self.0.len() == EVENTS_MAX {
             self.0.pop_front();
         }
         self.0.push_back((now, what));
@@ -401,7 +404,7 @@ mod tests {
         assert_eq!(latest.at(at(1_001)), Some(&500));
         assert_eq!(latest.at(at(1_002)), Some(&501));
         assert_eq!(latest.at(at(2)), None, "that is long ago");
-        assert_eq!(latest.iter().count(), CHANGES_MAX);
+        assert_eq!(latest.iter().count(), EVENTS_MAX);
     }
 
     #[test]

@@ -254,3 +254,15 @@ fn a_takeover_counts_only_the_messages_of_its_own_election() {
         &["3.6 s without a leader", "6 messages to elect node 2"],
     );
 }
+
+#[test]
+fn the_lanes_of_a_run_with_constant_elections_reach_back_to_its_start() {
+    for timeout in ["10ms", "50ms", "300ms"] {
+        let lab = play::<Bully>(&format!("nodes=9 timeout={timeout}"), "", "30s", 1);
+        let run = lab.scene::<Bully>();
+        for node in run.ids() {
+            let (_, from, _) = run.system.roles.of(node, run.now()).next().unwrap();
+            assert_eq!(from.as_nanos(), 0, "{timeout}");
+        }
+    }
+}

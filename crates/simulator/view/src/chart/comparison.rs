@@ -1,6 +1,6 @@
 //! An earlier run drawn in grey on a chart's axes, and the cursor's place on a whole run.
 
-use super::parts::Join;
+use super::parts::{Join, Lane};
 use super::{Bar, Chart, Line};
 use crate::comparison::without_numbers;
 use crate::panel::Tone;
@@ -37,12 +37,9 @@ impl Chart {
             let is_in_sight = |bar: &&Bar| range.contains(bar.from.midpoint(bar.to));
             self.bars_before = before.bars.iter().filter(is_in_sight).cloned().collect();
         }
-        for lane in &mut self.lanes {
-            let name = without_numbers(&lane.label);
-            let same_label = before.lanes.iter().find(|other| other.label == lane.label);
-            let mut lanes = before.lanes.iter();
-            let counterpart =
-                same_label.or_else(|| lanes.find(|other| without_numbers(&other.label) == name));
+        let counterparts = self.lanes.iter().map(|lane| self.counterpart(lane, before));
+        let counterparts: Vec<Option<&Lane>> = counterparts.collect();
+        for (lane, counterpart) in self.lanes.iter_mut().zip(counterparts) {
             // States that differ by name would all look alike in grey.
             if let Some(other) = counterpart
                 && other.states != lane.states
@@ -51,6 +48,22 @@ impl Chart {
                 lane.before.clone_from(&other.states);
             }
         }
+    }
+
+    /// The lane of `before` with the same label or, failing that, with the same words around other
+    /// numbers. A match that is ambiguous in either chart does not count.
+    fn counterpart<'a>(&self, lane: &Lane, before: &'a Self) -> Option<&'a Lane> {
+        let only_match = |is_match: &dyn Fn(&Lane) -> bool| {
+            let [own, earlier] = [self, before].map(|chart| {
+                let lanes = chart.lanes.iter();
+                lanes.filter(|other| is_match(other)).count()
+            });
+            let found = before.lanes.iter().find(|other| is_match(other));
+            found.filter(|_| own == 1 && earlier == 1)
+        };
+        let words = without_numbers(&lane.label);
+        only_match(&|other| other.label == lane.label)
+            .or_else(|| only_match(&|other| without_numbers(&other.label) == words))
     }
 
     /// The lines of `before` that this chart does not repeat.

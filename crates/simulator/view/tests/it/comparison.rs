@@ -97,6 +97,25 @@ fn earlier_bars_are_explained_in_the_key() {
 }
 
 #[test]
+fn a_row_is_compared_only_with_its_own_earlier_self() {
+    let rows = |labels: &[&str], value| {
+        let empty = Chart::new(Axis::new("Latency", "").including(9.0), Axis::default());
+        let add = |chart: Chart, label: &&str| chart.row(label, Tone::Ink, value, "");
+        labels.iter().fold(empty, add)
+    };
+    let is_compared = |now: &[&str], before: &[&str]| {
+        let [with, without] = [
+            compared(rows(now, 5.0), rows(before, 8.0)),
+            view_of(rows(now, 5.0)),
+        ];
+        painted(&with).shapes().len() > painted(&without).shapes().len()
+    };
+    assert!(is_compared(&["4 failed"], &["9 failed"]));
+    assert!(!is_compared(&["Server 2", "Server 3"], &["Server 1"]));
+    assert!(!is_compared(&["Server 1", "Server 1"], &["Server 1"]));
+}
+
+#[test]
 fn a_limit_returns_to_the_scale_when_an_earlier_run_widens_it() {
     let [now, before] =
         [2.0, 250.0].map(|value| rising("Wait", &[("", value)]).limit("TTL", 300.0));

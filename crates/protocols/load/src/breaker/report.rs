@@ -17,7 +17,7 @@ pub enum Measure {
     Recovery,
 }
 
-/// What a run has come to.
+/// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
     pub measure: Measure,

@@ -10,7 +10,7 @@ use super::{RateLimit, client_title, tally};
 /// Fewer requests than this after a burst are too few to give a rate.
 const SUSTAINED_MIN: u64 = 3;
 
-/// What became of one user's requests.
+/// The outcomes of one user's requests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
     pub sent: u64,
@@ -18,7 +18,7 @@ pub struct Tally {
     pub rejected: u64,
 }
 
-/// What a run has come to.
+/// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
     pub algorithm: Algorithm,

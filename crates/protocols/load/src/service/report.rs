@@ -65,7 +65,7 @@ pub struct Queue {
     pub is_growing: bool,
 }
 
-/// What a run has come to.
+/// The measurements of a run at its cursor.
 #[derive(Clone, Debug)]
 pub struct Report {
     pub measure: Measure,

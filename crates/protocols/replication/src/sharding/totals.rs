@@ -1,4 +1,4 @@
-//! What a run comes to: how evenly the keys are spread, what the last change moved, and what other
+//! The totals of a run: how evenly the keys are spread, what the last change moved, and what other
 //! strategies would have moved. Internal: it may change in any release.
 
 use faultline_runtime::Scene;
@@ -63,7 +63,7 @@ pub enum Flow {
     Other,
 }
 
-/// What another strategy would move in the same change, with the same hashes.
+/// The keys that another strategy would move in the same change, with the same hashes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Alternative {
     /// The hash ring or modulo hashing.

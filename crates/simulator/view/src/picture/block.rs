@@ -39,6 +39,10 @@ pub struct Block {
 /// What a [`Block`] holds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "boxing would change a released variant"
+)]
 pub enum Content {
     /// Nothing: free space.
     #[default]

@@ -21,9 +21,9 @@ impl PageView<'_> {
     /// The sentence, and the progress of the next one. The live region speaks it.
     pub(super) fn finding(&self, report: &Report) -> El {
         let words = report
-            .summary
+            .sentence
             .as_ref()
-            .map(|summary| self.finding_words(&summary.sentence));
+            .map(|sentence| self.finding_words(sentence));
         let progress = report.progress.map(|share| {
             // A program's recording has no measure of its own.
             let value = (!self.state.session().needs_recording()).then(|| format!("{share:.2}"));

@@ -294,7 +294,7 @@ impl System for RateLimit {
         );
         monitor.always(
             "no_double_burst",
-            "At most about the capacity passes in a tenth of a window",
+            "No sudden burst is much larger than the capacity",
             // The server counts in its memory, and by its own clock.
             &[
                 FaultKind::Pause,

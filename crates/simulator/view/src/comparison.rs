@@ -45,11 +45,6 @@ impl Headline {
     /// None if the view has no large figure.
     pub fn of(view: &View) -> Option<Self> {
         let (figure, words) = first_figure(&view.headline)?;
-        let plain = |runs: &[Run]| {
-            let text: String = runs.iter().map(|run| &*run.words).collect();
-            let words: Vec<&str> = text.split_ascii_whitespace().collect();
-            words.join(" ")
-        };
         let first = plain(words.runs.get(..1)?);
         let subject = first.split([';', ':', '(']).next()?.split(", ").next()?;
         Some(Self {
@@ -99,6 +94,13 @@ pub(crate) fn without_numbers(label: &str) -> Vec<&str> {
         .collect()
 }
 
+/// Text on one line, without its styles.
+fn plain(runs: &[Run]) -> String {
+    let text: String = runs.iter().map(|run| &*run.words).collect();
+    let words: Vec<&str> = text.split_ascii_whitespace().collect();
+    words.join(" ")
+}
+
 fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
     match &block.content {
         Content::Figure(figure, words) => Some((figure, words)),
@@ -108,18 +110,42 @@ fn first_figure(block: &Block) -> Option<(&Text, &Text)> {
     }
 }
 
+/// Puts the note on a line of its own after the figure's words, and before any further figure,
+/// which it would otherwise seem to be about.
+fn insert_note(runs: &mut Vec<Run>, note: &str) {
+    let grey = |words: String| Run {
+        words: words.into(),
+        tone: Tone::Muted,
+        ..Run::default()
+    };
+    let line_end = runs.iter().enumerate().find_map(|(index, run)| {
+        let (head, tail) = run.words.split_once('\n')?;
+        let is_end_of_phrase = head.is_empty() || tail.is_empty() || head.ends_with([',', ';']);
+        is_end_of_phrase.then(|| (index, head.to_owned(), tail.to_owned()))
+    });
+    let Some((index, head, tail)) = line_end else {
+        return runs.push(grey(format!("\n{note}")));
+    };
+    let [head, tail] = [head, tail].map(|words| Run {
+        words: words.into(),
+        ..runs[index].clone()
+    });
+    runs.splice(index..=index, [head, grey(format!("\n{note}\n")), tail]);
+}
+
 /// Adds a grey line to the first figure of each alternative; returns whether there was one.
 fn add_note(block: &mut Block, note: &str) -> bool {
+    // A reader of the text alternative needs the punctuation that a line break replaces.
+    if let Content::Figure(figure, words) = &block.content {
+        let said = || format!("{} {}", plain(&figure.runs), plain(&words.runs)).into();
+        block.says.get_or_insert_with(said);
+    }
     if let Some(says) = &mut block.says {
         *says = format!("{says}; {note}").into();
     }
     match &mut block.content {
         Content::Figure(_, words) => {
-            words.runs.push(Run {
-                words: format!("\n{note}").into(),
-                tone: Tone::Muted,
-                ..Run::default()
-            });
+            insert_note(&mut words.runs, note);
             true
         }
         Content::Grid(grid) => grid.blocks.iter_mut().any(|child| add_note(child, note)),

@@ -8,6 +8,10 @@ pub const FILE: &str = "thumbnail.svg";
 
 /// Where the picture comes from.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
+#[allow(
+    clippy::large_enum_variant,
+    reason = "boxing would change a released variant"
+)]
 pub enum Thumbnail {
     /// The text of the lesson's [`FILE`].
     Svg(String),

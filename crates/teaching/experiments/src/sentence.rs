@@ -84,6 +84,11 @@ impl fmt::Display for Sentence {
 
 /// Says what a run came to, and how that differs from the run before it.
 pub fn explain(comparison: Comparison) -> Sentence {
+    explain_panes(comparison, &affected_panes(comparison))
+}
+
+/// The same for some of the panes.
+pub(crate) fn explain_panes(comparison: Comparison, described: &[usize]) -> Sentence {
     let Comparison { after, titles, .. } = comparison;
     let topic = topics::of(&after.run().system);
     let cause = comparison
@@ -102,8 +107,7 @@ pub fn explain(comparison: Comparison) -> Sentence {
             None => from_headline(lab, earlier),
         }
     };
-    let described = affected_panes(before, after);
-    let clauses = if let [only] = described[..] {
+    let clauses = if let [only] = *described {
         let Finding { effect, detail } = finding(only);
         format!("{effect}. {detail}")
     } else {
@@ -123,13 +127,14 @@ pub fn explain(comparison: Comparison) -> Sentence {
         lead,
         change,
         result: result.trim_end().to_owned(),
-        violation: first_violation(after, &described, titles),
+        violation: first_violation(after, described, titles),
         circumstance: cause.map_or_else(String::new, |cause| cause.circumstance(topic)),
     }
 }
 
 /// The panes whose settings or commands differ from those before, or else all of them.
-fn affected_panes(before: Option<&Outcome>, after: &Outcome) -> Vec<usize> {
+pub(crate) fn affected_panes(comparison: Comparison) -> Vec<usize> {
+    let Comparison { after, before, .. } = comparison;
     let all: Vec<usize> = (0..after.labs().len()).collect();
     let Some(before) = before.filter(|before| before.run().seed == after.run().seed) else {
         return all;

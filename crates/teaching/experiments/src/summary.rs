@@ -2,7 +2,8 @@
 
 use faultline_view::{Label, View, comparison};
 
-use crate::{Comparison, Sentence, explain};
+use crate::sentence::{affected_panes, explain_panes};
+use crate::{Comparison, Sentence};
 
 /// The type of [`summarise`], which a page loads on demand.
 pub type Summarise = fn(Comparison) -> Summary;
@@ -18,6 +19,8 @@ pub struct Summary {
 #[derive(Debug, PartialEq)]
 struct PaneSummary {
     results: View,
+    /// The words for this pane alone, if the change has affected it and others too.
+    sentence: Option<Sentence>,
     /// The mechanism's readings at the end of the run, and those of the run before.
     readings: [Vec<(Label, f64)>; 2],
 }
@@ -27,10 +30,12 @@ pub fn summarise(comparison: Comparison) -> Summary {
     let Comparison { after, before, .. } = comparison;
     let before = before
         .filter(|before| before.labs().len() == after.labs().len() && !before.is_of(after.run()));
-    let sentence = explain(Comparison {
+    let comparison = Comparison {
         before,
         ..comparison
-    });
+    };
+    let affected = affected_panes(comparison);
+    let sentence = explain_panes(comparison, &affected);
     let summarise_pane = |pane: usize| {
         let whole = after.labs()[pane].view();
         let mut readings = [whole.mechanism.readings(), Vec::new()];
@@ -41,11 +46,18 @@ pub fn summarise(comparison: Comparison) -> Summary {
             stage: whole.stage,
             ..View::default()
         };
+        let is_affected = affected.contains(&pane);
+        let before = before.filter(|_| is_affected);
         if let Some(earlier) = before.map(|before| before.labs()[pane].view()) {
             comparison::add_before(&mut results, &earlier, &sentence.circumstance);
             readings[1] = earlier.mechanism.readings();
         }
-        PaneSummary { results, readings }
+        let is_one_of_several = is_affected && affected.len() > 1;
+        PaneSummary {
+            results,
+            sentence: is_one_of_several.then(|| explain_panes(comparison, &[pane])),
+            readings,
+        }
     };
     let panes = (0..after.labs().len()).map(summarise_pane).collect();
     Summary { sentence, panes }
@@ -55,6 +67,12 @@ impl Summary {
     /// How many panes it describes.
     pub fn pane_count(&self) -> usize {
         self.panes.len()
+    }
+
+    /// The words for a stage that shows only this pane.
+    pub fn sentence_for(&self, pane: usize) -> &Sentence {
+        let own = self.panes.get(pane).and_then(|pane| pane.sentence.as_ref());
+        own.unwrap_or(&self.sentence)
     }
 
     /// A pane's results for the whole run, given its view at the cursor and the cursor's time.

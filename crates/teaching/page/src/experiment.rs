@@ -6,9 +6,7 @@
 
 mod step_slider;
 
-use std::rc::Rc;
-
-use faultline_experiments::{Outcome, Question, Summary};
+use faultline_experiments::{Outcome, Question, Sentence};
 use faultline_run::{Panes, Run};
 use faultline_session::Session;
 use faultline_sim::Time;
@@ -24,8 +22,8 @@ pub use step_slider::StepControl;
 /// The result beneath the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Report {
-    /// The latest complete result; none before the first.
-    pub summary: Option<Rc<Summary>>,
+    /// The words for the latest complete result; none before the first.
+    pub sentence: Option<Sentence>,
     /// While a newer one is being computed, the share that is done, from 0 to 1.
     pub progress: Option<f64>,
 }
@@ -102,9 +100,19 @@ impl LessonState {
         let outlook = &self.playback.outlook;
         let is_waiting = self.session().needs_recording() || outlook.is_awaited();
         Some(Report {
-            summary: self.playback.summary().cloned(),
+            sentence: self.result_sentence().cloned(),
             progress: is_waiting.then(|| outlook.progress()),
         })
+    }
+
+    /// It leaves out the panes that are not on the stage.
+    fn result_sentence(&self) -> Option<&Sentence> {
+        let (summary, view) = (self.playback.summary()?, &self.stage_view);
+        if view.shown(&self.playback) == Shown::Mechanism && !view.shows_every_pane() {
+            Some(summary.sentence_for(view.followed(self.session())))
+        } else {
+            Some(&summary.sentence)
+        }
     }
 
     /// The question that the run on the stage answers.
@@ -250,7 +258,7 @@ impl LessonState {
             return None;
         }
         self.experiment.owes_sentence = false;
-        Some(self.playback.summary()?.sentence.to_string())
+        self.result_sentence().map(Sentence::to_string)
     }
 
     /// Replays the run with another setting, without blocking the page. `setting` is given if it

@@ -93,8 +93,8 @@ fn switch(run: &mut Scene<Breaker>, ask: Ask, by_user: bool) -> Result<(), Comma
         Ask::Recover => Command::Recover,
     };
     let refused = match (ask, server(run).failing) {
-        (Ask::Fail, true) => "the server fails already",
-        (Ask::Recover, false) => "the server does not fail",
+        (Ask::Fail, true) => "the server is already failing",
+        (Ask::Recover, false) => "the server is not failing",
         (Ask::Recover, true) if run.system.failed_by_user && !by_user => return Ok(()),
         _ if run.world.command(SERVER, command) => {
             run.system.failed_by_user = by_user && matches!(ask, Ask::Fail);

@@ -204,7 +204,7 @@ fn the_server_fails_as_it_is_told_and_crashes_when_named() {
         ["fail", "fail", "crash server", "recover", "restart server"]
     );
     let refused = |index: usize| placed[index].refused.as_deref();
-    assert_eq!(refused(1), Some("the server fails already"));
+    assert_eq!(refused(1), Some("the server is already failing"));
     assert_eq!(refused(3), Some("the server is down"));
     assert!(
         !super::server(lab.scene::<Breaker>()).failing,
@@ -276,7 +276,7 @@ fn the_mechanism_shows_the_count_the_countdown_and_the_rejection() {
 }
 
 #[test]
-fn a_goal_can_hide_the_steppers_and_the_caption() {
+fn a_goal_can_hide_the_caption_and_no_setting_is_on_the_stage() {
     let view = run::<Breaker>(&[], GUIDE, "10500ms", 1).view();
     let shown = |hidden: &str| {
         let focus = Focus {
@@ -289,7 +289,7 @@ fn a_goal_can_hide_the_steppers_and_the_caption() {
             .map(|words| list.texts().iter().any(|text| text.starts_with(words)))
     };
     assert_eq!(shown(CONTROLS), [false, true]);
-    assert_eq!(shown("caption"), [true, false]);
+    assert_eq!(shown("caption"), [false, false]);
 }
 
 #[test]

@@ -58,7 +58,12 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         passed,
         rejected,
     } = report.demanding;
-    let [sent, passed, rejected] = [sent, passed, rejected].map(grouped);
+    // Requests that are still in flight would keep the counts from adding up.
+    let in_flight = match run.node(demanding_client(run)) {
+        Node::Client(client) => client.calls.open() as u64,
+        Node::Server(_) => 0,
+    };
+    let [sent, passed, rejected] = [sent - in_flight, passed, rejected].map(grouped);
     let counts = figure(passed)
         .and(format!("passed, of the {}'s {sent};\n", report.user))
         .and(format!("{rejected} rejected"))

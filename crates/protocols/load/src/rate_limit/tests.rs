@@ -162,7 +162,8 @@ fn the_headline_agrees_with_its_charts_at_every_capacity() {
             let (peak, _) = peak_and_last(&lab, "Greedy user", label);
             let (_, total) = peak_and_last(&lab, "Passed so far", "Greedy");
             assert_eq!(total, number(&lab, "client.bad.allowed"), "{set}");
-            let figure = format!("{total} passed, of the greedy user's 400");
+            let answered = total + number(&lab, "client.bad.rejected");
+            let figure = format!("{total} passed, of the greedy user's {answered}");
             let detail = format!("at most {peak} {} in 1", label.to_lowercase());
             testing::expect_said(&lab, &[&figure, &detail]);
         }

@@ -20,7 +20,7 @@ pub const SERVERS_MAX: u32 = 1_000;
 pub const TEXT_CHARS_MAX: usize = 40;
 const SIZE_USAGE: &str = "size <node> <factor>";
 /// The sizes that a server can have.
-pub const SIZES: RangeInclusive<f64> = 0.25..=8.0;
+pub const SIZES: RangeInclusive<f64> = 0.1..=8.0;
 const RATE_MAX: f64 = 10_000.0;
 
 pub const COMMANDS: &[CommandSpec] = &[
@@ -75,7 +75,7 @@ pub const COMMANDS: &[CommandSpec] = &[
     CommandSpec {
         usage: SIZE_USAGE,
         label: "Resize a server",
-        help: "Makes a server work this many times as fast as a standard one, from 0.25 to 8, and \
+        help: "Makes a server work this many times as fast as a standard one, from 0.1 to 8, and \
                scales its weight at the load balancer to match. The size survives a restart.",
     },
     CommandSpec {

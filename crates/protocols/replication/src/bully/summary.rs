@@ -26,8 +26,8 @@ pub(super) struct Takeovers {
     latest: Option<Takeover>,
     last_leader: Option<u32>,
     leaderless_since: Option<Time>,
-    /// The messages of all elections that are over.
-    settled_sent: u64,
+    /// The messages of all elections until the cluster last lost its leader.
+    earlier_sent: u64,
     /// Whether the election of the latest takeover is still going on.
     is_counting: bool,
 }
@@ -37,7 +37,9 @@ impl Takeovers {
     pub fn observe(&mut self, world: &World<Node>, total_sent: u64) {
         let now = world.now();
         let Some(leader) = leaders(world).last().map(id) else {
-            self.leaderless_since.get_or_insert(now);
+            if self.leaderless_since.is_none() {
+                (self.leaderless_since, self.earlier_sent) = (Some(now), total_sent);
+            }
             self.is_counting = false;
             return;
         };
@@ -52,10 +54,8 @@ impl Takeovers {
         }
         self.last_leader = Some(leader);
         if let Some(latest) = self.latest.as_mut().filter(|_| self.is_counting) {
-            latest.messages = total_sent - self.settled_sent;
-        }
-        if (self.is_counting || total_sent > self.settled_sent) && is_settled(world) {
-            (self.settled_sent, self.is_counting) = (total_sent, false);
+            latest.messages = total_sent - self.earlier_sent;
+            self.is_counting = !is_settled(world);
         }
     }
 }

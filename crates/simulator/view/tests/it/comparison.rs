@@ -147,6 +147,21 @@ fn the_headline_says_what_it_was() {
 }
 
 #[test]
+fn the_earlier_figure_comes_before_any_other_figure() {
+    for (words, expected) in [
+        ("failed,\n9 rejected", "failed, was 4 before 9 rejected"),
+        ("rounds for\n9 nodes", "rounds for 9 nodes was 4 before"),
+    ] {
+        let [mut now, before] = ["5", "4"].map(|value| View {
+            headline: figure(value).and(words),
+            ..View::default()
+        });
+        add_before(&mut now, &before, "");
+        assert_eq!(Headline::of(&now).unwrap().words, expected);
+    }
+}
+
+#[test]
 fn a_line_is_paler_after_the_cursor() {
     let opacities = |seconds: f64| -> Vec<f32> {
         let mut view = view_of(rising("Queue", &[("", 5.0)]));

@@ -119,10 +119,16 @@ impl Runs<'_, Report> {
         let now = self.now;
         let needless = counted(now.rejected_while_up, "request", "requests");
         let needless_contrast = self.contrast(|run| run.rejected_while_up);
+        let occasion = if now.opened > now.opened_while_up {
+            " outside the outage"
+        } else {
+            ""
+        };
         let (effect, detail) = match self.feature() {
             Feature::FalseAlarms => (
                 format!(
-                    "the breaker opens {} although {}% of requests would succeed",
+                    "stray errors open the breaker {}{occasion}, although {}% of \
+                     requests would succeed",
                     times(now.opened_while_up),
                     number(100.0 - now.error_percent)
                 ),

@@ -70,7 +70,7 @@ impl Topic for Bully {
         let (now, then) = (Summary::of(after), before.map(Summary::of));
         if now.is_split() {
             return Finding {
-                effect: split(&now, then),
+                effect: split(&now, then, Readings::of(after).count("leaders")),
                 detail: why_split(after),
             };
         }
@@ -110,14 +110,17 @@ fn messages(count: u64) -> String {
     counted(count, "message", "messages")
 }
 
-fn split(now: &Summary, then: Option<Summary>) -> String {
-    let count = match now.most_leaders {
-        ..=2 => "2".to_owned(),
-        most => format!("up to {most}"),
-    };
+fn split(now: &Summary, then: Option<Summary>, final_leaders: u64) -> String {
     let total = duration(now.several);
     let contrast = instead_of(&total, then.map(|then| duration(then.several)));
-    format!("{count} nodes lead at once, for a total of {total}{contrast}")
+    match now.most_leaders {
+        ..=2 => format!("2 nodes lead at once, for a total of {total}{contrast}"),
+        most if (2..most.into()).contains(&final_leaders) => format!(
+            "several nodes lead for a total of {total}{contrast}, and {final_leaders} still do at \
+             the end"
+        ),
+        most => format!("up to {most} nodes lead at once, for a total of {total}{contrast}"),
+    }
 }
 
 fn why_split(lab: &Lab) -> String {
@@ -126,6 +129,8 @@ fn why_split(lab: &Lab) -> String {
     if lab.values().span("timeout") < round_trip {
         let round_trip = time_text(round_trip);
         format!("A round trip can take {round_trip}, so live nodes are taken for dead.")
+    } else if lab.kernel().network().is_partitioned() {
+        "Each side of the partition elects its own highest node.".to_owned()
     } else {
         "A node that hears from no higher one takes over, even if one is alive.".to_owned()
     }
@@ -167,9 +172,12 @@ fn cost(now: &Summary, then: Option<Summary>) -> String {
                 .filter(|then| !then.is_return);
             let earlier = earlier.map(|then| grouped(then.messages));
             let contrast = instead_of(&grouped(takeover.messages), earlier);
+            let usurper = now.leader.filter(|leader| *leader > takeover.leader);
+            let sequel = usurper.map(|leader| format!(" Node {leader} later takes the lead back."));
             format!(
-                "That election takes {}{contrast}.",
-                messages(takeover.messages)
+                "That election takes {}{contrast}.{}",
+                messages(takeover.messages),
+                sequel.unwrap_or_default()
             )
         }
         None => {

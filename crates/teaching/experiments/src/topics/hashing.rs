@@ -82,7 +82,11 @@ impl Topic for Hashing {
         };
         let caveat = unfinished(&now)
             .or_else(|| replication_note(after.scene()))
-            .or_else(|| then.and_then(|then| storage(&now, then).or_else(|| sameness(&now, then))));
+            .or_else(|| {
+                let (then, lab) = then.zip(before)?;
+                let is_other_setting = lab.values() != after.values();
+                storage(&now, then).or_else(|| sameness(&now, then).filter(|_| is_other_setting))
+            });
         Finding {
             effect,
             detail: caveat.unwrap_or(detail),
@@ -243,6 +247,8 @@ fn sameness(now: &Totals, then: &Totals) -> Option<String> {
         (Some(own), Some(earlier)) if own != earlier => {
             format!("The move takes {own} instead of {earlier}.")
         }
-        _ => "That does not change the load. Try another strategy or number of nodes.".to_owned(),
+        _ => {
+            "This setting affects neither the moves nor the load. Try another strategy.".to_owned()
+        }
     })
 }

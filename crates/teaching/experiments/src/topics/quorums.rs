@@ -237,12 +237,11 @@ impl Store {
     fn why_failing(&self) -> String {
         let (to_read, to_write) = (u64::from(self.summary.needed_to_read), self.w);
         if self.summary.had_outage {
-            let [reads, writes] = [to_read, to_write].map(|needed| self.n + 1 - needed);
-            let replicas = counted(writes, "replica", "replicas");
-            if reads == writes {
-                format!("Reads and writes both stop with {replicas} out of reach.")
+            let replicas = counted(self.n, "replica", "replicas");
+            if to_read == to_write {
+                format!("Both reads and writes must reach {to_write} of the {replicas}.")
             } else {
-                format!("Writes stop with {replicas} out of reach, and reads with {reads}.")
+                format!("Writes must reach {to_write} of the {replicas}, and reads {to_read}.")
             }
         } else if self.summary.had_loss {
             "Nothing is sent again, so lost messages can leave a request short of its quorum."
@@ -257,6 +256,12 @@ impl Store {
         match (overlaps, self.stale) {
             (true, 0) if u64::from(self.summary.reachable) < self.n && !self.summary.had_outage => {
                 "Enough replicas are left for both quorums, which still overlap."
+            }
+            (true, 0) if self.n > 1 && self.w == self.n => {
+                "The quorums always overlap, but one crash would stop all writes."
+            }
+            (true, 0) if self.n > 1 && self.r == self.n => {
+                "The quorums always overlap, but one crash would stop all reads."
             }
             (true, 0) => "R + W > N, so the quorums always overlap.",
             (true, _) if self.missed > 0 => "The quorums overlap, but a lost disk undoes that.",

@@ -12,6 +12,7 @@ use faultline_page::playback::HasPlayback as _;
 use faultline_page::settings::later_commands;
 use faultline_sim::Time;
 use faultline_systems::Value;
+use faultline_view::comparison::Headline;
 use faultline_view::sentences;
 
 use crate::support::{COURSE, QUESTION, SHARDING, STALE_READ, Tab, assert_says};
@@ -262,6 +263,31 @@ fn a_slider_that_is_moved_during_the_lead_in_compares_both_panes() {
         assert_says(tab.text(), words);
     }
     assert_eq!((tab.step(), tab.time().as_str()), (1, "2.0 s"));
+}
+
+#[test]
+fn the_sentence_leaves_out_a_pane_that_is_not_on_the_stage() {
+    let mut tab = Tab::paused("#/03-balancing");
+    let control = tab.state.step_control().unwrap();
+    let sentence = tab.send(control.set("50")).rest().sentence();
+    assert_says(&sentence, "With 50 requests a second, the ");
+    assert!(!sentence.contains("Least connections"), "{sentence}");
+}
+
+#[test]
+fn a_pane_that_the_slider_does_not_change_is_not_compared() {
+    let mut tab = Tab::paused("#/06-quorums");
+    let control = tab.state.step_control().unwrap();
+    let playback = tab.send(control.set("3")).rest().state.playback();
+    let is_compared = |pane| {
+        let view = playback
+            .summary()
+            .unwrap()
+            .results(pane, &playback.view(pane), 0.0);
+        let words = Headline::of(&view).unwrap().words;
+        words.contains("before") || words.contains("with R")
+    };
+    assert_eq!([0, 1].map(is_compared), [true, false]);
 }
 
 #[test]

@@ -3,8 +3,8 @@
 use faultline_runtime::Scene;
 use faultline_sim::{Span, Time};
 use faultline_view::Tone;
-use faultline_view::display::{Bounds, Point, Rect, Stroke, TargetKind};
-use faultline_view::mechanism::{Badge, CONTROLS, Pen, TextStyle};
+use faultline_view::display::{Point, Rect, Stroke};
+use faultline_view::mechanism::{Badge, Pen, TextStyle};
 use faultline_view::number::push_moment;
 use faultline_view::plural::pluralise;
 
@@ -138,9 +138,6 @@ impl Machine {
         } else if pen.shows("failures") {
             self.failures(header, pen);
         }
-        if header.width > 44.0 * unit && pen.shows(CONTROLS) {
-            self.settings(header, pen);
-        }
         let boxes = match panel.width < 34.0 * unit {
             true => self.triangle(body.split_bottom(0.3 * unit).0, pen),
             false => self.row(body, pen),
@@ -148,29 +145,6 @@ impl Machine {
         for (state, rect) in STATES.into_iter().zip(boxes) {
             self.state(state, rect, pen);
         }
-    }
-
-    /// The threshold and the reset timeout, with buttons that change them.
-    fn settings(&self, row: Rect, pen: &mut Pen) {
-        let Rules {
-            threshold,
-            recovery,
-            ..
-        } = self.rules;
-        let millis = recovery.as_millis_f64() as u64;
-        let neighbours = [millis.div_ceil(1_000) - 1, millis / 1_000 + 1];
-        let timeouts =
-            neighbours.map(|next| format!("recovery={}ms", (next * 1_000).clamp(100, 60_000)));
-        let thresholds =
-            [threshold - 1, threshold + 1].map(|next| format!("threshold={}", next.clamp(1, 20)));
-        let end = row.at(1.0, 0.45);
-        let start = stepper(end, ("Reset timeout", &exactly(recovery)), timeouts, pen);
-        stepper(
-            start.moved(-pen.unit, 0.0),
-            ("Threshold", &threshold.to_string()),
-            thresholds,
-            pen,
-        );
     }
 
     /// One badge for each failure in a row, and an empty place for each that is still allowed.
@@ -394,36 +368,6 @@ impl Machine {
             style.centered(),
         );
     }
-}
-
-/// A value between a minus and a plus that apply these settings. Returns its left end.
-fn stepper(
-    end: Point,
-    (title, value): (&str, &str),
-    settings: [String; 2],
-    pen: &mut Pen,
-) -> Point {
-    let (unit, style) = (pen.unit, pen.small(Tone::Ink).bold().centered());
-    let width = style.width(value) + 3.0 * unit;
-    let frame = Rect::new(end.x - width, end.y - 0.75 * unit, width, 1.5 * unit);
-    let edge = Stroke::new(Tone::Muted, 1.2).faded(0.7);
-    pen.list
-        .rect(frame, 0.4 * unit, Some(Tone::Paper.into()), Some(edge));
-    pen.text(value, frame.center(), style);
-    let buttons = [
-        (frame.split_left(1.5 * unit).0, "−", ": decrease"),
-        (frame.split_right(1.5 * unit).1, "+", ": increase"),
-    ];
-    for ((button, sign, verb), setting) in buttons.into_iter().zip(settings) {
-        pen.text(sign, button.center(), pen.body(Tone::Muted).centered());
-        pen.list
-            .add_target(TargetKind::Setting, Bounds::Rect(button), &setting, |out| {
-                out.extend([title, verb])
-            });
-    }
-    let at = frame.at(0.0, 0.5).moved(-0.4 * unit, 0.0);
-    pen.text(title, at, pen.small(Tone::Muted).right());
-    at.moved(-pen.small(Tone::Muted).width(title), 0.0)
 }
 
 /// A path that runs through a corner on a quarter circle; `from` and `to` are unit directions.

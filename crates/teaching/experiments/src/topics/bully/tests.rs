@@ -38,16 +38,24 @@ fn the_next_highest_node_takes_over_from_a_crashed_leader() {
 
 #[test]
 fn a_timeout_below_the_round_trip_or_a_partition_gives_several_leaders() {
-    for (change, reason) in [
-        (SHORT_TIMEOUT, "A round trip can take 750 ms"),
-        (PARTITION, "hears from no higher one"),
+    for (change, claim, reason) in [
+        (
+            SHORT_TIMEOUT,
+            "nodes lead at once,",
+            "A round trip can take 750 ms",
+        ),
+        (
+            PARTITION,
+            "several nodes lead",
+            "2 still do at the end. Each side",
+        ),
     ] {
         let trial = on_most_seeds("bully", Changes::NONE, change, |trial| {
             let [before, after] = summaries(trial);
             !before.is_split() && after.is_split() && trial.sentence.contains("is violated at")
         });
         let total = seconds(Summary::of(trial.after()).several);
-        let effect = format!("nodes lead at once, for a total of {total} instead of");
+        let effect = format!("{claim} for a total of {total} instead of");
         assert!(trial.sentence.contains(&effect) && trial.sentence.contains(reason));
         assert!(
             trial
@@ -79,7 +87,11 @@ fn three_times_the_nodes_send_far_more_messages_per_election() {
     });
     let [before, after] = costs(&trial);
     let cost = format!("That election takes {after} messages instead of {before}.");
-    assert!(trial.sentence.ends_with(&cost));
+    assert!(
+        trial
+            .sentence
+            .ends_with(&(cost + " Node 9 later takes the lead back."))
+    );
     assert!(
         trial
             .headline()
@@ -136,4 +148,11 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         println!("{sentence}");
         assert!(sentence.contains(words), "{sentence}");
     }
+}
+
+#[test]
+fn a_takeover_during_the_first_election_counts_only_the_messages_after_the_crash() {
+    let early = Changes::commands(&[(500, "crash leader")]);
+    let summary = Summary::of(Trial::new("bully", Changes::NONE, early, None).after());
+    assert!(summary.takeover.unwrap().messages < 40, "{summary:?}");
 }

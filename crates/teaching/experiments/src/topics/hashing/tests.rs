@@ -46,13 +46,13 @@ fn the_ring_moves_one_key_in_n_plus_one_and_modulo_all_the_others() {
         &ten,
         "With 10 nodes, 9.2% of the keys move instead of 24.6%, all to node K. Modulo hashing \
          would move 90.8%.",
-        "9.2% of the keys moved fullest node: 1.17 × its fair share was 24.6% with 3 nodes",
+        "9.2% of the keys moved was 24.6% with 3 nodes fullest node: 1.17 × its fair share",
     );
     assert_words(
         &many,
         "With 25 nodes, 3.9% of the keys move instead of 24.6%, all to node Z. Modulo hashing \
          would move 96.5%.",
-        "3.9% of the keys moved fullest node: 1.43 × its fair share was 24.6% with 3 nodes",
+        "3.9% of the keys moved was 24.6% with 3 nodes fullest node: 1.43 × its fair share",
     );
 }
 
@@ -66,7 +66,7 @@ fn modulo_hashing_moves_keys_between_the_old_nodes() {
         &trial,
         "With modulo hashing, 74.6% of the keys move instead of 24.6%. The fullest node has 1.05 \
          times its fair share instead of 1.12.",
-        "74.6% of the keys moved fullest node: 1.05 × its fair share was 24.6% with a hash ring",
+        "74.6% of the keys moved was 24.6% with a hash ring fullest node: 1.05 × its fair share",
     );
 }
 
@@ -80,7 +80,7 @@ fn virtual_nodes_bring_the_fullest_node_near_its_fair_share() {
         &trial,
         "With 1 virtual node each, the fullest node has 2.11 times its fair share: 527 keys \
          instead of 281. Clients store 4 points instead of 400, and 52.7% of the keys move.",
-        "52.7% of the keys moved fullest node: 2.11 × its fair share was 24.6% before",
+        "52.7% of the keys moved was 24.6% before fullest node: 2.11 × its fair share",
     );
     assert!(says(&trial.view, "Fair share"));
 }
@@ -95,7 +95,7 @@ fn on_a_ring_only_the_keys_of_a_node_that_leaves_move() {
         &trial,
         "With a node leaving, 39.1% of the keys move instead of 24.6%, all from node C. Modulo \
          hashing would move 67.2%.",
-        "39.1% of the keys moved fullest node: 1.10 × its fair share was 24.6% with a node joining",
+        "39.1% of the keys moved was 24.6% with a node joining fullest node: 1.10 × its fair share",
     );
 }
 
@@ -148,4 +148,14 @@ fn the_sentence_is_true_at_the_ends_of_the_settings() {
         }
     }
     assert!(misses.is_empty(), "{misses:#?}");
+}
+
+#[test]
+fn a_node_that_joins_before_the_planned_one_is_not_said_to_change_nothing() {
+    let early = Changes::commands(&[(500, "add")]);
+    assert_eq!(
+        Trial::new(SYSTEM, Changes::NONE, early, None).sentence,
+        "With another node from 0.5 s, 24.6% of the keys move, as before, all to node D. \
+         Modulo hashing would move 74.6%."
+    );
 }

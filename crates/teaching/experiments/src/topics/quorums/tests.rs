@@ -102,12 +102,12 @@ fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
         (
             2,
             [false, true],
-            "writes fail instead of none. Writes stop with 2 replicas",
+            "writes fail instead of none. Writes must reach 3 of the 4 replicas",
         ),
         (
             3,
             [true, true],
-            "Writes stop with 2 replicas out of reach, and reads with 3.",
+            "Writes must reach 3 of the 4 replicas, and reads 2.",
         ),
     ] {
         let change = Changes::commands(&CRASHES.commands[..crashes]);
@@ -192,7 +192,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::commands(&[(0, "loss 100")]),
-            "out of reach",
+            "Writes must reach 3",
         ),
         (CRASHES, QUORUMS_OF_ONE, "No request fails, where"),
         (calm, QUORUMS_OF_ONE, "so one could be: set Traffic to"),

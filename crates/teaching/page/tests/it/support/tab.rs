@@ -528,8 +528,11 @@ impl Tab {
 
     /// The sentence on the whole run; empty if the stage shows none.
     pub fn sentence(&self) -> String {
-        let summary = self.state.report_on_run().and_then(|report| report.summary);
-        summary.map_or_else(String::new, |summary| summary.sentence.to_string())
+        let sentence = self
+            .state
+            .report_on_run()
+            .and_then(|report| report.sentence);
+        sentence.map_or_else(String::new, |sentence| sentence.to_string())
     }
 
     /// What stands above the text; empty if nothing does.

@@ -24,6 +24,8 @@ impl PageView<'_> {
             .sentence
             .as_ref()
             .map(|sentence| self.finding_words(sentence));
+        let scope = report.scope.as_ref().filter(|_| words.is_some());
+        let scope = scope.map(|scope| el("small").text(format!(" {scope}")));
         let progress = report.progress.map(|share| {
             // A program's recording has no measure of its own.
             let value = (!self.state.session().needs_recording()).then(|| format!("{share:.2}"));
@@ -37,6 +39,7 @@ impl PageView<'_> {
             .id("say")
             .state("aria-busy", report.progress.is_some())
             .child_some(words)
+            .child_some(scope)
             .child_some(progress)
     }
 

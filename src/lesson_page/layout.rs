@@ -265,7 +265,11 @@ impl PageView<'_> {
         let refused = self.refusal().map(Html::from).unwrap_or_default();
         // A phone opens without the settings, among which the questions otherwise stand.
         let has_questions = self.component.is_phone && self.state.panels().open().is_none();
-        let questions = has_questions.then(|| self.questions()).unwrap_or_default();
+        let questions = if has_questions {
+            self.questions()
+        } else {
+            Html::default()
+        };
         html! { <>{ refused }{ sentence }{ questions }</> }
     }
 

@@ -121,7 +121,10 @@ fn insert_note(runs: &mut Vec<Run>, note: &str) {
     let line_end = runs.iter().enumerate().find_map(|(index, run)| {
         let (head, tail) = run.words.split_once('\n')?;
         let is_end_of_phrase = head.is_empty() || tail.is_empty() || head.ends_with([',', ';']);
-        is_end_of_phrase.then(|| (index, head.to_owned(), tail.to_owned()))
+        let later = runs[index + 1..].iter().map(|run| &*run.words);
+        let next_line: String = [tail].into_iter().chain(later).collect();
+        (is_end_of_phrase && !next_line.starts_with("of "))
+            .then(|| (index, head.to_owned(), tail.to_owned()))
     });
     let Some((index, head, tail)) = line_end else {
         return runs.push(grey(format!("\n{note}")));

@@ -16,7 +16,7 @@ use faultline_view::arrangement::Shown;
 use crate::panel::Panel;
 use crate::settings::Key;
 use crate::state::{Placement, ViewChoice};
-use crate::{Effect, LessonState};
+use crate::{Effect, LessonState, clock};
 pub use step_slider::StepControl;
 
 /// The result beneath the stage.
@@ -24,6 +24,8 @@ pub use step_slider::StepControl;
 pub struct Report {
     /// The words for the latest complete result; none before the first.
     pub sentence: Option<Sentence>,
+    /// The time that it covers, if a lesson's picture shows an earlier moment and no results.
+    pub scope: Option<String>,
     /// While a newer one is being computed, the share that is done, from 0 to 1.
     pub progress: Option<f64>,
 }
@@ -101,8 +103,17 @@ impl LessonState {
         let is_waiting = self.session().needs_recording() || outlook.is_awaited();
         Some(Report {
             sentence: self.result_sentence().cloned(),
+            scope: self.result_scope(),
             progress: is_waiting.then(|| outlook.progress()),
         })
+    }
+
+    fn result_scope(&self) -> Option<String> {
+        let end = self.playback.outlook.outcome()?.end();
+        let is_unseen = self.stage_view.shown(&self.playback) == Shown::Mechanism;
+        let is_ahead = !self.content.is_playground() && end > self.session().now();
+        (is_unseen && is_ahead)
+            .then(|| format!("Counted up to {}.", clock::seconds(end.as_nanos())))
     }
 
     /// It leaves out the panes that are not on the stage.
@@ -296,6 +307,8 @@ impl LessonState {
         {
             self.playback.session_unseen().merge_last_changes();
         }
+        // A program's result comes only after its recording, but the change can be revised at once.
+        self.experiment.last_setting = setting;
         self.experiment.pending = Some(Origin::Setting(setting));
         Ok(result)
     }
@@ -330,7 +343,11 @@ impl LessonState {
     /// Takes back the last change of a setting, and returns it, to be made again from now on.
     pub(crate) fn take_back_setting(&mut self) -> Option<(Key, Panes, Value)> {
         let setting = self.experiment.last_setting.take()?;
-        self.playback.change(Session::take_back);
+        self.playback.change(|session| {
+            // An extension of a program's timeline that is still being recorded goes first.
+            let changed = session.edits();
+            session.take_back() && session.edits() == changed && session.take_back()
+        });
         self.experiment.pending = Some(Origin::Revision);
         Some(setting)
     }

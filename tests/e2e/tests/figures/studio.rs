@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 use faultline_course::{Address, Run};
 use faultline_e2e::Page;
 use serde_json::json;

@@ -51,6 +51,9 @@ fn headline(run: &Scene<Quorum>) -> Block {
         if unwritten == 0 {
             return reads.and("reads were stale\nor failed");
         }
+        if failed + stale + back == 0 {
+            return share(unwritten, written + unwritten).and("writes\nfailed");
+        }
         let writes = format!("\n{} writes failed", out_of(unwritten, written + unwritten));
         let reads = reads.and("reads were stale or failed");
         return reads.and(writes).tone(Tone::Bad);

@@ -150,6 +150,7 @@ fn the_headline_says_what_it_was() {
 fn the_earlier_figure_comes_before_any_other_figure() {
     for (words, expected) in [
         ("failed,\n9 rejected", "failed, was 4 before 9 rejected"),
+        ("lost,\nof 9 sent", "lost, of 9 sent was 4 before"),
         ("rounds for\n9 nodes", "rounds for 9 nodes was 4 before"),
     ] {
         let [mut now, before] = ["5", "4"].map(|value| View {

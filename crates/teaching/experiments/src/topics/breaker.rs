@@ -32,7 +32,7 @@ const QUESTIONS: &[Question] = &[
         change: BREAKER,
     },
     Question {
-        condition: "one stray error opens the breaker",
+        condition: "the threshold is 1, with 20% errors",
         baseline: FLAKY,
         change: THRESHOLD_1,
     },

@@ -163,7 +163,7 @@ fn cost(now: &Summary, then: Option<Summary>) -> String {
     let earlier = then.map(|then| grouped(then.messages));
     let contrast = instead_of(&grouped(now.messages), earlier);
     format!(
-        "That takes {}{contrast}.",
+        "Including replies, that takes {}{contrast}.",
         counted(now.messages, "message", "messages")
     )
 }

@@ -81,6 +81,7 @@ impl Topic for Hashing {
             _ => balance(&now, then),
         };
         let caveat = unfinished(&now)
+            .or_else(|| last_node(after))
             .or_else(|| replication_note(after.scene()))
             .or_else(|| {
                 let (then, lab) = then.zip(before)?;
@@ -205,6 +206,12 @@ fn balance(now: &Totals, then: Option<&Totals>) -> Finding {
         (_, None) => "No node joins or leaves, so no key changes owner.".to_owned(),
     };
     Finding { effect, detail }
+}
+
+fn last_node(lab: &Lab) -> Option<String> {
+    let values = lab.values();
+    let is_refused = values.int("nodes") == 1 && values.choice("change") == "remove";
+    (is_refused && lab.commands().is_empty()).then(|| "The last node cannot leave.".to_owned())
 }
 
 fn unfinished(now: &Totals) -> Option<String> {

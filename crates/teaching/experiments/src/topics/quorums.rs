@@ -145,6 +145,7 @@ struct Store {
     stale: u64,
     /// Those of them that missed an acknowledged write.
     missed: u64,
+    had_partition: bool,
     summary: Summary,
 }
 
@@ -152,6 +153,7 @@ impl Store {
     fn of(lab: &Lab) -> Self {
         let (values, readings) = (lab.values(), Readings::of(lab));
         let [n, r, w] = ["n", "r", "w"].map(|name| values.int(name).unsigned_abs());
+        let mut commands = lab.commands().into_iter();
         let missed = readings.count("stale_reads");
         Self {
             n,
@@ -162,6 +164,7 @@ impl Store {
             writes: Requests::of(&readings, "write"),
             stale: missed + readings.count("reads_back"),
             missed,
+            had_partition: commands.any(|command| command.text.starts_with("partition")),
             summary: Summary::of(lab),
         }
     }
@@ -172,17 +175,17 @@ impl Store {
 
     /// The finding if a quorum is larger than the cluster.
     fn impossible(&self) -> Option<Finding> {
-        let (requests, sizes) = match (self.r > self.n, self.w > self.n) {
-            (true, true) => ("read or write", "R and W"),
-            (true, false) => ("read", "R"),
-            (false, true) => ("write", "W"),
-            (false, false) => return None,
+        let (requests, sizes) = if self.r.min(self.w) > self.n {
+            ("read or write", "R and W")
+        } else if self.r > self.n {
+            ("read", "R")
+        } else if self.w > self.n {
+            ("write", "W")
+        } else {
+            return None;
         };
-        let needed = self.r.max(self.w);
         Some(Finding {
-            effect: format!(
-                "no {requests} can succeed, because there are fewer than {needed} replicas"
-            ),
+            effect: format!("no {requests} can succeed, because N is smaller than {sizes}"),
             detail: format!("Lower {sizes} to {}, or raise N.", self.n),
         })
     }
@@ -254,6 +257,9 @@ impl Store {
     fn why_stale_or_not(&self) -> &'static str {
         let overlaps = self.r + self.w > self.n;
         match (overlaps, self.stale) {
+            (true, 0) if self.had_partition && !self.summary.had_outage => {
+                "The client's side of the partition is large enough for both quorums."
+            }
             (true, 0) if u64::from(self.summary.reachable) < self.n && !self.summary.had_outage => {
                 "Enough replicas are left for both quorums, which still overlap."
             }

@@ -272,6 +272,8 @@ fn the_sentence_leaves_out_a_pane_that_is_not_on_the_stage() {
     let sentence = tab.send(control.set("50")).rest().sentence();
     assert_says(&sentence, "With 50 requests a second, the ");
     assert!(!sentence.contains("Least connections"), "{sentence}");
+    let scope = tab.state.report_on_run().unwrap().scope;
+    assert_says(scope.unwrap(), "Counted up to 30");
 }
 
 #[test]

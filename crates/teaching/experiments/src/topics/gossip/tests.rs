@@ -21,7 +21,7 @@ fn assert_compares_rounds(trial: &Trial) {
     let (old, new) = (before.rounds, after.rounds);
     let effect = format!("reaches everyone in {new} rounds instead of {old}.");
     let [old_cost, new_cost] = [before.messages, after.messages].map(grouped);
-    let cost = format!("That takes {new_cost} messages instead of {old_cost}.");
+    let cost = format!("Including replies, that takes {new_cost} messages instead of {old_cost}.");
     let (sentence, headline) = (&trial.sentence, trial.headline());
     assert!(
         sentence.contains(&effect) && sentence.ends_with(&cost),

@@ -159,3 +159,13 @@ fn a_node_that_joins_before_the_planned_one_is_not_said_to_change_nothing() {
          Modulo hashing would move 74.6%."
     );
 }
+
+#[test]
+fn the_sentence_says_why_the_only_node_stays() {
+    let alone = Changes::params(&[("nodes", "1")]);
+    let sentence = Trial::new(SYSTEM, alone, NODE_LEAVES, None).sentence;
+    assert!(
+        sentence.ends_with("The last node cannot leave."),
+        "{sentence}"
+    );
+}

@@ -116,7 +116,7 @@ fn writes_and_reads_each_fail_at_their_own_number_of_crashes() {
             [after.reads.failed > 0, after.writes.failed > 0] == fail
         });
         assert!(trial.sentence.contains(words));
-        assert_eq!(trial.headline().starts_with("0 of"), !fail[0]);
+        assert_eq!(trial.headline().starts_with("0 of"), fail == [false; 2]);
         assert_eq!(trial.headline().contains("writes failed"), fail[1]);
     }
 }
@@ -152,7 +152,7 @@ fn the_sentence_holds_at_the_ends_of_the_settings() {
         (
             Changes::NONE,
             Changes::params(&[("n", "1")]),
-            "fewer than 3 replicas. Lower R and W to 1, or raise N.",
+            "N is smaller than R and W. Lower R and W to 1, or raise N.",
         ),
         (
             Changes::NONE,

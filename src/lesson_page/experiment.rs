@@ -37,7 +37,7 @@ impl PageView<'_> {
         el("p")
             .class("say finding")
             .id("say")
-            .state("aria-busy", report.progress.is_some())
+            .set_some("aria-busy", report.progress.map(|_| "true"))
             .child_some(words)
             .child_some(scope)
             .child_some(progress)

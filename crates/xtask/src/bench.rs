@@ -483,13 +483,13 @@ mod tests {
     #[test]
     fn too_much_memory_fails_the_studio() {
         let report = |megabytes: u32| {
-            report_studio(&format!(
+            report_with_memory(&format!(
                 r#"{{"figure":"memory","megabytes":{megabytes},"budget_mb":200}}"#
             ))
         };
         assert!(report(200).is_ok());
         assert_eq!(report(201).unwrap_err().to_string(), "over budget: memory");
-        assert!(report_studio("running 0 tests").is_err());
+        assert!(report_with_memory("running 0 tests").is_err());
     }
 
     #[test]

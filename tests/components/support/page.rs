@@ -165,10 +165,6 @@ impl Page {
         }
         click(&format!("#show-{view}")).await;
         wait_for(&format!("#stages[data-shown={view}]")).await;
-        until("the whole run's result", || {
-            find("#say[aria-busy=true]").is_none()
-        })
-        .await;
         rest().await;
     }
 

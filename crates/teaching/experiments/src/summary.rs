@@ -3,7 +3,7 @@
 use faultline_view::{Label, View, comparison};
 
 use crate::sentence::{affected_panes, explain_panes};
-use crate::{Comparison, Sentence};
+use crate::{Comparison, Outcome, Sentence};
 
 /// The type of [`summarise`], which a page loads on demand.
 pub type Summarise = fn(Comparison) -> Summary;
@@ -28,8 +28,8 @@ struct PaneSummary {
 /// Draws and explains complete outcomes.
 pub fn summarise(comparison: Comparison) -> Summary {
     let Comparison { after, before, .. } = comparison;
-    let before = before
-        .filter(|before| before.labs().len() == after.labs().len() && !before.is_of(after.run()));
+    let before =
+        before.filter(|before| has_same_panes(before, after) && !before.is_of(after.run()));
     let comparison = Comparison {
         before,
         ..comparison
@@ -61,6 +61,12 @@ pub fn summarise(comparison: Comparison) -> Summary {
     };
     let panes = (0..after.labs().len()).map(summarise_pane).collect();
     Summary { sentence, panes }
+}
+
+/// A fork replaces a lesson's panes with two of its own, which have no earlier selves.
+fn has_same_panes(before: &Outcome, after: &Outcome) -> bool {
+    let [old, new] = [before, after].map(|outcome| outcome.run().panes.iter().map(|pane| &pane.id));
+    before.labs().len() == after.labs().len() && old.eq(new)
 }
 
 impl Summary {

@@ -64,18 +64,22 @@ fn headline(run: &Scene<RateLimit>) -> Block {
         Node::Server(_) => 0,
     };
     let [sent, passed, rejected] = [sent - in_flight, passed, rejected].map(grouped);
+    let brief = figure(passed.clone()).and("passed,\n");
+    let brief = brief.and(format!("{rejected} rejected")).strong();
     let counts = figure(passed)
         .and(format!("passed, of the {}'s {sent};\n", report.user))
         .and(format!("{rejected} rejected"))
         .strong();
-    if report.good.rejected > 0 {
-        return counts
+    let full = if report.good.rejected > 0 {
+        counts
             .and("; the good user had ")
             .and(format!("{} rejected", grouped(report.good.rejected)))
-            .strong();
-    }
-    let (peak, verb) = (grouped(report.peak), passed_label(run).to_lowercase());
-    counts.and(format!("; at most {peak} {verb} in 1\u{a0}s"))
+            .strong()
+    } else {
+        let (peak, verb) = (grouped(report.peak), passed_label(run).to_lowercase());
+        counts.and(format!("; at most {peak} {verb} in 1\u{a0}s"))
+    };
+    either([full, brief])
 }
 
 /// A leaky bucket accepts a burst at once, but lets it pass slowly.

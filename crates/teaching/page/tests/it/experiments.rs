@@ -293,6 +293,16 @@ fn a_pane_that_the_slider_does_not_change_is_not_compared() {
 }
 
 #[test]
+fn a_fork_is_not_compared_with_the_panes_that_it_replaces() {
+    let mut tab = Tab::paused(SHARDING);
+    let sentence = tab.press("b").choose("add").rest().sentence();
+    assert!(
+        sentence.contains("As it was") && !sentence.contains("instead of"),
+        "{sentence}"
+    );
+}
+
+#[test]
 fn a_value_that_a_steps_slider_refuses_changes_nothing() {
     let mut tab = Tab::open(THREE_POINTS);
     let (control, text) = (tab.state.step_control().unwrap(), tab.text());

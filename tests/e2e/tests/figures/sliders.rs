@@ -66,7 +66,7 @@ pub async fn drags(page: &Page) -> Result<()> {
 async fn open(page: &Page, system: &str) -> Result<()> {
     page.open(&format!("#/{system}")).await?;
     page.wait_for("#settings input[type=range]").await?;
-    page.wait_for("#say.finding:not([aria-busy])").await?;
+    page.wait_for("#say.finding:not([aria-busy=true])").await?;
     sleep(Duration::from_secs(3)).await;
     Ok(())
 }

@@ -296,10 +296,7 @@ fn a_pane_that_the_slider_does_not_change_is_not_compared() {
 fn a_fork_is_not_compared_with_the_panes_that_it_replaces() {
     let mut tab = Tab::paused(SHARDING);
     let sentence = tab.press("b").choose("add").rest().sentence();
-    assert!(
-        sentence.contains("As it was") && !sentence.contains("instead of"),
-        "{sentence}"
-    );
+    assert_says(sentence, "82.3% of the keys move.");
 }
 
 #[test]

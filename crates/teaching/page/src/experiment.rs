@@ -46,7 +46,12 @@ pub(crate) struct Experiment {
     is_extended_by_hand: bool,
     owes_sentence: bool,
     loading: Loading,
+    /// The panes before a change whose replay has yet to reach the cursor.
+    pub unchanged_panes: Option<Vec<Appearance>>,
 }
+
+/// A pane's fingerprint, and the description of its cluster.
+pub(crate) type Appearance = (u64, Vec<String>);
 
 /// A slider that is being held.
 struct Drag {

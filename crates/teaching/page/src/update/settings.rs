@@ -7,6 +7,7 @@ use faultline_systems::Value;
 use faultline_view::sentences;
 
 use crate::LessonState;
+use crate::experiment::Appearance;
 use crate::panel::Panel;
 use crate::settings::{Change, Key, latency};
 use crate::state::ViewChoice;
@@ -105,27 +106,36 @@ impl LessonState {
         self.walkthrough.intervene();
         self.status.set_invalid_parameter(None);
         self.settings_notice = None;
-        let before = self.appearances();
+        let pending = self.experiment.unchanged_panes.take();
+        let before = pending.unwrap_or_else(|| self.appearances());
         let notice = self.replay_as_experiment(revisable, change);
         let notice = notice.map_err(|error| error.to_string())?;
         self.settings_notice = notice.map(|words| SettingsNotice {
             words,
             run: without_cursor(self.session()),
         });
+        self.experiment.unchanged_panes = Some(before);
+        self.show_affected_pane();
+        Ok(())
+    }
+
+    /// Runs that are still catching up with the cursor cannot be told apart, so this waits for them.
+    pub(super) fn show_affected_pane(&mut self) {
+        let is_settled = self.session().is_settled();
+        let Some(before) = self.experiment.unchanged_panes.take_if(|_| is_settled) else {
+            return;
+        };
         let after = self.appearances();
         let is_affected = |pane: &usize| before.get(*pane) != after.get(*pane);
-        // Runs that are still catching up with the cursor cannot be told apart yet.
-        if self.session().is_settled()
-            && !is_affected(&self.stage_view.followed(self.session()))
+        if !is_affected(&self.stage_view.followed(self.session()))
             && let Some(pane) = (0..after.len()).find(is_affected)
         {
             self.stage_view.choose(ViewChoice::Follow(pane));
         }
-        Ok(())
     }
 
     /// What has happened in each run of a comparison, and what its cluster shows.
-    fn appearances(&self) -> Vec<(u64, Vec<String>)> {
+    fn appearances(&self) -> Vec<Appearance> {
         let session = self.session();
         let appearance = |pane: usize| {
             let words = sentences::mechanism(&self.playback.view(pane));

@@ -17,6 +17,7 @@ impl LessonState {
     /// Reacts to any change of the run, its cursor or its playback.
     pub(super) fn follow_playback(&mut self) {
         self.announce_search_result();
+        self.show_affected_pane();
         let was_leading_in = self.is_leading_in();
         self.update_lead_in();
         self.keep_playground_running();

@@ -134,6 +134,15 @@ fn the_stage_switches_to_the_run_that_a_change_affects() {
 }
 
 #[test]
+fn the_stage_switches_once_a_long_replay_has_caught_up() {
+    let mut tab = Tab::paused(SHARDING);
+    tab.adjust("keys", "20000").rest();
+    assert!(!tab.adjust("virtual_nodes", "200").session().is_settled());
+    tab.rest();
+    assert_eq!(tab.state.stage_view().followed(tab.session()), 1);
+}
+
+#[test]
 fn a_change_in_mid_run_plays_on_in_the_same_view() {
     let mut tab = Tab::paused(SHARDING);
     let shown = |tab: &Tab| tab.state.stage_view().shown(tab.state.playback());

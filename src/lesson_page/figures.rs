@@ -1,5 +1,5 @@
-//! The *Metrics* tab of *Inspect*: the invariants, the way to the next moment at which something
-//! holds, the latest events and the metrics.
+//! The *Metrics* tab of *Inspect*: the metrics, the invariants, the way to the next moment at
+//! which something holds, and the latest events.
 
 use std::rc::Rc;
 
@@ -35,13 +35,13 @@ pub fn content(props: &PanelProps) -> Html {
         .read(|session| events::latest(session.lab(pane)));
     el("div")
         .class("figures-tab")
+        .child(html! { <Measured workspace={workspace.clone()} /> })
         .child(
             holds(workspace)
                 .child(until::content(workspace))
                 .child(found),
         )
         .child(latest)
-        .child(html! { <Measured workspace={workspace.clone()} /> })
         .children(panes.filter_map(|pane| pictures(workspace, pane)))
         .child(run(workspace))
         .into()

@@ -9,6 +9,7 @@
 //! it failed. `&embed&text` adds the step's text to the stage, and `#/?path=term` chooses a path.
 //! `story=9.…` is an edited copy of the lesson, and `#/05-sharding?edit` the editor of such copies.
 //! `#/hash?hashes=8.…` is the hash playground, which reads that code itself.
+//! `#/?search` is the course page at its search field.
 
 use std::fmt;
 
@@ -17,6 +18,7 @@ use faultline_run::format::SavedRun;
 use faultline_run::format::v0::Openings;
 use faultline_run::{LinkError, MAX_LINK_CHARS, MAX_NAME_BYTES, Run, is_name, without_sentence};
 
+use crate::menu;
 use crate::story::Story;
 
 /// How the code of an edited copy begins. `faultline-edits` reads it.
@@ -115,6 +117,12 @@ impl Address {
         part_of(fragment, "path=")
     }
 
+    /// Whether a fragment opens the course page at its search field.
+    #[doc(hidden)]
+    pub fn is_search(fragment: &str) -> bool {
+        fragment.trim_start_matches('#') == &menu::SEARCH.address[1..]
+    }
+
     /// Whether a fragment opens the editor, with the id of a saved copy if it names one.
     #[doc(hidden)]
     pub fn editor_in(fragment: &str) -> Option<&str> {
@@ -155,6 +163,9 @@ impl Address {
             None => text,
         };
         if matches!(fragment, "" | "/") || fragment.strip_prefix("/?path=").is_some_and(is_name) {
+            return Ok(Address::Course);
+        }
+        if Self::is_search(fragment) {
             return Ok(Address::Course);
         }
         if fragment == "/speaker" {

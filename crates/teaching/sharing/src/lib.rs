@@ -9,6 +9,7 @@ mod address;
 mod archive;
 #[cfg(feature = "folders")]
 mod folder;
+pub mod menu;
 mod story;
 
 pub use address::{Address, AddressError};

@@ -134,7 +134,8 @@ pub fn base_address() -> String {
 pub fn replace_fragment(fragment: &str) {
     if let Ok(history) = window().history() {
         // Browsers refuse when called too often; the next call then catches up.
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(fragment));
+        let state = history.state().unwrap_or(JsValue::NULL);
+        let _ = history.replace_state_with_url(&state, "", Some(fragment));
     }
 }
 

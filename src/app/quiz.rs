@@ -5,7 +5,7 @@ use std::rc::Rc;
 use faultline_curriculum::MAX_OPTIONS;
 use faultline_curriculum::question::Question;
 use faultline_exports::html::unbroken;
-use faultline_page::quiz::{Tries, Verdict};
+use faultline_page::quiz::{Tries, Verdict, reordered};
 use yew::prelude::*;
 
 use super::el::{El, button_of, el};
@@ -42,6 +42,8 @@ pub(crate) struct Props {
 
 #[derive(Default)]
 pub(crate) struct Quiz {
+    /// As they are shown.
+    questions: Vec<Question>,
     index: usize,
     tries: Tries,
     corrected: Vec<String>,
@@ -60,8 +62,13 @@ impl Component for Quiz {
     type Message = Msg;
     type Properties = Props;
 
-    fn create(_: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
+        let shown = |asked: &Asked| match ctx.props().setting {
+            Setting::Lesson => asked.question.clone(),
+            Setting::Review => reordered(&asked.question, (js_sys::Math::random() * 1e6) as usize),
+        };
         Self {
+            questions: ctx.props().questions.iter().map(shown).collect(),
             focus: Some("quiz-ask"),
             ..Self::default()
         }
@@ -69,7 +76,10 @@ impl Component for Quiz {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let props = ctx.props();
-        let Asked { slug, question } = &props.questions[self.index];
+        let (slug, question) = (
+            props.questions[self.index].slug,
+            &self.questions[self.index],
+        );
         let was_final = self.tries.verdict(question).is_final();
         match msg {
             Msg::Choose(_) if was_final => return false,
@@ -110,7 +120,7 @@ impl Component for Quiz {
         let Props {
             questions, setting, ..
         } = ctx.props();
-        let Asked { slug, question } = &questions[self.index];
+        let (slug, question) = (questions[self.index].slug, &self.questions[self.index]);
         let mut place = format!("Question {} of {}", self.index + 1, questions.len());
         if *setting == Setting::Review
             && let Some(LessonRef(lesson)) = LessonRef::find(slug)
@@ -184,7 +194,7 @@ impl Quiz {
             Setting::Review => ("Finish the review", "Stop for now"),
             Setting::Lesson => ("Finish the lesson", "Skip the questions"),
         };
-        let question = &props.questions[self.index].question;
+        let question = &self.questions[self.index];
         let is_final = self.tries.verdict(question).is_final();
         let is_over = is_final && self.index + 1 == props.questions.len();
         let onward = if is_over { finish } else { "Next question" };

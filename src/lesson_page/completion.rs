@@ -14,29 +14,48 @@ use crate::app::icon::{Icon, icon};
 use crate::app::outline::outline;
 use crate::app::results;
 
-/// What the learner sees first.
-pub(super) fn summary(end: &Completion) -> El {
-    let heading = el("h3")
+/// That the lesson is over, and where that leaves the learner. The course's outline may not have loaded.
+pub(super) fn heading(end: Option<&Completion>) -> El {
+    let title = el("h2")
         .id("completion-title")
         .set("tabindex", "-1")
-        .text(end.heading());
-    let (solved, _) = end.goals();
-    let goals = solved.into_iter().map(|one| goal(end, one));
-    let others = end.achievements().into_iter();
-    let achieved = goals
-        .chain(others.map(|words| el("p").text(words)))
-        .map(|line| el("li").child(icon(Icon::Check)).child(line));
-    let review = end.review_note();
-    let path = end.finished_path();
+        .text(end.map_or("End of the lesson", Completion::heading));
     el("div")
-        .id("completion")
-        .child(heading)
-        .child_some(end.skipped_step().map(|step| way_back(end.lesson, step)))
-        .child_some(end.place().map(|one| place(&one)))
-        .child_some(path.map(|path| path_summary(end, path)))
-        .child_some(path.map(|_| el("h4").text("In this lesson")))
-        .child(el("ul").class("achieved").children(achieved))
-        .child_some(review.map(|words| el("p").class("muted").text(words)))
+        .class("end-head")
+        .child(title)
+        .child_some(end.and_then(Completion::place).as_ref().map(place))
+}
+
+/// The learner's results, if there are any. A tick marks only what has fully succeeded.
+pub(super) fn results(end: &Completion) -> Option<El> {
+    let line = |has_tick: bool, words: El| {
+        let tick = has_tick.then(|| icon(Icon::Check));
+        el("li").child_some(tick).child(words)
+    };
+    let (solved, _) = end.goals();
+    let goals = solved.into_iter().map(|solved| goal(end, solved));
+    let others = end.achievements().into_iter();
+    let score = end
+        .score()
+        .map(|score| line(score.is_perfect, el("p").id("score").text(score.words)));
+    let review = end
+        .review_note()
+        .map(|words| line(false, el("p").class("muted").text(words)));
+    let lines: Vec<El> = goals
+        .chain(others.map(|words| el("p").text(words)))
+        .map(|words| line(true, words))
+        .chain(score)
+        .chain(review)
+        .collect();
+    let (skipped, path) = (end.skipped_step(), end.finished_path());
+    (!lines.is_empty() || skipped.is_some() || path.is_some()).then(|| {
+        el("section")
+            .id("completion")
+            .child(el("h3").text("How you did"))
+            .child_some(skipped.map(|step| way_back(end.lesson, step)))
+            .child(el("ul").class("achieved").children(lines))
+            .child_some(path.map(|path| path_summary(end, path)))
+    })
 }
 
 /// The unsolved goals and the questions, as offers.
@@ -57,7 +76,7 @@ pub(super) fn more_to_try(end: &Completion, on_ask: Callback<MouseEvent>) -> Opt
 fn way_back(lesson: &Lesson, step: usize) -> El {
     let to = Address::of_step(&lesson.slug, &lesson.steps[step].id);
     el("p")
-        .text("It will count as complete once you have done what you skipped. ")
+        .text("The lesson will count as complete once you have done what you skipped. ")
         .child(link(to).text(format!("Go to step {}", step + 1)))
 }
 
@@ -85,7 +104,7 @@ fn path_summary(end: &Completion, path: &Path) -> El {
     let lessons = end.journey.lessons(Some(path));
     el("div")
         .id("path-summary")
-        .child(el("h4").text("What you can now explain"))
+        .child(el("h3").text("What you can now explain"))
         .child(el("ul").children(lessons.into_iter().map(item)))
 }
 

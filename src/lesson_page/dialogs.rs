@@ -47,11 +47,12 @@ impl PageView<'_> {
     }
 
     pub(super) fn modal(&self, modal: Modal) -> Html {
-        if let Some(slide) = self.state.slide() {
-            return self.ending(slide);
-        }
         let (id, title) = match modal {
-            Modal::Recap => ("recap-dialog", self.state.lesson().title.as_str()),
+            // A learner's ending is a page, and only a room's is a dialog.
+            Modal::Recap => {
+                let slide = self.state.slide();
+                return slide.map(|slide| self.ending(slide)).unwrap_or_default();
+            }
             Modal::Steps => ("steps-dialog", "Go to a step"),
             Modal::Share => ("share-dialog", "Share this run"),
             Modal::Backup => ("progress-dialog", "Back up or restore"),
@@ -67,7 +68,6 @@ impl PageView<'_> {
                 workspace: self.workspace.clone(),
                 lesson: self.lesson(),
                 steps: self.state.step_list(),
-                recap: self.recap(),
                 stage: Subject::of_stage(self.state),
             };
             let content = Callback::from(move |tools: &'static Tools| (tools.modal)(&props));

@@ -38,6 +38,8 @@ impl PageView<'_> {
             .strip
             .or(is_briefing.then(Default::default))
             .unzip();
+        let is_in_article = state.content().is_in_article();
+        let buttons = buttons.or(is_in_article.then(Html::default));
         let strip = el("div")
             .class("strip")
             .child(self.player_strip(marks))
@@ -65,7 +67,8 @@ impl PageView<'_> {
         // A stage in a frame of its own comes with its own tools and layout.
         let is_plain = activity.stage.is_none();
         let compare_bar = self.compare_bar().filter(|_| is_plain);
-        let modal = state.panels().modal();
+        let has_ended = state.shows_end_page();
+        let modal = state.panels().modal().filter(|_| !has_ended);
         let is_covered = state.slide().is_some();
         // A panel, a console or a design needs the corner for itself.
         let has_corner = is_plain
@@ -77,7 +80,7 @@ impl PageView<'_> {
             .flag("data-tools-hidden", is_plain && !state.shows_tools())
             .set_some("data-column", state.panels().open().map(column::width))
             .flag("data-fills-phone", is_plain && self.fills_phone())
-            .child_some(state.is_presenting().then(|| self.spoken_title()))
+            .child_some((state.is_presenting() || is_in_article).then(|| self.spoken_title()))
             .child(above)
             .child(
                 el("div")
@@ -95,12 +98,14 @@ impl PageView<'_> {
             .child_some(self.vote(Piece::Corner).filter(|_| has_corner))
             .child(strip)
             .child(self.column())
+            .child_some(has_ended.then(|| self.end_page()))
             // Beneath a modal dialog they would be inert, so then they are in the dialog.
             .child_some(modal.is_none().then(|| self.definitions()))
             .child(self.popover().map_or(activity.menu, Html::from));
         let said = super::live_region::view(state.status());
         let top = match state.is_presenting() {
             true => self.room_keys(),
+            false if is_in_article => Html::default(),
             false => activity.top.unwrap_or_else(|| self.top()),
         };
         // Each has its own place, there or not, so that none is taken for another.

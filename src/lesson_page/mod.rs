@@ -10,6 +10,7 @@ mod completion;
 pub mod control;
 mod dialogs;
 mod effects;
+mod end_page;
 mod ending;
 mod experiment;
 mod faults;

@@ -1,7 +1,8 @@
-//! The end of a lesson: its closing questions, then how the learner did, what the lesson has taught
-//! and the way on.
+//! The end of a lesson: its closing questions, then its takeaways and the way on, and beneath
+//! those how the learner did and the full recap.
 
 mod pages;
+mod takeaways;
 
 use std::rc::Rc;
 
@@ -16,11 +17,12 @@ use faultline_page::{Message, quiz};
 use faultline_sharing::Address;
 use faultline_storage::progress::Progress;
 use faultline_systems::text::pluralise;
+use faultline_view::theme::Theme;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::completion;
 use super::view::PageView;
+use super::{completion, end_page};
 use crate::app::el::{El, button_of, el};
 use crate::app::outline::{self, outline};
 use crate::app::prose::blocks;
@@ -36,7 +38,9 @@ pub struct Props {
     progress: Rc<Progress>,
     /// Set if only the main part has ended.
     main_part: Option<MainPart>,
+    theme: &'static Theme,
     on_deeper: Callback<MouseEvent>,
+    pub(super) on_back: Callback<()>,
     /// In presenter mode.
     page: RecapPage,
     on_page: Callback<RecapPage>,
@@ -48,7 +52,9 @@ impl PageView<'_> {
             lesson: self.lesson(),
             progress: Rc::clone(&self.site.progress),
             main_part: self.state.ended_part(),
+            theme: self.site.theme,
             on_deeper: self.presses(Press::Deeper),
+            on_back: self.link.callback(|()| Message::Press(Press::Backward)),
             page: self.state.recap_page(),
             on_page: self.link.callback(Message::RecapPaged),
         }
@@ -81,7 +87,8 @@ pub(super) fn for_room(props: &Props) -> El {
             .child(el("h3").text("Goals"))
             .child(el("ol").class("standings").children(goals))
     });
-    let content: Html = recap(props, None).child_some(goals).into();
+    let first = takeaways::view(props.lesson, props.theme);
+    let content = html! { <>{ first }{ recap(props).child_some(goals) }</> };
     let (page, on_page) = (props.page, props.on_page.clone());
     let onward = onward(props, next_in_order(props));
     el("div")
@@ -118,7 +125,12 @@ fn Ending(props: &Props) -> Html {
         });
     });
     let ask_again = begin.reform(|_| true);
-    use_effect_with((), move |()| begin.emit(false));
+    let on_back = props.on_back.clone();
+    use_effect_with((), move |()| {
+        begin.emit(false);
+        let listener = end_page::add_entry(on_back);
+        || drop(listener)
+    });
     use_effect_with(matches!(*phase, Phase::Recap(_)), |&is_recap| {
         if is_recap {
             dom::focus("completion-title");
@@ -129,7 +141,11 @@ fn Ending(props: &Props) -> Html {
         Phase::Asking(questions) => {
             let setter = phase.setter();
             let on_end = Callback::from(move |ids: Vec<String>| setter.set(Phase::Recap(ids)));
-            return html! { <Quiz questions={questions.clone()} setting={Setting::Lesson} {on_end} /> };
+            return el("section")
+                .class("end-quiz")
+                .child(el("h2").class("said").text("Closing questions"))
+                .child(html! { <Quiz questions={questions.clone()} setting={Setting::Lesson} {on_end} /> })
+                .into();
         }
         Phase::Recap(corrected) => corrected,
         Phase::Unloaded => &[],
@@ -150,11 +166,19 @@ fn Ending(props: &Props) -> Html {
     });
     let end = end.as_ref();
     let more = end.and_then(|end| completion::more_to_try(end, ask_again));
+    let standing = el("div")
+        .child_some(end.and_then(completion::results))
+        .child_some(more);
     el("div")
         .child_some(failure)
-        .child_some(end.map(completion::summary))
-        .child(recap(props, more))
-        .child(onward(props, next_for_learner(props)))
+        .child(completion::heading(end))
+        .child(takeaways::view(lesson, props.theme).child(onward(props, next_for_learner(props))))
+        .child(
+            el("div")
+                .class("end-rest")
+                .child(standing)
+                .child(recap(props)),
+        )
         .into()
 }
 
@@ -195,7 +219,7 @@ pub(super) fn link(to: String) -> El {
         }))
 }
 
-fn recap(props: &Props, more_to_try: Option<El>) -> El {
+fn recap(props: &Props) -> El {
     let lesson = props.lesson;
     let outline = outline().lesson(&lesson.0.slug);
     // The notes on the sources may give away what the optional steps ask.
@@ -211,11 +235,16 @@ fn recap(props: &Props, more_to_try: Option<El>) -> El {
             Address::lesson(&lesson.0.opening.system).to_string(),
         )
         .text("Experiment in the playground");
+    let points = taught::points(lesson.0, props.main_part);
+    let points = taught::adds_to(&taught::takeaways(lesson.0), &points).then(|| {
+        el("section")
+            .id("full-recap")
+            .child(el("h3").text("The full recap"))
+            .child(blocks(&points))
+    });
     el("div")
         .class("prose recap")
-        .child(el("h3").text("Recap"))
-        .child(blocks(&taught::points(lesson.0, props.main_part)))
-        .child_some(more_to_try)
+        .child_some(points)
         .child_some(terms(props))
         .child(reading.child(blocks(&lesson.0.reading)))
         .child(blocks(incidents.as_slice()))

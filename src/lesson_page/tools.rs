@@ -65,8 +65,6 @@ pub struct ModalProps {
     pub lesson: LessonRef,
     /// Its steps.
     pub steps: StepList,
-    /// Its recap.
-    pub recap: recap::Props,
     /// What its stage shows.
     pub stage: Subject,
 }
@@ -85,6 +83,8 @@ pub struct Tools {
     pub backup: fn(&Progress) -> bool,
     /// Presenter mode's keys, while hands are counted or otherwise, with why the last one did nothing.
     pub room_keys: fn(bool, Option<&'static str>, Callback<Press>) -> Html,
+    /// A learner's closing questions and recap.
+    pub end_page: fn(recap::Props) -> Html,
     /// The closing questions and the recap in presenter mode.
     pub ending: fn(ending::Props) -> Html,
     /// The speaker's window, with letter keys or without.
@@ -105,6 +105,7 @@ static TOOLS: Tools = Tools {
     backup: progress_dialog::save,
     speaker: speaker::window::content,
     room_keys: room_keys::content,
+    end_page: recap::content,
     ending: ending::content,
     voting: vote::browser::load,
     open: share::open,
@@ -193,12 +194,11 @@ fn panel(props: &PanelProps) -> Html {
 
 fn modal(props: &ModalProps) -> Html {
     match props.modal {
-        Modal::Recap => recap::content(props.recap.clone()),
         Modal::Steps => step_picker::content(props),
         Modal::Share => share::content(&props.workspace, props.lesson, props.stage.clone()),
         Modal::Backup => progress_dialog::content(&props.site, false),
         Modal::Help => text::help(),
-        // It is a part of its own.
-        Modal::WhatIf => Html::default(),
+        // These are parts of their own.
+        Modal::Recap | Modal::WhatIf => Html::default(),
     }
 }

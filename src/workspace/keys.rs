@@ -96,7 +96,10 @@ impl Reader {
         };
         // The browser closes an open definition by itself.
         let closes_definition = press == Press::Close && exists(":popover-open");
-        if event.default_prevented() || closes_definition || has_dialog() && press != Press::Blank {
+        // At the end of a lesson there is no stage to control, and the keys scroll the page.
+        let is_unwanted =
+            has_dialog() && press != Press::Blank || press != Press::Close && exists("#end-page");
+        if event.default_prevented() || closes_definition || is_unwanted {
             return;
         }
         let Some(target) = target_of(event).filter(|target| keeps(target, &key.name, press)) else {

@@ -1,11 +1,13 @@
 //! A goal's buttons beneath the stage.
 
+use faultline_goals::Kind;
 use faultline_page::Message;
 use faultline_page::goal::{Author, GoalMessage};
 use yew::MouseEvent;
 
 use super::screen::GoalView;
 use crate::app::el::{El, button_of, el};
+use crate::lesson_page::menu;
 use crate::workspace::keys::Press;
 
 impl GoalView<'_> {
@@ -21,12 +23,12 @@ impl GoalView<'_> {
             // A button that is disabled would lose the keyboard's focus.
             let can_undo = active.can_undo(page.state);
             buttons.push(key("goal-undo", "Undo", Press::Undo).state("aria-disabled", !can_undo));
-            buttons.push(own("goal-hint", "Hint", GoalMessage::Hint));
-            buttons.extend(
+            let mut aids = vec![own("goal-hint", "Hint", GoalMessage::Hint)];
+            aids.extend(
                 (!active.goal().solution.is_empty())
                     .then(|| key("goal-show", "Show me", Press::Solve)),
             );
-            buttons.push(own(
+            aids.push(own(
                 "goal-skip",
                 if active.goal().is_challenge() {
                     "Leave"
@@ -35,6 +37,11 @@ impl GoalView<'_> {
                 },
                 GoalMessage::Skip,
             ));
+            if page.fills_phone() {
+                buttons.push(self.help(aids));
+            } else {
+                buttons.extend(aids);
+            }
         } else if active.author() == Author::Solution || active.is_shared() {
             buttons.push(own("goal-again", "Try it yourself", GoalMessage::Restart));
         } else {
@@ -66,5 +73,25 @@ impl GoalView<'_> {
             .class("turn-actions")
             .child(el("div").children(buttons))
             .child(onward)
+    }
+
+    /// A phone's one menu for the learner who is stuck.
+    fn help(&self, aids: Vec<El>) -> El {
+        let moves = (self.active.goal().kind() == Kind::Break).then(|| {
+            let on_move = self.on_move().reform(|command| {
+                menu::close();
+                command
+            });
+            self.list(&self.page.workspace.player.view(0).cluster, &on_move)
+        });
+        let items = el("div")
+            .child(menu::list(aids.into_iter().map(menu::closing)))
+            .child_some(moves);
+        el("details")
+            .class("menu")
+            .id("goal-help")
+            .key("goal-help")
+            .child(el("summary").class("btn").text("Help"))
+            .child(items)
     }
 }

@@ -56,7 +56,8 @@ impl GoalView<'_> {
             .iter()
             .chain(board.caption.iter().filter(|_| is_break));
         let rules: Vec<El> = rules.map(|rule| el("li").text(unbroken(rule))).collect();
-        let rules = (!rules.is_empty()).then(|| {
+        let has_rules = !rules.is_empty() && (has_controls || !board.is_won());
+        let rules = has_rules.then(|| {
             el("ul")
                 .class("turn-rules")
                 .set("aria-label", "The rules")
@@ -65,17 +66,25 @@ impl GoalView<'_> {
         let coaching = self
             .active
             .coaching(self.page.state)
+            .filter(|_| has_controls)
             .map(|words| el("p").id("coach").text(for_device(words)));
+        let checklist = if !has_controls && board.is_won() {
+            self.solved_checklist()
+        } else {
+            let tally = (is_break && has_controls).then(|| self.tally("p"));
+            self.checklist().child_some(tally)
+        };
+        let moves = (is_break && has_controls).then(|| self.list(cluster, on_move));
         el("section")
             .id("goal-card")
             .set("aria-label", "Your goal")
             .set("tabindex", "0")
-            .child(self.checklist().child_some(is_break.then(|| self.tally())))
+            .child(checklist)
             .child(slot(has_controls.then(|| self.asking())))
             .child(el("div").class("dials").children(dials))
             .child(slot(coaching))
             .child(slot(rules))
-            .child(slot(is_break.then(|| self.list(cluster, on_move))))
+            .child(slot(moves))
     }
 
     /// The choices and settings, which a phone keeps in view while the rest of the card scrolls.
@@ -132,7 +141,15 @@ impl GoalView<'_> {
         )
     }
 
-    fn tally(&self) -> El {
+    /// Folded away, to leave the room to the explanation.
+    fn solved_checklist(&self) -> El {
+        el("details")
+            .id("solved-checklist")
+            .child(el("summary").text("Checklist complete"))
+            .child(self.checklist())
+    }
+
+    pub fn tally(&self, tag: &'static str) -> El {
         let (made, par) = (self.active.board().moves, self.active.goal().par());
         let unit = match self.active.board().max_moves {
             Some(most) => format!("of {} used", moves_text(most)),
@@ -144,7 +161,7 @@ impl GoalView<'_> {
                 .class("shows")
                 .text(format!("It can be done in {par}."))
         });
-        el("p")
+        el(tag)
             .id("tally")
             .child(el("b").text(made.to_string()))
             .child(el("span").text(unit))

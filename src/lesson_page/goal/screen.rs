@@ -25,12 +25,6 @@ impl GoalView<'_> {
         let Self { page, active } = *self;
         let (goal, index) = (active.goal(), page.state.session().step_index());
         let view = page.workspace.player.view(0);
-        // On a phone, the checklist itself may be out of sight.
-        let signs = active.board().checklist.iter().map(|line| sign(line.mark));
-        let signs = el("span")
-            .class("signs")
-            .set("aria-hidden", "true")
-            .children(signs);
         let heading = el("div")
             .class("event")
             .child(el("h2").id("event").text(unbroken(&goal.title)))
@@ -38,7 +32,7 @@ impl GoalView<'_> {
                 el("p")
                     .id("turn-state")
                     .child(el("span").text(active.caption(page.state)))
-                    .child(signs),
+                    .child_some(self.score()),
             );
         let card = self
             .card(&view.cluster)
@@ -78,6 +72,21 @@ impl GoalView<'_> {
         }
     }
 
+    /// On a phone, the decisions made or the moves used stand beneath the headline.
+    fn score(&self) -> Option<El> {
+        let (goal, board) = (self.active.goal(), self.active.board());
+        match goal.kind() {
+            _ if !self.page.fills_phone() => None,
+            Kind::Decide => {
+                let signs = board.checklist.iter().map(|line| sign(line.mark));
+                let row = el("span").class("signs").set("aria-hidden", "true");
+                Some(row.children(signs))
+            }
+            Kind::Break if board.max_moves.unwrap_or(goal.par()) > 1 => Some(self.tally("span")),
+            _ => None,
+        }
+    }
+
     /// Makes the move that a command stands for.
     pub fn on_move(&self) -> Callback<String> {
         self.page
@@ -112,6 +121,9 @@ impl GoalView<'_> {
                 .demonstration(state)
                 .map(|words| el("p").id("showing").set("aria-live", "polite").text(words)),
         };
+        // A phone shows one instruction at a time, so this takes the place of the task.
+        let way_out = active.way_out(state).filter(|_| page.fills_phone());
+        let way_out = way_out.map(|words| el("p").id("way-out").text(words));
         // The longer text may give the solution away.
         let has_why = is_won && !active.goal().is_challenge() && !step.why.is_empty();
         let link = (is_won && active.was_link_copied() == Some(false)).then(|| {
@@ -125,6 +137,7 @@ impl GoalView<'_> {
             .class("told")
             .child(task.child_some(saved_solution))
             .child_some(outcome.map(|words| words.child_some(has_why.then(|| page.why(step)))))
+            .child_some(way_out)
             .child_some(link)
             .child_some(page.refusal())
     }

@@ -86,6 +86,29 @@ pub fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -> Vec<u
     order
 }
 
+/// Another order for options that were shown in this one, as indices into it. It varies with `turn`.
+/// A scale is reversed, and options that refer to others by their position stay where they are.
+#[doc(hidden)]
+pub fn review_order(options: &[String], turn: usize) -> Vec<usize> {
+    let mut order: Vec<_> = (0..options.len()).collect();
+    let is_movable = |option: &&str| natural::closing_rank(option).is_none();
+    let movable: Vec<_> = options
+        .iter()
+        .map(String::as_str)
+        .take_while(is_movable)
+        .collect();
+    if movable.len() < 2 || options.iter().any(|option| natural::fixes_order(option)) {
+        return order;
+    }
+    let places = &mut order[..movable.len()];
+    if natural::amounts(&movable).is_some() {
+        places.reverse();
+    } else {
+        places.rotate_left(1 + turn % (movable.len() - 1));
+    }
+    order
+}
+
 /// An option's draw in the shuffle. The narration has no part in it, so correcting a step's text
 /// does not outdate worksheets that are already printed.
 fn lot(step: &str, option: &str) -> u64 {

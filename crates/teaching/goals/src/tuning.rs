@@ -252,6 +252,9 @@ impl Tuning {
             .iter()
             .any(|other| other.margins > results[trial].margins);
         match (is_won, self.terms.trials[trial].scenario.as_str()) {
+            (false, "") if results.iter().all(|result| !result.outcome.is_won()) => {
+                "This run failed.".to_owned()
+            }
             (false, "") => format!("Tested on {all} runs. This one failed."),
             (false, scenario) => format!("This run failed: {scenario}."),
             (true, "") if is_closest || self.terms.plot.is_some() => {
@@ -281,6 +284,8 @@ impl Tuning {
         }
         let heading = match failed {
             0 => format!("Solved: {all} of {all} runs passed."),
+            // Beside a checklist that has ticks, a count of runs would seem to contradict it.
+            _ if failed == all => "Not yet.".to_owned(),
             _ => format!("Not yet: {failed} of {all} runs failed."),
         };
         board.verdict = Some(Verdict {

@@ -45,6 +45,15 @@ impl Place {
     }
 }
 
+/// How the closing questions went.
+#[derive(Debug, PartialEq)]
+pub struct Score {
+    /// In a sentence.
+    pub words: String,
+    /// Every answer was right at the first try.
+    pub is_perfect: bool,
+}
+
 /// A lesson's goals, apart from those of the steps that follow this main part.
 pub fn goals_so_far(
     lesson: &'static Lesson,
@@ -96,7 +105,8 @@ impl Completion<'_> {
         })
     }
 
-    /// What they have achieved besides the goals. Steps are mentioned only if there is nothing else.
+    /// What they have achieved besides the goals and the questions. Steps are mentioned only if
+    /// there is nothing else.
     pub fn achievements(&self) -> Vec<String> {
         let progress = self.journey.progress.of(&self.lesson.slug);
         let mut lines = Vec::new();
@@ -105,10 +115,9 @@ impl Completion<'_> {
             let exercises = pluralise(exercises, "programming exercise");
             lines.push(format!("You solved {exercises}."));
         }
-        lines.extend(self.right_answers());
         let steps = self.lesson.steps.iter();
         let done = steps.filter(|step| progress.is_done(&step.id)).count();
-        if done > 0 && lines.is_empty() && self.goals().0.is_empty() {
+        if done > 0 && lines.is_empty() && self.score().is_none() && self.goals().0.is_empty() {
             lines.push(format!("You worked through {}.", pluralise(done, "step")));
         }
         lines
@@ -159,7 +168,8 @@ impl Completion<'_> {
         ids.filter(move |id| self.results.answer(id) == Some(is_right))
     }
 
-    fn right_answers(&self) -> Option<String> {
+    /// The result of the closing questions, if any answer was right.
+    pub fn score(&self) -> Option<Score> {
         let missed = self.answered(false);
         let corrected = missed.filter(|id| self.corrected.contains(id)).count();
         let right = self.answered(true).count() + corrected;
@@ -176,6 +186,9 @@ impl Completion<'_> {
             _ if corrected == right => " on the second try".to_owned(),
             _ => format!(", {corrected} of them on the second try"),
         };
-        Some(format!("You answered {questions} correctly{tries}."))
+        Some(Score {
+            words: format!("You answered {questions} correctly{tries}."),
+            is_perfect: right == all && corrected == 0,
+        })
     }
 }

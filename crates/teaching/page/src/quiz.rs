@@ -1,5 +1,6 @@
 //! A learner's closing questions: which are due, and the two tries at each.
 
+use faultline_curriculum::option_order::review_order;
 use faultline_curriculum::outline::LessonOutline;
 use faultline_curriculum::question::Question;
 use faultline_curriculum::roadmap::MainPart;
@@ -64,6 +65,20 @@ impl Tries {
             false => self.0.contains(&option).then_some(false),
         }
     }
+}
+
+/// A question with its options in another order, so that a review tests more than the memory of a
+/// position. A saved answer is only right or wrong, so it keeps its meaning.
+pub fn reordered(question: &Question, turn: usize) -> Question {
+    let order = review_order(&question.options, turn);
+    let mut reordered = question.clone();
+    for (place, index) in order.into_iter().enumerate() {
+        reordered.options[place].clone_from(&question.options[index]);
+        if index == question.answer {
+            reordered.answer = place;
+        }
+    }
+    reordered
 }
 
 /// The ids of the questions on a lesson or, if that is given, only on its main part.

@@ -8,6 +8,10 @@ use faultline_curriculum::{Block, Inline, Lesson, Step, plain};
 /// An author puts this, in bold, before what only the optional steps teach.
 const MARKER: &str = "Going deeper";
 
+const TAKEAWAYS: usize = 3;
+/// Three takeaways of this many characters fit on a phone's first screen.
+const TAKEAWAY_LENGTH: usize = 140;
+
 /// The recap of a lesson or, if that is given, only of its main part.
 pub fn points(lesson: &Lesson, main_part: Option<MainPart>) -> Vec<Block> {
     let mut blocks = lesson.remember.clone();
@@ -15,6 +19,53 @@ pub fn points(lesson: &Lesson, main_part: Option<MainPart>) -> Vec<Block> {
         blocks.retain_mut(withhold);
     }
     blocks
+}
+
+/// The opening sentences of the recap's first three bullet points or, if it has none, of whatever
+/// it has instead.
+pub fn takeaways(lesson: &Lesson) -> Vec<Vec<Inline>> {
+    let mut blocks = lesson.remember.clone();
+    blocks.retain_mut(withhold);
+    let is_bulleted = |block: &Block| matches!(block, Block::List { ordered: false, .. });
+    if blocks.iter().any(is_bulleted) {
+        blocks.retain(is_bulleted);
+    }
+    let points = blocks.iter().flat_map(|block| match block {
+        Block::List { items, .. } => items.iter().filter_map(|item| item.first()).collect(),
+        _ => vec![block],
+    });
+    let paragraphs = points.filter_map(|point| match point {
+        Block::Paragraph(text) => Some(opening(text)),
+        _ => None,
+    });
+    paragraphs.take(TAKEAWAYS).collect()
+}
+
+/// Whether the recap has anything that its takeaways lack.
+pub fn adds_to(takeaways: &[Vec<Inline>], recap: &[Block]) -> bool {
+    let recap: Vec<_> = recap.iter().map(Block::plain).collect();
+    let takeaways: Vec<_> = takeaways.iter().map(|text| plain(text)).collect();
+    recap.join("\n") != takeaways.join("\n")
+}
+
+/// As many whole sentences as a takeaway has room for, and at least one.
+fn opening(text: &[Inline]) -> Vec<Inline> {
+    let mut openings = Vec::new();
+    for (index, inline) in text.iter().enumerate() {
+        let Inline::Text(words) = inline else {
+            continue;
+        };
+        for (stop, _) in words.match_indices(". ") {
+            // After an abbreviation, the sentence goes on in lower case.
+            if !words[stop + 2..].starts_with(char::is_lowercase) {
+                let last = Inline::Text(words[..=stop].to_owned());
+                openings.push([&text[..index], &[last]].concat());
+            }
+        }
+    }
+    openings.push(text.to_vec());
+    let fits = |text: &Vec<Inline>| plain(text).trim_end().chars().count() <= TAKEAWAY_LENGTH;
+    openings.swap_remove(openings.iter().rposition(fits).unwrap_or(0))
 }
 
 /// The terms that it teaches, without those that only the steps ahead bring up.

@@ -131,9 +131,15 @@ async fn a_goal_shows_its_checklist_and_its_moves(page: &Page) -> Result<()> {
     page.until(&is_in_sight("#checklist li:last-child")).await?;
     let wrapping = "return getComputedStyle(document.querySelector('#say mark')).whiteSpace;";
     assert_eq!(page.run(wrapping).await?, "nowrap");
+    page.until(&format!("!{}", is_in_sight("#goal-hint")))
+        .await?;
+    page.click("#goal-help > summary").await?;
+    page.until(&is_in_sight("#goal-hint")).await?;
     page.run("document.querySelector('#all-moves summary').click();")
         .await?;
-    page.until(&is_in_sight("#all-moves button")).await
+    page.until(&is_in_sight("#all-moves button")).await?;
+    page.click("#all-moves button").await?;
+    page.wait_for("#goal-help:not([open])").await.map(drop)
 }
 
 /// The three lessons have every kind of step between them; a full sweep takes all the others too.

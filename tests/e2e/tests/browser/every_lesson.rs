@@ -47,12 +47,29 @@ async fn to_the_end(name: &str, odd: bool) -> Result<()> {
             page.assert_accessible().await?;
             page.click("#go").await?;
             page.click("#quiz-skip").await?;
-            page.wait_for("#recap-dialog dt").await?;
+            page.wait_for("#end-page dt").await?;
             page.wait_for("#next-lesson").await?;
+            (the_ending_fits_a_phone(page).await).context(address)?;
         }
+        page.assert_accessible().await?;
+        // The browser's Back button stays in the lesson.
+        page.client.back().await?;
+        page.wait_for("#main:not(:has(#end-page)) #go:focus")
+            .await?;
         Ok(())
     })
     .await
+}
+
+async fn the_ending_fits_a_phone(page: &Page) -> Result<()> {
+    const FITS: &str = "return ['.thumbnail > *', '#takeaways li:nth-child(3)', '#next-lesson']
+        .map((selector) => document.querySelector(selector).getBoundingClientRect())
+        .every(({ height, bottom }) => height > 0 && bottom + scrollY <= innerHeight);";
+    page.wait_for("#end-page .thumbnail > *").await?;
+    page.resize(390, 750).await?;
+    ensure!(page.run(FITS).await? == true, "Next is out of sight");
+    let (width, height) = Visit::default().size;
+    page.resize(width, height).await
 }
 
 #[tokio::test]

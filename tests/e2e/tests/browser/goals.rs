@@ -192,7 +192,7 @@ async fn a_decision_shows_the_focus_of_the_button_that_it_hides(page: &Page) -> 
     open(page, "#/05-sharding?step=owner").await?;
     page.wait_for(".offer").await?;
     let ring = "return getComputedStyle(document.querySelector('.asking')).outlineStyle;";
-    page.run("document.getElementById('goal-skip').focus();")
+    page.run("document.querySelector('#goal-help > summary').focus();")
         .await?;
     ensure!(page.run(ring).await? == "none");
     press(page, [Key::Tab.into()]).await?;
@@ -213,7 +213,16 @@ async fn a_setting_is_tested(page: &Page) -> Result<()> {
     page.wait_for_text("#turn-state", "node 3 crashes").await?;
     ensure!(marks(page).await? == "met missed");
     layout::assert_sound(page, "#goal-card", true, "after a failed test").await?;
-    page.assert_accessible().await
+    page.assert_accessible().await?;
+
+    page.click("[data-move='r=2']").await?;
+    page.click("[data-move='w=2']").await?;
+    ensure!(finish(page).await?.starts_with("Solved"));
+    page.wait_for("#solved-checklist:not([open])").await?;
+    let overflow = "const words = document.querySelector('.words');
+        return words.scrollHeight - words.clientHeight;";
+    ensure!(page.run(overflow).await? == 0, "the verdict is cut off");
+    Ok(())
 }
 
 /// With full motion, so that one goal is played as most learners see it.
@@ -226,7 +235,9 @@ async fn paxos_proposers_in_python_are_made_to_duel() -> Result<()> {
         for proposer in ["Q", "P", "Q"] {
             page.click("#go").await?;
             ready(page).await?;
-            make_move(page, proposer, &format!("propose {proposer}")).await?;
+            // It has only one move, so there is no menu.
+            stage::click(page, proposer).await?;
+            ready(page).await?;
         }
         ensure!(finish(page).await?.starts_with("Solved in 3 moves."));
         let link = lesson::address(page).await?;

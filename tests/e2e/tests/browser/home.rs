@@ -4,6 +4,7 @@ use std::fs;
 
 use anyhow::{Context as _, Error, Result, ensure};
 use faultline_course::author::questions_of;
+use faultline_course::question::Question;
 use faultline_e2e::{Page, Visit, visit};
 use faultline_lessons::read_folder;
 use serde_json::json;
@@ -139,16 +140,21 @@ async fn the_home_page_reviews_missed_questions_and_counts_goals() -> Result<()>
     visit("home-review", Visit::default(), async |page| {
         ask_a_room(page, right[0]).await.context("presenting")?;
         miss_the_second(page, right).await.context("the quiz")?;
-        review(page, right[1]).await.context("the review")?;
+        review(page).await.context("the review")?;
         count_goals(page).await.context("the goals")
     })
     .await
 }
 
+fn bully_questions() -> Result<Vec<Question>> {
+    let files = read_folder(&checkout().join("lessons")).map_err(Error::msg)?;
+    let lesson = COURSE.lesson("09-bully").context("no lesson")?;
+    Ok(questions_of(&files, lesson))
+}
+
 /// The keys that answer the closing questions on the bully algorithm.
 fn right_answers() -> Result<[char; 3]> {
-    let files = read_folder(&checkout().join("lessons")).map_err(Error::msg)?;
-    let questions = questions_of(&files, COURSE.lesson("09-bully").context("no lesson")?);
+    let questions = bully_questions()?;
     Ok([0, 1, 2].map(|index| ['a', 'b', 'c', 'd'][questions[index].answer]))
 }
 
@@ -224,7 +230,7 @@ async fn miss_the_second(page: &Page, right: [char; 3]) -> Result<()> {
         .map(drop)
 }
 
-async fn review(page: &Page, right: char) -> Result<()> {
+async fn review(page: &Page) -> Result<()> {
     // The live cluster has no part in this.
     clock::stop_frames(page).await?;
     page.open("").await?;
@@ -233,6 +239,13 @@ async fn review(page: &Page, right: char) -> Result<()> {
     page.click("#review-begin").await?;
     page.until("document.querySelector('.quiz')?.getBoundingClientRect().bottom <= innerHeight")
         .await?;
+    let missed = &bully_questions()?[1];
+    let script = r"return [...document.querySelectorAll('.quiz .space')]
+        .map((option) => option.textContent.replace(/\s/g, ' '));";
+    let shown: Vec<String> = serde_json::from_value(page.run(script).await?)?;
+    ensure!(shown != missed.options, "the options have not moved");
+    let is_right = |option: &String| *option == missed.options[missed.answer];
+    let right = ['a', 'b', 'c', 'd'][shown.iter().position(is_right).context("no right option")?];
     answer(page, right, right).await?;
     page.assert_accessible().await?;
     press(page, [Key::Enter.into()]).await?;

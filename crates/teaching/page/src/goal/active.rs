@@ -1,5 +1,6 @@
 //! The goal that has the stage: it drives a [`Play`] with the playback, and keeps what came of it.
 
+mod click;
 mod input;
 mod replay;
 mod slips;
@@ -21,6 +22,7 @@ use super::{Hints, Records, release_stage};
 use crate::activity::Entry;
 use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Region, Timer, address_of};
+use click::DirectMove;
 use slips::Reminder;
 
 /// How long *Show me* points at a move before making it, and rests before time runs on.
@@ -82,6 +84,8 @@ pub struct ActiveGoal {
     /// No goal of this kind has been solved on this device, so the controls are explained.
     is_coached: bool,
     menu: Option<(Subject, Rect)>,
+    /// The last input, if it was a move that needed no menu.
+    direct_move: Option<DirectMove>,
     /// An input that came while the run was being recorded.
     queued: Option<Input>,
     was_link_copied: Option<bool>,
@@ -152,6 +156,7 @@ impl ActiveGoal {
             is_own_link,
             is_coached: records.store().get(&coaching_key(goal.kind())).is_none(),
             menu: None,
+            direct_move: None,
             queued: None,
             was_link_copied: None,
             is_timer_running: false,

@@ -1,10 +1,44 @@
-//! Leading a room through the closing questions and the recap.
+//! The end of a lesson: a learner's page, and leading a room through the questions and the recap.
 
 use crate::keys::Press;
-use crate::state::{Modal, RecapPage, Slide};
-use crate::{Control, Effect, LessonState};
+use crate::state::{Modal, Placement, RecapPage, Slide};
+use crate::{Control, Effect, LessonState, Region};
 
 impl LessonState {
+    /// Whether the closing questions and the recap have taken the place of the last step.
+    pub fn shows_end_page(&self) -> bool {
+        !self.is_presenting() && self.panels.modal() == Some(Modal::Recap)
+    }
+
+    pub(super) fn open_ending(&mut self) {
+        self.panels.set_modal(Some(Modal::Recap));
+        if self.shows_end_page() && self.content.placement() == Placement::Page {
+            self.playback.pause();
+            // The browser's Back button returns to the address as it is now.
+            self.write_address();
+            self.emit(Effect::Reveal(Region::Top));
+            self.emit(Effect::Focus(Control::Page));
+        }
+    }
+
+    /// Returns whether the press is dealt with. One that acts on the run brings that back first.
+    pub(super) fn press_on_end_page(&mut self, press: Press) -> bool {
+        match press {
+            Press::Close if self.environment.is_menu_open => false,
+            Press::Theme | Press::NextLesson | Press::Present => false,
+            Press::Backward | Press::Close => {
+                self.panels.set_modal(None);
+                self.emit(Effect::Focus(Control::MainButton));
+                true
+            }
+            _ => {
+                self.panels.set_modal(None);
+                self.emit(Effect::Reveal(Region::Top));
+                false
+            }
+        }
+    }
+
     /// What a room sees in place of a learner's closing questions and recap.
     pub fn slide(&self) -> Option<Slide> {
         self.shows_ending()

@@ -31,7 +31,8 @@ impl LessonState {
             Press::Reveal => Press::Advance,
             press => press,
         };
-        let is_taken = self.is_presenting() && self.takes_before_room(press);
+        let is_taken = self.is_presenting() && self.takes_before_room(press)
+            || self.shows_end_page() && self.press_on_end_page(press);
         (!is_taken).then_some(press.into())
     }
 

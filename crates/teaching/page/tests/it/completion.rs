@@ -52,7 +52,7 @@ fn a_lesson_is_complete_although_every_question_was_missed() {
     assert_eq!((solved.len(), &*solved[0].id), (1, "pings"));
     // The other is the challenge. The goal of the optional steps is not listed.
     assert_eq!((left.len(), &*left[0].id), (2, "two-leaders"));
-    assert!(end.achievements().is_empty());
+    assert!(end.achievements().is_empty() && end.score().is_none());
     assert_eq!(
         end.review_note().unwrap(),
         "You can review 2 questions later, on the home page."
@@ -87,7 +87,10 @@ fn a_second_try_is_credited_as_one_and_still_comes_up_for_review() {
             corrected: &ids[..corrected],
             ..end_of("09-bully", &progress, &saved)
         };
-        assert_eq!(end.achievements(), [format!("You answered {words}.")]);
+        let score = end.score().unwrap();
+        assert_eq!(score.words, format!("You answered {words}."));
+        assert_eq!(score.is_perfect, second == "right");
+        assert!(end.achievements().is_empty());
         assert_eq!(end.review_note().is_some(), second == "missed");
     }
 }

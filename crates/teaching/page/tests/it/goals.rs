@@ -50,6 +50,40 @@ fn a_stale_read_is_caused_at_the_second_attempt_and_kept() {
 }
 
 #[test]
+fn a_click_makes_the_only_move_at_once_and_undo_takes_it_back() {
+    let mut tab = Tab::open("#/01-nodes?step=unknown");
+    tab.click("2").rest();
+    assert!(tab.goal().menu().is_none());
+    assert_says(tab.commands(), "crash 2");
+    assert_says(tab.announcement(), "Node 2: Crash. Time is paused");
+
+    // A double click is one move, and opens nothing.
+    tab.click("2").rest();
+    assert!(tab.goal().menu().is_none());
+    assert_eq!((tab.refusal(), tab.goal().board().moves), ("", 1));
+
+    assert_eq!(tab.press("z").rest().goal().board().moves, 0);
+    assert_says(tab.click("2").finish_goal(), "Solved in 1 move.");
+}
+
+#[test]
+fn a_double_click_does_not_resume_the_node_that_it_has_paused() {
+    let mut tab = Tab::open("#/04-rate-limiting?step=puzzle-no-double-burst");
+    tab.click("server").rest().click("server").rest();
+    assert_eq!(tab.goal().board().moves, 1);
+    tab.press("Escape Enter").rest().click("server").rest();
+    assert_says(tab.commands(), "resume server");
+}
+
+#[test]
+fn runs_are_not_counted_when_all_of_them_fail() {
+    let mut tab = Tab::open("#/04-rate-limiting?step=ten");
+    let verdict = tab.choose("capacity=10").choose("refill=5").finish_goal();
+    assert!(verdict.starts_with("Not yet. "), "{verdict}");
+    assert_eq!(tab.goal().caption(&tab.state), "This run failed.");
+}
+
+#[test]
 fn a_new_verdict_cannot_be_dismissed_unread() {
     let mut tab = Tab::open(STALE_READ);
     tab.choose("drop Alice.3").rest().press("Enter");

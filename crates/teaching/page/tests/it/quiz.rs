@@ -1,8 +1,11 @@
 //! The two tries at a closing question, and which questions are asked.
 
+use faultline_course::author::questions_of;
 use faultline_curriculum::question::Question;
-use faultline_page::quiz::{Tries, Verdict, due};
+use faultline_page::quiz::{Tries, Verdict, due, reordered};
 use faultline_storage::results::Results;
+
+use crate::support::{COURSE, FILES};
 
 /// Its third option is right.
 fn question() -> Question {
@@ -53,5 +56,41 @@ fn questions_are_not_repeated_once_they_are_right_or_their_part_is_over() {
     ] {
         let results = Results::parse(stored).unwrap();
         assert_eq!(due(&ids, earlier, &results).concat(), asked, "{stored}");
+    }
+}
+
+#[test]
+fn a_review_reorders_every_question_and_keeps_its_answer() {
+    for lesson in &COURSE.lessons {
+        for question in questions_of(&FILES, lesson) {
+            for turn in 0..3 {
+                let again = reordered(&question, turn);
+                assert_ne!(again.options, question.options, "{}", lesson.slug);
+                assert!(
+                    question
+                        .options
+                        .iter()
+                        .all(|option| again.options.contains(option))
+                );
+                assert_eq!(
+                    again.options[again.answer],
+                    question.options[question.answer]
+                );
+                assert_eq!(again.id, question.id);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_review_keeps_a_scale_in_order_and_references_true() {
+    for (shown, expected) in [
+        ("2|3|4|5", "5|4|3|2"),
+        ("Push|Pull|Both", "Pull|Push|Both"),
+        ("Push|Pull|The former, twice", "Push|Pull|The former, twice"),
+    ] {
+        let mut question = question();
+        question.options = shown.split('|').map(str::to_owned).collect();
+        assert_eq!(reordered(&question, 1).options.join("|"), expected);
     }
 }

@@ -1,7 +1,9 @@
-//! The recap after a lesson's main part gives nothing of its optional steps away.
+//! The page at the end of a lesson, its takeaways, and a recap that gives no optional step away.
 
-use faultline_curriculum::Block;
-use faultline_page::recap::{points, terms};
+use faultline_curriculum::{Block, Inline, plain};
+use faultline_page::keys::Press;
+use faultline_page::recap::{adds_to, points, takeaways, terms};
+use faultline_page::{Control, Message};
 
 use crate::support::{COURSE, ROADMAP, Tab, assert_says};
 
@@ -46,4 +48,65 @@ fn the_speaker_reads_the_same_recap_as_the_room() {
         assert_says(&notes.say, "Larger quorums cost");
         assert_eq!(notes.say.contains("lost its disk"), is_last, "{step}");
     }
+}
+
+#[test]
+fn every_lesson_has_three_takeaways_in_whole_sentences_from_its_main_part() {
+    for lesson in &COURSE.lessons {
+        let recap = points(lesson, ROADMAP.main_part(&lesson.slug));
+        let recap = Vec::from_iter(recap.iter().map(Block::plain)).join("\n");
+        let takeaways = takeaways(lesson);
+        assert_eq!(takeaways.len(), 3, "{}", lesson.slug);
+        for text in takeaways.iter().map(|text| plain(text)) {
+            assert_says(&recap, &text);
+            // Anything longer pushes Next off a phone's first screen.
+            assert!(text.chars().count() <= 200, "{}: {text}", lesson.slug);
+            assert!(
+                text.trim_end().ends_with(['.', '?', '\u{201d}']),
+                "{}: {text}",
+                lesson.slug
+            );
+        }
+    }
+}
+
+#[test]
+fn a_recap_without_bullet_points_has_takeaways_too() {
+    let paragraph = |words: &str| Block::Paragraph(vec![Inline::Text(words.to_owned())]);
+    let opening = "Time out, e.g. after 0.5 s. Then retry.";
+    let long = format!("{opening} {}", "And wait a little longer, ".repeat(5));
+    let mut lesson = COURSE.lesson("01-nodes").unwrap().clone();
+    for (recap, expected, has_more) in [
+        (vec![], vec![], false),
+        (vec![paragraph(opening)], vec![opening], false),
+        (vec![paragraph(&long)], vec![opening], true),
+        (vec![paragraph("Go."); 4], vec!["Go."; 3], true),
+    ] {
+        lesson.remember = recap;
+        let found = takeaways(&lesson);
+        assert_eq!(
+            Vec::from_iter(found.iter().map(|text| plain(text))),
+            expected
+        );
+        assert_eq!(adds_to(&found, &lesson.remember), has_more);
+    }
+}
+
+#[test]
+fn the_end_page_leads_back_to_the_last_step() {
+    let mut tab = Tab::open("#/09-bully?step=same-silence");
+    let (step, moment) = (tab.step(), tab.moment());
+    for press in [Press::Backward, Press::Close] {
+        assert!(tab.press("Enter").state.shows_end_page());
+        assert!(
+            tab.send(Message::Press(Press::Theme))
+                .state
+                .shows_end_page()
+        );
+        assert!(!tab.send(Message::Press(press)).state.shows_end_page());
+        assert_eq!(tab.focus(), Some(Control::MainButton));
+        assert_eq!((tab.step(), tab.moment()), (step, moment));
+    }
+    tab.press("Enter").send(Message::Press(Press::Again));
+    assert!(!tab.state.shows_end_page() && tab.step() == 1);
 }

@@ -1,11 +1,11 @@
 //! What the learner's clicks and keys mean during a goal.
 
 use faultline_attempts::Input;
-use faultline_goals::{Kind, Subject};
+use faultline_goals::Kind;
 use faultline_storage::results::GoalResult;
 use faultline_view::Selection;
-use faultline_view::display::Rect;
 
+use super::click::subject_of;
 use super::{ActiveGoal, Author, not_possible};
 use crate::goal::{GoalMessage, announce_copy, leave};
 use crate::intent::{Intent, Selected};
@@ -70,7 +70,7 @@ impl ActiveGoal {
             }
             GoalMessage::Test => self.act(page, Input::Onward),
             GoalMessage::Skip => {
-                if !self.goal.is_challenge() {
+                if !self.goal.is_challenge() && !page.content.is_in_article() {
                     self.save_result(page, GoalResult::Skipped);
                 }
                 self.leave(page);
@@ -98,7 +98,9 @@ impl ActiveGoal {
             Press::Close if self.menu.is_some() => self.close_menu(page),
             Press::Undo if self.can_undo(page) => self.act(page, Input::Undo),
             Press::Solve => self.show_solution(page),
-            Press::Backward if self.goal.is_challenge() => self.leave(page),
+            Press::Backward if self.goal.is_challenge() && !page.content.is_in_article() => {
+                self.leave(page);
+            }
             Press::Play if page.playback.is_playing() => {
                 self.stop_showing(page);
                 page.playback.pause();
@@ -172,6 +174,7 @@ impl ActiveGoal {
         }
         let label = match self.main_action(page) {
             MainAction::StopShowing => "Stop showing",
+            MainAction::Leave if page.content.is_in_article() => "Back to the article",
             MainAction::Leave if page.content.is_playground() => "Back to the playground",
             MainAction::Leave if self.goal.is_challenge() => "Back to the lesson",
             MainAction::Leave => {
@@ -278,6 +281,7 @@ impl ActiveGoal {
         }
         self.stop_showing(page);
         self.close_menu(page);
+        self.direct_move = None;
         // A setting replaces the run, so it need not wait for the judge.
         let is_setting = self.goal.kind() == Kind::Tune && matches!(input, Input::Move(_));
         if self.is_busy(page) && input != Input::Restart && !is_setting {
@@ -338,30 +342,17 @@ impl ActiveGoal {
         }
     }
 
-    fn stop_showing(&mut self, page: &mut LessonState) {
+    pub(super) fn stop_showing(&mut self, page: &mut LessonState) {
         self.play.stop_following();
         self.stop_timer(page);
     }
 
     fn leave(&mut self, page: &mut LessonState) {
-        leave(page, &self.goal, self.run_before.take());
-    }
-
-    /// A node or a message was clicked.
-    fn click(&mut self, page: &mut LessonState, selected: Selected, anchor: Rect) {
-        let subject = subject_of(&selected.what);
-        match (self.goal.kind(), &self.offers_for(&subject)[..]) {
-            (Kind::Decide, [choice]) => self.act(page, Input::Move(choice.command.clone())),
-            (Kind::Break, _) => {
-                self.stop_showing(page);
-                page.playback.pause();
-                self.menu = Some((subject, anchor));
-                page.selection.select(selected);
-                page.status.clear_refusal();
-                page.emit(Effect::Focus(Control::FirstMenuItem));
-            }
-            _ => {}
+        if page.content.is_in_article() {
+            let is_won = self.board.is_won();
+            return page.emit(Effect::ReturnToArticle { is_won });
         }
+        leave(page, &self.goal, self.run_before.take());
     }
 
     /// Makes the first move on what is selected that begins with one of these words.
@@ -389,12 +380,4 @@ impl ActiveGoal {
 fn skip_ahead(page: &mut LessonState) {
     let until = page.playback.playing_until();
     page.playback.seek(until.unwrap_or_default());
-}
-
-fn subject_of(selection: &Selection) -> Subject {
-    match selection {
-        Selection::Node(name) => Subject::Node(name.to_string()),
-        Selection::Message(id) => Subject::Message(id.to_string()),
-        Selection::Mark(_) | Selection::None => Subject::System,
-    }
 }

@@ -114,8 +114,9 @@ impl ActiveGoal {
             Kind::Break if self.board.verdict.is_none() => {
                 let at = clock::milliseconds(page.session().now().as_nanos());
                 let Board { moves, offers, .. } = &self.board;
+                let made = self.direct_move.as_ref().map_or("", |last| &last.words);
                 Some(format!(
-                    "Time is paused at {at}. Moves made: {moves}. Moves possible: {}. {}",
+                    "{made}Time is paused at {at}. Moves made: {moves}. Moves possible: {}. {}",
                     offers.len(),
                     self.status()
                 ))
@@ -124,27 +125,32 @@ impl ActiveGoal {
         }
     }
 
-    /// What to do next: at a dead end, or for someone who has never played a goal of this kind.
-    pub fn coaching(&self, page: &LessonState) -> Option<String> {
-        let (board, is_playing) = (&self.board, page.playback.is_playing());
+    /// The way out of a dead end: a wrong decision, or the last move spent.
+    pub fn way_out(&self, page: &LessonState) -> Option<String> {
+        let board = &self.board;
         if self.play.is_following() || board.verdict.is_some() {
             return None;
         }
-        let press = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
-        if board
-            .feedback
-            .as_ref()
-            .is_some_and(|feedback| !feedback.is_won)
-        {
+        if (board.feedback.as_ref()).is_some_and(|feedback| !feedback.is_won) {
             return Some("Undo lets you make this decision again.".to_owned());
-        } else if board.max_moves == Some(board.moves) && !is_playing {
-            return Some(format!(
-                "You have no moves left. Press {} to see what happens.",
-                press()?
-            ));
-        } else if !self.is_coached {
+        }
+        let button = board.button.as_ref()?;
+        (board.max_moves == Some(board.moves) && !page.playback.is_playing()).then(|| {
+            format!("You have no moves left. Press \u{201c}{button}\u{201d} to see what happens.")
+        })
+    }
+
+    /// What to do next: at a dead end, or for someone who has never played a goal of this kind.
+    pub fn coaching(&self, page: &LessonState) -> Option<String> {
+        self.way_out(page).or_else(|| self.first_steps(page))
+    }
+
+    fn first_steps(&self, page: &LessonState) -> Option<String> {
+        let (board, is_playing) = (&self.board, page.playback.is_playing());
+        if !self.is_coached || self.play.is_following() || board.verdict.is_some() {
             return None;
         }
+        let press = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
         let has_rings = board
             .offers
             .iter()
@@ -166,8 +172,7 @@ impl ActiveGoal {
                 press()?
             ),
             Kind::Break if has_rings => {
-                "Time waits for you. Click anything outlined in yellow, and choose a move."
-                    .to_owned()
+                "Time waits for you. Click anything outlined in yellow to make a move.".to_owned()
             }
             Kind::Break if board.offers.is_empty() => {
                 format!("Press {}. Time stops again when you can act.", press()?)

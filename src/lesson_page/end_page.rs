@@ -1,0 +1,59 @@
+//! The page that takes the last step's place, and its entry in the browser's history.
+
+use gloo_events::EventListener;
+use wasm_bindgen::JsValue;
+use yew::prelude::*;
+
+use super::tools::Tools;
+use super::view::PageView;
+use crate::app::dom;
+use crate::app::el::{El, button_of, el};
+use crate::app::part::Part;
+
+impl PageView<'_> {
+    pub(super) fn end_page(&self) -> El {
+        let props = self.recap();
+        let on_back = props.on_back.clone();
+        let go_back = Callback::from(move |_| match dom::window().history() {
+            Ok(history) if has_entry() => _ = history.back(),
+            _ => on_back.emit(()),
+        });
+        let back = button_of("back", "Back to the last step")
+            .id("end-back")
+            .on_click(go_back);
+        let content = Callback::from(move |tools: &'static Tools| (tools.end_page)(props.clone()));
+        el("div")
+            .id("end-page")
+            .child(back)
+            .child(html! { <Part<Tools> {content} /> })
+    }
+}
+
+/// The state of an entry that was added for this page. The run's address tells one ending from another.
+fn marker() -> JsValue {
+    dom::fragment().into()
+}
+
+fn has_entry() -> bool {
+    let state = dom::window().history().and_then(|history| history.state());
+    state.is_ok_and(|state| state == marker())
+}
+
+/// Has the browser's Back button call `on_back` instead of leaving the lesson.
+pub(super) fn add_entry(on_back: Callback<()>) -> EventListener {
+    let (window, address) = (dom::window(), dom::fragment());
+    // A frame shares its history with the page around it.
+    let is_top = window.top().ok().flatten().as_ref() == Some(&window);
+    if let Ok(history) = window.history()
+        && is_top
+        && !has_entry()
+    {
+        let _ = history.push_state(&marker(), "");
+    }
+    EventListener::new(&window, "popstate", move |_| {
+        // Any other address opens a page of its own.
+        if dom::fragment() == address {
+            on_back.emit(());
+        }
+    })
+}

@@ -15,7 +15,7 @@ use crate::lesson_page::tools;
 /// The window's event for a moment at which the offer may come or go.
 const REVIEW: &str = "review-backup";
 const RISK: &str = "This browser may delete your work if you do not visit for a week.";
-const SAVED: &str = "Backup saved. To restore it, open a lesson and choose More, then \
+const SAVED: &str = "Backup saved. To restore it, open a lesson and choose Menu, then \
      \u{201c}Back up or restore your work\u{201d}.";
 const FAILED: &str = "The backup could not be saved. Check your connection and try again.";
 

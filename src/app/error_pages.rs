@@ -98,5 +98,5 @@ fn page(
             body,
             ways,
         ]);
-    html! { <>{ header(site, Vec::new()) }{ main }</> }
+    html! { <>{ header(site, None) }{ main }</> }
 }

@@ -1,27 +1,78 @@
-//! The line at the top of every page that is no lesson's.
+//! The logo and the site menu, and the header that holds them on pages without a bar of their own.
 
+use faultline_sharing::Address;
+use faultline_sharing::menu::{ENTRIES, Entry};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use super::el::{button_of, el};
+use super::el::{El, button_of, el};
 use super::icon::mark;
 use super::{Site, dom};
 
-/// Logo, the page's own buttons, and the colours.
-pub fn header(site: &Site, buttons: Vec<Html>) -> Html {
-    let logo = el("a")
+const LINKS: &str = "site-links";
+
+/// The header of a page that belongs under the `current` entry, if any.
+pub fn header(site: &Site, current: Option<Entry>) -> Html {
+    let is_embedded = Address::parse(&dom::fragment()).is_ok_and(|address| address.embeds());
+    el("header")
+        .class("top")
+        .child(logo(el("span")))
+        .child_some((!is_embedded && !site.room).then(|| menu(site, current)))
+        .into()
+}
+
+/// The logo in a page's own bar, where a phone has no room for the name.
+pub fn home_link() -> El {
+    logo(el("span").class("wide-only"))
+}
+
+fn logo(name: El) -> El {
+    el("a")
         .class("logo")
         .set("href", "#/")
         .set("aria-label", dom::site_name() + ", all lessons")
         .child(mark())
-        .child(el("span").text(dom::site_name()));
-    let theme = button_of("plain", format!("Theme: {}", site.choice.name()))
+        .child(name.text(dom::site_name()))
+}
+
+/// A link of the site menu.
+pub fn link(entry: Entry) -> El {
+    el("a").set("href", entry.address).text(entry.label)
+}
+
+/// Matches [`faultline_sharing::menu::html`], which writes the static pages' menu.
+fn menu(site: &Site, current: Option<Entry>) -> El {
+    let item = |entry| {
+        let link = link(entry)
+            .set_some("aria-current", (current == Some(entry)).then_some("page"))
+            .on_click(Callback::from(|_| fold()));
+        el("li").child(link)
+    };
+    let label = format!("Theme: {}", site.choice.name());
+    let theme = el("button")
         .id("theme")
-        .on_click(site.on_theme.reform(|_| ()));
-    el("header")
-        .class("top")
-        .child(logo)
-        .child(el("span").class("space"))
-        .children(buttons)
-        .child(theme)
-        .into()
+        .set("type", "button")
+        .set("title", label.clone())
+        .on_click(site.on_theme.reform(|_| ()))
+        .child(el("span").text(label));
+    let toggle = button_of("", "Menu")
+        .id("menu-toggle")
+        .set("popovertarget", LINKS);
+    let links = el("ul")
+        .id(LINKS)
+        .flag("popover", true)
+        .children(ENTRIES.map(item))
+        .child(el("li").child(theme));
+    el("nav")
+        .class("site-menu")
+        .set("aria-label", "Site")
+        .children([toggle, links])
+}
+
+/// The header outlasts a change of page, so the popover would stay open.
+fn fold() {
+    if let Some(links) = dom::document().get_element_by_id(LINKS) {
+        let _ = links.unchecked_into::<HtmlElement>().hide_popover();
+    }
 }

@@ -38,6 +38,7 @@ use web_sys::DragEvent;
 use yew::prelude::*;
 
 use crate::content::{LessonRef, Unloaded, course, load_style};
+use crate::course_page::Section;
 use crate::lesson_page::{self, LessonPage, tools};
 use crate::{course_page, editor, hash_page};
 use backup_offer::BackupOffer;
@@ -178,7 +179,10 @@ impl Component for App {
     fn create(ctx: &Context<Self>) -> Self {
         let link = ctx.link();
         storage::on_trouble(link.callback(Msg::Notice));
-        let mut listeners = vec![lesson_page::lab::listen()];
+        let mut listeners = vec![
+            lesson_page::lab::listen(),
+            lesson_page::menu::close_on_outside_press(),
+        ];
         let window = dom::window();
         let went = link.callback(|()| Msg::Went);
         listeners.push(EventListener::new(&window, "hashchange", move |_| {
@@ -243,7 +247,7 @@ impl Component for App {
                 self.is_editing = editor::serves();
                 self.notices
                     .retain(|notice| !matches!(notice, Notice::AboutRun(_)));
-                if !matches!(self.address, Ok(Address::Lesson { .. })) {
+                if !matches!(self.address, Ok(Address::Lesson { .. })) || self.section().is_some() {
                     ctx.link().send_message(Msg::Project(false));
                 }
                 self.entitle();
@@ -546,8 +550,15 @@ impl App {
         self.sorry.map(|loaded| loaded.map(page))
     }
 
+    fn section(&self) -> Option<Section> {
+        self.address.as_ref().ok().and_then(Section::at)
+    }
+
     /// Names the page in the browser's tab and history.
     fn entitle(&self) {
+        if let Some(section) = self.section() {
+            return dom::set_title(section.entry().label);
+        }
         let lesson = self.address.as_ref().ok().and_then(LessonRef::at);
         match lesson {
             Some(lesson) => dom::set_title(&lesson.0.title),

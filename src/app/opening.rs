@@ -31,5 +31,5 @@ fn page<const N: usize>(site: &Site, title: &'static str, body: [El; N]) -> Html
         .set("tabindex", "-1")
         .child(el("h1").text(title))
         .children(body);
-    html! { <>{ header(site, Vec::new()) }{ main }</> }
+    html! { <>{ header(site, None) }{ main }</> }
 }

@@ -1,21 +1,25 @@
-//! The home page, the glossary and the frames of the history checker and the node tester. They are
-//! a part of the program of their own, which a lesson does not load.
+//! The home page, the site menu's other pages, the glossary and the frames of the history checker
+//! and the node tester. They are a part of the program of their own, which a lesson does not load.
 
 mod catalogue;
 mod glossary;
 mod home;
-mod live_cluster;
-mod loaded;
+mod live_demo;
+pub(crate) mod loaded;
 mod node_test;
 mod paths;
 mod results;
 mod review;
-mod thumbnail;
+mod search_link;
+mod sections;
+pub(crate) mod thumbnail;
 mod tile;
+mod tour;
+mod welcome;
 
 use std::pin::Pin;
 
-use faultline_sharing::Address;
+use faultline_sharing::{Address, menu};
 use yew::prelude::*;
 
 use crate::app::Site;
@@ -24,14 +28,14 @@ use crate::app::el::{El, button_of, el};
 use crate::app::header::header;
 use crate::app::outline;
 use crate::app::part::Part;
-use crate::content::{self, LessonRef, Unloaded, systems};
+use crate::content::{self, LessonRef, Unloaded};
 use crate::lazy::lazy;
 use crate::lesson_page::node_test::SLUG;
-use crate::lesson_page::studio;
 use crate::lesson_page::tools::Tools;
+use crate::lesson_page::{self, studio};
 use glossary::Glossary;
 use home::Home;
-use live_cluster::SYSTEM;
+pub use sections::Section;
 
 /// Makes the page of an address.
 pub type Page = fn(&Site, &Address) -> Html;
@@ -56,57 +60,35 @@ pub async fn load() -> Result<Page, Unloaded> {
 /// Whether an address leads to one of these pages. A course's own system may be called `test`.
 pub fn serves(address: &Address) -> bool {
     match address {
-        Address::Lesson { slug, .. } => slug == SLUG && LessonRef::at(address).is_none(),
+        Address::Lesson { slug, .. } if slug == SLUG => LessonRef::at(address).is_none(),
+        Address::Lesson { .. } => Section::at(address).is_some(),
         Address::Speaker => false,
         Address::Course | Address::Glossary(_) | Address::History => true,
     }
 }
 
 fn page(site: &Site, address: &Address) -> Html {
-    let link = |id: &'static str, words: &'static str, to: Address| {
-        let is_current = std::mem::discriminant(&to) == std::mem::discriminant(address)
-            && !matches!(to, Address::Lesson { .. });
-        // A phone's header has room for two links beside the studio's.
-        let is_spare = match (address, &to) {
-            (_, Address::History)
-            | (Address::History | Address::Lesson { .. }, Address::Glossary(_)) => true,
-            _ => is_current,
-        };
-        el("a")
-            .class_if("plain", is_spare, "wide-only")
-            .id(id)
-            .set("href", to.to_string())
-            .set_some("aria-current", is_current.then_some("page"))
-            .text(words)
-            .into()
-    };
-    let links = vec![
-        link("lessons", "Lessons", Address::Course),
-        articles_link().class("plain wide-only").into(),
-        link("playground", "Playground", Address::lesson(SYSTEM)),
-        el("a")
-            .class("plain")
-            .id("studio")
-            .set("href", studio::ADDRESS)
-            .text("Studio")
-            .into(),
-        node_test::header_link(address).into(),
-        link("histories", "Check a history", Address::History),
-        link("glossary", "Glossary", Address::Glossary(String::new())),
-    ];
     let main = el("main").id("main").class("course").set("tabindex", "-1");
-    let main = match address {
-        Address::Glossary(id) => main.child(html! { <Glossary id={id.clone()} /> }),
-        Address::History => history_checker(main),
-        Address::Lesson { .. } => return node_test::page(site, header(site, links), main),
-        _ => main
-            .child(html! { <Home site={site.clone()} /> })
-            .child(studio_link("open-studio"))
-            .child(playgrounds())
-            .child(node_test::link())
-            .child(history_link()),
+    let (entry, main) = match (Section::at(address), address) {
+        (Some(section), _) => (section.entry(), main.child(section.view(site))),
+        (None, Address::Glossary(id)) => (
+            menu::LEARN,
+            main.child(html! { <Glossary id={id.clone()} /> }),
+        ),
+        (None, Address::History) => (menu::TOOLS, history_checker(main)),
+        (None, Address::Lesson { .. }) => match node_test::workspace(site) {
+            Some(workspace) => return workspace,
+            None => (menu::TOOLS, node_test::tester(site, main)),
+        },
+        (None, _) => {
+            search_link::follow();
+            (
+                menu::LEARN,
+                main.child(html! { <Home site={site.clone()} /> }),
+            )
+        }
     };
-    html! { <>{ header(site, links) }{ main }<Foot site={site.clone()} /></> }
+    html! { <>{ header(site, Some(entry)) }{ main }<Foot site={site.clone()} /></> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -114,32 +96,12 @@ struct Props {
     site: Site,
 }
 
-/// A section below the course, with its heading.
+/// A section of the home page, with its heading.
 fn section(title: &'static str, about: &'static str) -> El {
     let heading = el("div")
         .child(el("h2").text(title))
         .child(el("p").text(about));
     el("section").child(heading)
-}
-
-fn playgrounds() -> El {
-    let link = |(name, title): (&'static str, &'static str)| {
-        el("a")
-            .class("btn")
-            .set("href", Address::lesson(name).to_string())
-            .text(title)
-    };
-    let about = "Any system without a script: change it, break it and share the run.";
-    let row = el("div")
-        .class("row")
-        .children(studio::before(systems()).map(link));
-    section("Playgrounds", about)
-        .class("track playgrounds")
-        .child(
-            el("details")
-                .child(el("summary").class("btn").text("Choose a system"))
-                .child(row),
-        )
 }
 
 fn studio_link(id: &'static str) -> El {
@@ -180,10 +142,6 @@ fn history_checker(main: El) -> El {
         .child(script)
 }
 
-fn articles_link() -> El {
-    el("a").set("href", "read/").text("Articles")
-}
-
 fn notices_link() -> El {
     el("a")
         .id("notices")
@@ -191,7 +149,7 @@ fn notices_link() -> El {
         .text("Licences")
 }
 
-/// What is beneath the lessons: a promise, and the way to take progress along.
+/// The footer: a promise of privacy, the glossary and the way to take progress along.
 #[component]
 fn Foot(props: &Props) -> Html {
     let open = use_state(|| false);
@@ -208,7 +166,7 @@ fn Foot(props: &Props) -> Html {
         .child(el("p").text(
             "Everything runs on this device. Nothing is sent anywhere unless you join a live room.",
         ))
-        .child(articles_link().id("articles"))
+        .child(lesson_page::menu::glossary().id("glossary-link"))
         .child(notices_link())
         .child(
             button_of("plain", "Your progress and backup")

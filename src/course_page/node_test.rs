@@ -1,23 +1,25 @@
-//! The frame of the page that tests the reader's own node, and the way there.
+//! The frame of the page that tests the reader's own node.
 
 use faultline_sharing::Address;
 use yew::prelude::*;
 
-use super::section;
 use crate::app::el::{El, el};
 use crate::app::part::Part;
 use crate::app::{Site, dom};
 use crate::content;
-use crate::lesson_page::node_test::{ADDRESS, Stepping, TITLE};
+use crate::lesson_page::node_test::{Stepping, TITLE};
+
+/// The whole page, if the address asks to step through a test.
+pub fn workspace(site: &Site) -> Option<Html> {
+    dom::set_title(TITLE);
+    Address::step_in(&dom::fragment())?;
+    let site = site.clone();
+    let content = Callback::from(move |part: &'static Stepping| (part.page)(&site));
+    Some(html! { <Part<Stepping> {content} /> })
+}
 
 /// The tester is a custom element, which `static/test/page.js` defines.
-pub fn page(site: &Site, header: Html, main: El) -> Html {
-    dom::set_title(TITLE);
-    if Address::step_in(&dom::fragment()).is_some() {
-        let site = site.clone();
-        let content = Callback::from(move |part: &'static Stepping| (part.page)(&site));
-        return html! { <Part<Stepping> {content} /> };
-    }
+pub fn tester(site: &Site, main: El) -> El {
     if site.room {
         site.on_project.emit(false);
     }
@@ -28,28 +30,5 @@ pub fn page(site: &Site, header: Html, main: El) -> Html {
         .key("tester")
         .set("type", "module")
         .set("src", content::address("test/page.js"));
-    html! { <>{ header }{ main.child(el("node-tester").text(waiting)).child(script) }</> }
-}
-
-/// Its section of the home page.
-pub fn link() -> El {
-    let about = "Written in Go, Rust or any other language.";
-    let link = el("a")
-        .class("btn")
-        .id("test-node")
-        .set("href", ADDRESS)
-        .text(TITLE);
-    let hint = el("p").text("Or drop its .wasm module anywhere on this page.");
-    let row = el("div").class("row").child(link).child(hint);
-    section("Real programs", about).class("track").child(row)
-}
-
-/// Its link in the header of the page at an address.
-pub fn header_link(address: &Address) -> El {
-    let is_current = matches!(address, Address::Lesson { .. });
-    el("a")
-        .class("plain widest-only")
-        .set("href", ADDRESS)
-        .set_some("aria-current", is_current.then_some("page"))
-        .text("Test a node")
+    main.child(el("node-tester").text(waiting)).child(script)
 }

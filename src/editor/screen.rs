@@ -160,7 +160,7 @@ impl Component for Screen {
         splash::dismiss();
         let (site, link) = (&ctx.props().site, ctx.link());
         match &self.open {
-            Ok(open) => open.view(link),
+            Ok(open) => open.view(site, link),
             Err(Closed::Loading) => opening::loading(site, TITLE),
             Err(Closed::Unloaded) => opening::unloaded(site, TITLE, link.callback(|_| Msg::Retry)),
             Err(Closed::NoLesson) => {
@@ -168,7 +168,7 @@ impl Component for Screen {
                     el("h1").text("There is nothing to edit here"),
                     el("p").text("This site does not have the lesson in the address."),
                 ]);
-                html! { <>{ header::header(site, Vec::new()) }{ main }</> }
+                html! { <>{ header::header(site, None) }{ main }</> }
             }
         }
     }
@@ -355,7 +355,7 @@ impl Open {
         }
     }
 
-    fn view(&self, link: &Scope<Screen>) -> Html {
+    fn view(&self, site: &Site, link: &Scope<Screen>) -> Html {
         let column = match self.column {
             Column::List => "list",
             Column::Form => "form",
@@ -384,7 +384,7 @@ impl Open {
         });
         el("div")
             .class("editor")
-            .child(self.top(link))
+            .child(self.top(site, link))
             .child(self.notices(link))
             .child(self.column_switch(link))
             .child(main)

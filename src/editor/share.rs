@@ -78,7 +78,7 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
         .child(
             part(
                 "Print it, or use a live room",
-                "Once it is open, its More menu has the worksheet, the answer key and the live room."
+                "Once it is open, its menu has the worksheet, the answer key and the live room."
                     .to_owned(),
             )
             .child(el("p").child(visit)),

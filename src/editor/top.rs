@@ -2,17 +2,20 @@
 
 use faultline_edits::Editor;
 use yew::html::Scope;
+use yew::{Callback, KeyboardEvent};
 
 use super::screen::{Column, Dialog, Msg, Open, Screen};
+use crate::app::Site;
 use crate::app::el::{El, button, button_of, el};
+use crate::app::header::home_link;
 use crate::app::icon::Icon;
-use crate::lesson_page::top::home_link;
+use crate::lesson_page::menu;
 
 const UNSAVED: &str = "Your changes cannot be saved, because this browser's storage is full or \
     disabled. Download them before you close the page.";
 
 impl Open {
-    pub(super) fn top(&self, link: &Scope<Screen>) -> El {
+    pub(super) fn top(&self, site: &Site, link: &Scope<Screen>) -> El {
         let action = |id: &'static str, words: &'static str, msg: fn() -> Msg| {
             button_of("plain", words)
                 .id(id)
@@ -39,11 +42,18 @@ impl Open {
             }))
             .child(action("edit-download", "Download", || Msg::Download))
             .child(action("edit-present", "Present", || Msg::Present).class("black"));
+        let escape = Callback::from(|event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                menu::close();
+            }
+        });
+        let browser = menu::group("This browser", [menu::theme(site)]);
         el("header")
             .class("top")
             .child(home_link())
             .child(title)
             .child(actions)
+            .child(menu::more(site, [browser]).on_key_down(escape))
     }
 
     fn standing(&self) -> String {

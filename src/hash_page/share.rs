@@ -27,7 +27,7 @@ pub fn Share(props: &Props) -> Html {
     });
     let [with_keys, Some(without_keys)] = &*addresses else {
         let words =
-            "The programs are too long for a link. Download yours from the More menu instead.";
+            "The programs are too long for a link. Download yours from the menu instead.";
         return el("p").text(words).into();
     };
     let address = with_keys

@@ -10,10 +10,10 @@ use super::program::Edit;
 use super::screen::{Modal, Msg, Screen};
 use super::{SYSTEM, TITLE};
 use crate::app::el::{El, button_of, el};
+use crate::app::header::home_link;
 use crate::app::{Site, dom};
 use crate::content::course;
 use crate::lesson_page::menu;
-use crate::lesson_page::top::home_link;
 
 impl Screen {
     pub(super) fn top(&self, site: &Site) -> El {
@@ -48,9 +48,7 @@ impl Screen {
         };
         let browser = [
             item("present", present, || Msg::Present(false)),
-            button_of("", format!("Theme: {}", site.choice.name()))
-                .id("theme")
-                .on_click(site.on_theme.reform(|_| ())),
+            menu::theme(site),
             item("backup", "Back up or restore your work", || {
                 Msg::Open(Some(Modal::Backup))
             }),
@@ -69,14 +67,14 @@ impl Screen {
                     .text("Lesson")
             }))
             .child(share)
-            .child(menu::more([
-                menu::group("Your program", program),
-                menu::group(
-                    "The course",
-                    related.chain([el("a").set("href", "#/").text("All lessons")]),
-                ),
-                menu::group("This browser", browser),
-            ]))
+            .child(menu::more(
+                site,
+                [
+                    menu::group("Your program", program),
+                    menu::group("The course", related.chain([menu::glossary()])),
+                    menu::group("This browser", browser),
+                ],
+            ))
     }
 }
 

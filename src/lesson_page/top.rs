@@ -10,9 +10,8 @@ use super::paper::Paper;
 use super::playground::Playground;
 use super::view::PageView;
 use super::{Msg, menu};
-use crate::app::dom;
 use crate::app::el::{El, button_of, el};
-use crate::app::icon::mark;
+use crate::app::header::home_link;
 use crate::app::part::Part;
 use crate::hash_page;
 use crate::workspace::keys::Press;
@@ -155,8 +154,7 @@ impl PageView<'_> {
         };
         let course = [
             item("again", restart, Press::Again),
-            el("a").set("href", "#/").text("All lessons"),
-            glossary().id("glossary"),
+            menu::glossary().id("glossary"),
             item("more-help", "Help", Press::Help),
         ];
         let teaching = [
@@ -168,32 +166,32 @@ impl PageView<'_> {
             print("print-key", "Print the answer key", Paper::Key),
         ];
         let votes = has_votes.then(|| item("save-votes", "Download the votes", Press::SaveVotes));
-        menu::more([
-            menu::group("This run", run.into_iter().chain(what_if)),
-            menu::group(
-                "The course",
-                self.original_link()
-                    .into_iter()
-                    .chain(playground)
-                    .chain(course),
-            ),
-            menu::group("Teaching", teaching.into_iter().chain(votes)),
-            self.browser_group(),
-        ])
+        menu::more(
+            self.site,
+            [
+                menu::group("This run", run.into_iter().chain(what_if)),
+                menu::group(
+                    "The course",
+                    self.original_link()
+                        .into_iter()
+                        .chain(playground)
+                        .chain(course),
+                ),
+                menu::group("Teaching", teaching.into_iter().chain(votes)),
+                self.browser_group(),
+            ],
+        )
     }
 
     /// The menu's items that are about this browser, and not about the run.
     pub(super) fn browser_group(&self) -> El {
         let site = self.site;
-        let theme = format!("Theme: {}", site.choice.name());
         let letters = match site.letter_keys {
             true => "Letter shortcuts: on",
             false => "Letter shortcuts: off",
         };
         let items = [
-            button_of("", theme)
-                .id("theme")
-                .on_click(site.on_theme.reform(|_| ())),
+            menu::theme(site),
             button_of("", letters)
                 .id("letter-keys")
                 .on_click(site.on_letter_keys.reform(|_| ())),
@@ -259,20 +257,6 @@ impl PageView<'_> {
         let words = el("span").text(format!("{words} "));
         Some(el("p").child(words).child_some(link))
     }
-}
-
-pub fn home_link() -> El {
-    el("a")
-        .class("logo")
-        .set("href", "#/")
-        .set("aria-label", dom::site_name() + ", all lessons")
-        .child(mark())
-        .child(el("span").class("wide-only").text(dom::site_name()))
-}
-
-fn glossary() -> El {
-    let address = Address::Glossary(String::new()).to_string();
-    el("a").set("href", address).text("Glossary")
 }
 
 /// The playground's title, which is the choice of its system.

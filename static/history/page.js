@@ -4,7 +4,9 @@
 
 import { button } from "../shared/button.js";
 import { make } from "../shared/dom.js";
+import { chooser, heading, loadStyles } from "../shared/file-tool.js";
 import { counted } from "../shared/words.js";
+import { introduceChecker } from "./introduction.js";
 import { Source } from "./source.js";
 import { Viewer } from "./viewer.js";
 
@@ -17,33 +19,10 @@ const SECONDS = 30;
 
 const INITIAL_HINT = "Every key is taken to start empty. If yours start with a value, enter it as the initial value below.";
 
-/** @param {string} id @param {string} words */
-const term = (id, words) => make("a", { href: `#/glossary/${id}` }, words);
-
-const introduction = () => [
-  make(
-    "p",
-    {},
-    "A history records what each client asked and what it was told. Faultline checks registers and key-value stores for ",
-    term("linearizability", "linearizability"),
-    ", and transactions for violations of an ",
-    term("isolation-level", "isolation level"),
-    ", such as lost updates and write skew.",
-  ),
-  make(
-    "p",
-    {},
-    "Drop a file here: Jepsen’s or Maelstrom’s history.edn, history.txt or jepsen.log, the same events as JSON, or " +
-      `a history exported from Faultline. Files can be up to ${MAX_MIB} MiB, and never leave this device.`,
-  ),
-];
-
-const sheet = make("link", { rel: "stylesheet", href: new URL("style.css", import.meta.url).href });
-await new Promise((done) => document.head.append(Object.assign(sheet, { onload: done, onerror: done })));
+await loadStyles(new URL("style.css", import.meta.url));
 
 class HistoryChecker extends HTMLElement {
-  #picker = make("input", { type: "file", hidden: true, onchange: () => this.#pick() });
-  #about = make("p", { id: "history-about", className: "muted" });
+  #about = make("p", { id: "history-about", className: "muted space" });
   #verdict = make("div", { id: "history-verdict", role: "status", tabIndex: -1 });
   #actions = make("div", { className: "row" });
   #body = make("div", { className: "body" });
@@ -52,8 +31,7 @@ class HistoryChecker extends HTMLElement {
   #worker;
 
   connectedCallback() {
-    const choose = button("history-choose", "Choose a file", () => this.#picker.click());
-    const top = make("div", { className: "row" }, make("h1", {}, "Check a history"), choose, this.#picker, this.#about);
+    const top = heading("Check a history", this.#about, chooser("history-another", "Choose a file", this.#open));
     this.replaceChildren(top, this.#verdict, this.#actions, this.#body, this.#settings);
     // On a second visit, the application adds its loading message after connecting the element.
     queueMicrotask(() => this.#settings.nextSibling?.remove());
@@ -67,8 +45,7 @@ class HistoryChecker extends HTMLElement {
   }
 
   #introduce() {
-    const example = button("history-example", "Open an example", () => this.#example());
-    this.#body.replaceChildren(make("div", { className: "empty" }, ...introduction(), example));
+    this.#body.replaceChildren(introduceChecker(MAX_MIB, this.#open, () => this.#example()));
   }
 
   disconnectedCallback() {
@@ -85,23 +62,13 @@ class HistoryChecker extends HTMLElement {
     this.#open(file);
   };
 
-  #pick() {
-    const file = this.#picker.files?.[0];
-    if (file) this.#open(file);
-    // So that the same file can be chosen again after it has changed.
-    this.#picker.value = "";
-  }
-
   async #example() {
     const response = await fetch(new URL("example.edn", import.meta.url)).catch(() => undefined);
     if (response?.ok) this.#open(new File([await response.blob()], "example.edn"));
     else this.#say("The example did not load", "Check your connection and try again.", false);
   }
 
-  /** @param {File} file */
-  #open(file) {
-    this.#check({ file, chosen: 0, initial: "", seconds: SECONDS });
-  }
+  #open = (/** @type {File} */ file) => this.#check({ file, chosen: 0, initial: "", seconds: SECONDS });
 
   /** @param {Request} request */
   #check(request) {

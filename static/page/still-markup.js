@@ -46,7 +46,7 @@ function header({ slug, system, title, subtitle }, showsTools) {
     ${when(system === "sharding", `<a class="plain" id="hash-playground" href="#/hash">${hashLabel}</a>`)}
     <a class="plain" id="article" href="read/${slug}/">Article</a>
     ${button("compare", spare, "Compare")}${button("share-run", spare, "Share")}
-    ${button("more-toggle", "plain", "More")}
+    ${button("more-toggle", "plain", "Menu")}
   </header>`;
 }
 

@@ -3,11 +3,12 @@
 
 import { button } from "../shared/button.js";
 import { make } from "../shared/dom.js";
+import { chooser, heading } from "../shared/file-tool.js";
 import { counted } from "../shared/words.js";
 import { Activity, REPLACED, STOPPED } from "./activity.js";
-import { chooser, downloads, inspect } from "./files.js";
+import { downloads, inspect, offer } from "./files.js";
 import { Form } from "./form.js";
-import { introduction, manual } from "./introduction.js";
+import { introduceTester, manual } from "./introduction.js";
 import { reportFrame } from "./report-frame.js";
 import { Runner } from "./runner.js";
 import { Search } from "./search.js";
@@ -22,10 +23,10 @@ export class Bench {
   #name = make("p", { id: "test-name", className: "muted space" });
   #toggle = button("test-settings", "Settings", () => this.#showForm(Boolean(this.#form.element.hidden)));
   #downloads = make("span", { className: "downloads" });
-  #tools = make("div", { className: "row", hidden: true }, manual("Manual"), this.#downloads, this.#toggle, chooser("test-another", "Choose a file"));
+  #tools = make("div", { className: "row", hidden: true }, manual("Manual"), this.#downloads, this.#toggle, chooser("test-another", "Choose a file", offer));
   #message = make("div", { id: "test-message", role: "alert" });
   #said = make("p", { id: "test-said", className: "said", role: "status" });
-  #body = make("div", { className: "result" }, introduction());
+  #body = make("div", { className: "result" }, introduceTester());
   /** @type {File | undefined} */
   #module;
   /** @type {Report | undefined} */
@@ -33,7 +34,7 @@ export class Bench {
   #hasRun = false;
 
   elements = [
-    make("div", { className: "row" }, make("h1", {}, "Test your own node"), this.#name, this.#tools),
+    heading("Test your own node", this.#name, this.#tools),
     this.#message,
     this.activity.element,
     this.#form.element,

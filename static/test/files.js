@@ -35,21 +35,6 @@ export function offer(file) {
   document.dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
 }
 
-/**
- * A button that asks for a file. It has no filter, since phones grey out types that they do not know.
- * @param {string} id
- * @param {string} label
- */
-export function chooser(id, label) {
-  const picker = make("input", { type: "file", hidden: true });
-  picker.onchange = () => {
-    if (picker.files?.[0]) offer(picker.files[0]);
-    // So that the same file can be chosen again after it has been rebuilt.
-    picker.value = "";
-  };
-  return make("span", {}, button(id, label, () => picker.click()), picker);
-}
-
 /** @param {string} download @param {BlobPart} content */
 function save(download, content) {
   const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));

@@ -1,7 +1,8 @@
 // What the page says before it has a file.
 
 import { make } from "../shared/dom.js";
-import { chooser } from "./files.js";
+import { chooser, introduction } from "../shared/file-tool.js";
+import { offer } from "./files.js";
 
 const WAYS = [
   ["Go", "Your code and Maelstrom’s library work unchanged.", "GOOS=wasip1 GOARCH=wasm go build -o node.wasm"],
@@ -12,26 +13,16 @@ const WAYS = [
 /** @param {string} words */
 export const manual = (words) => make("a", { href: new URL("manual.html", import.meta.url).href, target: "_blank" }, words);
 
-export function introduction() {
-  const lede =
-    "A node is a program that reads and writes JSON messages, as in Maelstrom and Gossip Glomers. Faultline runs a " +
-    "cluster of them, breaks the network and checks every response. If something goes wrong, you can rewind to see why.";
-  const target = make(
-    "div",
-    { className: "drop-target" },
-    make("h2", {}, "Drop a .wasm module or a run.faultline here"),
-    chooser("test-choose", "Choose a file"),
-    make("p", { className: "muted" }, "It never leaves this device, and a module cannot reach your files or the network."),
-  );
-  const ways = WAYS.map(([language, note, command]) =>
-    make("section", {}, make("h2", {}, language), make("p", {}, note), make("pre", { translate: false }, command)),
-  );
-  return make(
-    "div",
-    { id: "test-introduction" },
-    make("p", { className: "prose" }, lede),
-    target,
-    make("div", { className: "builds" }, ...ways),
-    make("p", {}, "No node yet? ", manual("The manual"), " takes you from an empty folder to your first report."),
-  );
-}
+const LEDE =
+  "A node is a program that reads and writes JSON messages, as in Maelstrom and Gossip Glomers. Faultline runs a " +
+  "cluster of them, breaks the network and checks every response. If something goes wrong, you can rewind to see why.";
+
+export const introduceTester = () =>
+  introduction({
+    lede: [LEDE],
+    prompt: "Drop a .wasm module or a run.faultline here",
+    buttons: [chooser("test-choose", "Choose a file", offer)],
+    note: "It never leaves this device, and a module cannot reach your files or the network.",
+    ways: WAYS,
+    help: ["No node yet? ", manual("The manual"), " takes you from an empty folder to your first report."],
+  });

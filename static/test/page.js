@@ -2,13 +2,12 @@
 //
 // src/course_page/node_test.rs places the <node-tester> element and loads this script.
 
-import { make } from "../shared/dom.js";
+import { loadStyles } from "../shared/file-tool.js";
 import { Bench } from "./bench.js";
 import { shownFrame } from "./report-frame.js";
 import { FRAGMENT, SteppedRun } from "./stepped-run.js";
 
-const sheet = make("link", { rel: "stylesheet", href: new URL("style.css", import.meta.url).href });
-await new Promise((done) => document.head.append(Object.assign(sheet, { onload: done, onerror: done })));
+await loadStyles(new URL("style.css", import.meta.url));
 
 const bench = new Bench();
 

@@ -2,8 +2,9 @@
 
 import { button } from "../shared/button.js";
 import { make } from "../shared/dom.js";
+import { chooser } from "../shared/file-tool.js";
 import { Activity } from "./activity.js";
-import { chooser, downloads } from "./files.js";
+import { downloads, offer } from "./files.js";
 import { Log } from "./log.js";
 import { Runner } from "./runner.js";
 import { quoted } from "./settings.js";
@@ -57,7 +58,7 @@ export class SteppedRun {
     this.take = this.#latest = take;
     this.module = module;
     this.#onReport = onReport;
-    this.heading = [this.#verdict, module ? this.#activity.element : chooser("test-add-module", "Add a .wasm build")];
+    this.heading = [this.#verdict, module ? this.#activity.element : chooser("test-add-module", "Add a .wasm build", offer)];
   }
 
   open() {

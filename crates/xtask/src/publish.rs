@@ -148,16 +148,23 @@ fn bundle(context: &Context, packages: &npm::Packages, site: &Path) -> Result<()
     let looks = page.join("style.css");
     let bundled = site.join("style.css");
     packages.bundle(context, &looks, &bundled)?;
+    // The articles and the join page load the site menu's files by themselves.
+    let (menu_sheet, menu_script) = (page.join("menu.css"), page.join("menu.js"));
     for sheet in files(&page, "css")? {
-        fs::remove_file(sheet)?;
+        if sheet != menu_sheet {
+            fs::remove_file(sheet)?;
+        }
     }
+    packages.minify(context, &menu_sheet)?;
     fs::rename(bundled, looks)?;
     packages.minify(context, &site.join("article/style.css"))?;
     // The first paint waits for this script, and must not wait for its imports as well.
     let (start, bundled) = (page.join("start.js"), site.join("start.js"));
     packages.bundle_module(context, &start, &bundled)?;
     for script in files(&page, "js")? {
-        fs::remove_file(script)?;
+        if script != menu_script {
+            fs::remove_file(script)?;
+        }
     }
     fs::rename(bundled, start)?;
     let loader = context.root.join("crates/xtask/src/loader.js");

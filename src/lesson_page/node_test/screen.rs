@@ -7,7 +7,8 @@ use yew::prelude::*;
 use super::activity::TestActivity;
 use super::{ADDRESS, TITLE};
 use crate::app::el::{El, button_of, el};
-use crate::app::header::header;
+use crate::app::header::home_link;
+use crate::lesson_page::menu;
 use crate::lesson_page::view::{PageView, Screen};
 use crate::workspace::events;
 use crate::workspace::keys::Press;
@@ -57,7 +58,12 @@ fn top(page: &PageView, has_module: bool) -> Html {
         press("plain wide-only", "present", "Present", Press::Present),
         press("plain wide-only", "help", "Help", Press::Help),
     ];
-    header(page.site, items.map(Html::from).into())
+    el("header")
+        .class("top")
+        .child(home_link())
+        .children(items)
+        .child(menu::more(page.site, [page.browser_group()]))
+        .into()
 }
 
 fn side(session: &Session, selected: &Selection) -> El {

@@ -154,7 +154,7 @@ impl Component for Speaker {
                 Some(_) => "Waiting for a lesson in the other window.",
                 None => {
                     "This window is not connected to a lesson. Open one and choose Speaker view \
-                     from the More menu."
+                     from the lesson's menu."
                 }
             };
             return main

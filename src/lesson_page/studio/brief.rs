@@ -17,11 +17,11 @@ use super::screen::StudioView;
 use super::sender::Sender;
 use crate::app::dom;
 use crate::app::el::{El, button_of, el};
+use crate::app::header::home_link;
 use crate::app::storage::Local;
 use crate::content::{Unloaded, load_style};
 use crate::lesson_page::goal;
 use crate::lesson_page::menu;
-use crate::lesson_page::top::home_link;
 use crate::lesson_page::view::{LoadedActivity, PageView, Screen};
 use crate::workspace::keys::Press;
 use crate::workspace::panel::Panel;
@@ -130,11 +130,14 @@ impl BriefView<'_> {
                     .press("share-run", "Share", Press::Share)
                     .class("plain wide-only"),
             )
-            .child(menu::more([
-                menu::group("This design", design),
-                menu::group("Tools", tools),
-                self.page.browser_group(),
-            ]))
+            .child(menu::more(
+                self.page.site,
+                [
+                    menu::group("This design", design),
+                    menu::group("Tools", tools),
+                    self.page.browser_group(),
+                ],
+            ))
     }
 
     /// Opens a copy of the design without the brief's rules. A link would be encoded at every redraw.

@@ -6,8 +6,8 @@ use faultline_page::studio::{StudioDialog, StudioMessage};
 
 use super::screen::StudioView;
 use crate::app::el::{El, button_of, el};
+use crate::app::header::home_link;
 use crate::lesson_page::menu;
-use crate::lesson_page::top::home_link;
 use crate::workspace::keys::Press;
 use crate::workspace::panel::{Panel, Tab};
 
@@ -106,11 +106,14 @@ impl StudioView<'_> {
         ];
         let narrow = narrow.map(|item| item.class("narrow-only"));
         let brief = self.brief_link("Try a guided design brief");
-        menu::more([
-            menu::group("This design", narrow.into_iter().chain(design)),
-            menu::group("Tools", tools),
-            menu::group("The course", course.into_iter().chain(brief)),
-            self.page.browser_group(),
-        ])
+        menu::more(
+            self.page.site,
+            [
+                menu::group("This design", narrow.into_iter().chain(design)),
+                menu::group("Tools", tools),
+                menu::group("The course", course.into_iter().chain(brief)),
+                self.page.browser_group(),
+            ],
+        )
     }
 }

@@ -34,7 +34,7 @@ export function roomPanel(room, ownSite, { send, download }) {
     send({ type: "end" });
   });
   const warning = make("p.bad", { hidden: true, role: "alert" }, ENDING);
-  const nextStep = make("p", { id: "next-step" }, "To take a vote, close this dialog and present the lesson (More, Presenter mode). Page ↓ or your remote moves through it and opens the vote at each question, and A asks a question of your own.");
+  const nextStep = make("p", { id: "next-step" }, "To take a vote, close this dialog and present the lesson (Menu, Presenter mode). Page ↓ or your remote moves through it and opens the vote at each question, and A asks a question of your own.");
   const actions = make("div.actions", {}, csv, lab, end);
 
   /** @param {boolean} isAsking */

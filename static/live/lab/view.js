@@ -150,7 +150,7 @@ async function refresh(order) {
   const maySleep = !(await keepAwake(Boolean(room?.lab))) && room?.lab && !document.hidden;
   if (!room) {
     drawConnection(false, "Not connected.");
-    return drawWithoutLab("No room is open.", "In a lesson, choose More, then Live room. Keep that window open during the lab.");
+    return drawWithoutLab("No room is open.", "In a lesson, choose Menu, then Live room. Keep that window open during the lab.");
   }
   const { code, connected, problem, lab } = room;
   const standing = connected ? `The room’s code is ${code}.` : "Connecting…";

@@ -3,6 +3,7 @@
 /** @import { Member } from "../member.js" */
 /** @import { MemberView, Shown } from "../types.js" */
 
+import "../../page/menu.js";
 import { make, present } from "../../shared/dom.js";
 import { labCard } from "../lab/card.js";
 import { joinRoom, resumeRoom } from "../member.js";

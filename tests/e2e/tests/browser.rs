@@ -55,6 +55,7 @@ mod browser {
     mod editor;
     mod random_walk;
     mod share;
+    mod site_menu;
     mod stage;
     mod start;
     mod stored;

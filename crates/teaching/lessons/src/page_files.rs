@@ -5,17 +5,19 @@
 //! | `index.bin` | the tracks and the lessons without their prose, then each system's name and title, then the roadmap |
 //! | `titles.json` | by lesson or system: its title, to be read while the page loads, and the parts of the program and the protocol to prefetch |
 //! | `SLUG.txt` | a line with the subtitle, then a lesson's first narration or a system's summary, for the same purpose |
-//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, and its sliders |
+//! | `SLUG.bin` | a lesson with its options as they are shown, where they were written, how many sentences its lead-in shows, its goals' ids, its closing questions for print, the steps that show sweeps, an incident's diagnosis step, the size of its main part, what the page needs of its edits, its sliders and its captions |
 //! | `SLUG.goals.bin` | its goals |
 //! | `SLUG.incident.bin` | its monitoring and post-mortem, if it is an incident |
 //! | `SLUG.questions.bin` | its closing questions |
 //! | `SLUG.sweeps.bin` | those sweeps |
 //! | `SLUG.tests.json` | the test suites of its exercises |
+//! | `SLUG.thumbnail.svg` | its picture in the gallery of articles |
 //! | `SYSTEM.programs.bin` | the programs of a playground's scenarios |
 //! | `SYSTEM.protocol.bin` | the declarations of a system written in Python |
 //! | `outline.bin` | the featured and optional lessons, and each lesson's goals and questions in brief |
 //! | `glossary.bin` | the terms |
 //! | `search.bin` | what the search reads |
+//! | `systems.bin` | each system's name, title and summary, for the gallery of playgrounds |
 //! | `thumbnails.bin` | by lesson: its picture for the home page |
 //!
 //! The `.bin` files are in Postcard's format.
@@ -23,7 +25,7 @@
 use std::collections::BTreeMap;
 
 use faultline_compiler::{
-    Applied, Selection, arrange_options, brief_step_of, goals_of, incident_of,
+    Applied, Selection, arrange_options, brief_step_of, captions_of, goals_of, incident_of,
     lead_in_sentences_of, questions_of, sliders_of, sweeps_of,
 };
 use faultline_curriculum::{Course, Lesson, plain};
@@ -64,6 +66,9 @@ pub fn page_files_of(
         .collect();
     let systems = course.systems();
     let protocols: Vec<_> = systems.iter().filter_map(|one| one.protocol).collect();
+    let summaries: Vec<_> = (systems.iter())
+        .map(|system| (system.name, system.title, system.summary))
+        .collect();
     let systems: Vec<_> = systems.iter().map(|one| (one.name, one.title)).collect();
     let roadmap = selection.roadmap(course);
     let mut files = vec![
@@ -74,6 +79,7 @@ pub fn page_files_of(
         ),
         ("glossary.bin".to_owned(), encoded(&course.glossary)),
         ("search.bin".to_owned(), encoded(&corpus)),
+        ("systems.bin".to_owned(), encoded(&summaries)),
         (
             "titles.json".to_owned(),
             serde_json::to_vec(&titles).expect("titles are texts"),
@@ -118,6 +124,7 @@ pub fn page_files_of(
                 roadmap.main_part(&lesson.slug),
                 annotations(&applied, lesson),
                 sliders_of(sources, lesson),
+                captions_of(sources, lesson),
             )),
         ));
         if !goals.is_empty() {
@@ -144,6 +151,10 @@ pub fn page_files_of(
     }
     let thumbnail = |lesson: &Lesson| (lesson.slug.clone(), thumbnail::of(sources, course, lesson));
     let thumbnails: Vec<_> = course.lessons.iter().map(thumbnail).collect();
+    for (slug, picture) in &thumbnails {
+        let svg = thumbnail::as_svg(picture);
+        files.push((format!("{slug}.thumbnail.svg"), svg.into_bytes()));
+    }
     files.push(("thumbnails.bin".to_owned(), encoded(&thumbnails)));
     files.into_iter().collect()
 }

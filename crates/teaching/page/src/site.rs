@@ -1,4 +1,5 @@
-//! What the whole site remembers about a reader, whichever lesson is open.
+//! The logic of the site as a whole, whichever lesson is open.
 
+pub mod gallery;
 pub mod reminder;
 pub mod theme;

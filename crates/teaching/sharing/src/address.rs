@@ -111,10 +111,28 @@ impl Address {
         part_of(fragment, "text") == Some("")
     }
 
+    /// The fragment that plays one goal, alone, in a frame of its lesson's article.
+    #[doc(hidden)]
+    pub fn of_goal_in_article(slug: &str, id: &str) -> String {
+        Self::of_step(slug, id) + "&embed&article"
+    }
+
+    /// Whether a fragment is of that kind.
+    #[doc(hidden)]
+    pub fn is_in_article(fragment: &str) -> bool {
+        part_of(fragment, "article") == Some("")
+    }
+
     /// The id of the path with which a fragment opens the course page.
     #[doc(hidden)]
     pub fn path_in(fragment: &str) -> Option<&str> {
         part_of(fragment, "path=")
+    }
+
+    /// The fragment that puts whoever opens it on a path.
+    #[doc(hidden)]
+    pub fn of_path(id: &str) -> String {
+        format!("#/?path={id}")
     }
 
     /// Whether a fragment opens the course page at its search field.
@@ -194,7 +212,7 @@ impl Address {
         for part in query.split('&').filter(|part| !part.is_empty()) {
             match part.split_once('=') {
                 None if part == "embed" => embed = true,
-                None if part == "text" || part == "edit" => {}
+                None if matches!(part, "text" | "edit" | "article") => {}
                 Some(("step" | "edit", id)) if is_name(id) => {}
                 Some(("sweep" | "test" | "hashes", _)) => {}
                 Some(("run", text)) if code.is_none() => code = Some(text),

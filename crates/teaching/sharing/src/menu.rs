@@ -53,3 +53,25 @@ pub fn html(root: &str, current: Option<Entry>) -> String {
         items.join("\n")
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Address;
+
+    #[test]
+    fn the_join_page_has_this_menu() {
+        let page = include_str!("../../../../static/join/index.html");
+        let lines: Vec<_> = page.lines().map(str::trim).collect();
+        assert!(lines.join("\n").contains(&html("../", None)));
+    }
+
+    #[test]
+    fn every_fragment_is_an_address_and_only_search_asks_for_the_field() {
+        for entry in ENTRIES.into_iter().filter(|entry| *entry != ARTICLES) {
+            assert!(Address::parse(entry.address).is_ok(), "{entry:?}");
+            assert_eq!(Address::is_search(entry.address), entry == SEARCH);
+        }
+        assert_eq!(Address::parse(SEARCH.address), Ok(Address::Course));
+    }
+}

@@ -1,9 +1,10 @@
 //! The page that checks a recorded history.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use faultline_e2e::{Visit, visit};
 
 use super::share::drop_file;
+use super::site_menu;
 use super::support::keyboard::{Key, press};
 
 const VERDICT: &str = "#history-verdict";
@@ -36,7 +37,7 @@ fn hard_history() -> String {
 async fn a_dropped_history_is_checked_and_opens_at_the_violation() -> Result<()> {
     visit("history-checker", Visit::default(), async |page| {
         page.open("#/").await?;
-        page.wait_for("#check-history").await?;
+        page.wait_for("#begin").await?;
         drop_file(page, "history.edn", &long_history()).await?;
         let verdict = page.wait_for_text(VERDICT, "Not linearizable").await?;
         ensure!(verdict.contains("(line 4804) returned 1199"), "{verdict}");
@@ -71,7 +72,7 @@ async fn a_dropped_history_is_checked_and_opens_at_the_violation() -> Result<()>
 
         drop_file(page, "zero.txt", "0 :invoke :read nil\n0 :ok :read 0").await?;
         page.wait_for_text("#history-hint", "initial value").await?;
-        Ok(())
+        site_menu::leads_everywhere(page).await.context("the menu")
     })
     .await
 }

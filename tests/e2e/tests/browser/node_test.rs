@@ -108,7 +108,7 @@ async fn last_fingerprint(page: &Page) -> Result<String> {
 /// Returns the fingerprint of the run that the report is about.
 async fn a_module_dropped_on_the_home_page_is_tested(page: &Page) -> Result<Value> {
     page.open("#/").await?;
-    page.wait_for("#test-node").await?;
+    page.wait_for("#begin").await?;
     drop_bytes(page, "node.wasm", &module()?).await?;
     let fields = [("preset", "3c: Broadcast with partitions"), ("seeds", "3")];
     start(page, &fields).await?;

@@ -43,7 +43,10 @@ async fn playgrounds_are_broken_and_tuned() -> Result<()> {
 
 async fn a_leader_is_crashed_replaced_and_cut_off(page: &Page) -> Result<()> {
     page.wait_for("#begin").await?;
-    page.click("#playground").await?;
+    page.click(".site-menu [href='#/playgrounds']").await?;
+    page.wait_for("#playgrounds .thumbnail img[src]").await?;
+    page.assert_accessible().await?;
+    page.click("#playgrounds [href='#/raft']").await?;
     lesson::shown(page).await?;
     ensure!(lesson::plays(page).await?, "time does not run");
     // Faster, and without slow motion.

@@ -3,7 +3,9 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod address;
+mod article;
 mod briefs;
+mod captions;
 mod completion;
 mod copies;
 mod deeper;
@@ -11,6 +13,7 @@ mod ending;
 mod engine;
 mod experiments;
 mod faults;
+mod gallery;
 mod goals;
 mod journey;
 mod lab;
@@ -34,6 +37,7 @@ mod time;
 mod timeline;
 mod timing;
 mod tools;
+mod tour;
 mod voting;
 mod worksheet;
 

@@ -29,8 +29,11 @@ const STAGED: &str = "#app:not(:has([aria-busy])) #stages";
 /// The other pages: name, address, an element that shows that it is ready, and whether it has a
 /// presenter mode. The node tester is given a module first.
 #[rustfmt::skip]
-const TOOLS: [(&str, &str, &str, bool); 10] = [
-    ("home", "#/", ".playgrounds", false),
+const TOOLS: [(&str, &str, &str, bool); 13] = [
+    ("home", "#/", "#find", false),
+    ("playgrounds", "#/playgrounds", ".link-card", false),
+    ("tools", "#/tools", ".link-card", false),
+    ("teach", "#/teach", "#teach-lesson", false),
     ("glossary", "#/glossary", "#main dt", false),
     ("studio", "#/studio", STAGED, true),
     ("hash", "#/hash", "#hash-sentence", true),

@@ -1,0 +1,31 @@
+//! The site menu's *Search*, which leads to the home page's search field.
+
+use faultline_sharing::Address;
+use gloo_timers::callback::Timeout;
+
+use crate::app::dom;
+
+const FIELD: &str = "find";
+const POLL_MS: u32 = 30;
+
+/// Focuses the field if the address asks for it.
+pub fn follow() {
+    if Address::is_search(&dom::fragment()) {
+        // Otherwise the link would do nothing the second time.
+        dom::replace_fragment(&Address::Course.to_string());
+        focus_when_drawn();
+    }
+}
+
+/// The home page draws the field after its first screen.
+fn focus_when_drawn() {
+    let look = || match dom::document().get_element_by_id(FIELD) {
+        Some(field) => {
+            dom::focus(FIELD);
+            field.scroll_into_view();
+        }
+        None if Address::parse(&dom::fragment()) == Ok(Address::Course) => focus_when_drawn(),
+        None => {}
+    };
+    Timeout::new(POLL_MS, look).forget();
+}

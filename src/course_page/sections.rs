@@ -1,0 +1,74 @@
+//! The site menu's pages Playgrounds, Tools and Teach. The home page does without their code.
+
+mod card;
+mod playgrounds;
+mod teach;
+mod tools;
+
+use faultline_sharing::Address;
+use faultline_sharing::menu::{self, Entry};
+use futures_util::future::join;
+use yew::prelude::*;
+
+use crate::app::Site;
+use crate::app::el::el;
+use crate::app::part::{Lazy, Part};
+use crate::content::{LessonRef, Unloaded, load_style};
+use crate::lazy::lazy;
+use playgrounds::Playgrounds;
+use teach::Teach;
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Section {
+    Playgrounds,
+    Tools,
+    Teach,
+}
+
+impl Section {
+    /// The page at an address, unless the course has a lesson or a system of the same name.
+    pub fn at(address: &Address) -> Option<Self> {
+        let Address::Lesson { slug, .. } = address else {
+            return None;
+        };
+        [Self::Playgrounds, Self::Tools, Self::Teach]
+            .into_iter()
+            .find(|section| section.entry().address.strip_prefix("#/") == Some(slug))
+            .filter(|_| LessonRef::at(address).is_none())
+    }
+
+    pub fn entry(self) -> Entry {
+        match self {
+            Self::Playgrounds => menu::PLAYGROUNDS,
+            Self::Tools => menu::TOOLS,
+            Self::Teach => menu::TEACH,
+        }
+    }
+
+    pub(super) fn view(self, site: &Site) -> Html {
+        let site = site.clone();
+        let content = Callback::from(move |pages: &'static Pages| pages.0(self, site.clone()));
+        let title = el("h1").class("page-title").text(self.entry().label);
+        html! { <>{ title }<Part<Pages> {content} /></> }
+    }
+}
+
+/// Draws what follows a page's title.
+struct Pages(fn(Section, Site) -> Html);
+
+lazy! { sections:
+    fn load() -> Result<&'static Pages, Unloaded> {
+        Ok(&Pages(|section, site| match section {
+            Section::Playgrounds => html! { <Playgrounds theme={site.theme} /> },
+            Section::Tools => tools::view().into(),
+            Section::Teach => html! { <Teach {site} /> },
+        }))
+    }
+}
+
+impl Lazy for Pages {
+    async fn load() -> Result<&'static Self, Unloaded> {
+        let (pages, style) = join(load(), load_style("sections/style.css")).await;
+        style.and(pages)
+    }
+}

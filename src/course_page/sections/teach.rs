@@ -1,0 +1,191 @@
+//! The page for instructors: presenting, rooms, editing, teaching plans and publishing.
+
+use faultline_curriculum::roadmap::Path;
+use faultline_curriculum::{Lesson, Track};
+use faultline_sharing::Address;
+use faultline_systems::text::pluralise;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use super::card::{card, drawing, page, shelf};
+use crate::app::el::{El, el};
+use crate::app::{Site, dom};
+use crate::content::{course, roadmap};
+use crate::{editor, lesson_page};
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub site: Site,
+}
+
+#[component]
+pub fn Teach(props: &Props) -> Html {
+    let site = &props.site;
+    let chosen = use_state(|| course().syllabus().next());
+    let choose = chosen.setter();
+    let on_choose = Callback::from(move |event: Event| {
+        let slug = event.target_unchecked_into::<HtmlSelectElement>().value();
+        choose.set(course().lesson(&slug));
+    });
+    let in_class = chosen.map(|lesson| {
+        el("div")
+            .child(lesson_list(lesson, on_choose))
+            .child(actions(site, lesson))
+    });
+    page(
+        "teach",
+        "Any lesson can be your lecture. Students need only a browser, and nobody needs an account.",
+    )
+    .child_some(in_class)
+    .child_some(own_copies())
+    .child_some(plans())
+    .child(publishing(*chosen))
+    .into()
+}
+
+fn lesson_list(chosen: &Lesson, on_choose: Callback<Event>) -> El {
+    let option = |lesson: &'static Lesson| {
+        el("option")
+            .set("value", lesson.slug.as_str())
+            .flag("selected", lesson.slug == chosen.slug)
+            .text(lesson.title.as_str())
+    };
+    let group = |track: &'static Track| {
+        el("optgroup")
+            .set("label", track.title.as_str())
+            .children(course().lessons_of(track).map(option))
+    };
+    let list = el("select")
+        .class("select")
+        .id("teach-lesson")
+        .on_change(on_choose)
+        .children(course().tracks.iter().map(group));
+    el("label")
+        .class("row lesson-choice")
+        .child(el("b").text("Choose a lesson"))
+        .child(list)
+}
+
+/// Presenter mode and a room belong to a lesson's page, so their links lead through one.
+fn actions(site: &Site, lesson: &Lesson) -> El {
+    let address = Address::lesson(&lesson.slug).to_string();
+    let on_project = site.on_project.clone();
+    let present = button("present-lesson", &address, "Present").on_click(in_this_tab(move || {
+        dom::enter_full_screen();
+        on_project.emit(true);
+    }));
+    let host = button("host-room", &address, "Open a room")
+        .on_click(in_this_tab(lesson_page::request_room));
+    let join = button("join-room", "join/", "Join a room");
+    let edit = button(
+        "edit-lesson",
+        &editor::address_of(&lesson.slug),
+        "Edit a copy",
+    );
+    el("ul").class("teach-actions").children([
+        action(
+            "present",
+            "Project it",
+            "The lesson fills the screen, and a remote\u{2019}s forward button plays it. Press R \
+             for the speaker view, with the answers and your notes.",
+            [present],
+        ),
+        action(
+            "room",
+            "Let the class vote",
+            "Students scan a code and answer on their phones. In a lab, they work at their own \
+             pace, and you see where they are stuck.",
+            [host, join],
+        ),
+        action(
+            "edit",
+            "Make it your own",
+            "Reword, reorder or add steps and questions in the page. Then present your copy, or \
+             share it as a link.",
+            [edit],
+        ),
+    ])
+}
+
+fn action<const N: usize>(
+    picture: &str,
+    title: &'static str,
+    about: &'static str,
+    buttons: [El; N],
+) -> El {
+    el("li")
+        .child(drawing(picture))
+        .child(el("h2").text(title))
+        .child(el("p").text(about))
+        .child(el("div").class("row").children(buttons))
+}
+
+fn button(id: &'static str, address: &str, words: &'static str) -> El {
+    el("a")
+        .class("btn")
+        .id(id)
+        .set("href", address.to_owned())
+        .text(words)
+}
+
+/// With a modifier key, a link opens elsewhere, and this tab must stay as it is.
+fn in_this_tab(prepare: impl Fn() + 'static) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+            prepare();
+        }
+    })
+}
+
+/// The way back to an instructor's copies and stories, if this browser has any.
+fn own_copies() -> Option<El> {
+    let slugs = editor::edited_lessons();
+    let link = |slug: &String| {
+        let lesson = course().lesson(slug);
+        el("a")
+            .class("btn")
+            .set("href", editor::address_of(slug))
+            .text(lesson.map_or(slug, |lesson| &lesson.title).clone())
+    };
+    let about = "The lessons that you have edited are saved in this browser.";
+    let copies = el("div")
+        .child(el("p").text(about))
+        .child(el("div").class("row").children(slugs.iter().map(link)));
+    (!slugs.is_empty()).then(|| shelf("Your copies", copies).id("own-copies"))
+}
+
+fn plans() -> Option<El> {
+    let plan = |plan: &'static Path| {
+        let link = el("a")
+            .id(format!("path-{}", plan.id))
+            .set("href", Address::of_path(&plan.id))
+            .text(plan.title.as_str());
+        let size = pluralise(plan.lessons.len(), "lesson");
+        card(None, el("h3").child(link), plan.summary.as_str()).child(el("small").text(size))
+    };
+    let plans = &roadmap().plans;
+    let about = "A plan lists its lessons in order. Send its link to your students, and their home \
+                 page will follow it.";
+    let list = el("div").child(el("p").text(about)).child(
+        el("ul")
+            .class("link-cards")
+            .children(plans.iter().map(plan)),
+    );
+    (!plans.is_empty()).then(|| shelf("Teaching plans", list).id("plans"))
+}
+
+fn publishing(lesson: Option<&Lesson>) -> El {
+    let about = "The faultline command makes a static site of the lessons that you choose, edit or \
+                 write, with or without solutions. Copy its folder to any web server.";
+    let command = format!(
+        "faultline site --only {} --title \"My course\" --no-solutions --out public",
+        lesson.map_or("LESSON", |lesson| &lesson.slug)
+    );
+    let more = "It also grades homework. Its manual covers both, under \u{201c}Publishing a \
+                course\u{201d} and \u{201c}Grading\u{201d}.";
+    let content = el("div")
+        .child(el("p").text(about))
+        .child(el("pre").set("translate", "no").text(command))
+        .child(el("p").text(more));
+    shelf("Publish your own course", content).id("publishing")
+}

@@ -95,6 +95,9 @@ impl LessonPage {
             Effect::WriteAddress(address) => self.address_bar.write(address.as_deref()),
             Effect::RestoreAddress => self.address_bar.restore(),
             Effect::Navigate(address) => dom::go(&address),
+            // `static/article/goal.js` listens for these.
+            Effect::ReturnToArticle { is_won: true } => dom::announce("goal-won"),
+            Effect::ReturnToArticle { is_won: false } => dom::announce("goal-left"),
             Effect::CopyLink => {
                 let link = link_to(lesson.state.borrow().session());
                 spawn_local(async move {

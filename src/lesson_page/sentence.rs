@@ -79,7 +79,8 @@ impl PageView<'_> {
         let is_tab = self.state.shows_workspace();
         // Where room is short the words scroll, and the button stays in view.
         let scrolls = is_tab || self.fills_phone() || self.state.panels().has_tools_open();
-        let steps = self.step_picker(step).child_some(self.standing(step));
+        let has_steps = !self.state.content().is_in_article();
+        let steps = has_steps.then(|| self.step_picker(step).child_some(self.standing(step)));
         let words = el("div")
             .class("words")
             .set_some("tabindex", scrolls.then_some("0"))
@@ -91,7 +92,7 @@ impl PageView<'_> {
             .set_some("role", is_tab.then_some("tabpanel"))
             .set("aria-label", if is_tab { "Task" } else { "The lesson" })
             .child(words)
-            .child(go.class("go").child(steps))
+            .child(go.class("go").child_some(steps))
             .into()
     }
 

@@ -89,6 +89,7 @@ export class Figure {
       this.reset();
     };
     this.button.addEventListener("click", asked(toggle));
+    this.picture.addEventListener("click", asked(toggle));
     this.time.addEventListener("input", asked(scrub));
     this.slider?.addEventListener("input", asked(slide));
     this.element.querySelector(".reset")?.addEventListener("click", asked(reset));

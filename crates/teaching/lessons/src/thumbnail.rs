@@ -6,6 +6,8 @@ use faultline_curriculum::{Course, Lesson};
 use faultline_parser::Files;
 use faultline_view::display::{DisplayList, Point, Size};
 use faultline_view::mechanism::{self, Focus};
+use faultline_view::svg::{self, Description};
+use faultline_view::theme::Theme;
 
 /// The size at which it is painted, in pixels, and how much smaller it is then.
 const LARGE: Size = Size {
@@ -19,6 +21,17 @@ pub fn of(files: &Files, course: &Course, lesson: &Lesson) -> Thumbnail {
     match files.get(&format!("{}/{FILE}", lesson.slug)) {
         Some(svg) => Thumbnail::Svg(svg.clone()),
         None => Thumbnail::Shapes(painted(course, lesson)),
+    }
+}
+
+/// The same as a file, for pages without the program.
+pub fn as_svg(thumbnail: &Thumbnail) -> String {
+    match thumbnail {
+        Thumbnail::Svg(svg) => svg.clone(),
+        Thumbnail::Shapes(list) => {
+            let size = Size::new(LARGE.width * SMALL, LARGE.height * SMALL);
+            svg::write(list, size, &Theme::LIGHT, Description::default())
+        }
     }
 }
 

@@ -37,6 +37,11 @@ pub enum Effect {
     RestoreAddress,
     /// Follows a link to this fragment.
     Navigate(String),
+    /// Asks the article around the page to close its frame.
+    ReturnToArticle {
+        /// Whether the goal's last attempt was a win.
+        is_won: bool,
+    },
     /// Copies the link to the run, and answers with
     /// [`GoalMessage::LinkCopied`](crate::goal::GoalMessage::LinkCopied).
     CopyLink,

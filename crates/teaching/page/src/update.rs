@@ -93,6 +93,7 @@ impl LessonState {
             is_link || named_step.is_some() || has_sweep || environment.reduces_motion;
         let placement = match &opening.guest {
             Some(guest) => guest.placement(),
+            None if Address::is_in_article(&fragment) => Placement::Article,
             None if address.embeds() => Placement::Embedded,
             None => Placement::Page,
         };
@@ -124,6 +125,7 @@ impl LessonState {
             selection: Default::default(),
             status: Default::default(),
             speech: Default::default(),
+            captioning: Default::default(),
             settings_notice: None,
             experiment: Default::default(),
             editor: Default::default(),
@@ -197,6 +199,8 @@ impl LessonState {
             }
         }
         looks_different |= self.follow_experiment();
+        self.follow_captions();
+        self.follow_destination();
         looks_different |= self.speak();
         if self.session().step_index() != step {
             self.make_room_for_step();

@@ -91,7 +91,7 @@ impl LessonState {
 
     /// Loads what takes the votes, and holds every press until it is there.
     pub(crate) fn await_voting(&mut self) {
-        if self.content.placement() != Placement::Embedded {
+        if matches!(self.content.placement(), Placement::Page | Placement::Guest) {
             self.vote.held.get_or_insert_default();
             self.request_voting();
         }

@@ -11,6 +11,7 @@ use crate::manifest::{Scalar, Text};
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Plan {
+    pub opening_caption: String,
     pub omit: Vec<Text>,
     pub keep: Vec<Text>,
     pub reword: BTreeMap<Text, String>,

@@ -5,17 +5,18 @@ use faultline_compiler::{
     incidents_about, is_withheld, questions_of, sweeps_of,
 };
 use faultline_curriculum::{Block, Inline, Lesson, Link, Step, plain};
-use faultline_goals::Goal;
+use faultline_goals::{Goal, Kind};
 use faultline_parser::Files;
 use faultline_run::Run;
 use faultline_sweeps::StepSweep;
 use faultline_systems::text::capitalised;
+use faultline_view::arrangement::Shown;
 
 use crate::parts::{Listing, Part, Prediction, Scene, Sweep, Task};
 use crate::plan::{Plan, Shows, Source, StepPlan, outcome_template};
 use crate::slider::Slider;
 use crate::wording::Wording;
-use crate::{Article, Solutions, listing, sentences};
+use crate::{Article, Solutions, listing, sentences, tense};
 
 /// Unless the author says where sections begin, each has at least this many steps.
 const SECTION_STEPS: usize = 3;
@@ -43,6 +44,7 @@ impl Article {
             solutions,
             goals,
             deeper: deeper_step_of(files, &lesson),
+            is_incident: incident_of(files, &lesson).is_some(),
             sweeps: sweeps_of(files, &lesson),
             wording: Wording::new(&plan),
             plan,
@@ -50,6 +52,7 @@ impl Article {
             parts: Vec::new(),
             last_section: None,
             last_figure: None,
+            split_paragraphs: Vec::new(),
             listed: Vec::new(),
             declined: Vec::new(),
         };
@@ -58,6 +61,7 @@ impl Article {
             mut wording,
             mut source,
             parts,
+            is_incident,
             ..
         } = composer;
         let closing = [&lesson.remember, &lesson.reading].map(|blocks| wording.blocks(blocks));
@@ -82,12 +86,21 @@ impl Article {
         Self {
             questions: questions_of(files, &lesson),
             solutions: solutions.clone(),
+            // An incident's console and the studio need the whole window.
+            plays_goals: !is_incident && lesson.opening.system != "studio",
             lesson,
             parts,
             challenges,
             wording,
             mistakes,
         }
+    }
+}
+
+impl Article {
+    /// Whether a goal can be played in a frame, without leaving the article.
+    pub(crate) fn plays_in_place(&self, goal: &Goal) -> bool {
+        self.plays_goals && matches!(goal.kind(), Kind::Break | Kind::Tune | Kind::Decide)
     }
 }
 
@@ -105,12 +118,15 @@ struct Composer<'a> {
     sweeps: Vec<StepSweep>,
     /// The id of the first optional step.
     deeper: Option<String>,
+    is_incident: bool,
     plan: Plan,
     source: Source<'a>,
     wording: Wording,
     parts: Vec<Part>,
     last_section: Option<usize>,
     last_figure: Option<usize>,
+    /// The places in `parts` of the figures that stand between two halves of a paragraph.
+    split_paragraphs: Vec<usize>,
     /// The programs that the reader has seen.
     listed: Vec<String>,
     /// Those that the author has left out. Only an exercise lists one of them unasked.
@@ -147,6 +163,66 @@ impl Composer<'_> {
         if lesson.has_protocol {
             self.folded("The whole protocol in Python", &lesson.opening.code);
         }
+        // An incident's picture would give its cause away above the warning.
+        if !self.is_incident
+            && let Some(figure) = self.take_first_mechanism().or_else(|| self.opening_scene())
+        {
+            self.parts.insert(0, figure);
+        }
+    }
+
+    /// Takes out the first figure, if it shows the system and only the opening text comes before it.
+    fn take_first_mechanism(&mut self) -> Option<Part> {
+        let mut sections = 0;
+        let place = self.parts.iter().position(|part| match part {
+            Part::Section { .. } => {
+                sections += 1;
+                sections > 1
+            }
+            Part::Prose(_) | Part::Narration { .. } => false,
+            _ => true,
+        })?;
+        let Part::Scene(scene) = &self.parts[place] else {
+            return None;
+        };
+        let is_chart = match scene.plan.figure {
+            Some(shows) => shows == Shows::Result,
+            None => self.lesson.steps[scene.step].staging.view == Shown::Result,
+        };
+        if is_chart {
+            return None;
+        }
+        let figure = self.parts.remove(place);
+        // It may have stood in the middle of a paragraph.
+        if self.split_paragraphs.contains(&place)
+            && let Part::Narration { text: rest, .. } = self.parts.remove(place)
+            && let Part::Narration { text, .. } = &mut self.parts[place - 1]
+        {
+            *text = sentences::join([std::mem::take(text), rest]);
+        }
+        Some(figure)
+    }
+
+    /// A figure of the system as the lesson opens, unless the author wants none of that step.
+    fn opening_scene(&self) -> Option<Part> {
+        let step = self.lesson.steps.first()?;
+        if self.plan.of(&step.id).figure == Some(Shows::None)
+            || is_withheld(self.files, &self.lesson.slug, &step.id)
+        {
+            return None;
+        }
+        Some(Part::Scene(Box::new(Scene {
+            step: 0,
+            plan: StepPlan {
+                figure: Some(Shows::Mechanism),
+                caption: self.plan.opening_caption.clone(),
+                ..StepPlan::default()
+            },
+            run: run_at(self.lesson, 0)?,
+            wants_slider: false,
+            is_extra: true,
+            still: None,
+        })))
     }
 
     fn step(&mut self, index: usize, step: &Step) {
@@ -184,7 +260,12 @@ impl Composer<'_> {
             self.task(step, &plan, goal, text);
         } else {
             let is_marked = matches!(figure, Some(Part::Scene(_))) || listing.is_some();
-            prediction = self.narration(step, &plan, is_marked);
+            let mut said;
+            (said, prediction) = self.narration(step, &plan);
+            if listing.is_none() {
+                self.place_figure(&mut said, &mut figure, is_marked);
+            }
+            self.add_narration(said, is_marked);
         }
         self.parts.extend(listing.into_iter().chain(figure));
         match step.by_code {
@@ -254,8 +335,8 @@ impl Composer<'_> {
         heading
     }
 
-    /// Adds a step's paragraph, and returns its question, which belongs just before the next step.
-    fn narration(&mut self, step: &Step, plan: &StepPlan, is_marked: bool) -> Option<Part> {
+    /// A step's sentences, and its question, which belongs just before the next step.
+    fn narration(&mut self, step: &Step, plan: &StepPlan) -> (Vec<Vec<Inline>>, Option<Part>) {
         let mut text = vec![sentences::of(&plan.before)];
         if plan.heading != Some(false) {
             text.push(sentences::of(&self.heading(step)));
@@ -271,11 +352,33 @@ impl Composer<'_> {
                 why: self.wording.text(&step.feedback),
             })
         });
-        let text = sentences::join(text);
+        text.retain(|sentence| !sentence.is_empty());
+        (text, prediction)
+    }
+
+    /// If some sentences report what a figure shows, adds those before them, and then the figure.
+    fn place_figure(
+        &mut self,
+        said: &mut Vec<Vec<Inline>>,
+        figure: &mut Option<Part>,
+        is_marked: bool,
+    ) {
+        let words: Vec<_> = said.iter().map(|sentence| plain(sentence)).collect();
+        let count = tense::before_figure(&words);
+        if let Some(figure) = figure.take_if(|_| count < said.len()) {
+            self.add_narration(said.drain(..count).collect(), is_marked);
+            if count > 0 {
+                self.split_paragraphs.push(self.parts.len());
+            }
+            self.parts.push(figure);
+        }
+    }
+
+    fn add_narration(&mut self, said: Vec<Vec<Inline>>, is_marked: bool) {
+        let text = sentences::join(said);
         if !text.is_empty() {
             self.parts.push(Part::Narration { text, is_marked });
         }
-        prediction
     }
 
     /// Adds the paragraph that leads up to a task, and returns the rest of the task's text.
@@ -289,13 +392,7 @@ impl Composer<'_> {
             text.push(sentences::of(&self.heading(step)));
         }
         text.extend(said.drain(..plan.lead.min(said.len())));
-        let text = sentences::join(text);
-        if !text.is_empty() {
-            self.parts.push(Part::Narration {
-                text,
-                is_marked: false,
-            });
-        }
+        self.add_narration(text, false);
         sentences::join(said)
     }
 
@@ -371,6 +468,7 @@ impl Composer<'_> {
             plan: plan.clone(),
             wants_slider: self.plan.steps.is_empty() && run.code.is_empty(),
             run,
+            is_extra: false,
             still: None,
         })))
     }

@@ -15,6 +15,7 @@ use faultline_sweeps::Curves;
 use faultline_systems::text::listed;
 use faultline_view::View;
 use faultline_view::arrangement::Shown;
+use faultline_view::display::Size;
 use faultline_view::mechanism::CONTROLS;
 
 use crate::layout::{fit, needs_title};
@@ -28,6 +29,10 @@ use crate::{Article, Solutions, page};
 const MAX_EVENTS: u64 = 20_000_000;
 /// The least and the most real seconds that a figure plays for, if the run is long enough.
 const PLAYS_FOR: (f64, f64) = (4.0, 12.0);
+/// The height of a goal's starting picture on a laptop, in pixels, unless it needs more.
+const GOAL_HEIGHT: u16 = 260;
+/// The most HTML that such a picture may add to a page.
+const GOAL_PICTURE_BYTES: usize = 64_000;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -39,6 +44,7 @@ impl Article {
             lesson: &self.lesson,
             solutions: &self.solutions,
             wording: self.wording.clone(),
+            plays_goals: self.plays_goals,
             engine,
             played: None,
         };
@@ -70,6 +76,7 @@ struct Studio<'a> {
     lesson: &'a Lesson,
     solutions: &'a Solutions,
     wording: Wording,
+    plays_goals: bool,
     engine: Option<&'a dyn Engine>,
     /// The latest goal, and the run that its figure shows.
     played: Option<(Goal, Run)>,
@@ -84,6 +91,9 @@ impl Studio<'_> {
         self.played = Some((goal.clone(), goal.start.clone()));
         let course = Course::of(self.lesson.clone());
         let mut attempt = Headless::open(&course, goal, &goal.start, self.engine)?;
+        if self.plays_goals {
+            task.picture = starting_picture(goal, attempt.session()).unwrap_or_default();
+        }
         // Decisions make sense only beside their questions.
         let has_moves = !matches!(goal.kind(), Kind::Decide | Kind::Diagnose);
         if has_moves {
@@ -127,7 +137,9 @@ impl Studio<'_> {
             figure.run.code.clear();
         }
         figure.duration.clone_from(&lesson.duration);
-        figure.marks = step.marks();
+        if !scene.is_extra {
+            figure.marks = step.marks();
+        }
         figure.is_stacked = lesson.stacked;
         let later = lesson.steps[scene.step + 1..].iter();
         let hidden = later
@@ -154,10 +166,7 @@ impl Studio<'_> {
         }
         figure.param.extend(slider.as_ref().map(|one| &*one.param));
         scene.still = Some(Still {
-            drawings: Width::ALL.map(|width| {
-                let (list, size) = figure.paint(&views, width, true);
-                (shapes(&list), size)
-            }),
+            drawings: drawings(&figure, &views),
             description: figure.describe(&views),
             playback: self.playback(scene, &figure, goal, session.end()),
             needs_engine: goal.is_some() && !run.code.is_empty(),
@@ -233,6 +242,27 @@ impl Studio<'_> {
             speed: speed.max((until - from) / PLAYS_FOR.1),
         }
     }
+}
+
+/// The system as a goal begins, in HTML; none if it is hard to read or heavy to download.
+fn starting_picture(goal: &Goal, session: &Session) -> Option<String> {
+    let views = views(session);
+    let mut figure = Figure::default();
+    figure.mechanisms = vec![session.followed_pane()];
+    figure.hidden = session.focus_during(goal).hidden;
+    let mut fits = |width| fit(&mut figure, &views, width, Some(GOAL_HEIGHT)).is_empty();
+    if !Width::ALL.into_iter().all(&mut fits) {
+        return None;
+    }
+    let html = page::picture(&drawings(&figure, &views), &figure.describe(&views));
+    Some(html).filter(|html| html.len() <= GOAL_PICTURE_BYTES)
+}
+
+fn drawings(figure: &Figure, views: &[View]) -> [(String, Size); 2] {
+    Width::ALL.map(|width| {
+        let (list, size) = figure.paint(views, width, true);
+        (shapes(&list), size)
+    })
 }
 
 /// The move that a solution makes next on a node, a message or the system, and its time, in words.

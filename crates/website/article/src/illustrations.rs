@@ -14,6 +14,7 @@ use crate::{Article, Solutions};
 #[derive(Deserialize, Serialize)]
 enum Illustration {
     Goal {
+        picture: String,
         checklist: Vec<String>,
         moves: Vec<String>,
         outcome: String,
@@ -26,6 +27,7 @@ impl Illustration {
     fn of(part: &Part) -> Option<Self> {
         match part {
             Part::Task(task) if task.goal.is_some() => Some(Self::Goal {
+                picture: task.picture.clone(),
                 checklist: task.checklist.clone(),
                 moves: task.moves.clone(),
                 outcome: task.outcome.clone(),
@@ -41,12 +43,16 @@ impl Illustration {
         match (self, part) {
             (
                 Self::Goal {
+                    picture,
                     checklist,
                     moves,
                     outcome,
                 },
                 Part::Task(task),
-            ) => (task.checklist, task.moves, task.outcome) = (checklist, moves, outcome),
+            ) => {
+                (task.picture, task.checklist) = (picture, checklist);
+                (task.moves, task.outcome) = (moves, outcome);
+            }
             (Self::Scene(still), Part::Scene(scene)) => scene.still = still.map(|still| *still),
             (Self::Sweep(html), Part::Sweep(sweep)) => sweep.html = html,
             _ => return None,
@@ -65,7 +71,12 @@ impl Article {
         });
         let parts = self.parts.iter().filter_map(|part| match part {
             Part::Task(task) => Some(encoded(task.goal.as_ref()?)),
-            Part::Scene(scene) => Some(encoded(&(scene.step, &scene.run, scene.wants_slider))),
+            Part::Scene(scene) => Some(encoded(&(
+                scene.step,
+                &scene.run,
+                scene.wants_slider,
+                scene.is_extra,
+            ))),
             Part::Sweep(sweep) => Some(encoded(&(&sweep.plan, &sweep.caption))),
             _ => None,
         });

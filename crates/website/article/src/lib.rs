@@ -14,6 +14,7 @@ mod parts;
 mod plan;
 mod sentences;
 mod slider;
+mod tense;
 mod text;
 mod wording;
 
@@ -47,6 +48,8 @@ pub struct Article {
     /// The goals that belong to no step.
     challenges: Vec<Goal>,
     solutions: Solutions,
+    /// Whether its lesson's goals are of the kind that fits a frame.
+    plays_goals: bool,
     wording: wording::Wording,
     mistakes: Vec<Diagnostic>,
 }

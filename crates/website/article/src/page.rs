@@ -9,9 +9,11 @@ mod prose;
 
 use faultline_curriculum::{Course, Lesson};
 use faultline_exports::html;
+use faultline_sharing::menu;
 use faultline_view::svg::escaped;
 
 pub(crate) use chart::chart;
+pub(crate) use figure::picture;
 pub use paths::compact as compact_svg;
 
 use crate::Article;
@@ -29,13 +31,11 @@ pub struct Edition<'a> {
     name: &'a str,
 }
 
-/// What differs between pages. `links` and `main` are HTML.
+/// What differs between pages. `main` is HTML.
 struct Page<'a> {
     root: &'a str,
     title: &'a str,
-    topic: &'a str,
     description: &'a str,
-    links: &'a str,
     main: &'a str,
 }
 
@@ -68,11 +68,17 @@ impl<'a> Edition<'a> {
         let lesson = &article.lesson;
         let slug = escaped(&lesson.slug);
         let definitions = html::definitions(&lesson.terms);
+        let topic = if lesson.subtitle.is_empty() {
+            String::new()
+        } else {
+            format!("<b>{}</b>", escaped(&lesson.title))
+        };
         let main = format!(
-            "<article data-lesson=\"{slug}\">\n<h1>{}</h1>\n<p class=meta>{}</p>\n{}{}</article>\n{}{}",
+            "<article data-lesson=\"{slug}\">\n\
+             <p class=topic>{topic}<a id=steps href=\"{ROOT}#/{slug}\">Step by step</a></p>\n\
+             <h1>{}</h1>\n{}{}</article>\n{}{}",
             escaped(article.headline()),
-            self.byline(article),
-            body::html(article),
+            body::html(article, &self.byline(article)),
             ending::html(article),
             self.neighbours(lesson),
             definitions.replace("href=\"#/", &format!("href=\"{ROOT}#/")),
@@ -83,39 +89,33 @@ impl<'a> Edition<'a> {
                 "" => lesson.title.clone(),
                 question => format!("{}: {question}", lesson.title),
             },
-            topic: &lesson.title,
             description: &lesson.promise,
-            links: &format!(
-                "<a id=steps href=\"{ROOT}#/{slug}\">Step by step</a>\
-                 <a class=spare href=\"./\" aria-current=page>Article</a>\
-                 <a class=spare href=\"{ROOT}#/glossary\">Glossary</a>\
-                 <a class=spare href=\"../\">All articles</a>"
-            ),
             main: &main,
         })
     }
 
-    /// The page that lists them all, and its address.
+    /// The gallery of them all, and its address.
     pub fn index(&self) -> (String, Vec<u8>) {
         let description = "Every lesson of the course as an illustrated article, with figures that \
                            come from real simulations.";
         let mut main = format!("<h1>Articles</h1>\n<p class=meta>{description}</p>\n");
         for track in &self.course.tracks {
             let [title, summary] = [&track.title, &track.summary].map(|text| escaped(text));
-            main += &format!("<h2>{title}</h2>\n<p>{summary}</p>\n<ul class=contents>\n");
+            main += &format!("<h2>{title}</h2>\n<p>{summary}</p>\n<ul class=gallery>\n");
             for lesson in self.course.lessons_of(track) {
                 let [slug, title, subtitle] =
                     [&lesson.slug, &lesson.title, &lesson.subtitle].map(|text| escaped(text));
-                main += &format!("<li><a href=\"{slug}/\"><b>{title}</b> {subtitle}</a></li>\n");
+                main += &format!(
+                    "<li><a href=\"{slug}/\"><img loading=lazy alt=\"\" width=208 height=116 \
+                     src=\"../course/{slug}.thumbnail.svg\"><b>{title}</b> {subtitle}</a></li>\n"
+                );
             }
             main += "</ul>\n";
         }
         let page = self.document(&Page {
             root: "../",
             title: "Articles",
-            topic: "Articles",
             description,
-            links: "<a href=\"../\">Lessons</a><a href=\"../#/glossary\">Glossary</a>",
             main: &main,
         });
         ("read/index.html".to_owned(), page.into_bytes())
@@ -141,8 +141,8 @@ impl<'a> Edition<'a> {
             false => "",
         };
         format!(
-            "This takes {minutes} minutes{builds}. \
-             Every figure is a <span class=scripted>live </span>simulation.{switch}"
+            "<span>This takes {minutes} minutes{builds}. \
+             Every figure is a <span class=scripted>live </span>simulation.</span>{switch}"
         )
     }
 
@@ -160,7 +160,7 @@ impl<'a> Edition<'a> {
         }
         format!(
             "<nav class=neighbours aria-label=\"Other articles\">{links}\
-             <a href=\"../\">All articles</a></nav>\n"
+             <p><a href=\"../\">All articles</a><a href=\"{ROOT}#/glossary\">Glossary</a></p></nav>\n"
         )
     }
 
@@ -171,9 +171,8 @@ impl<'a> Edition<'a> {
             root = page.root,
             name = escaped(self.name),
             title = escaped(page.title),
-            topic = escaped(page.topic),
             description = escaped(page.description),
-            links = page.links,
+            menu = menu::html(page.root, Some(menu::ARTICLES)),
             main = page.main,
         )
     }

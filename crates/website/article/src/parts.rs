@@ -48,6 +48,8 @@ pub struct Task {
     /// None for an exercise.
     pub goal: Option<Goal>,
     pub checklist: Vec<String>,
+    /// The goal's starting picture in HTML; empty if it has none.
+    pub picture: String,
     /// An exercise's hints and details.
     pub details: Vec<Block>,
     /// The moves of a goal's solution, in words.
@@ -74,6 +76,8 @@ pub struct Scene {
     pub run: Run,
     /// The author has left the choice of a slider to us.
     pub wants_slider: bool,
+    /// It was added to open the article, so no text names its parts.
+    pub is_extra: bool,
     /// None until the article is illustrated, and if the run fails.
     pub still: Option<Still>,
 }

@@ -159,12 +159,101 @@ fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() 
 }
 
 #[test]
+fn each_key_article_opens_on_its_system_and_pictures_its_goals() {
+    let (files, course) = ours();
+    for slug in [
+        "01-nodes",
+        "02-scaling",
+        "03-balancing",
+        "04-rate-limiting",
+        "05-sharding",
+        "06-quorums",
+        "08-gossip",
+        "09-bully",
+        "10-breaker",
+    ] {
+        let mut files = files.clone();
+        // Sweeps take seconds.
+        files.remove(&format!("{slug}/sweeps.toml"));
+        let article = Article::new(&files, course.lesson(slug).unwrap(), &Solutions::Shown);
+        let (page, figures) = published(&course, article);
+        let (_, body) = page.split_once("</h1>\n").unwrap();
+        let (opening, _) = body.split_once("</figure>").unwrap();
+        assert!(opening.starts_with("<figure"), "{slug}");
+        assert!(opening.ends_with("</figcaption>"), "{slug} needs a caption");
+        let first = &figures[0];
+        assert!(first.mechanisms.len() == 1 && !first.has_results, "{slug}");
+
+        for task in page.split("<div class=task>").skip(1) {
+            let (task, _) = task.split_once("<details").unwrap();
+            assert_has(task, &["data-frame=", "<div class=picture"]);
+        }
+    }
+}
+
+#[test]
+fn a_chart_stays_with_its_text_and_the_system_is_drawn_above_it() {
+    let plan = "opening_caption = 'A ring.'\nsteps.three.figure = 'result'";
+    let (course, article) = small(TEXT, plan);
+    assert_has(
+        &article.text(),
+        &[
+            "go?\n\n[Figure of step three] A ring.\n\nEach click",
+            "and more.\n\n[Figure of step three] \n\n[Prediction]",
+        ],
+    );
+    let (page, figures) = published(&course, article);
+    assert_eq!(page.matches("id=\"figure-three\"").count(), 1);
+    let kinds = figures.iter().map(|figure| figure.has_results);
+    assert!(kinds.eq([false, true]));
+
+    let (_, article) = small(TEXT, "steps.three.figure = 'none'");
+    assert_has(&article.text(), &["go?\n\nEach click"]);
+}
+
+#[test]
+fn a_paragraph_is_whole_again_when_its_figure_opens_the_article() {
+    let text = TEXT.replace("Click a node, e.g. A, to crash it.", "Node A took most.");
+    let (_, article) = small(&text, "");
+    assert_has(&article.text(), &["and more. Node A took most.\n"]);
+}
+
+#[test]
+fn an_incident_opens_on_its_warning_and_its_console_gets_the_whole_window() {
+    let (files, course) = ours();
+    let lesson = course.lesson("93-slow-site").unwrap();
+    let article = Article::new(&files, lesson, &Solutions::Shown);
+    let text = article.text();
+    let (before_warning, _) = text.split_once("gives the cause away").unwrap();
+    assert!(!before_warning.contains("[Figure"));
+    let [(_, page), _] = Edition::new(&course, None).files(&article);
+    let page = String::from_utf8(page).unwrap();
+    assert!(page.contains("class=try") && !page.contains("data-frame"));
+}
+
+#[test]
+fn the_gallery_has_the_site_menu_and_a_picture_that_exists_for_every_lesson() {
+    let (files, course) = ours();
+    let (_, page) = Edition::new(&course, None).index();
+    let page = String::from_utf8(page).unwrap();
+    assert_has(&page, &["<a href=\"../read/\" aria-current=\"page\">"]);
+    let site = faultline_lessons::page_files(&files, &course, &Default::default());
+    let pictures: Vec<_> = page.split("src=\"../course/").skip(1).collect();
+    assert_eq!(pictures.len(), course.lessons.len());
+    for picture in pictures {
+        let (name, _) = picture.split_once('"').unwrap();
+        assert!(site[name].starts_with(b"<svg"), "{name}");
+    }
+}
+
+#[test]
 fn a_lesson_that_says_nothing_reads_as_an_essay() {
     let (course, article) = small(TEXT, "");
     assert_has(
         &article.text(),
         &[
-            "## Three nodes share the keys\n\nThey hold “tea?” and more.\n\n[Figure of step three]",
+            "go?\n\n[Figure of step three] \n\nEach click",
+            "## Three nodes share the keys\n\nThey hold “tea?” and more.\n\n[Prediction]",
             "[Prediction] How many keys will move?",
             "[Answer] Some. The new node needs its share.",
             "\nNode D has joined. It took a few keys.",
@@ -206,14 +295,15 @@ fn an_author_chooses_sections_figures_and_wording() {
         &page,
         &[
             "<p>Three nodes share the keys. They hold “tea?” and more.</p>",
-            "Growing</h2>\n<p>Now D. It &lt;got&gt; <em>a few</em> keys.</p>",
+            "Growing</h2>\n<p>Now D.</p>\n<figure id=\"figure-four\"",
             "max=2 value=1 aria-valuetext=\"60\"",
-            "<figcaption>A &lt;ring&gt;.</figcaption></figure>\n<p>The end.</p><section",
+            "<figcaption>A &lt;ring&gt;.</figcaption></figure>\n\
+             <p>It &lt;got&gt; <em>a few</em> keys.</p>\n<p>The end.</p><section",
         ],
     );
 
     // What the page will draw first is the still, and the slider changes the real run.
-    let [figure] = &figures[..] else {
+    let [_opening, figure] = &figures[..] else {
         panic!("{figures:?}")
     };
     for (value, width) in [None, Some("90")]
@@ -293,7 +383,7 @@ fn rewording_marked_up_text_equals_rewording_its_words() {
         let text = TEXT.replace("Each click sends a request.", &marked);
         let (_, article) = small(&text, &format!("reword = {{ '{old}' = '{new}' }}"));
         assert_eq!(
-            article.text().lines().nth(2).unwrap(),
+            article.text().lines().nth(4).unwrap(),
             words.replace(old, &new)
         );
     }
@@ -314,7 +404,8 @@ fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
         assert_has(
             &page,
             &[
-                "href=\"../../#/05-sharding?step=moving\"",
+                "href=\"../../#/05-sharding?step=moving\" \
+                 data-frame=\"../../#/05-sharding?step=moving&amp;embed&amp;article\"",
                 "rel=prev",
                 "rel=next",
             ],
@@ -324,7 +415,7 @@ fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
             page.contains("One solution</summary><p>Retire B. All 12"),
             page.contains("held the only copy"),
             page.contains("D is the victim"),
-            figures[0]
+            figures[1]
                 .run
                 .commands
                 .iter()

@@ -23,6 +23,8 @@ pub const SOURCE: &str = "source.zip";
 const INVENTORY: &str = "course/inventory.json";
 /// The folder of the articles.
 const ARTICLES: &str = "read";
+/// The folders of a version that articles and their gallery take files from.
+const USED_BY_ARTICLES: [&str; 3] = ["article", "course", "page"];
 const MANIFEST: &str = "manifest.webmanifest";
 /// What stays at the root, where browsers and search engines look for it.
 const AT_ROOT: [&str; 7] = [
@@ -261,14 +263,16 @@ impl Site {
     }
 }
 
-/// An article that takes its scripts from a version's folder, and knows the form of its program.
+/// An article that takes its files from a version's folder, and knows the form of its program.
 fn placed_article(html: &[u8], folder: &str, version: &str, is_compressed: bool) -> Vec<u8> {
     let mut html = String::from_utf8_lossy(html).replace(VERSION, &format!("{VERSION}{version}"));
     for root in ["=\"../", "=\"../../"] {
-        html = html.replace(
-            &format!("{root}article/"),
-            &format!("{root}{folder}/article/"),
-        );
+        for used in USED_BY_ARTICLES {
+            html = html.replace(
+                &format!("{root}{used}/"),
+                &format!("{root}{folder}/{used}/"),
+            );
+        }
     }
     if is_compressed {
         html = html.replacen("<html", "<html data-compressed", 1);
@@ -280,7 +284,7 @@ fn placed_article(html: &[u8], folder: &str, version: &str, is_compressed: bool)
 fn unplaced_article(html: &[u8], version: &str) -> Vec<u8> {
     let mut html = String::from_utf8_lossy(html)
         .replace(&format!("{VERSION}{version}"), VERSION)
-        .replace(&format!("../{version}/article/"), "../article/")
+        .replace(&format!("../{version}/"), "../")
         .replacen("<html data-compressed", "<html", 1);
     remove_canonical(&mut html);
     link_preview::remove(&mut html);

@@ -11,6 +11,8 @@ pub enum Placement {
     Page,
     /// In a frame of somebody else's page.
     Embedded,
+    /// In a frame of its lesson's article, for one goal.
+    Article,
     /// Around a [guest](crate::opening::Opening::guest).
     Guest,
 }
@@ -78,6 +80,11 @@ impl Content {
     /// Where it is shown.
     pub fn placement(&self) -> Placement {
         self.placement
+    }
+
+    /// Whether it is one goal in an article, from which no step of the lesson can be reached.
+    pub fn is_in_article(&self) -> bool {
+        self.placement == Placement::Article
     }
 
     /// Whether its steps are somebody's own.

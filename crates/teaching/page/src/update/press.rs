@@ -15,10 +15,28 @@ use crate::panel::Panel;
 use crate::state::{LeadIn, Modal};
 use crate::{Control, Effect, LessonState, clock, faults, speech};
 
+/// Whether a press leads to another step, or to something that an article's frame has no room for.
+fn needs_whole_lesson(press: Press) -> bool {
+    matches!(
+        press,
+        Press::Onward
+            | Press::Advance
+            | Press::Backward
+            | Press::Again
+            | Press::Deeper
+            | Press::NextLesson
+            | Press::Share
+            | Press::Present
+            | Press::Speaker
+            | Press::Theme
+    )
+}
+
 impl LessonState {
     pub(super) fn press(&mut self, press: Press) {
         let speed = clock::nearest_speed(self.playback.speed());
         match press {
+            _ if self.content.is_in_article() && needs_whole_lesson(press) => {}
             Press::Onward => self.go_onward(),
             Press::Advance => self.advance_by_remote(),
             Press::Backward => self.go_backward(),
@@ -123,6 +141,8 @@ impl LessonState {
             self.finish_lead_in();
         } else if self.panels.open().is_some() {
             self.dismiss_panel();
+        } else if self.content.is_in_article() {
+            self.emit(Effect::ReturnToArticle { is_won: false });
         } else {
             self.request_presenting(Request::Escape);
         }

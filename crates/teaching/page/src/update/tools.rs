@@ -7,12 +7,14 @@ use crate::{Effect, LessonState};
 impl LessonState {
     /// Whether there are steps to follow, from which the tools would distract.
     pub fn can_hide_tools(&self) -> bool {
-        self.content.placement() == Placement::Page && !self.content.is_playground()
+        let placement = self.content.placement();
+        matches!(placement, Placement::Page | Placement::Article) && !self.content.is_playground()
     }
 
     /// Whether the timeline's marks and the finer controls of playback are in sight.
     pub fn shows_tools(&self) -> bool {
-        !self.can_hide_tools() || self.panels.wants_tools() || self.panels.has_tools_open()
+        let wants_tools = self.panels.wants_tools() && !self.content.is_in_article();
+        !self.can_hide_tools() || wants_tools || self.panels.has_tools_open()
     }
 
     /// Whether the switch between the stage's views is in sight. Even with the tools hidden, a

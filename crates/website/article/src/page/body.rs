@@ -1,5 +1,6 @@
 //! An article's parts as HTML.
 
+use faultline_goals::Goal;
 use faultline_sharing::Address;
 use faultline_view::svg::escaped;
 
@@ -10,7 +11,8 @@ use crate::{Article, listing};
 /// Options with more characters than this, all together, stand one beneath the other.
 const ONE_ROW: usize = 64;
 
-pub fn html(article: &Article) -> String {
+/// The byline follows the opening figure, so that the first screen has room for all of that.
+pub fn html(article: &Article, byline: &str) -> String {
     let lesson = &article.lesson;
     let part = |(index, part): (usize, &Part)| match part {
         Part::Section { id, title } => {
@@ -25,12 +27,16 @@ pub fn html(article: &Article) -> String {
             format!("<p>{}</p>\n", prose::narration(text, *is_marked))
         }
         Part::Prediction(one) => question(&format!("prediction-{index}"), one),
-        Part::Task(one) => task(&lesson.slug, one),
+        Part::Task(one) => task(article, one),
         Part::Listing(one) => program(one),
         Part::Scene(scene) => figure::html(lesson, scene),
         Part::Sweep(sweep) => sweep.html.clone(),
     };
-    article.parts.iter().enumerate().map(part).collect()
+    let mut pieces: Vec<_> = article.parts.iter().enumerate().map(part).collect();
+    let opens_on_figure = matches!(article.parts.first(), Some(Part::Scene(_)));
+    let byline = format!("<p class=meta>{byline}</p>\n");
+    pieces.insert(usize::from(opens_on_figure), byline);
+    pieces.concat()
 }
 
 /// Radio buttons, so that the style sheet alone can reveal the answer.
@@ -70,18 +76,26 @@ pub fn question(name: &str, question: &Prediction) -> String {
     )
 }
 
-/// The link to a goal or an exercise in the step-by-step view.
-pub fn try_it(slug: &str, step: &str, title: &str) -> String {
+/// The link to a goal or an exercise in the step-by-step view. If it has the address of a frame,
+/// `static/article/goal.js` opens that in its place.
+pub fn try_it(article: &Article, step: &str, goal: Option<&Goal>, title: &str) -> String {
+    let slug = &article.lesson.slug;
     let (to, title) = (escaped(&Address::of_step(slug, step)), escaped(title));
-    format!("<a class=try href=\"{ROOT}{to}\" aria-label=\"Try it: {title}\">Try it</a>")
+    let frame = if goal.is_some_and(|goal| article.plays_in_place(goal)) {
+        let address = escaped(&Address::of_goal_in_article(slug, step));
+        format!(" data-frame=\"{ROOT}{address}\"")
+    } else {
+        String::new()
+    };
+    format!("<a class=try href=\"{ROOT}{to}\"{frame} aria-label=\"Try it: {title}\">Try it</a>")
 }
 
-fn task(slug: &str, task: &Task) -> String {
+fn task(article: &Article, task: &Task) -> String {
     let mut html = format!(
         "<div class=task><div class=turn><p><small>{}</small> <b>{}</b></p>{}</div>\n",
         task.kind(),
         prose::words(task.title.trim_end_matches('.')),
-        try_it(slug, &task.step, &task.title),
+        try_it(article, &task.step, task.goal.as_ref(), &task.title),
     );
     let mut add = |start: &str, inner: String, end: &str| {
         if !inner.is_empty() {
@@ -89,6 +103,7 @@ fn task(slug: &str, task: &Task) -> String {
         }
     };
     add("<p>", prose::narration(&task.text, false), "</p>");
+    add("<div class=card>", task.picture.clone(), "</div>");
     add(
         "<ul class=checklist>",
         prose::items(&task.checklist),

@@ -57,9 +57,9 @@ fn quiz(article: &Article) -> String {
     for goal in &article.challenges {
         let title = without_turn(&goal.title);
         html += &format!(
-            "<div class=turn><p><small>Challenge</small> {}</p>{}</div>\n",
+            "<div class=challenge><div class=turn><p><small>Challenge</small> <span>{}</span></p>{}</div></div>\n",
             prose::words(&title),
-            body::try_it(&article.lesson.slug, &goal.id, &title),
+            body::try_it(article, &goal.id, Some(goal), &title),
         );
     }
     html

@@ -37,7 +37,7 @@ pub fn html(lesson: &Lesson, scene: &Scene) -> String {
          <input type=range class=\"time scripted\" aria-label=Time autocomplete=off max={POSITIONS} value={:.0}>\
          <a class=open href=\"{ROOT}{}\">{words}</a></div>\
          <p class=status role=status></p></div>{}</figure>\n",
-        escaped(id),
+        escaped(if scene.is_extra { "at-opening" } else { id }),
         escaped(&settings.to_string()),
         picture(&still.drawings, &still.description),
         still.slider.as_ref().map(slider).unwrap_or_default(),

@@ -462,6 +462,7 @@ impl Inner {
             watched_pane: mechanisms.position(Surface::is_shown),
             is_stepped: self.is_stepped,
         };
+        let captions = playback.caption_count();
         playback.advance(tick, dom::clock_ms);
         if playback.session().is_catching_up() && !self.dirty && has_just_painted {
             // The clock already shows the destination, and any rendering would hold up the replay.
@@ -481,12 +482,13 @@ impl Inner {
         self.paint(playback, self.splits_frames && playback.is_playing());
         self.last_paint_ms = now_ms;
         let has_stopped = was_busy && !playback.is_busy();
-        if has_stopped || has_result {
+        let has_news = has_stopped || has_result || playback.caption_count() != captions;
+        if has_news {
             self.last_update_ms = now_ms;
         }
         FrameOutcome {
             has_painted: true,
-            is_update_due: has_stopped || has_result || was_busy && self.take_update_if_due(now_ms),
+            is_update_due: has_news || was_busy && self.take_update_if_due(now_ms),
         }
     }
 

@@ -285,7 +285,7 @@ impl Chart {
     }
 
     /// Widens the vertical axis to another chart's, which may bring limits back onto the scale.
-    fn widen_to(&mut self, other: &Self) {
+    pub(crate) fn widen_to(&mut self, other: &Self) {
         self.y.range = self.y.range.and(other.y_extent());
         // Rounding the axis up may double it, and an arrow must not point past its limit.
         let reach = self.y_extent().high * 2.0;

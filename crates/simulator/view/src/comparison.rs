@@ -24,6 +24,17 @@ pub fn add_before(view: &mut View, before: &View, circumstance: &str) {
     }
 }
 
+/// Widens the vertical axes of a view's charts to those of their counterparts in other runs.
+pub fn share_heights(view: &mut View, others: &[View]) {
+    for theirs in others.iter().flat_map(|other| other.stage.charts()) {
+        view.stage.root.change_charts(&mut |ours| {
+            if ours.is_comparable(theirs) {
+                ours.widen_to(theirs);
+            }
+        });
+    }
+}
+
 /// Marks the cursor on the charts of a whole run, and fades whatever comes after it.
 pub fn set_present(view: &mut View, seconds: f64) {
     let stage = &mut view.stage.root;

@@ -17,6 +17,7 @@
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+mod captions;
 mod course_file;
 mod deeper;
 mod designs;
@@ -59,6 +60,7 @@ use draft::Draft;
 use glossary::Glossary;
 use protocol::Checks;
 
+pub use captions::captions_of;
 pub use course_file::{broker_of, title_problem, wants_no_solutions};
 pub use deeper::deeper_step_of;
 pub use edits::{Applied, edits_of};

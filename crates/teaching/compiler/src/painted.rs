@@ -74,7 +74,7 @@ pub(crate) struct Painted<'a> {
 
 impl<'a> Painted<'a> {
     pub fn of(scene: &'a Scene<'a>) -> Self {
-        let views = screens::views(scene.staged());
+        let views = screens::compared_views(scene.staged());
         let [laptop, phone] = scene
             .screens()
             .map(|screen| Contents::of(scene, &screen, &views, scene.shown(&screen)));

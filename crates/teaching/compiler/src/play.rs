@@ -19,7 +19,7 @@ use crate::draft::Draft;
 use crate::figures::{Charted, FigureCheck};
 use crate::painted::Painted;
 use crate::scene::Scene;
-use crate::{lead_in, mentions, screens};
+use crate::{captions, lead_in, mentions, screens};
 
 /// Events one button may take; a browser takes seconds for that many.
 const MAX_EVENTS: u64 = 20_000_000;
@@ -103,6 +103,9 @@ pub(crate) fn play(
         if !rehearsal.step(&mut session, step) {
             // What follows would be faulted for this step's sake.
             return;
+        }
+        for (place, problem) in captions::problems(step, &session) {
+            rehearsal.diagnostics.add(&draft.toml, place, problem);
         }
         session.finish_step();
     }
@@ -194,9 +197,16 @@ impl Rehearsal<'_, '_, '_> {
             self.at(follow, format!("there is no such pane; allowed: {allowed}"));
         }
         for part in &step.reveal {
-            let parts = session.view(session.followed_pane()).mechanism.parts();
+            let mut parts = session
+                .view(session.followed_pane())
+                .mechanism
+                .parts()
+                .to_vec();
+            if self.draft.lesson.shows_program() {
+                parts.push(faultline_curriculum::staging::PROGRAM);
+            }
             if !parts.contains(&part.get_ref().as_str()) {
-                let allowed = match parts {
+                let allowed = match parts[..] {
                     [] => "none".to_owned(),
                     _ => listed(parts.iter().copied()),
                 };

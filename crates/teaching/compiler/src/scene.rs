@@ -31,7 +31,10 @@ impl Scene<'_> {
 
     /// The size of the stage on a screen, and what is painted on it.
     pub fn paint(&self, screen: &Screen) -> (Size, Vec<Canvas>) {
-        let (views, marks) = (screens::views(self.staged()), self.session.focus().marks);
+        let (views, marks) = (
+            screens::compared_views(self.staged()),
+            self.session.focus().marks,
+        );
         let canvases = self.paint_as(screen, &views, self.shown(screen), &marks);
         (screen.stage(self.staged()), canvases)
     }

@@ -12,7 +12,7 @@ use faultline_view::display::{DisplayList, Rect, Size};
 use faultline_view::mechanism::Focus;
 use faultline_view::paint::paint_untitled;
 use faultline_view::picture::{Stage, legend};
-use faultline_view::{View, legibility, mechanism};
+use faultline_view::{View, comparison, legibility, mechanism};
 
 /// How many earlier moments of a step's run are painted, as playing shows them.
 const MOMENTS: u64 = 5;
@@ -85,7 +85,7 @@ impl Screen {
         }
         let is_written = session
             .lesson()
-            .is_some_and(|lesson| lesson.shows_program());
+            .is_some_and(|lesson| lesson.shows_program_at(session.step_index()));
         let width = if is_written {
             self.widths.1
         } else {
@@ -172,6 +172,16 @@ pub fn views(session: &Session) -> Vec<View> {
         .collect()
 }
 
+/// The same, on the scale that the step shares with those that it is compared with.
+pub(crate) fn compared_views(session: &Session) -> Vec<View> {
+    let others = session.results_of(session.compared_steps(session.step_index()));
+    let mut views = views(session);
+    for view in &mut views {
+        comparison::share_heights(view, &others);
+    }
+    views
+}
+
 /// Every text of the mechanism at the cursor, on a laptop.
 pub(crate) fn mechanism_texts(session: &Session) -> Vec<String> {
     let (view, mut list) = (session.view(session.followed_pane()), DisplayList::new());
@@ -207,7 +217,7 @@ pub fn earlier_views(session: &Session) -> Vec<(Time, View)> {
 
 /// Everything illegible on the current step's stage, on every screen.
 pub fn faults(session: &Session) -> Vec<String> {
-    let (now, earlier) = (views(session), earlier_views(session));
+    let (now, earlier) = (compared_views(session), earlier_views(session));
     let mut faults = Vec::new();
     let mut check = |place: &str, canvas: &Canvas| {
         let found = legibility::faults(&canvas.list, canvas.size).into_iter();

@@ -43,6 +43,8 @@ pub mod address {
 #[cfg(feature = "stories")]
 pub mod author {
     #[doc(hidden)]
+    pub use faultline_compiler::captions_of;
+    #[doc(hidden)]
     pub use faultline_compiler::lead_in_sentences_of;
     #[cfg(feature = "author")]
     #[doc(hidden)]

@@ -7,6 +7,7 @@
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
+pub mod caption;
 mod check;
 mod edit;
 mod exercise;

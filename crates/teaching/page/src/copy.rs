@@ -68,6 +68,8 @@ impl LessonCopy {
         let mut sliders = extras.sliders.clone();
         let steps = &material.lesson.steps;
         sliders.retain(|slider| !is_story && steps.iter().any(|step| step.id == slider.step));
+        let mut captions = extras.captions.clone();
+        captions.retain(|_| !is_story);
         let extras = Extras {
             goals: material.goals.iter().map(|goal| goal.id.clone()).collect(),
             questions: printed_questions(&material.questions, &material.goals),
@@ -76,6 +78,7 @@ impl LessonCopy {
             main_part: material.main_part,
             annotations: Some(annotations),
             sliders,
+            captions,
             skipped: skipped(&original.material().lesson, &material.lesson),
             copy: (!is_story).then(|| code.to_owned()),
             ..Extras::default()

@@ -5,24 +5,35 @@ use faultline_curriculum::lead_in::WATCH;
 use faultline_curriculum::{Inline, Lesson, Step};
 use faultline_exports::html::unbroken;
 
+use crate::captions::NEW_RUN;
 use crate::{LessonState, question};
 
 const PAUSED: &str = "The run is paused. Press Play to see what happens, or skip ahead.";
+/// Stands until the first caption of a step that goes on from the last.
+const CONTINUES: &str = "The run continues.";
 
 impl LessonState {
     /// What stands in for the step's text, unless that is true of the stage.
     pub fn interim_text(&self) -> Option<Vec<Inline>> {
+        let is_moving = self.playback.is_busy() || self.session().needs_recording();
+        if let Some(caption) = self.caption() {
+            let pause = if is_moving {
+                ""
+            } else {
+                " (The run is paused.)"
+            };
+            return Some(vec![Inline::Text(format!("{caption}{pause}"))]);
+        }
         let (words, prompt) = match self.opening_text() {
             Some(text) => (text.set_up, WATCH),
             None => match self.playing_step()? {
-                step if step.options.is_empty() => (Vec::new(), prompt_for(step)),
+                step if step.options.is_empty() => (Vec::new(), self.prompt_for(step)),
                 step => (question::within(&step.say), WATCH),
             },
         };
         if !words.is_empty() {
             return Some(words);
         }
-        let is_moving = self.playback.is_busy() || self.session().needs_recording();
         let prompt = if is_moving { prompt } else { PAUSED };
         Some(vec![Inline::Text(prompt.to_owned())])
     }
@@ -39,10 +50,20 @@ impl LessonState {
     }
 
     /// An exercise's task holds whatever is on the stage.
-    fn playing_step(&self) -> Option<&Step> {
+    pub(crate) fn playing_step(&self) -> Option<&Step> {
         let is_playing = self.walkthrough.is_playing() && !self.is_off_script();
         let step = self.session().current_step();
         step.filter(|step| is_playing && !step.by_code)
+    }
+
+    fn prompt_for(&self, step: &Step) -> &'static str {
+        if step.action.run.is_some() {
+            NEW_RUN
+        } else if self.has_captions() {
+            CONTINUES
+        } else {
+            WATCH
+        }
     }
 }
 
@@ -50,13 +71,5 @@ pub(crate) fn lead_in_heading(lesson: &Lesson) -> &str {
     match &*lesson.subtitle {
         "" => &lesson.title,
         question => question,
-    }
-}
-
-/// A picture that jumps needs a word of explanation.
-fn prompt_for(step: &Step) -> &'static str {
-    match step.action.run {
-        Some(_) => "This is a new run. Watch what happens.",
-        None => WATCH,
     }
 }

@@ -11,7 +11,7 @@
 //! | what a key must not do before a class | `update/safeguards.rs` |
 //! | how a class votes | [`vote`] |
 //! | what the page says | [`narration`], and [`speaker`] for the speaker view |
-//! | what it says while the picture moves | `interim.rs` |
+//! | what it says while the picture moves | `interim.rs`, `captions.rs` |
 //! | what a screen reader hears of the run | `speech.rs` |
 //! | where *Continue* and *Next* lead | [`journey`] |
 //! | how a lesson ends | [`quiz`], then [`completion`] and [`recap`] |
@@ -24,6 +24,7 @@
 //! | to change | look in |
 //! | --- | --- |
 //! | what is selected or cut on the stage | [`stage`] |
+//! | the home page's live demonstrations | [`tour`] |
 //! | the commands on the timeline | [`marks`] |
 //! | what a pane is called | [`panes`] |
 //! | the log's rows, filter and search | [`log`] |
@@ -42,6 +43,7 @@
 
 pub mod activity;
 pub mod brief;
+mod captions;
 pub mod clock;
 pub mod completion;
 pub mod controls;
@@ -80,6 +82,7 @@ mod speech;
 pub mod stage;
 pub mod state;
 pub mod studio;
+pub mod tour;
 mod update;
 pub mod vote;
 

@@ -1,6 +1,7 @@
 //! What a lesson's page begins with.
 
 use faultline_curriculum::Lesson;
+use faultline_curriculum::caption::StepCaptions;
 use faultline_curriculum::option_order::OptionOrder;
 use faultline_curriculum::roadmap::MainPart;
 use faultline_curriculum::slider::StepSlider;
@@ -34,6 +35,8 @@ pub struct Extras {
     pub annotations: Option<Annotations>,
     /// The settings that its steps offer.
     pub sliders: Vec<StepSlider>,
+    /// The captions that its author wrote.
+    pub captions: Vec<StepCaptions>,
     /// The code of the link, if it is somebody's edited copy.
     #[serde(skip)]
     pub copy: Option<String>,

@@ -1,5 +1,6 @@
 //! A session that moves in time. Whoever shows it supplies the frames.
 
+mod captions;
 pub mod lateness;
 mod motion;
 mod outlook;
@@ -7,15 +8,18 @@ mod outlook;
 mod tests;
 mod viewed;
 
+use std::ops::Range;
 use std::rc::Rc;
 
+use faultline_curriculum::caption::Caption;
 use faultline_experiments::{Summarise, Summary};
 use faultline_goals::Subject;
 use faultline_session::{Search, SearchGoal, SearchResult, Session};
 use faultline_sim::Time;
-use faultline_view::View;
 use faultline_view::mechanism::Focus;
+use faultline_view::{View, comparison};
 
+use captions::Captions;
 use motion::Motion;
 use outlook::Outlook;
 use viewed::Viewed;
@@ -50,6 +54,8 @@ pub struct Playback {
     session: Viewed,
     motion: Motion,
     pub(crate) outlook: Outlook,
+    /// The steps whose charts share a scale with those on the stage, and their results.
+    compared: (Range<usize>, Vec<View>),
     search: Option<Search>,
     /// How the last search ended, until that is read.
     search_result: Option<SearchResult>,
@@ -69,6 +75,7 @@ impl Playback {
             motion: Motion::new(session.now(), speed),
             session: Viewed::new(session),
             outlook: Outlook::default(),
+            compared: Default::default(),
             search: None,
             search_result: None,
             is_held: false,
@@ -105,10 +112,43 @@ impl Playback {
     /// A pane's results as the stage shows them: those of the whole run, or else up to the cursor.
     pub fn results(&self, pane: usize) -> Rc<View> {
         let (view, seconds) = (self.view(pane), self.session.now().as_secs_f64());
-        match self.summary() {
+        let mut results = match self.summary() {
             Some(summary) => Rc::new(summary.results(pane, &view, seconds)),
             None => view,
+        };
+        let (_, others) = &self.compared;
+        if !others.is_empty() {
+            comparison::share_heights(Rc::make_mut(&mut results), others);
         }
+        results
+    }
+
+    /// Has the charts share their scales with those of these steps.
+    pub(crate) fn compare_with(&mut self, steps: Range<usize>) {
+        if self.compared.0 != steps {
+            self.compared = (steps.clone(), self.session.results_of(steps));
+            self.needs_paint = true;
+        }
+    }
+
+    /// How many captions have appeared since they were set.
+    pub fn caption_count(&self) -> usize {
+        self.motion.captions.shown()
+    }
+
+    pub(crate) fn captions(&self) -> &Captions {
+        &self.motion.captions
+    }
+
+    /// Has time run slowly enough for each of these to be read.
+    pub(crate) fn set_captions(&mut self, captions: Vec<Caption>) {
+        self.motion.captions = Captions::new(captions, self.motion.speed);
+        self.follow_captions();
+    }
+
+    /// Moves to the caption that is due at the cursor.
+    pub(crate) fn follow_captions(&mut self) {
+        self.motion.captions.follow(self.session.now());
     }
 
     /// A pane's mechanism as the stage shows it, which may include the run before a change.

@@ -16,7 +16,8 @@ use crate::keys::Press;
 use crate::panel::Panel;
 use crate::{LessonState, Message};
 use news::News;
-pub(crate) use words::stopped;
+pub(crate) use news::kind_of;
+pub(crate) use words::{ended, stopped};
 
 /// An unhurried voice takes about this long for a word.
 const WORD_MS: f64 = 300.0;
@@ -112,7 +113,8 @@ impl LessonState {
     pub(crate) fn speak(&mut self) -> bool {
         self.speech.pass_time(self.playback.last_frame_ms());
         self.note_changes();
-        let mut sentences = self.commentary();
+        let mut sentences = Vec::from_iter(self.take_spoken_caption());
+        sentences.extend(self.commentary());
         sentences.extend(self.take_spoken_sentence());
         sentences.extend(self.newly_opened_words());
         let has_spoken = !sentences.is_empty();
@@ -215,9 +217,9 @@ impl LessonState {
     }
 
     /// Events and results could answer a question, or name an incident's cause. During the lead-in
-    /// they would interrupt the first reading of the page.
+    /// they would interrupt the first reading of the page, and beside captions they would repeat them.
     fn withholds_commentary(&self) -> bool {
-        if self.content.is_incident() || self.awaits_goal() {
+        if self.content.is_incident() || self.awaits_goal() || self.has_captions() {
             return true;
         }
         if self.activity.has_stage() {

@@ -19,6 +19,7 @@ use faultline_reader::walkthrough::Walkthrough;
 use faultline_session::Session;
 
 use crate::activity::ActivitySlot;
+use crate::captions::Captioning;
 use crate::experiment::Experiment;
 use crate::playback::{HasPlayback, Playback};
 use crate::speech::Speech;
@@ -57,6 +58,7 @@ pub struct LessonState {
     pub(crate) selection: SelectionState,
     pub(crate) status: Status,
     pub(crate) speech: Speech,
+    pub(crate) captioning: Captioning,
     pub(crate) settings_notice: Option<SettingsNotice>,
     pub(crate) experiment: Experiment,
     pub(crate) editor: EditorState,

@@ -199,8 +199,8 @@ impl LessonState {
             }
         }
         looks_different |= self.follow_experiment();
-        self.follow_captions();
         self.follow_destination();
+        self.follow_captions();
         looks_different |= self.speak();
         if self.session().step_index() != step {
             self.make_room_for_step();

@@ -370,7 +370,8 @@ fn action(entry: &ActionEntry, label: String, folder: &Folder, of: &Run) -> Acti
     }
 }
 
-fn check(entry: &CheckEntry) -> Check {
+/// A check as plain data.
+pub fn check(entry: &CheckEntry) -> Check {
     Check {
         pane: text(&entry.pane),
         metric: entry.metric.get_ref().clone(),

@@ -191,6 +191,21 @@ pub struct StepEntry {
     pub constants: Vec<Text>,
     /// Without one, the step may offer the slider of its article's figure.
     pub slider: Option<SliderChoice>,
+    #[serde(default)]
+    pub captions: Vec<CaptionEntry>,
+}
+
+/// One of a step's `captions`.
+#[derive(serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct CaptionEntry {
+    pub says: Text,
+    /// Without it, the caption describes the set-up.
+    pub at: Option<Text>,
+    /// A condition that has become true by then.
+    pub check: Option<CheckEntry>,
+    /// Words of an event that has happened by then.
+    pub event: Option<Text>,
 }
 
 /// A step's `slider`: a table, or `false`.

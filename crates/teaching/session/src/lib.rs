@@ -18,6 +18,7 @@ mod difference;
 mod disturbed;
 mod duplicate;
 pub mod early_end;
+pub mod events;
 mod fork;
 mod goals;
 pub mod label;

@@ -1,10 +1,18 @@
 //! What the current step puts on the stage.
 
+use std::ops::Range;
+
 use faultline_curriculum::staging::Staging;
 use faultline_goals::Goal;
-use faultline_view::mechanism::{CONTROLS, Focus};
+use faultline_sim::Time;
+use faultline_view::View;
+use faultline_view::arrangement::Shown;
+use faultline_view::mechanism::{CONTROLS, FAULT_BUTTONS, Focus};
 
 use crate::Session;
+
+/// The most events that another step's run may take, because the page waits for it.
+const COMPARED_EVENTS: u64 = 100_000;
 
 impl Session {
     /// The stage directions of the current step; the defaults without a lesson.
@@ -15,21 +23,82 @@ impl Session {
 
     /// The pane whose mechanism the current step follows.
     pub fn followed_pane(&self) -> usize {
-        let follow = self.current_step().map(|step| &*step.staging.follow);
+        self.pane_followed_at(self.step_index())
+    }
+
+    /// The pane to watch while the current step plays. A button plays into the mechanism that the
+    /// next step shows, and an answer plays out where its question was asked.
+    #[doc(hidden)]
+    pub fn playing_pane(&self) -> usize {
+        let index = self.step_index();
+        let looks_ahead = self.steps().get(index..index + 2).is_some_and(|pair| {
+            pair[0].options.is_empty() && pair[1].staging.view != Shown::Result
+        });
+        self.pane_followed_at(index + usize::from(looks_ahead))
+    }
+
+    fn pane_followed_at(&self, step: usize) -> usize {
+        let follow = self.steps().get(step).map(|step| &*step.staging.follow);
         let named = (0..self.pane_count()).find(|pane| Some(self.pane_id(*pane)) == follow);
         named.unwrap_or(self.pane_count() - 1)
+    }
+
+    /// The consecutive steps, with this one among them, that show the results of the same seed and
+    /// commands under different settings. Empty if it is compared with no other.
+    #[doc(hidden)]
+    pub fn compared_steps(&self, step: usize) -> Range<usize> {
+        let is_compared_with_next = |index: usize| {
+            let (lesson, pair) = (self.lesson()?, self.steps().get(index..index + 2)?);
+            // The scale would hint at the answer to a question.
+            let shows_results = pair[0].options.is_empty()
+                && pair
+                    .iter()
+                    .all(|step| step.staging.view != Shown::Mechanism);
+            let [before, after] =
+                shows_results.then(|| [index, index + 1].map(|index| lesson.moment(index)))?;
+            let differs = before.params != after.params || before.panes != after.panes;
+            let is_same_test = before.seed == after.seed && before.commands == after.commands;
+            // A program's run cannot be had without the engine.
+            let is_native = before.code.is_empty() && after.code.is_empty();
+            (differs && is_same_test && is_native).then_some(())
+        };
+        let is_linked = |index: &usize| is_compared_with_next(*index).is_some();
+        let earlier = (0..step).rev().take_while(is_linked).count();
+        let later = (step..).take_while(is_linked).count();
+        if earlier + later == 0 {
+            return 0..0;
+        }
+        step - earlier..step + later + 1
+    }
+
+    /// The views of every pane at these steps' moments, apart from those that take long to reach.
+    #[doc(hidden)]
+    pub fn results_of(&self, steps: Range<usize>) -> Vec<View> {
+        let mut views = Vec::new();
+        for run in steps.filter_map(|step| Some(self.lesson()?.moment(step))) {
+            let built = self.setup.build(&run, &run.commands, 1);
+            for mut pane in built.map(|(panes, _)| panes).unwrap_or_default() {
+                let (lab, at) = (&mut pane.lab, Time::from_nanos(run.at));
+                if !lab.is_heavy() && lab.seek(at, COMPARED_EVENTS).reached {
+                    views.push(lab.view());
+                }
+            }
+        }
+        views
     }
 
     /// What the current step highlights, and what later steps have yet to reveal.
     pub fn focus(&self) -> Focus {
         let steps = self.lesson().map_or(&[][..], |lesson| &lesson.steps);
         let later = steps.iter().skip(self.step_index() + 1);
+        let mut hidden: Vec<_> = later.flat_map(|step| step.staging.reveal.clone()).collect();
+        let step = self.current_step();
+        if step.is_some_and(|step| !step.options.is_empty()) {
+            hidden.push(FAULT_BUTTONS.to_owned());
+        }
         Focus {
-            marks: self
-                .current_step()
-                .map(|step| step.marks())
-                .unwrap_or_default(),
-            hidden: later.flat_map(|step| step.staging.reveal.clone()).collect(),
+            marks: step.map(|step| step.marks()).unwrap_or_default(),
+            hidden,
             hint: "",
         }
     }
@@ -40,6 +109,7 @@ impl Session {
             true => Focus::default(),
             false => self.focus(),
         };
+        focus.hidden.retain(|part| part != FAULT_BUTTONS);
         focus.hidden.extend(goal.hide.iter().cloned());
         focus.hidden.push(CONTROLS.to_owned());
         focus

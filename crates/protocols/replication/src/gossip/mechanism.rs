@@ -30,6 +30,8 @@ const OVERWRITTEN: Tone = Tone::Series(3);
 const REPAIRED: Tone = Tone::Ink;
 /// Up to this many nodes stand on a ring; more are a crowd of dots.
 const RING_NODES: u32 = 16;
+/// The least width and height, in units, for a crowd with the columns of its growth beside it.
+const GROWTH_ROOM: (f32, f32) = (58.0, 17.0);
 
 /// The colours of nodes with and without the update. A crowd is pale, so that arrows and messages
 /// stand out against it.
@@ -115,11 +117,14 @@ impl Diagram for Spread {
         let unit = pen.unit;
         let mut area = pen.area;
         // Where nodes fall silent or forget, their colours tell more than the growth does.
-        let has_growth = pen.shows("curve")
-            && cluster.nodes.len() > RING_NODES as usize
-            && self.darkens_fresh_nodes();
         let is_alone = !pen.shows("tree");
-        if is_alone && has_growth {
+        let may_grow =
+            is_alone && cluster.nodes.len() > RING_NODES as usize && self.darkens_fresh_nodes();
+        let has_room = area.width >= GROWTH_ROOM.0 * unit && area.height >= GROWTH_ROOM.1 * unit;
+        if may_grow && has_room && pen.shows("growth") {
+            return self.paint_beside_growth(cluster, pen);
+        }
+        if may_grow && pen.shows("curve") {
             let (heading, columns) = area.split_top(2.8 * unit);
             pen.reserve(heading);
             self.heading(false, heading, pen);
@@ -198,12 +203,25 @@ impl Diagram for Spread {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        // The curve of growth has the stage to itself until the tree is revealed.
-        &["curve", "tree"]
+        // Until the tree is revealed, "growth" puts columns beside a crowd where there is room, and
+        // "curve" puts them in its place where there is not.
+        &["growth", "curve", "tree"]
     }
 }
 
 impl Spread {
+    fn paint_beside_growth(&self, cluster: &Topology, pen: &mut Pen) {
+        let unit = pen.unit;
+        let (area, legend) = pen.area.split_bottom(1.6 * unit);
+        let (field, rest) = area.split_left((area.height * 1.5).min(area.width * 0.46));
+        let (heading, columns) = rest.split_left(2.0 * unit).1.split_top(2.8 * unit);
+        pen.reserve(heading);
+        self.heading(field::strides(cluster) != [1, 1], heading, pen);
+        growth::paint(self, columns.split_bottom(0.4 * unit).0, pen);
+        self.legend(cluster, false, legend, pen);
+        field::paint(self, cluster, false, field, pen);
+    }
+
     fn count(&self) -> String {
         let Census { informed, live, .. } = self.census;
         format!("{} of {}", grouped(informed.into()), grouped(live.into()))

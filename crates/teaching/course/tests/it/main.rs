@@ -5,6 +5,7 @@
 
 mod adjust;
 mod brief_lint;
+mod captions;
 mod designs;
 mod early_ends;
 mod export;

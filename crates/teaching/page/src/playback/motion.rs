@@ -4,6 +4,7 @@ use faultline_reader::pacing::{Frame, Pacer};
 use faultline_session::Session;
 use faultline_sim::Time;
 
+use super::captions::Captions;
 use super::{EVENTS_PER_FRAME, STEP_EVERY_MS, Tick};
 
 /// A longer gap between frames was a hidden tab or a sleeping device: time does not run then.
@@ -19,6 +20,7 @@ pub(super) struct Motion {
     pub target: Time,
     pub has_slow_motion: bool,
     pub pacer: Pacer,
+    pub captions: Captions,
     /// Time has run to the end of the timeline, and nobody has asked yet.
     pub has_played_out: bool,
     pub last_frame_ms: Option<f64>,
@@ -33,6 +35,7 @@ impl Motion {
             target: now,
             has_slow_motion: true,
             pacer: Pacer::default(),
+            captions: Captions::default(),
             has_played_out: false,
             last_frame_ms: None,
         }
@@ -59,6 +62,10 @@ impl Motion {
         // A run that is still being recorded waits where its tape ends.
         let known = Some(session.recorded_until()).filter(|known| *known < session.end());
         let until = self.until.min(known.unwrap_or(Time::MAX));
+        let until = until.min(
+            self.captions
+                .pace(session.now(), self.until, gap_ms, self.speed),
+        );
         let may_slow_down = self.has_slow_motion && !tick.is_stepped;
         if let Some(pane) = tick.watched_pane.filter(|_| may_slow_down) {
             let frame = Frame {
@@ -80,7 +87,8 @@ impl Motion {
                 self.target = session.now();
             }
         }
-        self.is_playing = session.now() < self.until;
+        self.captions.follow(session.now());
+        self.is_playing = session.now() < self.until || !self.captions.is_read();
         self.has_played_out = !self.is_playing && session.now() >= session.end();
     }
 }

@@ -146,7 +146,7 @@ fn leaders(playback: &Playback, pane: usize) -> Vec<Label> {
 
 /// A sentence without its names, numbers, units, plurals, quotations and asides. Events have no
 /// type to go by, because a protocol in Python words its own.
-fn kind_of(sentence: &str) -> String {
+pub(crate) fn kind_of(sentence: &str) -> String {
     let unquoted = sentence.split(['“', '”', '(', ')']).step_by(2);
     unquoted
         .flat_map(|part| part.split([' ', ',', '.']))

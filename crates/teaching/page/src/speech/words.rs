@@ -88,7 +88,7 @@ pub(super) fn placed(command: &str, at: Time) -> String {
 }
 
 /// A protocol's author may have left out the full stop, which would run two events together.
-pub(super) fn ended(sentence: &str) -> String {
+pub(crate) fn ended(sentence: &str) -> String {
     let has_stop = sentence.trim_end_matches('”').ends_with(['.', '!', '?']);
     format!("{sentence}{}", if has_stop { "" } else { "." })
 }

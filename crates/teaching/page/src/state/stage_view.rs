@@ -12,6 +12,8 @@ pub struct StageView {
     has_room: bool,
     /// The reader is watching the run rather than reading a step's result.
     is_live: bool,
+    /// The view of the step that a playing one leads to.
+    destination: Option<Shown>,
     chosen: Option<Shown>,
     pane: Option<usize>,
     shows_every_pane: bool,
@@ -44,13 +46,21 @@ impl StageView {
         let chosen = self
             .chosen
             .filter(|shown| self.has_room || *shown != Shown::Both);
-        chosen.unwrap_or_else(|| session.staging().shown(self.has_room, self.is_live))
+        chosen.unwrap_or_else(|| {
+            // A chart that the next step shows beside the system grows there from the start.
+            let mut staging = session.staging();
+            staging.view = self.destination.unwrap_or(staging.view);
+            staging.shown(self.has_room, self.is_live)
+        })
     }
 
     /// The pane whose mechanism is shown.
     pub fn followed(&self, session: &Session) -> usize {
         let chosen = self.pane.filter(|pane| *pane < session.pane_count());
-        chosen.unwrap_or_else(|| session.followed_pane())
+        chosen.unwrap_or_else(|| match self.destination {
+            Some(_) => session.playing_pane(),
+            None => session.followed_pane(),
+        })
     }
 
     /// Whether the other panes' mechanisms stand beside that one.
@@ -79,6 +89,10 @@ impl StageView {
 
     pub(crate) fn set_live(&mut self, is_live: bool) {
         self.is_live = is_live;
+    }
+
+    pub(crate) fn set_destination(&mut self, view: Option<Shown>) {
+        self.destination = view;
     }
 
     pub(crate) fn choose(&mut self, choice: ViewChoice) {

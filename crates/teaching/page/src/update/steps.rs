@@ -6,10 +6,11 @@ use faultline_run::{RunError, TimedCommand};
 use faultline_session::Session;
 use faultline_sim::Span;
 use faultline_storage::progress::LessonProgress;
+use faultline_view::mechanism::FAULT_BUTTONS;
 
 use crate::activity::Entry;
 use crate::settings::is_opening_setting;
-use crate::state::{LeadIn, Modal, Placement};
+use crate::state::{LeadIn, Placement};
 use crate::{Control, Effect, LessonState, Region};
 
 impl LessonState {
@@ -43,14 +44,14 @@ impl LessonState {
             Onward::End if self.content.is_story() => {
                 self.status.announce("That was the last step.");
             }
-            Onward::End => self.panels.set_modal(Some(Modal::Recap)),
+            Onward::End => self.open_ending(),
             Onward::Ask => {
                 self.status.announce("Choose an answer first.");
                 self.emit(Effect::Focus(Control::Answers));
             }
             Onward::Take if self.offers_deeper() => {
                 self.save_progress();
-                self.panels.set_modal(Some(Modal::Recap));
+                self.open_ending();
             }
             // The editor knows what is to be run.
             Onward::Take if self.is_exercise() => self.emit(Effect::RunEditor),
@@ -83,8 +84,24 @@ impl LessonState {
             let until = self.walkthrough.play(self.playback.session(), span);
             self.stage_view.set_live(true);
             self.playback.play_until(until);
+            self.begin_captions(until);
             self.finish_step_if_done();
         }
+    }
+
+    /// Sets the stage for the step that is shown or, while one plays, for the step that it leads to.
+    pub(super) fn follow_destination(&mut self) {
+        let is_playing = self.playing_step().is_some();
+        let index = self.session().step_index() + usize::from(is_playing);
+        let step = self.lesson().steps.get(index).filter(|_| is_playing);
+        self.stage_view
+            .set_destination(step.map(|step| step.staging.view));
+        let compared = if self.activity.has_stage() || self.awaits_goal() {
+            0..0
+        } else {
+            self.session().compared_steps(index)
+        };
+        self.playback.compare_with(compared);
     }
 
     pub(super) fn finish_step_if_done(&mut self) {
@@ -188,6 +205,9 @@ impl LessonState {
             && !self.has_only_other_settings();
         if experiments || self.session().has_edited_protocol() {
             focus.hidden.clear();
+        } else if self.is_off_script() {
+            // A reader who has made a fault during a question must be able to repair it.
+            focus.hidden.retain(|part| part != FAULT_BUTTONS);
         }
         focus.hint = "Click a node or message. Drag to partition the network.";
         self.playback.set_focus(focus);

@@ -7,8 +7,8 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use faultline_course::author::{
-    arrange_options, goals_of, incident_of, lead_in_sentences_of, questions_of, sliders_of,
-    sweeps_of,
+    arrange_options, captions_of, goals_of, incident_of, lead_in_sentences_of, questions_of,
+    sliders_of, sweeps_of,
 };
 use faultline_course::handout::closing_questions;
 use faultline_course::suite::Feedback;
@@ -156,6 +156,7 @@ fn compiled(lesson: &Lesson) -> (Lesson, Extras) {
         diagnosis: incident_of(&FILES, lesson).map(|incident| incident.diagnosis),
         main_part: ROADMAP.main_part(&lesson.slug),
         sliders: sliders_of(&FILES, lesson),
+        captions: captions_of(&FILES, lesson),
         ..Extras::default()
     };
     (shown, extras)

@@ -1,0 +1,168 @@
+//! The captions in `lesson.toml`, and the proof that each one's event has happened when it appears.
+
+use std::ops::Range;
+
+use faultline_curriculum::caption::{Caption, StepCaptions};
+use faultline_curriculum::{Lesson, Readings};
+use faultline_parser::manifest::{CaptionEntry, CheckEntry, Manifest, StepEntry, Text, text};
+use faultline_parser::{Files, folder};
+use faultline_session::Session;
+use faultline_session::events::events_between;
+use faultline_sim::{Span, Time};
+use faultline_systems::text::readable;
+
+/// The set-up, and three events.
+const MAX_CAPTIONS: usize = 4;
+/// Three lines on a phone.
+const MAX_CHARS: usize = 100;
+/// How many of a step's events fit in a message.
+const LISTED_EVENTS: usize = 6;
+
+/// A place in `lesson.toml`, and what is wrong there.
+type Problem = (Range<usize>, String);
+
+/// The captions of a lesson that was compiled from these files.
+pub fn captions_of(files: &Files, lesson: &Lesson) -> Vec<StepCaptions> {
+    let manifest = files.get(&format!("{}/lesson.toml", lesson.slug));
+    // A story has the slug of the lesson on which it is told, but steps of its own.
+    let manifest = manifest.filter(|_| lesson.story.is_none());
+    let Some(manifest) = manifest.and_then(|text| toml::from_str::<Manifest>(text).ok()) else {
+        return Vec::new();
+    };
+    let caption = |entry: &CaptionEntry| {
+        let at = entry.at.as_ref();
+        Some(Caption {
+            at: at.map_or(Ok(Time::ZERO), |at| at.get_ref().parse()).ok()?,
+            words: entry.says.get_ref().clone(),
+        })
+    };
+    let pairs = manifest.steps.get_ref().windows(2);
+    pairs
+        .filter(|pair| !pair[0].captions.is_empty())
+        .map(|pair| StepCaptions {
+            step: pair[0].id.get_ref().clone(),
+            next: pair[1].id.get_ref().clone(),
+            captions: pair[0].captions.iter().filter_map(caption).collect(),
+        })
+        .collect()
+}
+
+/// The mistakes in the captions of a step, whose button the session has just played.
+pub(crate) fn problems(step: &StepEntry, session: &Session) -> Vec<Problem> {
+    let length = text(&step.action.play).parse().unwrap_or(Span::ZERO);
+    let until = session.now();
+    let played = Played {
+        session,
+        from: Time::from_nanos(until.as_nanos().saturating_sub(length.as_nanos())),
+        until,
+    };
+    let mut previous = None;
+    let mut problem = |(index, caption): (usize, &CaptionEntry)| {
+        let place = caption.says.span();
+        let objection = if length == Span::ZERO {
+            "this step has no `play`, so its captions would never appear".to_owned()
+        } else if step.by_code {
+            "an exercise keeps its task in view, so it cannot have captions".to_owned()
+        } else if index == MAX_CAPTIONS {
+            format!("a step may have up to {MAX_CAPTIONS} captions")
+        } else if !(1..=MAX_CHARS).contains(&caption.says.get_ref().trim().chars().count()) {
+            format!("a caption needs 1 to {MAX_CHARS} characters")
+        } else {
+            return played.prove(caption, &mut previous).err();
+        };
+        Some((place, objection))
+    };
+    let captions = step.captions.iter().enumerate();
+    captions.filter_map(&mut problem).collect()
+}
+
+/// The part of a run that a step plays.
+struct Played<'a> {
+    session: &'a Session,
+    from: Time,
+    until: Time,
+}
+
+impl Played<'_> {
+    /// `previous` is the time of the caption before, and becomes this one's.
+    fn prove(&self, caption: &CaptionEntry, previous: &mut Option<Time>) -> Result<(), Problem> {
+        let (from, until) = (self.from, self.until);
+        let at = match &caption.at {
+            Some(at) => at
+                .get_ref()
+                .parse()
+                .ok()
+                .filter(|at| (from..=until).contains(at)),
+            None => Some(from),
+        };
+        let place = caption.at.as_ref().unwrap_or(&caption.says).span();
+        let Some(at) = at else {
+            let why = format!("`at` must be a time that this step plays, from {from} to {until}");
+            return Err((place, why));
+        };
+        if previous.replace(at).is_some_and(|previous| at <= previous) {
+            let why = "this caption needs an `at` that is later than the one before";
+            return Err((place, why.to_owned()));
+        }
+        if caption.at.is_some() && caption.check.is_none() && caption.event.is_none() {
+            let why = "a caption with `at` needs a `check` or an `event` to show that it is due";
+            return Err((place, why.to_owned()));
+        }
+        let (check, event) = (caption.check.as_ref(), caption.event.as_ref());
+        check.map_or(Ok(()), |check| self.prove_check(check, at))?;
+        event.map_or(Ok(()), |words| self.prove_event(words, at))
+    }
+
+    fn prove_check(&self, entry: &CheckEntry, at: Time) -> Result<(), Problem> {
+        let (check, session) = (folder::check(entry), self.session);
+        let problem = |why: String| Err((entry.metric.span(), why));
+        let is_named = |pane: &usize| check.pane.is_empty() || session.pane_id(*pane) == check.pane;
+        let Some(pane) = (0..session.pane_count()).find(is_named) else {
+            return problem(format!("this step's run has no pane {:?}", check.pane));
+        };
+        let mut lab = session.lab(pane).clone();
+        let mut holds_at = |moment: Time| {
+            lab.seek(moment, u64::MAX);
+            Readings::of(&lab).holds(&check)
+        };
+        if !entry.already && holds_at(self.from) {
+            return problem(
+                "this check passes before the step plays: check something that happens in it, or \
+                 set already = true"
+                    .to_owned(),
+            );
+        }
+        if holds_at(at) {
+            return Ok(());
+        }
+        const LOOKS: u64 = 200;
+        let length = self.until.since(self.from).as_nanos();
+        let moment = |look| self.from + Span::from_nanos(length / LOOKS * look);
+        let first = (1..=LOOKS).map(moment).find(|moment| holds_at(*moment));
+        problem(match first {
+            Some(first) => format!("this check fails at {at}, but holds at {}", readable(first)),
+            None => "this check fails throughout the step".to_owned(),
+        })
+    }
+
+    fn prove_event(&self, words: &Text, at: Time) -> Result<(), Problem> {
+        let lab = self.session.lab(self.session.playing_pane());
+        let events_until = |until| events_between(lab, self.from, until, u64::MAX);
+        let is_meant = |(_, sentence): &&(Time, String)| sentence.contains(words.get_ref());
+        if events_until(at).iter().any(|event| is_meant(&event)) {
+            return Ok(());
+        }
+        let events = events_until(self.until);
+        let why = match events.iter().find(is_meant) {
+            Some((then, _)) => format!("this event happens at {}, after {at}", readable(*then)),
+            None => {
+                let stride = events.len().div_ceil(LISTED_EVENTS).max(1);
+                let sample = events.iter().step_by(stride);
+                let lines = sample.map(|(at, sentence)| format!(" [{}] {sentence}", readable(*at)));
+                let lines: String = lines.collect();
+                format!("no event of this step has these words; it has:{lines}")
+            }
+        };
+        Err((words.span(), why))
+    }
+}

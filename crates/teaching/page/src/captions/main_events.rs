@@ -1,0 +1,96 @@
+//! Picks the two or three events that tell a stretch of a run: its cause, a turn and its outcome.
+
+use faultline_curriculum::caption::Caption;
+use faultline_session::events::events_between;
+use faultline_sim::Time;
+use faultline_systems::Lab;
+
+use crate::speech::{ended, kind_of};
+
+/// The most events to simulate ahead of the cursor, in an ordinary run and in a heavy one. The
+/// page waits for them.
+const LOOK_AHEAD: u64 = 40_000;
+const HEAVY_LOOK_AHEAD: u64 = 4_000;
+/// How many earlier events show what is routine in a run.
+const EARLIER_EVENTS: usize = 64;
+/// A longer sentence would hold the run up for too long.
+const MAX_CHARS: usize = 120;
+
+/// The first event of its kind.
+struct Candidate {
+    caption: Caption,
+    kind: String,
+    /// How often the kind occurs in the stretch.
+    count: usize,
+    is_command: bool,
+}
+
+/// The main events between two moments, in time order. None has the words of `answer`, which is
+/// the answer to the next question.
+pub(super) fn main_events(
+    lab: &Lab,
+    from: Time,
+    until: Time,
+    answer: Option<&str>,
+) -> Vec<Caption> {
+    let budget = if lab.is_heavy() {
+        HEAVY_LOOK_AHEAD
+    } else {
+        LOOK_AHEAD
+    };
+    let mut commands: Vec<Time> = lab.commands().iter().map(|command| command.at).collect();
+    let answer = answer.map(str::to_lowercase);
+    let mut candidates = Vec::<Candidate>::new();
+    for (at, sentence) in events_between(lab, from, until, budget) {
+        // At one moment, commands come before what they cause.
+        let command = commands.iter().position(|command| *command == at);
+        let is_command = command.map(|index| commands.remove(index)).is_some();
+        let kind = kind_of(&sentence);
+        let is_answer = |answer: &String| sentence.to_lowercase().contains(answer);
+        if let Some(known) = candidates.iter_mut().find(|known| known.kind == kind) {
+            known.count += 1;
+        } else if sentence.chars().count() <= MAX_CHARS && !answer.as_ref().is_some_and(is_answer) {
+            let words = ended(&sentence);
+            candidates.push(Candidate {
+                caption: Caption { at, words },
+                kind,
+                count: 1,
+                is_command,
+            });
+        }
+    }
+    let earlier = lab.latest_events(EARLIER_EVENTS).into_iter();
+    let routine: Vec<String> = earlier
+        .filter(|(at, _)| *at < from)
+        .map(|(_, sentence)| kind_of(&sentence))
+        .collect();
+    choose(candidates, &routine)
+}
+
+/// Drops the dullest candidates until three remain. Of equals, those in the middle go first, so
+/// that the beginning and the outcome stay.
+fn choose(mut candidates: Vec<Candidate>, routine: &[String]) -> Vec<Caption> {
+    while candidates.len() > 3 {
+        let last = candidates.len() - 1;
+        let dullness = |index: &usize| {
+            let candidate = &candidates[*index];
+            let is_routine = routine.contains(&candidate.kind);
+            let is_inner = (1..last).contains(index);
+            let at = |index: usize| candidates[index.min(last)].caption.at;
+            // An event that follows hard on another would freeze the picture.
+            let gap = at(*index).since(at(index.saturating_sub(1)));
+            let crowding = std::cmp::Reverse(gap);
+            (
+                !candidate.is_command,
+                is_routine,
+                is_inner,
+                candidate.count,
+                crowding,
+            )
+        };
+        let dullest = (0..=last).max_by_key(dullness).unwrap_or(last);
+        candidates.remove(dullest);
+    }
+    let candidates = candidates.into_iter();
+    candidates.map(|candidate| candidate.caption).collect()
+}

@@ -1,0 +1,31 @@
+//! The events of a stretch of a run, in the system's own sentences.
+
+use faultline_sim::{Span, Time};
+use faultline_systems::Lab;
+
+/// A system remembers only its latest events, so the stretch is read in so many slices.
+const SLICES: u64 = 24;
+const EVENTS_PER_SLICE: usize = 32;
+
+/// The events from one moment to another, oldest first, wherever the lab's cursor is. A busy run
+/// gives a sample, and the list ends early once `max_events` have been simulated.
+pub fn events_between(lab: &Lab, from: Time, until: Time, max_events: u64) -> Vec<(Time, String)> {
+    let (mut lab, mut budget) = (lab.clone(), max_events);
+    let mut events = Vec::new();
+    let length = until.since(from).as_nanos();
+    for slice in 0..=SLICES {
+        let elapsed = length - length / SLICES * (SLICES - slice);
+        let progress = lab.seek(from + Span::from_nanos(elapsed), budget);
+        for event in lab.latest_events(EVENTS_PER_SLICE).into_iter().rev() {
+            if event.0 >= from && !events.contains(&event) {
+                events.push(event);
+            }
+        }
+        budget = budget.saturating_sub(progress.events);
+        if !progress.reached {
+            break;
+        }
+    }
+    events.sort_by_key(|(at, _)| *at);
+    events
+}

@@ -179,7 +179,7 @@ impl Composer<'_> {
                 sections += 1;
                 sections > 1
             }
-            Part::Prose(_) | Part::Narration { .. } => false,
+            Part::Prose(_) | Part::Narration { .. } | Part::Listing(_) => false,
             _ => true,
         })?;
         let Part::Scene(scene) = &self.parts[place] else {

@@ -21,6 +21,8 @@ const AUXILIARY_REACH: usize = 3;
 const DETERMINERS: [&str; 8] = ["a", "an", "the", "its", "their", "each", "any", "every"];
 /// After "below", these begin an amount rather than the rest of a sentence about a figure.
 const AMOUNTS: [&str; 2] = ["capacity", "zero"];
+/// A figure does not part a sentence that begins with one of these from the sentence before it.
+const PRONOUNS: [&str; 6] = ["It", "They", "He", "She", "That", "Those"];
 
 /// How many of these sentences come before their figure.
 pub fn before_figure(sentences: &[String]) -> usize {
@@ -28,7 +30,18 @@ pub fn before_figure(sentences: &[String]) -> usize {
     let earliest = pointer.map_or(0, |index| index + 1);
     let reports = |index: &usize| is_past(&sentences[*index]);
     let first_report = (earliest..sentences.len()).find(reports);
-    first_report.unwrap_or(sentences.len())
+    let Some(first_report) = first_report else {
+        return sentences.len();
+    };
+    let stands_alone = |index: &usize| !refers_back(&sentences[*index]);
+    (earliest..=first_report)
+        .rfind(stands_alone)
+        .unwrap_or(earliest)
+}
+
+fn refers_back(sentence: &str) -> bool {
+    let first = words(sentence).first().copied();
+    first.is_some_and(|word| PRONOUNS.contains(&word))
 }
 
 fn words(clause: &str) -> Vec<&str> {
@@ -61,11 +74,12 @@ fn is_past(sentence: &str) -> bool {
 }
 
 fn is_past_verb(before: &[&str], word: &str) -> bool {
-    let is_regular = word.len() > 4 && word.ends_with("ed") && !word.ends_with("eed");
+    let is_like_need = word.ends_with("eed") && !word.ends_with("agreed");
+    let is_regular = word.len() > 4 && word.ends_with("ed") && !is_like_need;
     let mut nearby = before.iter().rev().take(AUXILIARY_REACH);
     let has_subject = before
         .last()
-        .is_some_and(|last| !DETERMINERS.contains(last));
+        .is_some_and(|last| !DETERMINERS.contains(last) && !last.ends_with("ly"));
     PAST.contains(&word)
         || (is_regular || PAST_OR_PARTICIPLE.contains(&word))
             && has_subject
@@ -83,6 +97,8 @@ mod tests {
             "Each dot is a key. |When node D joined, most keys moved.",
             "Node 3 has already crashed. |Node 2 took over.",
             "The crashed server is called a black hole, shown in red.|",
+            "Keys move. |A check runs every second. It removed server 2.",
+            "Even a lightly loaded server may fail.|",
             "Clients need speed. Requests get rejected.|",
             "Suppose that node 2 was down. |Both requests failed.",
             "In the run below, node 3 lost a message. |It never caught up, and fell behind.",

@@ -32,6 +32,47 @@ async fn slide(page: &Page, selector: &str, key: Key) -> Result<()> {
     press(page, [key.into()]).await
 }
 
+/// The article is in the dark theme.
+async fn a_goal_is_played_in_its_box(page: &Page) -> Result<()> {
+    const HAS_BEGUN: &str = "!!frames[0]?.document.querySelector('.turn #go')";
+    const IS_CLOSED: &str = "frames.length === 0 && document.activeElement.matches('.try')";
+    page.click("button.try").await?;
+    page.until(HAS_BEGUN).await?;
+    let frame = page.run(
+        "const inner = frames[0].document;
+        const { top, bottom } = document.querySelector('iframe').getBoundingClientRect();
+        return {
+            fits: top >= 0 && bottom <= innerHeight
+                && inner.documentElement.scrollHeight <= frames[0].innerHeight,
+            theme: inner.documentElement.dataset.theme,
+            leadsElsewhere: !!inner.querySelector('.top, #jump, #tools'),
+        };",
+    );
+    let frame = frame.await?;
+    ensure!(
+        frame == json!({ "fits": true, "theme": "dark", "leadsElsewhere": false }),
+        "{frame}"
+    );
+    page.until("document.activeElement.matches('iframe')")
+        .await?;
+    press(page, [Key::Escape.into()]).await?;
+    page.until(IS_CLOSED).await?;
+
+    press(page, [Key::Enter.into()]).await?;
+    page.until(HAS_BEGUN).await?;
+    let in_frame = |id: &str| format!("frames[0].document.getElementById('{id}')");
+    page.run(&format!("{}.click();", in_frame("goal-show")))
+        .await?;
+    let button = in_frame("go");
+    page.until(&format!(
+        "{button}.textContent === 'Back to the article' && {button}.ariaDisabled !== 'true'"
+    ))
+    .await?;
+    page.run(&format!("{button}.click();")).await?;
+    page.until(IS_CLOSED).await?;
+    page.wait_for(".outcome[open]").await.map(drop)
+}
+
 #[tokio::test]
 async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
     let phone = Visit {
@@ -55,6 +96,22 @@ async fn on_a_phone_it_is_one_click_from_the_steps_and_back() -> Result<()> {
             page.run(HAS_PROGRAM).await? == false,
             "the simulator loaded unasked"
         );
+        ensure!(
+            read(
+                page,
+                ".picture",
+                "getBoundingClientRect().bottom < innerHeight"
+            )
+            .await?
+                == true
+        );
+        page.click("#menu-toggle").await?;
+        page.wait_for_text("#site-links [aria-current]", "Articles")
+            .await?;
+        press(page, [Key::Escape.into()]).await?;
+        a_goal_is_played_in_its_box(page)
+            .await
+            .context("the goal")?;
         page.click("#steps").await?;
         page.wait_for("#article").await?;
         lesson::shown(page).await
@@ -142,7 +199,7 @@ async fn a_protocol_in_python_plays_too() -> Result<()> {
         slide(page, ".time", Key::Home).await?;
         page.wait_for("figure.live").await?;
         ensure!(read(page, ".picture", "ariaLabel").await? != still);
-        page.click(".play").await?;
+        page.click(".picture").await?;
         page.until(&format!(
             "document.querySelector('.picture').ariaLabel === {still}"
         ))
@@ -193,10 +250,13 @@ async fn it_does_without_the_simulator_and_without_any_script() -> Result<()> {
 
         block(&["*.js"]).await?;
         page.open("read/").await?;
+        page.until("document.querySelector('.gallery img').naturalWidth > 0")
+            .await?;
         page.assert_accessible().await?;
         page.click("a[href=\"03-balancing/\"]").await?;
         ensure!(page.text(".answer").await?.is_empty());
         ensure!(read(page, ".play", "offsetWidth").await? == 0);
+        ensure!(read(page, "a.try", "hash.startsWith(\"#/03-balancing?step=\")").await? == true);
         page.click(".wrong input").await?;
         page.wait_for_text(".answer", "Not quite. Answer: Requests bunch up.")
             .await?;

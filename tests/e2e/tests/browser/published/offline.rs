@@ -84,6 +84,9 @@ async fn after_one_visit_the_page_needs_no_network() -> Result<()> {
         page.open("read/10-breaker").await?;
         page.click(".play").await?;
         page.wait_for("figure.live").await?;
+        page.click("button.try").await?;
+        page.until("!!frames[0]?.document.querySelector('.turn #go')")
+            .await?;
 
         // The editor and the Python engine are there too, though no lesson has used them yet.
         lesson::open(page, code::HASH).await?;

@@ -11,7 +11,7 @@ const WAYS = [
     "Write a line for each request and each response.",
     "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}",
   ],
-  ["Or as plain text", "Give the client, the event, the operation and its value.", "1 :invoke :read nil\n1 :ok :read 1"],
+  ["Or as plain text", "Give the client, the event, the operation and its value.", "0 :invoke :write 1\n0 :ok :write 1"],
 ];
 
 /** @param {string} id @param {string} words */

@@ -263,7 +263,7 @@ impl Composer<'_> {
             let mut said;
             (said, prediction) = self.narration(step, &plan);
             if listing.is_none() {
-                self.place_figure(&mut said, &mut figure, is_marked);
+                self.place_figure(&plan, &mut said, &mut figure, is_marked);
             }
             self.add_narration(said, is_marked);
         }
@@ -359,12 +359,14 @@ impl Composer<'_> {
     /// If some sentences report what a figure shows, adds those before them, and then the figure.
     fn place_figure(
         &mut self,
+        plan: &StepPlan,
         said: &mut Vec<Vec<Inline>>,
         figure: &mut Option<Part>,
         is_marked: bool,
     ) {
         let words: Vec<_> = said.iter().map(|sentence| plain(sentence)).collect();
-        let count = tense::before_figure(&words);
+        // The author's own `before` always leads up to the figure.
+        let count = tense::before_figure(&words).max(usize::from(!plan.before.is_empty()));
         if let Some(figure) = figure.take_if(|_| count < said.len()) {
             self.add_narration(said.drain(..count).collect(), is_marked);
             if count > 0 {

@@ -11,10 +11,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::loaded::use_loaded;
-use super::tile::{picture_link, tile};
-use super::{paths, results, thumbnail};
+use super::tile::tile;
+use super::{paths, results};
 use crate::app::el::{El, button_of, el, search_field};
-use crate::app::outline::outline;
 use crate::app::{Site, dom, journey};
 use crate::content::{LessonRef, course};
 
@@ -29,12 +28,12 @@ pub struct Props {
     pub review: Rc<Review<'static>>,
     /// The learner has chosen the path with this id.
     pub on_choose: Callback<&'static str>,
+    /// Whether the thumbnails have loaded, so that the tiles are drawn again.
+    pub has_pictures: bool,
 }
 
 #[component]
 pub fn Catalogue(props: &Props) -> Html {
-    // The tiles do without their pictures if these do not load.
-    let _ = use_loaded("thumbnails.bin", &thumbnail::ALL, true);
     let query = use_state(String::new);
     let is_searching = !query.trim().is_empty();
     let corpus = use_loaded("search.bin", &CORPUS, is_searching);
@@ -53,14 +52,12 @@ pub fn Catalogue(props: &Props) -> Html {
                     el("div").child(links).children(tracks)
                 }
             };
-            let cards = paths::cards(&journey, &props.on_choose);
+            let cards = paths::cards(props, &journey);
             let status = match cards {
                 Some(_) => "Choose a path".to_owned(),
                 None => pluralise(course().lessons.len(), "lesson"),
             };
-            let plans = paths::plans(&journey, &props.on_choose);
-            let choices = el("div").child_some(cards).child_some(plans);
-            (status, choices.child(lessons).into())
+            (status, el("div").child_some(cards).child(lessons).into())
         }
         Err(instead) => (String::new(), instead.into()),
         Ok(corpus) => {
@@ -91,24 +88,7 @@ pub fn Catalogue(props: &Props) -> Html {
         .class("catalogue-bar")
         .child(el("p").id("found").set("role", "status").text(status))
         .child(el("div").set("role", "search").child(field));
-    html! { <>{ featured(&props.site) }{ bar }{ el("div").class("catalogue").child(content) }</> }
-}
-
-fn featured(site: &Site) -> Html {
-    let slugs = &outline().featured;
-    if slugs.is_empty() {
-        return Html::default();
-    }
-    let lessons = slugs.iter().filter_map(|slug| LessonRef::find(slug));
-    let tiles = lessons.map(|lesson| picture_link(site, lesson).class("tile"));
-    let about = el("div")
-        .child(el("h2").text("Key topics"))
-        .child(el("p").text("Jump straight in, or follow the course below."));
-    el("section")
-        .class("track featured")
-        .child(about)
-        .child(el("ol").children(tiles))
-        .into()
+    html! { <>{ bar }{ el("div").class("catalogue").child(content) }</> }
 }
 
 /// The fragment is the page's address, so a link could not lead within the page.

@@ -2,32 +2,32 @@
 
 use std::rc::Rc;
 
-use faultline_sharing::Address;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::catalogue::Catalogue;
-use super::live_cluster::LiveCluster;
+use super::loaded::use_loaded;
 use super::review::{self, Reviewer};
-use super::{paths, section};
+use super::tour::{self, Tour};
+use super::{paths, thumbnail, welcome};
 use crate::app::el::{El, el};
 use crate::app::outline::outline;
-use crate::app::{Site, dom, journey, next_path};
+use crate::app::{Site, dom, journey};
 use crate::content::{LessonRef, course};
-use crate::editor;
-use crate::lesson_page::{self, studio};
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub site: Site,
 }
 
-/// The parts of the home page that depend on the learner's progress.
+/// A newcomer sees the tour first, and a returning learner their progress.
 #[component]
 pub fn Home(props: &Props) -> Html {
     let site = &props.site;
+    // The tiles do without their pictures if these do not load.
+    let has_pictures = use_loaded("thumbnails.bin", &thumbnail::ALL, true).is_ok();
     let reviewer = use_state(|| None::<Reviewer>);
     let loaded = reviewer.setter();
     use_effect_with(crate::app::results::may_exist(), move |&is_wanted| {
@@ -47,13 +47,13 @@ pub fn Home(props: &Props) -> Html {
         || drop(listener)
     });
     let on_choose = on_change.reform(journey::choose_path);
-    let review = Rc::new(reviewer.map(|one| (one.read)()).unwrap_or_default());
-    let section = match *reviewer {
+    let review = Rc::new(reviewer.map(|loaded| (loaded.read)()).unwrap_or_default());
+    let review_section = match *reviewer {
         Some(reviewer) if !review.is_empty() => (reviewer.section)(Rc::clone(&review), on_change),
         _ => Html::default(),
     };
-    let next = journey::of(&site.progress).next(outline());
-    let next = next.or_else(|| course().syllabus().next()).map(LessonRef);
+    let journey = journey::of(&site.progress);
+    let next = journey.next(outline()).map(LessonRef);
     // The first screen is drawn first. The empty catalogue keeps what follows it out of sight.
     let has_catalogue = use_state(|| false);
     let shown = has_catalogue.setter();
@@ -64,109 +64,54 @@ pub fn Home(props: &Props) -> Html {
             dom::scroll_soon("#paths");
         }
     });
-    let catalogue = match *has_catalogue {
-        true => html! { <Catalogue site={site.clone()} {next} {review} {on_choose} /> },
-        false => el("div").class("catalogue").into(),
+    let catalogue = if *has_catalogue {
+        html! { <Catalogue site={site.clone()} {next} {review} {on_choose} {has_pictures} /> }
+    } else {
+        el("div").class("catalogue").into()
     };
-    html! {
-        <>
-            { hero(site, next) }
-            { for own_copies().map(Html::from) }
-            { section }
-            { catalogue }
-        </>
-    }
+    let tour = tour::exists().then(|| html! { <Tour theme={site.theme} {has_pictures} /> });
+    let is_returning = course().syllabus().any(|lesson| journey.is_begun(lesson));
+    let (progress, front) = if is_returning {
+        let progress = welcome::progress(site, &journey, next);
+        (Some(progress), tour.map(second_screen))
+    } else {
+        let [promise, begin] = welcome::introduction(&journey, next);
+        let front = el("section")
+            .class("front")
+            .set("aria-label", "Introduction")
+            .child(promise)
+            .child(begin);
+        (None, Some(front.child_some(tour)))
+    };
+    el("div")
+        .child_some(progress)
+        .child(review_section)
+        .child_some(front)
+        .child(catalogue)
+        .child(teaching())
+        .into()
 }
 
-fn hero(site: &Site, next: Option<LessonRef>) -> El {
-    let studio = el("a")
-        .class("btn")
-        .id("begin-studio")
-        .set("href", studio::ADDRESS)
-        .text("Design a system in the studio");
-    let hashes = el("a")
-        .class("btn")
-        .id("begin-hash")
-        .set("href", faultline_hashes::ADDRESS)
-        .text("Write a hash function");
-    let begin = el("div")
-        .class("begin")
-        .child_some(next.map(|lesson| begin(site, lesson)))
-        .child(studio)
-        .child(hashes)
-        .child(room_links(next));
-    let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
-    let description = dom::course_text(
-        "data-description",
-        "Watch computers work together, crash one, split the network and see what survives. Then \
-         write the algorithm yourself. It all runs in your browser, and needs no prior knowledge.",
-    );
+/// The tour beneath a returning learner's progress.
+fn second_screen(tour: Html) -> El {
     let words = el("div")
-        .child(el("h1").text(title))
-        .child(el("p").text(description))
-        .child(begin);
+        .class("promise")
+        .child(el("h2").text("Try an idea"))
+        .child(el("p").text("Choose a system, break it and see what it does."));
+    el("section").class("front again").child(words).child(tour)
+}
+
+fn teaching() -> El {
+    let words =
+        el("div")
+            .child(el("h2").text("Teaching a class?"))
+            .child(el("p").text(
+                "Project a lesson, let phones vote, edit a copy or publish your own course.",
+            ));
+    let link = |address: &'static str| el("a").class("btn").set("href", address);
     el("section")
-        .class("hero")
-        .set("aria-label", "Introduction")
+        .class("teaching")
         .child(words)
-        .child(html! { <LiveCluster theme={site.theme} /> })
-}
-
-/// A room is held by a lesson's page, so the instructor's link leads through one.
-fn room_links(lesson: Option<LessonRef>) -> El {
-    let join = el("a").id("join-room").set("href", "join/");
-    let open = lesson.map(|LessonRef(lesson)| {
-        el("a")
-            .id("host-room")
-            .set("href", Address::lesson(&lesson.slug).to_string())
-            .on_click(Callback::from(|event: MouseEvent| {
-                // With one of these keys the link opens elsewhere, and this tab stays as it is.
-                if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
-                    lesson_page::request_room();
-                }
-            }))
-            .text("Open a room")
-    });
-    el("p")
-        .class("in-class")
-        .child(el("span").text("In a class?"))
-        .child(join.text("Join a room"))
-        .child_some(open)
-}
-
-fn begin(site: &Site, LessonRef(lesson): LessonRef) -> El {
-    let journey = journey::of(&site.progress);
-    let path = journey.next_path(outline());
-    if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
-        return next_path::link(&journey, next).class("black").id("begin");
-    }
-    let words = match site.progress.lessons().next() {
-        _ if journey.is_begun(lesson) => format!("Continue: {}", lesson.title),
-        None => "Start the first lesson".to_owned(),
-        Some(_) => format!("Next: {}", lesson.title),
-    };
-    el("a")
-        .class("black")
-        .id("begin")
-        .set("href", journey::resume(&journey, lesson))
-        .text(words)
-}
-
-/// The way back to an instructor's copies and stories, if this browser has any.
-fn own_copies() -> Option<El> {
-    let slugs = editor::edited_lessons();
-    let link = |slug: &String| {
-        let lesson = course().lesson(slug);
-        el("a")
-            .class("btn")
-            .set("href", editor::address_of(slug))
-            .text(lesson.map_or(slug, |lesson| &lesson.title).clone())
-    };
-    let about = "The lessons that you have edited, which are saved in this browser.";
-    (!slugs.is_empty()).then(|| {
-        section("Your copies", about)
-            .class("track")
-            .id("own-copies")
-            .child(el("div").class("row").children(slugs.iter().map(link)))
-    })
+        .child(link("#/teach").text("For instructors"))
+        .child(link("join/").id("join-room").text("Join a room"))
 }

@@ -2,12 +2,11 @@
 
 use faultline_curriculum::roadmap::{Path, WHOLE_COURSE};
 use faultline_sharing::Address;
-use faultline_systems::text::pluralise;
-use yew::prelude::*;
 
 use super::catalogue::Props;
+use super::thumbnail::thumbnail;
 use super::tile::tile;
-use crate::app::el::{El, button_of, el};
+use crate::app::el::{El, el};
 use crate::app::journey::{Journey, choose_path, resume};
 use crate::app::outline::outline;
 use crate::app::{dom, next_path};
@@ -15,11 +14,10 @@ use crate::content::{LessonRef, roadmap};
 use crate::lesson_page::studio;
 
 /// A card for each path and one for the whole course; nothing if there is no choice.
-pub fn cards(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El> {
+pub fn cards(props: &Props, journey: &Journey) -> Option<El> {
     let (paths, current) = (&journey.roadmap.paths, journey.path());
     let cards = paths.iter().map(Some).chain([None]);
-    let cards =
-        cards.map(|path| card(journey, path, on_choose).state("aria-pressed", path == current));
+    let cards = cards.map(|path| card(props, journey, path).state("aria-pressed", path == current));
     (!paths.is_empty() || !journey.roadmap.plans.is_empty()).then(|| {
         el("div")
             .class("paths")
@@ -27,24 +25,6 @@ pub fn cards(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El
             .set("role", "group")
             .set("aria-label", "Paths")
             .children(cards)
-    })
-}
-
-/// The teaching plans, which few learners need, in one line beneath the cards.
-pub fn plans(journey: &Journey, on_choose: &Callback<&'static str>) -> Option<El> {
-    let (plans, current) = (&journey.roadmap.plans, journey.path());
-    let button = |plan: &'static Path| {
-        button_of("btn quiet", plan.title.as_str())
-            .id(format!("path-{}", plan.id))
-            .set("title", plan.summary.as_str())
-            .state("aria-pressed", Some(plan) == current)
-            .on_click(on_choose.reform(move |_| plan.id.as_str()))
-    };
-    (!plans.is_empty()).then(|| {
-        el("p")
-            .class("row plans")
-            .child(el("span").class("muted").text("Teaching plans:"))
-            .children(plans.iter().map(button))
     })
 }
 
@@ -59,7 +39,7 @@ pub fn follow_link() -> bool {
     path.is_some()
 }
 
-fn card(journey: &Journey, path: Option<&'static Path>, on_choose: &Callback<&'static str>) -> El {
+fn card(props: &Props, journey: &Journey, path: Option<&'static Path>) -> El {
     let (id, title, summary) = match path {
         Some(path) => (&*path.id, &*path.title, &*path.summary),
         None => (
@@ -69,32 +49,23 @@ fn card(journey: &Journey, path: Option<&'static Path>, on_choose: &Callback<&'s
         ),
     };
     let lessons = journey.lessons(path);
-    let finished = lessons
-        .iter()
-        .filter(|lesson| journey.is_finished(lesson))
-        .count();
-    let count = match finished {
-        0 => pluralise(lessons.len(), "lesson"),
-        _ => format!("{finished} of {} done", lessons.len()),
-    };
-    let circle = el("i").set("aria-hidden", "true").set(
-        "style",
-        format!("--done:{}%", 100 * finished / lessons.len().max(1)),
-    );
-    let facts = format!("{count} \u{b7} about {}", journey.duration(&lessons));
+    // The paths share their first lessons, so a later one says more about each.
+    let pictured = lessons.get(lessons.len() / 2);
+    let picture = pictured.map(|lesson| thumbnail(&lesson.slug, props.site.theme));
     el("button")
         .set("type", "button")
         .id(format!("path-{id}"))
-        .on_click(on_choose.reform(move |_| {
+        .on_click(props.on_choose.reform(move |_| {
             // Otherwise the lessons that this brings up could all be below the window.
             if let Some(cards) = dom::document().get_element_by_id("paths") {
                 cards.scroll_into_view();
             }
             id
         }))
+        .child_some(picture)
         .child(el("b").text(title))
         .child(el("span").text(summary))
-        .child(el("small").child(circle).text(facts))
+        .child(el("small").text(journey.standing(&lessons)))
 }
 
 /// A path's lessons in order, and the way into the next of them.
@@ -115,7 +86,7 @@ pub fn lessons(props: &Props, journey: &Journey, path: &'static Path) -> El {
     };
     let is_in_studio = lessons.iter().all(|one| one.opening.system == "studio");
     let about = el("div")
-        .child(el("h2").text("Your path"))
+        .child(el("h2").text(path.title.as_str()))
         .child(way_in)
         .child_some(is_in_studio.then(free_design));
     let tiles = lessons.into_iter().map(LessonRef).map(|lesson| {

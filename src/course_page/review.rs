@@ -75,7 +75,7 @@ fn Section(props: &Props) -> Html {
     let solved = review.solved();
     let solved = (solved > 0).then(|| format!("{} solved", pluralise(solved, "goal")));
     let about = el("div")
-        .child(el("h2").text("Your progress"))
+        .child(el("h2").text("Review"))
         .child_some(solved.map(|words| el("p").id("goals-solved").text(words)));
     el("section")
         .class("track")
@@ -84,12 +84,6 @@ fn Section(props: &Props) -> Html {
         .child(about)
         .child(content)
         .into()
-}
-
-/// "2 of 3 goals solved".
-pub fn goals_solved(solved: usize, goals: usize) -> String {
-    let goals = pluralise(goals, "goal");
-    format!("{solved} of {goals} solved")
 }
 
 fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {

@@ -4,12 +4,12 @@ use faultline_curriculum::roadmap::Path;
 use faultline_sharing::Address;
 use faultline_storage::review::Review;
 
-use super::review::goals_solved;
 use super::thumbnail::thumbnail;
+use crate::app::Site;
 use crate::app::el::{El, el};
+use crate::app::journey::{self, Journey};
 use crate::app::outline::outline;
 use crate::app::progress::Standing;
-use crate::app::{Site, journey};
 use crate::content::LessonRef;
 
 /// The whole tile leads to the lesson, by the link in its title. On a path, whose order says what
@@ -25,11 +25,10 @@ pub fn tile(
     let LessonRef(data) = lesson;
     let journey = journey::of(&site.progress);
     let (done, steps) = journey.steps_done(data);
-    let minutes = journey.roadmap.main_minutes(data);
-    let state = match done {
-        0 => String::new(),
-        _ if done == steps => ", done".to_owned(),
-        _ => format!(", {done} of {steps} steps done"),
+    let time = match done {
+        0 => format!("{} min", journey.roadmap.main_minutes(data)),
+        _ if done == steps => "Done".to_owned(),
+        _ => format!("{} min left", journey.minutes_left(data)),
     };
     let solved = progress.count(data, Standing::Solved);
     let exercises = data.steps.iter().filter(|step| step.by_code).count();
@@ -40,22 +39,16 @@ pub fn tile(
         (_, 0) => format!(", {solved} of {exercises} exercises solved"),
         (_, viewed) => format!(", {solved} solved, {viewed} with the solution viewed"),
     };
-    let (subtitle, goals) = outline()
-        .lesson(&data.slug)
-        .map_or(("", 0), |one| (one.subtitle.as_str(), one.goals.len()));
-    let goals = match review.solved_in(&data.slug) {
-        0 if done == 0 || goals == 0 => None,
-        solved => Some(el("small").text(goals_solved(solved, goals))),
-    };
+    let outlined = outline().lesson(&data.slug);
+    let subtitle = outlined.map_or("", |outlined| &outlined.subtitle);
+    let is_solved = |goal: &str| review.is_solved(&data.slug, goal);
+    let goals = outlined
+        .and_then(|outlined| journey.goals_standing(data, &outlined.goals, is_solved))
+        .map(|words| el("small").text(words));
     let optional = (path.is_none() && outline().is_optional(&data.slug))
         .then(|| el("span").class("optional").text("Optional"));
-    // A circle that fills.
-    let circle = el("i")
-        .set("aria-hidden", "true")
-        .set("style", format!("--done:{}%", 100 * done / steps.max(1)));
     let time = el("small")
-        .child(circle)
-        .text(format!("{minutes} min{state}{standing}"))
+        .text(format!("{time}{standing}"))
         .child_some(optional);
     let required = data
         .requires
@@ -65,7 +58,7 @@ pub fn tile(
     let required: Vec<&str> = required.map(|lesson| lesson.0.title.as_str()).collect();
     let required =
         (!required.is_empty()).then(|| el("small").text(format!("After: {}", required.join("; "))));
-    picture_link(site, lesson)
+    progress_picture(site, &journey, lesson)
         .class_if("tile", is_next, "next")
         .set("data-lesson", data.slug.as_str())
         .child(el("p").text(subtitle))
@@ -74,12 +67,23 @@ pub fn tile(
         .child_some(required)
 }
 
-/// The start of a tile: the picture and the title.
-pub fn picture_link(site: &Site, LessonRef(lesson): LessonRef) -> El {
+/// The start of a tile: the picture, with a tick or a bar for the learner's progress, and the title.
+pub fn progress_picture(site: &Site, journey: &Journey, LessonRef(lesson): LessonRef) -> El {
+    let (done, steps) = journey.steps_done(lesson);
+    let mark = el("span").set("role", "img");
+    let mark = if done == steps {
+        mark.class("done-tick")
+            .set("aria-label", "Done")
+            .text("\u{2713}")
+    } else {
+        mark.class("done-bar")
+            .set("aria-label", format!("{done} of {steps} steps done"))
+            .set("style", format!("--done:{}%", 100 * done / steps))
+    };
     let title = el("a")
         .set("href", Address::lesson(&lesson.slug).to_string())
         .text(lesson.title.as_str());
     el("li")
-        .child(thumbnail(&lesson.slug, site.theme))
+        .child(thumbnail(&lesson.slug, site.theme).child_some((done > 0).then_some(mark)))
         .child(el("h3").child(title))
 }

@@ -94,6 +94,11 @@ impl StageWatch {
         self.targets.look(workspace);
     }
 
+    /// Keeps a stroke across the links from partitioning the network.
+    pub fn forbid_cuts(&self) {
+        self.targets.forbid_cuts();
+    }
+
     /// Whether it watches this element with so many panes.
     pub fn is_of(&self, stage: &Element, panes: usize) -> bool {
         self.stage == *stage && self.attached.len() == panes

@@ -55,6 +55,7 @@ struct Stage {
     panes: Vec<Pane>,
     selected: Selected,
     cutting: bool,
+    allows_cuts: bool,
     presenting: bool,
     /// What the mouse is over, in which pane.
     hover: Option<(usize, Spot)>,
@@ -93,6 +94,7 @@ fn touch(workspace: &Workspace, stage: &Element, first: usize) -> Targets {
         panes: panes.collect(),
         selected: Selected::default(),
         cutting: false,
+        allows_cuts: true,
         hover: None,
         presenting: false,
         drag: None,
@@ -154,6 +156,10 @@ impl Targets {
     /// Of the canvases within an element, which are the player's surfaces from `first` on.
     pub fn new(workspace: &Workspace, stage: &Element, first: usize) -> Self {
         touch(workspace, stage, first)
+    }
+
+    pub fn forbid_cuts(&self) {
+        self.stage.borrow_mut().allows_cuts = false;
     }
 
     /// Takes in what the reader looks at now.

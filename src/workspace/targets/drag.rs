@@ -51,7 +51,7 @@ pub fn on_down(shared: &Shared, pane: usize, event: &Event) {
         Some((spot, _)) if spot.is_ring_key() && !stage.cutting => Drag::Key { from },
         // Whoever has asked to draw a partition may start it anywhere.
         _ if starts_on_node == Some(true) && !stage.cutting => Drag::FromNode { from },
-        _ if stage.cutting || stage.is_mechanism() => Drag::Cut {
+        _ if stage.cutting || stage.is_mechanism() && stage.allows_cuts => Drag::Cut {
             line: Line { from, to: from },
             travelled: 0.0,
         },

@@ -5,11 +5,13 @@
 //! reader changed, has the system's topic measure both runs, and puts that into words last.
 //! The seven key topics each have a file in `topics`, with their [questions](Question) and the
 //! tests of their first experiments. Any other system is described by its headline.
+//! The home page's tour has a [`demo`] of each.
 
 // Its tests are native, and must not hold up those for wasm32.
 #![cfg(not(all(target_arch = "wasm32", test)))]
 
 mod cause;
+pub mod demo;
 mod outcome;
 mod question;
 mod sentence;

@@ -23,6 +23,14 @@ impl Readings {
         }
     }
 
+    /// A metric that names a state; empty if there is none.
+    pub fn text(&self, name: &str) -> String {
+        match self.0.iter().find(|(metric, _)| &**metric == name) {
+            Some((_, MetricValue::Text(text))) => text.to_string(),
+            _ => String::new(),
+        }
+    }
+
     /// A metric that counts something.
     pub fn count(&self, name: &str) -> u64 {
         self.number(name) as u64

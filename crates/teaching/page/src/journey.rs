@@ -2,7 +2,7 @@
 
 mod onward;
 
-use faultline_curriculum::outline::Outline;
+use faultline_curriculum::outline::{GoalOutline, Outline};
 use faultline_curriculum::roadmap::{Path, Roadmap, WHOLE_COURSE};
 use faultline_curriculum::{Course, Lesson, Step};
 use faultline_sharing::Address;
@@ -47,6 +47,15 @@ pub(crate) fn main_steps_done(progress: &LessonProgress, lesson: &Lesson, main: 
     match has_closed || lesson.steps.last().is_some_and(is_done) {
         true => main,
         false => steps.iter().filter(|step| is_done(step)).count(),
+    }
+}
+
+fn rounded_time(minutes: usize) -> String {
+    let half_hours = (minutes + 15) / 30;
+    match minutes {
+        ..56 => format!("{} min", minutes.next_multiple_of(5)),
+        56..300 if half_hours % 2 == 1 => format!("{}\u{bd} hours", half_hours / 2),
+        _ => pluralise((minutes + 30) / 60, "hour"),
     }
 }
 
@@ -161,15 +170,52 @@ impl Journey<'_> {
 
     /// How long it takes to finish some lessons, in round terms.
     pub fn duration(&self, lessons: &[&Lesson]) -> String {
-        let minutes: usize = lessons
+        let minutes = lessons
             .iter()
-            .map(|one| self.roadmap.main_minutes(one))
-            .sum();
-        let half_hours = (minutes + 15) / 30;
-        match minutes {
-            ..56 => format!("{} min", minutes.next_multiple_of(5)),
-            56..300 if half_hours % 2 == 1 => format!("{}\u{bd} hours", half_hours / 2),
-            _ => pluralise((minutes + 30) / 60, "hour"),
+            .map(|lesson| self.roadmap.main_minutes(lesson));
+        rounded_time(minutes.sum())
+    }
+
+    /// How far the learner has come in some lessons, such as "4 of 9 lessons done, about 50 min left".
+    pub fn standing(&self, lessons: &[&Lesson]) -> String {
+        let count = pluralise(lessons.len(), "lesson");
+        if !lessons.iter().any(|lesson| self.is_begun(lesson)) {
+            return format!("{count}, about {}", self.duration(lessons));
+        }
+        let finished = lessons.iter().filter(|lesson| self.is_finished(lesson));
+        let done = format!("{} of {count} done", finished.count());
+        match lessons.iter().map(|lesson| self.minutes_left(lesson)).sum() {
+            0 => done,
+            minutes => format!("{done}, about {} left", rounded_time(minutes)),
+        }
+    }
+
+    /// The share of a lesson's time that its remaining steps take.
+    pub fn minutes_left(&self, lesson: &Lesson) -> usize {
+        let (done, all) = self.steps_done(lesson);
+        (self.roadmap.main_minutes(lesson) * (all - done)).div_ceil(all.max(1))
+    }
+
+    /// How a learner stands in a lesson's goals, given which they have solved. Challenges and the
+    /// goals after the main part are optional, and count only once one is solved.
+    pub fn goals_standing(
+        &self,
+        lesson: &Lesson,
+        goals: &[GoalOutline],
+        is_solved: impl Fn(&str) -> bool,
+    ) -> Option<String> {
+        let main_steps = lesson.steps.iter().take(self.roadmap.main_steps(lesson));
+        let is_main = |goal: &&GoalOutline| main_steps.clone().any(|step| step.id == goal.id);
+        let (main, optional): (Vec<_>, Vec<_>) = goals.iter().partition(is_main);
+        let [main_solved, optional_solved] =
+            [&main, &optional].map(|goals| goals.iter().filter(|goal| is_solved(&goal.id)).count());
+        let has_main = !main.is_empty() && (main_solved > 0 || self.steps_done(lesson).0 > 0);
+        let main = format!("{main_solved} of {} solved", pluralise(main.len(), "goal"));
+        match (has_main, optional_solved) {
+            (false, 0) => None,
+            (true, 0) => Some(main),
+            (false, extra) => Some(format!("{} solved", pluralise(extra, "optional goal"))),
+            (true, extra) => Some(format!("{main}, and {}", pluralise(extra, "optional one"))),
         }
     }
 

@@ -11,8 +11,8 @@ pub struct Review<'a> {
     pub missed: Vec<(&'a LessonOutline, &'a str)>,
     /// The goals that were skipped or shown, but never solved.
     pub unsolved: Vec<(&'a LessonOutline, &'a GoalOutline, GoalResult)>,
-    /// The lesson of each solved goal.
-    solved: Vec<&'a str>,
+    /// The lesson and the id of each solved goal.
+    solved: Vec<(&'a str, &'a str)>,
     has_answers: bool,
 }
 
@@ -24,7 +24,7 @@ impl<'a> Review<'a> {
             let results = results_of(lesson);
             for goal in &lesson.goals {
                 match results.goal(&goal.id) {
-                    Some(GoalResult::Solved { .. }) => review.solved.push(&lesson.slug),
+                    Some(GoalResult::Solved { .. }) => review.solved.push((&lesson.slug, &goal.id)),
                     Some(result) => review.unsolved.push((lesson, goal, result.clone())),
                     None => {}
                 }
@@ -52,6 +52,12 @@ impl<'a> Review<'a> {
 
     /// How many of a lesson's goals are solved.
     pub fn solved_in(&self, slug: &str) -> usize {
-        self.solved.iter().filter(|own| **own == slug).count()
+        self.solved.iter().filter(|(own, _)| *own == slug).count()
+    }
+
+    /// Whether one of a lesson's goals is solved.
+    #[doc(hidden)]
+    pub fn is_solved(&self, slug: &str, goal: &str) -> bool {
+        self.solved.contains(&(slug, goal))
     }
 }

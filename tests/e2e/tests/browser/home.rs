@@ -1,4 +1,4 @@
-//! The home page: its live cluster, paths and search, and the review of goals and closing questions.
+//! The home page: its tour, paths and search, and the review of goals and closing questions.
 
 use std::fs;
 
@@ -23,7 +23,7 @@ async fn a_newcomer_looks_around_and_then_follows_a_path() -> Result<()> {
     visit("home", Visit::default(), async |page| {
         clock::stop_frames(page).await?;
         page.open("").await?;
-        crash_the_leader(page).await.context("the live cluster")?;
+        take_the_tour(page).await.context("the tour")?;
         look_at_the_paths(page).await.context("the paths")?;
         look_at_the_course(page).await.context("the whole course")?;
         search(page).await.context("the search")?;
@@ -33,21 +33,28 @@ async fn a_newcomer_looks_around_and_then_follows_a_path() -> Result<()> {
     .await
 }
 
-/// It leaves the cluster paused.
-async fn crash_the_leader(page: &Page) -> Result<()> {
-    let before = page
-        .wait_for_text("#live-status", "5 of 5 nodes up, node")
+/// It leaves the stage paused.
+async fn take_the_tour(page: &Page) -> Result<()> {
+    page.wait_for_text("#live-move", "Crash the leader").await?;
+    page.until("document.querySelector('.ideas').getBoundingClientRect().bottom <= innerHeight")
         .await?;
     let leader = middle(page, "#live .target[aria-label*=', Leader']").await?;
     drag(page, &[leader]).await?;
+    page.wait_for_text("#live-status", "You crashed the leader.")
+        .await?;
     // The longest frame that counts in full, so that the election is soon over.
     page.run("window.frameMs = 100;").await?;
-    let after = page
-        .wait_for_text("#live-status", "4 of 5 nodes up, node")
+    page.wait_for_text("#live-status", "Node 4 takes over")
         .await?;
-    ensure!(before[1..] != after[1..], "{after}");
     drag(page, &[leader]).await?;
-    page.wait_for_text("#live-status", "5 of 5").await?;
+    page.wait_for_text("#live-status", "Node 5 takes the lead")
+        .await?;
+    page.click("#idea-sharding").await?;
+    page.wait_for_text("#live-move", "Add a node").await?;
+    page.click("#live-move").await?;
+    page.wait_for_text("#live-status", "24.6% of the keys move")
+        .await?;
+    page.wait_for("#live-lesson[href='#/05-sharding']").await?;
     page.click("#live-play").await?;
     page.wait_for_text("#live-play", "Play").await?;
     page.run("window.frameMs = 0;").await.map(drop)
@@ -118,7 +125,7 @@ async fn follow_a_path(page: &Page) -> Result<()> {
         .await?;
     page.assert_accessible().await?;
     route::home(page).await?;
-    page.wait_for("#begin[href='#/01-nodes?step=bob']")
+    page.wait_for(".welcome #begin[href='#/01-nodes?step=bob']")
         .await
         .map(drop)
 }
@@ -231,7 +238,7 @@ async fn miss_the_second(page: &Page, right: [char; 3]) -> Result<()> {
 }
 
 async fn review(page: &Page) -> Result<()> {
-    // The live cluster has no part in this.
+    // The tour has no part in this.
     clock::stop_frames(page).await?;
     page.open("").await?;
     page.wait_for_text("#review-begin", "Review 1 missed question")
@@ -264,8 +271,11 @@ async fn count_goals(page: &Page) -> Result<()> {
     .await?;
     page.open("").await?;
     page.wait_for_text("#goals-solved", "2 goals").await?;
-    page.wait_for_text("[data-lesson='09-bully']", "2 of 4 goals solved")
-        .await?;
+    page.wait_for_text(
+        "[data-lesson='09-bully']",
+        "1 of 2 goals solved, and 1 optional one",
+    )
+    .await?;
     page.wait_for("#review a[href='#/09-bully?step=two-leaders']")
         .await?;
     page.assert_accessible().await?;

@@ -274,7 +274,7 @@ impl Store {
             (true, _) => "One read can see an unfinished write that the next one misses.",
             (false, 1..) => "R + W ≤ N, so the quorums can miss each other.",
             (false, 0) => match self.traffic {
-                "two-clients" | "none" => {
+                "two-clients" | "price" | "none" => {
                     "R + W ≤ N, so one could be if a write were lost or late."
                 }
                 "roaming" | "stale" => {

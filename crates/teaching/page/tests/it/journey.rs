@@ -1,7 +1,7 @@
 //! Paths, finished lessons, and where *Continue* leads.
 
 use faultline_course::Lesson;
-use faultline_course::outline::Outline;
+use faultline_course::outline::{GoalOutline, Outline};
 use faultline_page::intent::Intent;
 use faultline_page::journey::Journey;
 use faultline_storage::progress::Progress;
@@ -147,4 +147,60 @@ fn released_progress_continues_at_a_step_that_has_moved_earlier() {
         journey(&progress, "").resume(lesson("01-nodes")),
         "#/01-nodes?step=after-all"
     );
+}
+
+/// Progress in which the first steps of some lessons are done.
+fn progress_through(lessons: &[(&str, usize)]) -> Progress {
+    let mut progress = Progress::default();
+    for (slug, steps) in lessons {
+        let mut own = progress.of(slug);
+        let done = lesson(slug).steps.iter().take(*steps);
+        own.done = done.map(|step| step.id.clone()).collect();
+        progress.set(slug, own);
+    }
+    progress
+}
+
+#[test]
+fn the_time_left_leaves_out_the_steps_that_are_done() {
+    let half_an_hour = |slug| Lesson {
+        minutes: 30,
+        ..lesson(slug).clone()
+    };
+    let [echo, ids] = ["31-echo", "32-unique-ids"].map(half_an_hour);
+    let standing = |done: &[(&str, usize)]| {
+        let progress = progress_through(done);
+        journey(&progress, "").standing(&[&echo, &ids])
+    };
+    assert_eq!(standing(&[]), "2 lessons, about 1 hour");
+    assert_eq!(
+        standing(&[("31-echo", 99)]),
+        "1 of 2 lessons done, about 30 min left"
+    );
+    assert_eq!(
+        standing(&[("31-echo", 99), ("32-unique-ids", 99)]),
+        "2 of 2 lessons done"
+    );
+    let begun = progress_through(&[("31-echo", 2)]);
+    assert!((1..30).contains(&journey(&begun, "").minutes_left(&echo)));
+}
+
+#[test]
+fn optional_goals_are_counted_separately() {
+    let balancing = lesson("03-balancing");
+    let deeper = &balancing.steps.last().unwrap().id;
+    let goals = ["overloaded", deeper, "a-challenge"]
+        .map(|id| GoalOutline::new(id.to_owned(), String::new(), None));
+    let standing = |steps, solved: &[&str]| {
+        let progress = progress_through(&[("03-balancing", steps)]);
+        journey(&progress, "").goals_standing(balancing, &goals, |id| solved.contains(&id))
+    };
+    assert_eq!(standing(0, &[]), None);
+    assert_eq!(standing(1, &[]).unwrap(), "0 of 1 goal solved");
+    assert_eq!(standing(9, &["overloaded"]).unwrap(), "1 of 1 goal solved");
+    assert_eq!(
+        standing(9, &["overloaded", deeper, "a-challenge"]).unwrap(),
+        "1 of 1 goal solved, and 2 optional ones"
+    );
+    assert_eq!(standing(0, &[deeper]).unwrap(), "1 optional goal solved");
 }

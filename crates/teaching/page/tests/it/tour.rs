@@ -1,0 +1,185 @@
+//! The home page's tour: what a course offers, and how each demonstration answers a visitor.
+
+use faultline_course::Course;
+use faultline_course::outline::Outline;
+use faultline_experiments::demo::{DEMOS, Demo, answer};
+use faultline_page::playback::{HasPlayback as _, Tick};
+use faultline_page::tour::{self, LiveDemo};
+use faultline_view::display::{DisplayList, Size};
+use faultline_view::{legibility, mechanism};
+use proptest::prelude::*;
+
+use crate::support::COURSE;
+
+const FRAME_MS: f64 = 100.0;
+/// A visitor waits no longer than this for an answer.
+const PATIENCE_FRAMES: usize = 150;
+
+struct Visit {
+    live: LiveDemo,
+    now_ms: f64,
+}
+
+impl Visit {
+    fn of(demo: &'static Demo) -> Self {
+        let system = faultline_systems::find(demo.system).unwrap();
+        let mut session = tour::open(demo, system).unwrap();
+        assert!(session.settle(u64::MAX).reached);
+        Self {
+            live: LiveDemo::new(demo, session),
+            now_ms: 0.0,
+        }
+    }
+
+    fn to(system: &str) -> Self {
+        Self::of(DEMOS.iter().find(|demo| demo.system == system).unwrap())
+    }
+
+    fn watch(&mut self, frames: usize) {
+        for _ in 0..frames {
+            self.now_ms += FRAME_MS;
+            let tick = Tick {
+                now_ms: self.now_ms,
+                watched_pane: Some(0),
+                is_stepped: false,
+            };
+            self.live.playback_mut().advance(tick, || 0.0);
+            self.live.follow(Some(answer));
+        }
+    }
+
+    /// The words beneath the stage, once the latest move has been answered.
+    fn words(&mut self) -> String {
+        for _ in 0..PATIENCE_FRAMES {
+            if let Some(answer) = self.live.answer() {
+                return format!("{} {answer}", self.live.caption()).replace('\u{a0}', " ");
+            }
+            self.watch(1);
+        }
+        panic!("no answer to \"{}\"", self.live.caption());
+    }
+
+    fn press(&mut self) -> String {
+        self.live.press();
+        self.live.follow(Some(answer));
+        assert_eq!(self.live.answer(), None, "the words came before the effect");
+        self.words()
+    }
+
+    fn click(&mut self, node: &str) -> String {
+        self.live.click(node);
+        self.words()
+    }
+
+    fn node_names(&self) -> Vec<String> {
+        let names = self.live.playback().session().lab(0).node_names();
+        names.iter().map(ToString::to_string).collect()
+    }
+}
+
+#[test]
+fn the_button_leads_through_each_idea() {
+    let mut transcript = String::new();
+    for demo in &DEMOS {
+        let mut visit = Visit::of(demo);
+        assert_eq!(visit.live.caption(), demo.introduction);
+        for _ in 0..4 {
+            let label = visit.live.suggestion().label;
+            transcript += &format!("[{label}] {}\n", visit.press());
+        }
+    }
+    assert_eq!(transcript, include_str!("tour.txt"));
+}
+
+#[test]
+fn a_click_is_answered_for_the_node_that_was_clicked() {
+    let mut election = Visit::to("bully");
+    assert_eq!(
+        election.click("4"),
+        "You crashed node 4. Node 5 still leads, as the highest live node."
+    );
+    let words = election.click("5");
+    assert!(
+        words.starts_with("You crashed the leader. Node 3 takes over"),
+        "{words}"
+    );
+    let words = Visit::to("sharding").click("B");
+    assert!(words.ends_with("all from node B."), "{words}");
+    let mut balancing = Visit::to("service");
+    balancing.live.click("client");
+    assert_eq!(balancing.live.caption(), DEMOS[0].introduction);
+}
+
+proptest! {
+    #![proptest_config(crate::seeded(6, 200))]
+
+    #[test]
+    fn the_last_of_any_hasty_moves_is_answered(
+        moves in prop::collection::vec((0..8_usize, 0..25_usize), 1..10),
+    ) {
+        for demo in &DEMOS {
+            let mut visit = Visit::of(demo);
+            for (index, frames) in &moves {
+                match visit.node_names().get(*index) {
+                    Some(node) => visit.live.click(node),
+                    None => visit.live.press(),
+                }
+                visit.watch(*frames);
+            }
+            let label = visit.live.suggestion().label;
+            visit.live.press();
+            let words = visit.words();
+            prop_assert!(words.starts_with("You "), "{label}: {words}");
+        }
+    }
+}
+
+#[test]
+fn a_demonstration_plays_on_past_the_end_of_its_timeline() {
+    let mut visit = Visit::to("rate-limit");
+    let end = visit.live.playback().session().end();
+    visit.live.play();
+    visit.watch(300);
+    assert!(visit.live.playback().session().now() > end);
+}
+
+#[test]
+fn every_demonstration_is_legible_on_a_phone_and_a_laptop() {
+    let mut faults = Vec::new();
+    for demo in &DEMOS {
+        let mut visit = Visit::of(demo);
+        for presses in 0..4 {
+            for size in [Size::new(328.0, 270.0), Size::new(640.0, 370.0)] {
+                let (playback, mut list) = (visit.live.playback(), DisplayList::new());
+                mechanism::paint(&playback.view(0), size, playback.focus(), &mut list);
+                let found = legibility::faults(&list, size).into_iter();
+                let place = format!("{} at {}, after {presses}", demo.system, size.width);
+                faults.extend(found.map(|fault| format!("{place}: {fault}")));
+            }
+            visit.press();
+        }
+    }
+    assert_eq!(faults, [""; 0]);
+}
+
+#[test]
+fn a_course_of_other_lessons_gets_its_featured_ones_or_no_tour() {
+    let plain = Outline::default();
+    let first = |course, outline| tour::first_demo(course, outline).map(|demo| demo.system);
+    assert_eq!(tour::lessons(&COURSE, &plain).len(), 7);
+    assert_eq!(first(&COURSE, &plain), Some("bully"));
+    for demo in &DEMOS {
+        assert_eq!(tour::demo_of(&COURSE, demo.lesson), Some(demo));
+    }
+
+    let mut partial: Course = COURSE.clone();
+    partial.lessons.retain(|lesson| lesson.slug != "08-gossip");
+    assert_eq!(tour::lessons(&partial, &plain), [""; 0]);
+    assert_eq!(first(&partial, &plain), None);
+
+    let featured = ["17-agreement", "06-quorums"];
+    let own = Outline::new(featured.map(str::to_owned).into(), Vec::new());
+    assert_eq!(tour::lessons(&partial, &own), featured);
+    assert_eq!(first(&partial, &own), Some("quorum"));
+    assert_eq!(tour::demo_of(&partial, "17-agreement"), None);
+}

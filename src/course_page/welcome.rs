@@ -1,0 +1,86 @@
+//! The top of the home page: the course's promise for a newcomer, and progress for whoever returns.
+
+use faultline_curriculum::Lesson;
+use faultline_systems::text::pluralise;
+
+use super::tile::progress_picture;
+use crate::app::el::{El, el};
+use crate::app::journey::{self, Journey};
+use crate::app::outline::outline;
+use crate::app::{Site, dom, next_path};
+use crate::content::LessonRef;
+
+/// The most lessons in the row of thumbnails.
+const SHOWN_MAX: usize = 9;
+
+/// The headline and the way into the first lesson, as two items of the first screen's grid.
+pub fn introduction(journey: &Journey, first: Option<LessonRef>) -> [El; 2] {
+    let title = dom::course_text("data-title", "Learn distributed systems by breaking them.");
+    let description = dom::course_text(
+        "data-description",
+        "Crash a server, split the network and see what survives. It runs in your browser, and \
+         needs no prior knowledge.",
+    );
+    let begin = first.map(|LessonRef(lesson)| {
+        let minutes = pluralise(journey.roadmap.main_minutes(lesson), "minute");
+        let link = lesson_link(journey, lesson).text("Start the first lesson");
+        [link, el("span").class("muted").text(minutes)]
+    });
+    [
+        el("div")
+            .class("promise")
+            .child(el("h1").text(title))
+            .child(el("p").class("lede").text(description)),
+        el("div")
+            .class("begin")
+            .children(begin.into_iter().flatten()),
+    ]
+}
+
+/// Where to continue, the time left, and the lessons around that point.
+pub fn progress(site: &Site, journey: &Journey, next: Option<LessonRef>) -> El {
+    let path = journey.path();
+    let lessons = journey.lessons(path);
+    let name = path.map_or("The whole course", |path| &path.title);
+    let standing = format!("{name}: {}.", journey.standing(&lessons));
+    let position = next.and_then(|next| lessons.iter().position(|own| own.slug == next.0.slug));
+    let first = (position
+        .unwrap_or(lessons.len())
+        .saturating_sub(SHOWN_MAX / 2))
+    .min(lessons.len().saturating_sub(SHOWN_MAX));
+    let tile = |lesson: &&'static Lesson| {
+        let is_next = next == Some(LessonRef(lesson));
+        progress_picture(site, journey, LessonRef(lesson)).class_if("tile", is_next, "next")
+    };
+    let tiles = lessons.iter().skip(first).take(SHOWN_MAX).map(tile);
+    let words = el("div")
+        .child(el("h1").text("Welcome back."))
+        .child(el("p").id("standing").text(standing));
+    el("section")
+        .class("welcome")
+        .set("aria-label", "Where you are")
+        .child(words)
+        .child_some(next.map(|next| onward(journey, next)))
+        .child(el("h2").class("said").text("Your lessons"))
+        .child(el("ol").children(tiles))
+}
+
+fn onward(journey: &Journey, LessonRef(lesson): LessonRef) -> El {
+    let path = journey.next_path(outline());
+    if let Some(next) = path.filter(|(_, first)| first.slug == lesson.slug) {
+        return next_path::link(journey, next).class("black").id("begin");
+    }
+    let verb = if journey.is_begun(lesson) {
+        "Continue"
+    } else {
+        "Next"
+    };
+    lesson_link(journey, lesson).text(format!("{verb}: {}", lesson.title))
+}
+
+fn lesson_link(journey: &Journey, lesson: &Lesson) -> El {
+    el("a")
+        .class("black")
+        .id("begin")
+        .set("href", journey::resume(journey, lesson))
+}

@@ -14,7 +14,7 @@ pub mod ring_key;
 
 pub use callout::{Callout, Side};
 pub use cluster::{ClusterLayout, Spot};
-pub use controls::CONTROLS;
+pub use controls::{CONTROLS, FAULT_BUTTONS};
 pub use glyphs::Badge;
 pub use pen::{Pen, TextStyle};
 

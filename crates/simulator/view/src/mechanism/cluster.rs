@@ -8,6 +8,7 @@ mod partition;
 pub use layout::{ClusterLayout, Spot};
 
 use super::callout::{Callout, Side};
+use super::controls::FAULT_BUTTONS;
 use super::pen::Pen;
 use crate::display::{Bounds, Dash, Point, Rect, Stroke, TargetKind};
 use crate::panel::{Tone, Topology};
@@ -25,6 +26,17 @@ impl Pen<'_> {
         let layout = ClusterLayout::new(cluster, self, area);
         layout.paint(cluster, self);
         layout
+    }
+
+    /// Lets a click on the line of a partition heal it.
+    #[doc(hidden)]
+    pub fn heal_target(&mut self, from: Point, to: Point) {
+        if self.shows(FAULT_BUTTONS) {
+            let bounds = Bounds::Line { from, to };
+            self.list.add_target(TargetKind::Cut, bounds, HEAL, |out| {
+                out.push_str("Click to heal the network");
+            });
+        }
     }
 }
 
@@ -98,10 +110,7 @@ impl ClusterLayout {
         }
         for &(from, to) in &zigzags {
             pen.zigzag(from, to);
-            let bounds = Bounds::Line { from, to };
-            pen.list.add_target(TargetKind::Cut, bounds, HEAL, |out| {
-                out.push_str("Click to heal the network");
-            });
+            pen.heal_target(from, to);
         }
         let corner = Point::new(inner.right(), inner.y + pen.unit);
         let unseen = (!cluster.sides.is_empty()).then_some(corner);

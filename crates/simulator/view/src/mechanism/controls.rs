@@ -6,11 +6,15 @@ use crate::panel::Tone;
 
 /// The part that every mechanism's controls belong to. A goal hides it, and brings its own.
 pub const CONTROLS: &str = "controls";
+/// The controls that place a command, such as *Heal*. A question hides them, because they would
+/// change the run that it asks about.
+#[doc(hidden)]
+pub const FAULT_BUTTONS: &str = "fault-buttons";
 
 impl Pen<'_> {
     /// A button that places a command on the timeline, such as `recover`.
     pub fn button(&mut self, rect: Rect, words: &str, tone: Tone, command: &str) {
-        if !self.shows(CONTROLS) {
+        if !self.shows(CONTROLS) || !self.shows(FAULT_BUTTONS) {
             return;
         }
         let edge = Stroke::new(Tone::Muted, 1.2);

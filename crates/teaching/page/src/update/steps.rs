@@ -91,8 +91,7 @@ impl LessonState {
 
     /// Sets the stage for the step that is shown or, while one plays, for the step that it leads to.
     pub(super) fn follow_destination(&mut self) {
-        let is_playing = self.playing_step().is_some();
-        let index = self.session().step_index() + usize::from(is_playing);
+        let (index, is_playing) = (self.destination_step(), self.playing_step().is_some());
         let step = self.lesson().steps.get(index).filter(|_| is_playing);
         self.stage_view
             .set_destination(step.map(|step| step.staging.view));
@@ -191,7 +190,8 @@ impl LessonState {
     /// Marks on the stage what the step names, and hides what it has yet to reveal.
     pub(crate) fn mark_stage_for_step(&mut self) {
         let mut focus = self.session().focus();
-        if !self.is_narrated() {
+        let has_left_run = (self.playing_step()).is_some_and(|step| step.action.run.is_some());
+        if !self.is_narrated() || has_left_run {
             focus.marks.clear();
         }
         if let Some(evidence) = self.test_case().and_then(|case| case.result?.evidence) {

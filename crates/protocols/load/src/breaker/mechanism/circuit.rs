@@ -2,7 +2,7 @@
 
 use faultline_runtime::Scene;
 use faultline_sim::Span;
-use faultline_view::display::{Bounds, Dash, Paint, Point, Rect, Stroke, TargetKind};
+use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};
 
@@ -215,14 +215,20 @@ impl Circuit {
                 (0.62 * unit, way.min(2.6 * unit)),
                 (Tone::Muted, true),
             );
-        } else if let Latest::Over(End::Replied(_)) = latest {
+        } else {
             let (near, far) = (start.moved(0.5 * unit, 0.0), entry.moved(-0.5 * unit, 0.0));
-            for (ends, side, tone) in [([near, far], -1.0, REQUEST), ([far, near], 1.0, tone)] {
-                let ends = ends.map(|end| end.moved(0.0, side * lane));
-                pen.arrow(&ends, Stroke::new(tone, unit * 0.14));
+            let request = [near, far].map(|end| end.moved(0.0, -lane));
+            pen.arrow(&request, Stroke::new(REQUEST, unit * 0.14));
+            // A response that has not come is dashed.
+            let dash = match latest {
+                Latest::Over(End::Replied(_)) => Dash::default(),
+                _ => Dash::Dashed,
+            };
+            let response = [far, near].map(|end| end.moved(0.0, lane));
+            pen.arrow(&response, Stroke::new(tone, unit * 0.14).dashed(dash));
+            if latest == Latest::Over(End::TimedOut) {
+                pen.badge(middle.moved(0.0, lane), 0.55 * unit, Badge::Cross, tone);
             }
-        } else if let Latest::Over(end) = latest {
-            pen.badge(middle, 0.62 * unit, look(end).0, tone);
         }
         let wordings = [
             format!("Request {}", self.request),
@@ -337,10 +343,7 @@ fn paint_case(case: Rect, state: Option<State>, panel: Option<Rect>, pen: &mut P
 fn partition(at: Point, reach: f32, pen: &mut Pen) {
     let (from, to) = (at.moved(0.0, -reach), at.moved(0.0, reach));
     pen.zigzag(from, to);
-    let bounds = Bounds::Line { from, to };
-    pen.list.add_target(TargetKind::Cut, bounds, "heal", |out| {
-        out.push_str("Click to heal the network");
-    });
+    pen.heal_target(from, to);
     let button = Rect::around(to, 1.6 * pen.unit, 0.75 * pen.unit);
     pen.button(button, "Heal", Tone::Bad, "heal");
 }

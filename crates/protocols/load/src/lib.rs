@@ -7,6 +7,7 @@
 extern crate faultline_runtime as faultline_systems;
 
 mod charts;
+mod ports;
 mod recorders;
 #[cfg(test)]
 mod testing;

@@ -11,6 +11,7 @@ mod commands;
 mod console;
 mod events;
 mod figures;
+mod line_up;
 mod load;
 mod mechanism;
 mod picture;

@@ -16,6 +16,7 @@ use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 use super::limiter::Algorithm;
 use super::process::{Key, Message, Node, SERVER, Settings};
 use super::{RateLimit, client_title, clients};
+use crate::ports::add_ports;
 use gauge::Gauge;
 use trace::{Axis, Trace};
 
@@ -227,36 +228,6 @@ impl Diagram for Limiter {
     }
 }
 
-/// Gives each client a point of its own on the server, so that its link ends at its own gauge.
-fn add_ports(cluster: &mut Topology) {
-    let clients = cluster.nodes.len() - 1;
-    let reroute = |a: &mut u32, b: &mut u32| {
-        let port = *a + *b + clients as u32;
-        *(if *a == SERVER.0 { a } else { b }) = port;
-    };
-    cluster
-        .links
-        .iter_mut()
-        .for_each(|one| reroute(&mut one.a, &mut one.b));
-    cluster
-        .messages
-        .iter_mut()
-        .for_each(|one| reroute(&mut one.from, &mut one.to));
-    cluster
-        .losses
-        .iter_mut()
-        .for_each(|one| reroute(&mut one.from, &mut one.to));
-    let port = TopologyNode {
-        name: cluster.nodes[0].name.clone(),
-        kind: NodeKind::Box,
-        ..TopologyNode::default()
-    };
-    cluster.nodes.extend(vec![port; clients]);
-    if let Some(&side) = cluster.sides.first() {
-        cluster.sides.extend(vec![side; clients]);
-    }
-}
-
 impl Limiter {
     /// The clients in a column, and the server as a box with their gauges in it.
     fn paint_nodes(&self, cluster: &Topology, area: Rect, is_beside: bool, pen: &mut Pen) {
@@ -281,7 +252,7 @@ impl Limiter {
                 false => row(rows, index, count).center().y,
             };
             places.extend((0..count).map(|index| Point::new(server.x, level_with(index))));
-            add_ports(&mut cluster);
+            add_ports(&mut cluster, count);
         }
         let mut layout = ClusterLayout::at(&cluster, pen, area, &places, radius);
         layout.spots[0].fill(server);

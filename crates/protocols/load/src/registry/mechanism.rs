@@ -11,6 +11,7 @@ use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 use super::Registry;
 use super::client::Call;
 use super::process::{HttpStatus, Message, Node, REGISTRY, Timer, name};
+use crate::ports::add_ports;
 use entries::Entries;
 
 const CALL: Tone = Tone::Series(0);
@@ -106,6 +107,17 @@ fn style(flight: &Flight<'_, Message>) -> MessageStyle {
     }
 }
 
+/// Takes the last node out of a cluster, with its links and messages.
+fn remove_last(cluster: &mut Topology) {
+    cluster.nodes.pop();
+    let count = cluster.nodes.len();
+    let remains = |a: u32, b: u32| (a.max(b) as usize) < count;
+    cluster.sides.truncate(count);
+    cluster.links.retain(|link| remains(link.a, link.b));
+    cluster.messages.retain(|sent| remains(sent.from, sent.to));
+    cluster.losses.retain(|loss| remains(loss.from, loss.to));
+}
+
 struct RegistryDiagram(Entries);
 
 impl Diagram for RegistryDiagram {
@@ -169,11 +181,18 @@ impl Diagram for RegistryDiagram {
             Point::new(if is_column { left } else { x }, y)
         };
         let services = (0..count).map(service);
-        let places: Vec<Point> = [table.center()]
-            .into_iter()
-            .chain(services)
-            .chain([client])
-            .collect();
+        let mut places: Vec<Point> = [table.center()].into_iter().chain(services).collect();
+        if pen.shows("client") {
+            places.push(client);
+        } else {
+            remove_last(&mut drawn);
+        }
+        let first_port = places.len();
+        // Each node's link ends at its own row of the table.
+        if let Some(ports) = entries.ports(table, unit).filter(|_| is_column) {
+            add_ports(&mut drawn, count);
+            places.extend(ports);
+        }
         let radius = (pitch * 0.36).min(1.5 * unit);
         let mut layout = ClusterLayout::at(&drawn, pen, body, &places, radius);
         // The registry and the client keep their shapes, however small the other nodes are.
@@ -194,11 +213,14 @@ impl Diagram for RegistryDiagram {
                 (node.label, node.timer) = Default::default();
             }
         }
-        layout.spots[count + 1].half = (1.4 * unit, 1.05 * unit);
+        for port in &mut layout.spots[first_port..] {
+            port.half = (0.0, 0.0);
+        }
         drawn.nodes[0].label = Default::default();
-        let doing = std::mem::take(&mut drawn.nodes[count + 1].state);
-        drawn.nodes[count + 1].label = Default::default();
         if pen.shows("client") {
+            layout.spots[count + 1].half = (1.4 * unit, 1.05 * unit);
+            let doing = std::mem::take(&mut drawn.nodes[count + 1].state);
+            drawn.nodes[count + 1].label = Default::default();
             // Beside the table, both labels stand low, where no link runs.
             let name = client.moved(1.9 * unit, if is_high { -0.55 } else { 0.6 } * unit);
             pen.text("Client", name, pen.body(Tone::Ink).bold());
@@ -207,9 +229,6 @@ impl Diagram for RegistryDiagram {
                 true => pen.text(&doing, name.moved(0.0, 1.2 * unit), style),
                 false => pen.text(&doing, name.moved(-3.8 * unit, 0.0), style.right()),
             };
-        } else {
-            drawn.nodes.pop();
-            layout.spots.pop();
         }
         layout.paint(&drawn, pen);
         if cluster.nodes[0].status != NodeStatus::Down {

@@ -3,9 +3,10 @@
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{Pairs, expect_said, is_violated, number, replay, run, seek};
 use faultline_view::Panel;
+use faultline_view::display::{Geometry, Point, Rect};
 
 use super::Registry;
-use crate::testing::{expect_told, peak_and_last};
+use crate::testing::{expect_told, mechanism_on_a_phone, peak_and_last};
 
 /// What some metrics are at the end of a run.
 fn check(set: Pairs, commands: Pairs, until: &str, seed: u64, expected: &[(&str, f64)]) -> Lab {
@@ -245,4 +246,35 @@ fn charts_and_events_show_an_entry_outliving_its_node() {
         &lab,
         &["The registry removes node 2, although it is running."],
     );
+}
+
+#[test]
+fn each_node_is_linked_to_its_own_row_whose_bar_drains() {
+    let lab = run::<Registry>(
+        &[CALM, ("nodes", "5")],
+        &[("10s", "crash node3")],
+        "12500ms",
+        107,
+    );
+    for hidden in [&[][..], &["client"]] {
+        let picture = mechanism_on_a_phone(&lab, hidden);
+        let (mut ends, mut bars) = (Vec::<Point>::new(), Vec::<Rect>::new());
+        for shape in picture.shapes() {
+            match shape.geometry {
+                Geometry::Segments { points }
+                    if ends.is_empty() && picture.points(points).len() >= 10 =>
+                {
+                    ends.extend(picture.points(points).iter().step_by(2).take(5));
+                }
+                Geometry::Rect { rect, radius: 2.0 } => bars.push(rect),
+                _ => {}
+            }
+        }
+        assert_eq!((ends.len(), bars.len()), (5, 5));
+        for (end, bar) in ends.iter().zip(&bars) {
+            assert!((end.y - bar.center().y).abs() < 1.0, "{end:?}, {bar:?}");
+        }
+        let shortest = (0..5).min_by_key(|row| bars[*row].width as u32);
+        assert_eq!(shortest, Some(2), "{bars:?}");
+    }
 }

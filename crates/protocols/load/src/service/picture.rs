@@ -15,7 +15,7 @@ use super::load::{FOLLOWED, Statistic};
 use super::process::Ended;
 use super::questions::request;
 use super::report::{FEW_MAX, Measure};
-use super::{Member, Service, client, figures, mechanism, members};
+use super::{Member, Service, client, figures, line_up, mechanism, members};
 use crate::charts::{self, failure_tone, if_tall, over_long_time, stacked};
 
 /// How many of the latest responses the table lists, and how many requests the chart shows.
@@ -29,6 +29,7 @@ pub(super) fn view(run: &Scene<Service>) -> View {
     let mean_load = || load(run, &members, Statistic::Mean);
     let or_tail_bar = |charts| either([if_tall(charts), chart(tail_bar(measure, run))]);
     let (headline, charts) = match measure {
+        _ if run.config().line_up => line_up::results(run),
         Measure::Answers => (answered(run), chart(latest_requests(run))),
         Measure::Median => (
             median(run),

@@ -103,6 +103,10 @@ pub struct Settings {
     /// command. The policy still handles any request that you do not route.
     #[param("Route by hand", default = false)]
     pub route_by_hand: bool,
+    /// Whether the results line up the latest 20 requests by latency, to show where the median and
+    /// the p95 come from.
+    #[param("Line up 20 requests", default = false)]
+    pub line_up: bool,
     /// What serving a request takes, alone and at full speed; the mean, if they differ.
     #[param(from = cost(load_factor))]
     pub work: Span,

@@ -18,6 +18,10 @@ const WINDOWS: f64 = 2.4;
 const SPAN: (f64, f64) = (0.5, 30.0);
 /// The share of the axis that lies ahead of the present.
 const AHEAD: f64 = 0.12;
+/// A fixed window's axis ends this many windows after the next boundary.
+const BEYOND_BOUNDARY: f64 = 0.25;
+/// The share of a fixed window in which the axis slides on to show the next boundary.
+const SLIDE: f64 = 0.25;
 
 /// The stretch of time that is shown, in seconds on the server's clock.
 pub struct Axis {
@@ -38,8 +42,18 @@ impl Axis {
         let gap = settings.good_every.min(settings.bad_every).as_secs_f64();
         let span = (window.as_secs_f64() * WINDOWS).clamp(SPAN.0, SPAN.1);
         let span = span.min(gap * REQUESTS_MAX);
+        let windows = span / window.as_secs_f64();
+        // The axis stands still for most of a fixed window, so that the present moves towards its end.
+        let end = if settings.algorithm == Algorithm::FixedWindow && (2.0..3.0).contains(&windows) {
+            let elapsed = now / window.as_secs_f64();
+            let whole = libm::floor(elapsed);
+            let slid = ((elapsed - whole) / SLIDE).min(1.0);
+            (whole + slid + BEYOND_BOUNDARY) * window.as_secs_f64()
+        } else {
+            now + span * AHEAD
+        };
         Self {
-            from: (now - span * (1.0 - AHEAD)).max(run.system.traced_from.as_secs_f64()),
+            from: (end - span).max(run.system.traced_from.as_secs_f64()),
             span,
             now,
             gap,
@@ -101,12 +115,35 @@ impl Axis {
             let words = wordings.find(|words| style.width(words) + unit * 1.0 <= pitch);
             let words = words.filter(|_| heading.is_empty()).unwrap_or_default();
             let reach = style.width(words) / 2.0;
-            for x in places.into_iter().filter(|x| x + reach <= plot.right()) {
-                pen.text(words, Point::new(x, plot.y - unit * 0.6), style);
+            let y = plot.y - unit * 0.6;
+            let (past, coming) = places.split_at(places.partition_point(|x| *x <= now));
+            let mut free_from = plot.x;
+            for x in past.iter().filter(|x| *x + reach <= plot.right()) {
+                free_from = pen.text(words, Point::new(*x, y), style).right() + unit * 0.5;
+            }
+            if let Some(&next) = coming.first().filter(|_| !words.is_empty()) {
+                let left = Rect::new(now, plot.y, next - now, plot.height);
+                pen.list
+                    .rect(left, 0.0, Some(Paint::new(Tone::Muted, 0.1)), None);
+                let style = style.bold();
+                for words in ["next boundary", "next"] {
+                    let reach = style.width(words) / 2.0;
+                    let x = next.min(plot.right() - reach);
+                    if x - reach >= free_from {
+                        pen.text(words, Point::new(x, y), style);
+                        break;
+                    }
+                }
             }
         }
-        pen.list
-            .segments([upright(now)], Stroke::new(Tone::Muted, 1.2).faded(0.28));
+        let (top, foot) = upright(now);
+        pen.list.segments(
+            [(top, foot.moved(0.0, 3.0))],
+            Stroke::new(Tone::Muted, 1.6).faded(0.7),
+        );
+        let style = pen.small(Tone::Ink).bold().centered();
+        let x = now.min(plot.right() - style.width("now") / 2.0);
+        let present = pen.text("now", Point::new(x, foot.y + unit * 0.8), style);
         let base = (plot.at(0.0, 1.0), plot.at(1.0, 1.0));
         pen.list.segments([base], Stroke::new(Tone::Muted, 1.0));
         let step = next_round(self.span * f64::from(unit * 4.0 / plot.width));
@@ -117,7 +154,9 @@ impl Axis {
                 Stroke::new(Tone::Muted, 1.0),
             );
             let words = format!("{} s", libm::round(at * 1e3) / 1e3);
-            if foot.x + quiet.width(&words) / 2.0 <= plot.right() {
+            let reach = quiet.width(&words) / 2.0;
+            let is_clear = (foot.x - x).abs() >= reach + present.width / 2.0 + 2.0;
+            if is_clear && foot.x + reach <= plot.right() {
                 pen.text(&words, foot.moved(0.0, unit * 0.8), quiet.centered());
             }
         }

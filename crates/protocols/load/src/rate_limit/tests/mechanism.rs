@@ -4,6 +4,7 @@ use faultline_runtime::Lab;
 use faultline_runtime::testing::{expect_said, illegible, seek};
 
 use super::run;
+use crate::testing::mechanism_on_a_phone;
 
 pub fn expect_described(lab: &Lab, words: &str) {
     let said = lab.view().mechanism.describe().join(" ");
@@ -93,4 +94,15 @@ fn the_mechanism_is_legible_in_every_state() {
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_fixed_window_shows_its_next_boundary_well_ahead() {
+    for at in ["2300ms", "2700ms", "2950ms"] {
+        let lab = run("algorithm=fixed-window", "", at);
+        let picture = mechanism_on_a_phone(&lab, &[]);
+        let texts = picture.texts();
+        let has_next = texts.iter().any(|text| text.starts_with("next"));
+        assert!(has_next && texts.contains(&"now"), "{at}: {texts:?}");
+    }
 }

@@ -100,23 +100,38 @@ impl Entries {
             .collect()
     }
 
+    /// The place of each entry; none if there are too many for rows.
+    fn row_rects(&self, body: Rect, unit: f32) -> Option<Vec<Rect>> {
+        let pitch = (body.height / self.len() as f32).min(2.8 * unit);
+        let rect = |index: usize| {
+            let whole = Rect::new(body.x, body.y + index as f32 * pitch, body.width, pitch);
+            whole.inset(0.0, pitch * 0.06)
+        };
+        (pitch >= 1.35 * unit).then(|| (0..self.len()).map(rect).collect())
+    }
+
+    /// The points on the table's edge that are level with its rows.
+    pub fn ports(&self, table: Rect, unit: f32) -> Option<Vec<Point>> {
+        let rects = self.row_rects(header_and_body(table, unit).1, unit)?;
+        let port = |rect: &Rect| Point::new(table.x, rect.center().y);
+        Some(rects.iter().map(port).collect())
+    }
+
     pub fn paint(&self, table: Rect, pen: &mut Pen) {
         let unit = pen.unit;
-        let (header, body) = table.inset(0.4 * unit, 0.4 * unit).split_top(1.9 * unit);
+        let (header, body) = header_and_body(table, unit);
         let header = header.inset(0.4 * unit, 0.0);
         pen.text("Registry", header.at(0.0, 0.45), pen.body(Tone::Ink).bold());
-        if pen.shows("ttl") {
-            let long = format!("expires in (TTL {} s)", self.ttl.as_secs_f64());
+        if pen.shows("timers") {
+            let long = format!("time left (TTL {} s)", self.ttl.as_secs_f64());
             let (style, room) = (pen.small(Tone::Muted).right(), header.width - 4.8 * unit);
-            pen.text_within(&[&long, "expires in"], header.at(1.0, 0.45), style, room);
+            pen.text_within(&[&long, "time left"], header.at(1.0, 0.45), style, room);
         }
-        let pitch = (body.height / self.len() as f32).min(2.8 * unit);
-        if pitch < 1.35 * unit {
+        let Some(rects) = self.row_rects(body, unit) else {
             return self.dials(body, pen);
-        }
-        for (index, row) in self.rows.iter().enumerate() {
-            let rect = Rect::new(body.x, body.y + index as f32 * pitch, body.width, pitch);
-            self.row(row, rect.inset(0.0, pitch * 0.06), pen);
+        };
+        for (row, rect) in self.rows.iter().zip(rects) {
+            self.row(row, rect, pen);
         }
     }
 
@@ -133,8 +148,15 @@ impl Entries {
             return pen.text_within(&[&words, "no entry"], start, style, inner.width);
         };
         let tone = row.tone();
-        pen.list
-            .rect(rect, 0.35 * unit, Some(Paint::new(tone, 0.12)), None);
+        let drains = pen.shows("timers");
+        let ground = Paint::new(tone, if drains { 0.04 } else { 0.12 });
+        pen.list.rect(rect, 0.35 * unit, Some(ground), None);
+        if drains {
+            let bar = rect.split_left(rect.width * self.share_left(row)).0;
+            let edge = bar.split_bottom(0.2 * unit).1;
+            pen.list.rect(bar, 2.0, Some(Paint::new(tone, 0.12)), None);
+            pen.list.rect(edge, 1.0, Some(tone.into()), None);
+        }
         let style = pen.body(Tone::Ink).bold();
         pen.text(&name(row.node), start, style);
         let address = format!("localhost:{}", port(row.node));
@@ -146,11 +168,9 @@ impl Entries {
             &wordings,
             start.moved(4.2 * unit, 0.0),
             words,
-            (inner.width - 9.6 * unit).max(0.0),
+            (inner.width - 7.6 * unit).max(0.0),
         );
         if pen.shows("ttl") {
-            let radius = (rect.height * 0.33).min(0.7 * unit);
-            self.dial(row, end.moved(-3.3 * unit - radius, 0.0), radius, pen);
             pen.text(&seconds(left), end, style.right());
         }
     }
@@ -164,7 +184,7 @@ impl Entries {
         for (index, row) in self.rows.iter().enumerate() {
             let (across, down) = ((index / rows) as f32 + 0.5, (index % rows) as f32 + 0.5);
             let center = body.at(across / columns, down / rows as f32);
-            self.dial(row, center, radius, pen);
+            pen.timer(center, radius, self.share_left(row), row.tone());
             let (number, style) = (row.node.0.to_string(), pen.small(Tone::Ink).centered());
             if radius > 0.85 * pen.unit {
                 pen.text_within(&[&number, ""], center, style, radius * 1.6);
@@ -172,9 +192,10 @@ impl Entries {
         }
     }
 
-    fn dial(&self, row: &Row, center: Point, radius: f32, pen: &mut Pen) {
-        let left = row.left.unwrap_or_default().as_secs_f64() / self.ttl.as_secs_f64();
-        pen.timer(center, radius, left as f32, row.tone());
+    /// The share of its TTL that an entry has left.
+    fn share_left(&self, row: &Row) -> f32 {
+        let left = row.left.unwrap_or_default().as_secs_f64();
+        (left / self.ttl.as_secs_f64()).min(1.0) as f32
     }
 }
 
@@ -182,6 +203,10 @@ impl Row {
     fn tone(&self) -> Tone {
         if self.is_overdue { Tone::Bad } else { LISTED }
     }
+}
+
+fn header_and_body(table: Rect, unit: f32) -> (Rect, Rect) {
+    table.inset(0.4 * unit, 0.4 * unit).split_top(1.9 * unit)
 }
 
 fn seconds(span: Span) -> String {

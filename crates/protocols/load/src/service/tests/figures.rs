@@ -52,3 +52,21 @@ fn the_peak_queue_length_is_the_top_of_its_chart_at_every_size() {
         expect_said(&lab, &[&format!("{peak} peak queue length")]);
     }
 }
+
+#[test]
+fn a_line_up_counts_the_median_and_the_p95_off_the_latest_requests() {
+    let set = "policy=round-robin rate=30 line_up=on";
+    expect_said(&run(set, "", "200ms"), &["Fewer than 20 requests"]);
+    // A third of the requests go to the slow server, and time out.
+    let lab = run(set, "2s slow 3 10", "16s");
+    let log = lab.scene::<super::Service>().log();
+    let mut latest: Vec<_> = log
+        .rev()
+        .take(20)
+        .map(|(.., ended)| ended.latency)
+        .collect();
+    latest.sort_unstable();
+    assert!(latest[9] < Span::from_millis(100) && latest[18] == Span::from_secs(5));
+    let median = format!("median {}", seconds(latest[9]));
+    expect_said(&lab, &["5.0 s p95 latency", &median]);
+}

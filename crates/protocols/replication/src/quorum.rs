@@ -230,7 +230,7 @@ impl Quorum {
             count.record(now, count.max() + 1.0);
             self.earlier_read.clone_from(&before);
         }
-        let sentence = events::decision(self, id, request);
+        let sentence = events::decision(self, world.config(), id, request);
         let is_as_before =
             before.is_some_and(|one| one.answer.is_some() == request.answer.is_some());
         match request.own && is_as_before && outcome != Outcome::Stale {
@@ -359,7 +359,7 @@ impl System for Quorum {
             last_read: None,
             earlier_read: None,
         };
-        let initial = Versioned::initial().version;
+        let initial = settings.initial().version;
         system.acknowledged.record(Time::ZERO, initial);
         let machines = settings.n + 1 + u32::from(system.bob.is_some());
         (system, World::new(settings, machines, network, seed))

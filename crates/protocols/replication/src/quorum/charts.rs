@@ -39,7 +39,7 @@ pub(super) fn results(run: &Scene<Quorum>) -> Picture {
 
 fn reads(run: &Scene<Quorum>) -> Chart {
     let seconds = match run.config().scenario {
-        Scenario::TwoClients => 0.5..=20.0,
+        Scenario::TwoClients | Scenario::Price => 0.5..=20.0,
         Scenario::Failures => 4.0..=14.0,
         _ => 4.0..=20.0,
     };

@@ -6,17 +6,23 @@ use faultline_sim::{Entry, Kind as EntryKind, NodeId};
 
 use super::Quorum;
 use super::client::{Kind, Request};
+use super::process::Settings;
 
 /// How a client's request has just ended.
-pub(super) fn decision(system: &Quorum, client: NodeId, request: &Request) -> String {
+pub(super) fn decision(
+    system: &Quorum,
+    settings: &Settings,
+    client: NodeId,
+    request: &Request,
+) -> String {
     let (count, needed) = (request.replies.len() as u32, request.needed);
     let Some(answer) = &request.answer else {
         return match (&request.kind, count < needed) {
             (Kind::Read, true) => format!("A read fails with {count} of {needed} replies."),
             (Kind::Read, false) => "A read fails because it cannot write its value back.".into(),
             (Kind::Write(new), true) => format!(
-                "The write of v{} fails with {count} of {needed} acks.",
-                new.version
+                "The write of {} fails with {count} of {needed} acks.",
+                settings.name_of(new)
             ),
             (Kind::Write(_), false) => "A write fails because its version is out of date.".into(),
         };
@@ -27,7 +33,7 @@ pub(super) fn decision(system: &Quorum, client: NodeId, request: &Request) -> St
     };
     let value = match answer.version {
         0 => "nothing".to_owned(),
-        version => format!("v{version}"),
+        _ => settings.name_of(answer),
     };
     let quorum = quorum(request);
     if request.kind != Kind::Read {

@@ -10,18 +10,24 @@ use faultline_runtime::text::listed;
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, Latency, NodeId};
 use faultline_view::mechanism::{Diagram, Mechanism, Pen};
-use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
+use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Quorum;
 use super::availability::{Standing, reachable};
 use super::client::{Kind, Request};
 use super::picture::{is_new, state};
-use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer};
+use super::process::{CLIENT, Message, Node, Scenario, Settings, Timer, Versioned};
 use exchanges::Exchange;
+
+const ACK: &str = "Ack";
 
 const AVAILABILITY: &str = "availability";
 /// The comparison of R + W with N, beneath Alice and Bob.
 const RULE: &str = "rule";
+/// Between Alice and Bob: the acks with W, both quorums with R, and the versions beneath prices.
+const ACKS: &str = "acks";
+const QUORUMS: &str = "quorums";
+const VERSIONS: &str = "versions";
 
 /// Writes and the replicas that hold the newest one are blue; reads are green.
 const WRITE: Tone = Tone::Series(0);
@@ -45,6 +51,10 @@ struct Operations {
     survivors: Vec<NodeId>,
     /// How the last one ended, and whether that is a failure or a stale read.
     outcome: Option<(String, bool)>,
+    /// Whether its client is waiting for one.
+    is_under_way: bool,
+    /// The price that the last one wrote or read, for its client's screen.
+    price: Option<String>,
     /// How many replicas must be reachable for the next one.
     needed: u32,
     /// The replicas that their client can exchange messages with; none while it is not running.
@@ -63,8 +73,10 @@ struct Quorums {
     exchanges: Vec<Exchange>,
     /// The replicas to which a read wrote a failed write back, whether or not it waited for them.
     written_back_to: Vec<NodeId>,
-    /// The versions that the last two reads returned, if no write has begun since the first.
-    successive_reads: Option<[u32; 2]>,
+    /// The results of the last two reads, if no write has begun since the first.
+    successive_reads: Option<[String; 2]>,
+    /// Each replica's version, if the cluster shows prices instead.
+    versions: Vec<Label>,
     /// Of the request that the client is waiting for: who has replied, and its colour.
     replied: (Vec<NodeId>, Tone),
 }
@@ -101,6 +113,7 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
     let (system, settings) = (&run.system, run.config());
     let Settings { n, r, w, .. } = *settings;
     let [reads, writes] = system.availability.current();
+    let has_prices = settings.scenario == Scenario::Price;
     let of = |name, tone, client, (size, needed), last: Option<&Request>, standing| {
         let holders = last.and_then(|last| written_back(run, last));
         let members = last.map_or_else(Vec::new, |last| members(run, last, holders));
@@ -114,6 +127,11 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             is_written_back: holders.is_some(),
             is_quorum: holders.is_some() || last.is_some_and(|last| last.answer.is_some()),
             outcome: last.map(|last| outcome(run, last)),
+            is_under_way: awaited(run, client).is_some_and(|open| self::tone(&open.kind) == tone),
+            price: last
+                .and_then(|last| last.answer.as_ref())
+                .filter(|held| has_prices && held.version > 0)
+                .map(|held| settings.name_of(held)),
             needed,
             reachable: reachable(run, client).collect(),
             standing,
@@ -143,18 +161,21 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             .bob()
             .map_or_else(Vec::new, |bob| exchanges::of(run, bob)),
         written_back_to: written_back_to(run).unwrap_or_default(),
-        successive_reads: successive_reads(system),
+        successive_reads: successive_reads(system, settings),
+        versions: settings
+            .nodes()
+            .filter(|_| has_prices)
+            .map(|id| format!("v{}", run.disk(id).held.version).into())
+            .collect(),
         replied: replied.unwrap_or_default(),
     })
 }
 
-fn successive_reads(system: &Quorum) -> Option<[u32; 2]> {
+fn successive_reads(system: &Quorum, settings: &Settings) -> Option<[String; 2]> {
     let (first, second) = (system.earlier_read.as_ref()?, system.last_read.as_ref()?);
-    let versions = [
-        first.answer.as_ref()?.version,
-        second.answer.as_ref()?.version,
-    ];
-    (system.last_write.as_ref()?.started < first.started).then_some(versions)
+    let answers = [first.answer.as_ref()?, second.answer.as_ref()?];
+    (system.last_write.as_ref()?.started < first.started)
+        .then(|| answers.map(|held| settings.name_of(held)))
 }
 
 /// The quorum on which a read has stored the value of a failed write.
@@ -203,22 +224,23 @@ fn members(run: &Scene<Quorum>, request: &Request, holders: Option<&[NodeId]>) -
 
 fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
     let (count, needed) = (request.replies.len() as u32, request.needed);
+    let name = |held| run.config().name_of(held);
     let failure = match (&request.kind, &request.answer) {
-        (Kind::Write(new), Some(_)) => return (format!("stored v{}", new.version), false),
+        (Kind::Write(new), Some(_)) => return (format!("stored {}", name(new)), false),
         (Kind::Write(_), None) if count >= needed => "had an outdated version".to_owned(),
         (Kind::Write(_), None) => format!("failed: {count} of {needed} acks"),
         (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
         (Kind::Read, None) => format!("failed: {count} of {needed} replies"),
         (Kind::Read, Some(answer)) => match run.system.missed(request) {
-            Some(_) => format!("returned stale v{}", answer.version),
-            None if run.system.goes_back(request) => format!("went back to v{}", answer.version),
+            Some(_) => format!("returned stale {}", name(answer)),
+            None if run.system.goes_back(request) => format!("went back to {}", name(answer)),
             None if answer.version < run.system.version() => {
                 return (
                     format!("came before write v{}", run.system.version()),
                     false,
                 );
             }
-            None => return (format!("returned v{}", answer.version), false),
+            None => return (format!("returned {}", name(answer)), false),
         },
     };
     (failure, true)
@@ -251,7 +273,10 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
         (Some(one), _) => {
             let count = format!("{} of {}", one.replies.len(), one.needed);
             match &one.kind {
-                Kind::Write(new) => (format!("writing v{}", new.version), count + " acks"),
+                Kind::Write(new) => (
+                    format!("writing {}", run.config().name_of(new)),
+                    count + " acks",
+                ),
                 Kind::Read if one.replies.len() as u32 >= one.needed => {
                     ("reading".to_owned(), "writing back".to_owned())
                 }
@@ -260,7 +285,7 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
         }
         (None, []) => Default::default(),
         (None, [(node, hint)]) => (
-            format!("hint: v{}", hint.version),
+            format!("hint: {}", run.config().name_of(hint)),
             format!("for node {node}"),
         ),
         (None, _) => ("hints".to_owned(), format!("for {} nodes", hints.len())),
@@ -279,16 +304,15 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
 }
 
 fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
-    let (settings, version) = (run.config(), run.disk(id).held.version);
-    // Between Alice and Bob nothing says "pending", so only the colour sets such a write apart.
-    let is_overtaken = settings.bob().is_some()
-        && settings
-            .nodes()
-            .any(|other| run.disk(other).held.version > version);
+    let (settings, held) = (run.config(), &run.disk(id).held);
+    // The colour follows a write from replica to replica, even before it has succeeded.
+    let is_overtaken = settings
+        .nodes()
+        .any(|other| run.disk(other).held.version > held.version);
     let is_new = is_new(run, id) && !is_overtaken;
-    let label = match version {
+    let label = match held.version {
         0 => "–".to_owned(),
-        _ => format!("v{version}"),
+        _ => settings.name_of(held),
     };
     TopologyNode {
         label: label.into(),
@@ -300,22 +324,24 @@ fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
 }
 
 fn style(run: &Scene<Quorum>, message: &Message) -> MessageStyle {
-    let carrying = |name: &str, version: u32| MessageStyle::request(format!("{name} v{version}"));
+    let carrying = |name: &str, new: &Versioned| {
+        MessageStyle::request(format!("{name} {}", run.config().name_of(new)))
+    };
     match message {
         Message::Read { .. } => MessageStyle::request("Read").tone(READ),
         Message::ReadReply { held, .. } => {
             let is_old = held.version < run.system.known();
             let name = match held.version {
                 0 => "empty".to_owned(),
-                version => format!("v{version}"),
+                _ => run.config().name_of(held),
             };
             MessageStyle::reply(name).tone(if is_old { Tone::Muted } else { READ })
         }
-        Message::Write { new, .. } => carrying("Write", new.version).tone(WRITE),
-        Message::Repair { new } => carrying("Repair", new.version).tone(WRITE),
-        Message::Hint { new } => carrying("Hint", new.version).tone(WRITE),
+        Message::Write { new, .. } => carrying("Write", new).tone(WRITE),
+        Message::Repair { new } => carrying("Repair", new).tone(WRITE),
+        Message::Hint { new } => carrying("Hint", new).tone(WRITE),
         Message::WriteReply { .. } | Message::HintReply { .. } => {
-            MessageStyle::reply("Ack").tone(WRITE)
+            MessageStyle::reply(ACK).tone(WRITE)
         }
     }
 }
@@ -427,7 +453,7 @@ impl Diagram for Quorums {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &[AVAILABILITY, RULE]
+        &[AVAILABILITY, RULE, ACKS, QUORUMS, VERSIONS]
     }
 }
 

@@ -91,7 +91,7 @@ pub(super) fn state(run: &Scene<Quorum>, id: NodeId) -> &'static str {
         0 => "empty",
         // A write that is under way, or has failed, is ahead of what clients know.
         version if version > run.system.known() => "pending",
-        _ if is_new(run, id) => "new",
+        _ if is_new(run, id) => "current",
         _ => "old",
     }
 }

@@ -18,6 +18,8 @@ use super::client::{Client, Request};
 pub const CLIENT: NodeId = NodeId(0);
 /// The one key there is.
 pub const KEY: &str = "my_key";
+/// The longest price that fits inside a replica on the stage.
+const PRICE_CHARS_MAX: usize = 4;
 
 /// What can be set.
 #[derive(Clone, Debug, Params)]
@@ -37,7 +39,8 @@ pub struct Settings {
     /// two-clients, Alice writes and Bob reads on command, from opposite ends of the network. In
     /// failures, each of 1,000 trials crashes replicas at random, then writes and reads. In roaming,
     /// each request reaches a random replica first and then its neighbours, and a read follows each
-    /// write as soon as that has finished.
+    /// write as soon as that has finished. Price is two-clients with a value that starts at $10,
+    /// and the stage shows values as well as versions.
     #[param("Traffic", default = Scenario::Guide)]
     pub scenario: Scenario,
     /// Whether a read writes the newest value back to nodes that replied with an older one.
@@ -75,6 +78,8 @@ pub enum Scenario {
     Failures,
     #[choice("Roaming client")]
     Roaming,
+    #[choice("Alice sets a price, Bob reads it")]
+    Price,
 }
 
 impl Settings {
@@ -89,7 +94,8 @@ impl Settings {
             | Scenario::None
             | Scenario::TwoClients
             | Scenario::Failures
-            | Scenario::Roaming => None,
+            | Scenario::Roaming
+            | Scenario::Price => None,
         }
     }
 
@@ -99,7 +105,30 @@ impl Settings {
 
     /// The second client, if there is one. He is numbered after the replicas.
     pub fn bob(&self) -> Option<NodeId> {
-        (self.scenario == Scenario::TwoClients).then_some(NodeId(self.n + 1))
+        matches!(self.scenario, Scenario::TwoClients | Scenario::Price)
+            .then_some(NodeId(self.n + 1))
+    }
+
+    /// The value that every replica holds at the start.
+    pub fn initial(&self) -> Versioned {
+        let value = match self.scenario {
+            Scenario::Price => "$10",
+            _ => "value_1",
+        };
+        Versioned {
+            version: 1,
+            value: value.into(),
+        }
+    }
+
+    /// A value's short name on the stage: a price if there is room for it, or else its version.
+    pub fn name_of(&self, held: &Versioned) -> String {
+        let is_short = (1..=PRICE_CHARS_MAX).contains(&held.value.chars().count());
+        if self.scenario == Scenario::Price && is_short {
+            held.value.to_string()
+        } else {
+            format!("v{}", held.version)
+        }
     }
 
     /// The client that reads.
@@ -131,16 +160,6 @@ impl Settings {
 pub struct Versioned {
     pub version: u32,
     pub value: Label,
-}
-
-impl Versioned {
-    /// What every node holds at the start.
-    pub fn initial() -> Self {
-        Self {
-            version: 1,
-            value: "value_1".into(),
-        }
-    }
 }
 
 impl Display for Versioned {
@@ -226,7 +245,7 @@ impl Process for Node {
     }
 
     fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
-        let held = Versioned::initial();
+        let held = out.config().initial();
         match self {
             Self::Client(client) if client.is_writer => client.start_with(held, out),
             Self::Client(client) => client.start(out),

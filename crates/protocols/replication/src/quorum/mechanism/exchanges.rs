@@ -48,7 +48,7 @@ fn reply(run: &Scene<Quorum>, read: &Request, id: NodeId) -> Option<Exchange> {
     let (_, held) = counted.find(|(node, _)| *node == id)?;
     let label = match held.version {
         0 => "empty".to_owned(),
-        version => format!("v{version}"),
+        _ => run.config().name_of(held),
     };
     Some(Exchange::new(run, (id, run.config().reader()), label, READ))
 }

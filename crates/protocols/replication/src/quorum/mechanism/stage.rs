@@ -64,6 +64,7 @@ fn card(operations: &Operations, rect: Rect, pen: &mut Pen) {
     let noun = name.to_lowercase();
     let (long, short, is_bad) = match &operations.outcome {
         Some((outcome, is_bad)) => (format!("Last {noun} {outcome}"), &**outcome, *is_bad),
+        None if operations.is_under_way => (format!("First {noun} under way"), "under way", false),
         None => (format!("No {noun} yet"), "", false),
     };
     let style = match is_bad {

@@ -183,3 +183,43 @@ fn requests_that_may_fail_are_not_called_available() {
         expect(&lab, &[&format!("Writes {verdict}")]);
     }
 }
+
+fn texts(lab: &Lab, hidden: &[&str]) -> Vec<String> {
+    let focus = Focus {
+        hidden: hidden.iter().map(|part| (*part).to_owned()).collect(),
+        ..Focus::default()
+    };
+    let (size, mut list) = (Size::new(358.0, 340.0), DisplayList::new());
+    mechanism::paint(&lab.view(), size, &focus, &mut list);
+    assert_eq!(legibility::faults(&list, size).len(), 0, "{}", replay(lab));
+    list.texts().into_iter().map(str::to_owned).collect()
+}
+
+#[test]
+fn a_price_is_shown_before_any_term() {
+    let commands = "100ms write $12; 125ms hold Alice.3; 200ms read";
+    let lab = play::<Quorum>("scenario=price r=1 w=1", commands, "305ms", 1);
+    expect(&lab, &["stored $12", "returned stale $10"]);
+    let nodes = lab.view().cluster.nodes;
+    let prices: Vec<_> = nodes[1..4].iter().map(|node| &*node.label).collect();
+    assert_eq!(prices, ["$12", "$12", "$10"]);
+    let plain = texts(&lab, &["rule", "acks", "quorums", "versions"]).join(" ");
+    let whole = texts(&lab, &[]).join(" ");
+    for term in [" ack", "W = 1", "R = 1", "quorum", "v2"] {
+        assert!(whole.contains(term) && !plain.contains(term), "{term}");
+    }
+
+    let lab = play::<Quorum>("scenario=price", "100ms write priceless", "305ms", 1);
+    expect(&lab, &["stored v2"]);
+}
+
+#[test]
+fn a_write_under_way_makes_no_older_replica_look_new() {
+    let commands = "0s crash 2; 0s crash 3; 1s write new; 1100ms restart 2";
+    let lab = play::<Quorum>("scenario=none", commands, "1200ms", 1);
+    let nodes = lab.view().cluster.nodes;
+    let shown = [1, 2].map(|id| (&*nodes[id].state, nodes[id].filled));
+    assert_eq!(shown, [("pending", true), ("current", false)]);
+    let texts = texts(&lab, &[]);
+    assert!(texts.iter().any(|text| text.ends_with("under way")));
+}

@@ -7,7 +7,7 @@ use faultline_view::mechanism::{Callout, ClusterLayout, Pen, Side, TextStyle};
 use faultline_view::{Label, NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::replicas::enclose;
-use super::{Operations, Quorums, RULE};
+use super::{ACK, ACKS, Operations, QUORUMS, Quorums, RULE, VERSIONS};
 use crate::quorum::availability::Standing;
 use crate::quorum::process::CLIENT;
 
@@ -147,11 +147,16 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     let (unit, bob) = (pen.unit, quorums.replicas + 1);
     let area = margins(quorums, cluster, pen);
     let seats = Seats::new(quorums.replicas, area, unit);
-    seats.quorum(&quorums.write, 2.0, pen);
-    seats.quorum(&quorums.read, 1.0, pen);
+    let (shows_acks, shows_quorums) = (pen.shows(ACKS), pen.shows(QUORUMS));
+    if shows_quorums {
+        seats.quorum(&quorums.write, 2.0, pen);
+        seats.quorum(&quorums.read, 1.0, pen);
+    }
 
     let holds_two_lines = seats.radius >= unit * 1.15;
     let mut bare = cluster.clone();
+    bare.messages
+        .retain(|message| shows_acks || message.name != ACK);
     for node in &mut bare.nodes {
         (node.state, node.caption) = Default::default();
         if holds_two_lines || node.kind == NodeKind::Client {
@@ -166,25 +171,37 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
             false => Side::Left,
         };
     }
-    let size = seats.radius.min(unit * 1.7);
+    let has_prices = !quorums.versions.is_empty();
+    let size = seats.radius.min(unit * if has_prices { 2.0 } else { 1.7 });
     for client in [0, bob as usize] {
         layout.spots[client].half = (size, size * 0.75);
     }
-    for exchange in &quorums.exchanges {
+    let exchanges = quorums.exchanges.iter();
+    let exchanges = exchanges.filter(|exchange| shows_acks || exchange.to != CLIENT);
+    for exchange in exchanges.clone() {
         exchange.paint_arrow(&layout, pen);
     }
     let written_back = write_back(quorums, &layout, pen);
     layout.paint(&bare, pen);
-    for exchange in &quorums.exchanges {
+    for exchange in exchanges {
         exchange.paint_label(&layout, pen);
     }
-    for (node, at) in cluster.nodes.iter().zip(&seats.places) {
+    for (index, (node, at)) in cluster.nodes.iter().zip(&seats.places).skip(1).enumerate() {
         if holds_two_lines && node.kind != NodeKind::Client {
-            replica(node, *at, seats.radius, pen);
+            let version = quorums.versions.get(index).filter(|_| pen.shows(VERSIONS));
+            replica(node, version, *at, seats.radius, pen);
+        }
+    }
+    for (client, operations) in [(0, &quorums.write), (bob as usize, &quorums.read)] {
+        if cluster.nodes[client].status == NodeStatus::Up {
+            screen(operations, layout.spots[client].rect(), pen);
         }
     }
     if let Some(label) = written_back {
         pen.callout(label);
+    }
+    if !shows_quorums {
+        return;
     }
     seats.tags(quorums, pen);
     // The distances predict whose reply will come first, which is settled once Bob has one.
@@ -209,6 +226,17 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
             pen.text(distance, at, style);
         }
     }
+}
+
+/// Writes a client's price on the screen of its laptop.
+fn screen(operations: &Operations, laptop: Rect, pen: &mut Pen) {
+    let (Some(price), Some((_, is_bad))) = (&operations.price, &operations.outcome) else {
+        return;
+    };
+    let tone = if *is_bad { Tone::Bad } else { operations.tone };
+    let style = pen.scaled(laptop.width / pen.unit * 0.34, tone);
+    let (at, room) = (laptop.at(0.5, 0.4), laptop.width * 0.74);
+    pen.text_within(&[price, ""], at, style.bold().centered(), room);
 }
 
 fn has_acked(quorums: &Quorums, id: NodeId) -> bool {
@@ -256,11 +284,18 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
     }
     let (area, bottom) = area.split_bottom(unit * ROW);
     let bob = &cluster.nodes[cluster.nodes.len() - 1];
-    for (client, operations, versions, row, across) in [
-        (&cluster.nodes[0], &quorums.write, None, top, 0.0),
-        (bob, &quorums.read, quorums.successive_reads, bottom, 1.0),
+    let reads = quorums.successive_reads.as_ref();
+    for (client, operations, reads, part, row, across) in [
+        (&cluster.nodes[0], &quorums.write, None, ACKS, top, 0.0),
+        (bob, &quorums.read, reads, QUORUMS, bottom, 1.0),
     ] {
-        let (mut pieces, gap) = (status(client, operations, versions, pen), unit * 0.5);
+        let (mut pieces, gap) = (
+            Vec::from(status(client, operations, reads, pen)),
+            unit * 0.5,
+        );
+        if !pen.shows(part) {
+            pieces.truncate(1);
+        }
         // Bob's line is mirrored, so that his name stays beneath his laptop.
         if across > 0.0 {
             pieces.reverse();
@@ -301,7 +336,7 @@ fn verdict(quorums: &Quorums) -> (String, &'static str, Tone) {
 fn status(
     client: &TopologyNode,
     operations: &Operations,
-    versions: Option<[u32; 2]>,
+    reads: Option<&[String; 2]>,
     pen: &Pen,
 ) -> [(String, TextStyle); 3] {
     let (news, tone) = match &operations.outcome {
@@ -310,8 +345,8 @@ fn status(
             operations.tone,
         ),
         Some((outcome, is_bad)) => (
-            match versions {
-                Some([first, second]) => format!("read v{first}, then v{second}"),
+            match reads {
+                Some([first, second]) => format!("read {first}, then {second}"),
                 None => format!("{} {outcome}", operations.name.to_lowercase()),
             },
             if *is_bad { Tone::Bad } else { operations.tone },
@@ -327,14 +362,20 @@ fn status(
     ]
 }
 
-/// Writes a replica's name and version inside it.
-fn replica(node: &TopologyNode, at: Point, radius: f32, pen: &mut Pen) {
+/// Writes a replica's name and label inside it, and a price's version if there is room.
+fn replica(node: &TopologyNode, version: Option<&Label>, at: Point, radius: f32, pen: &mut Pen) {
     let tone = match node.filled && node.status == NodeStatus::Up {
         true => node.tone,
         false => Tone::Ink,
     };
     let small = pen.small(Tone::Ink).centered();
-    let large = pen.scaled(radius / pen.unit * 0.58, tone).bold().centered();
+    let version = version.filter(|version| radius >= pen.unit * 1.9 && **version != node.label);
+    let share = if version.is_some() { 0.5 } else { 0.58 };
+    let large = pen
+        .scaled(radius / pen.unit * share, tone)
+        .bold()
+        .centered();
+    let at = at.moved(0.0, -small.size * if version.is_some() { 0.5 } else { 0.0 });
     let (name, above) = (
         format!("Node {}", node.name),
         at.moved(0.0, -large.size * 0.52),
@@ -344,15 +385,19 @@ fn replica(node: &TopologyNode, at: Point, radius: f32, pen: &mut Pen) {
     let name: &str = if is_covered { &node.name } else { &name };
     pen.text_within(&[name, &node.name], above, small, radius * 1.65);
     let (below, room) = (at.moved(0.0, small.size * 0.55), radius * 1.65);
-    let (version, state) = (
+    if let Some(version) = version {
+        let beneath = below.moved(0.0, (large.size + small.size) * 0.55);
+        pen.text(version, beneath, small.bold());
+    }
+    let (label, state) = (
         large.width(&node.label) + 4.0,
         small.width(&node.state) + 4.0,
     );
     match &*node.state {
         "empty" => pen.text_within(&["empty", &node.label], below, small.bold(), room),
-        "old" if version + state <= room => {
+        "old" if label + state <= room => {
             pen.text(&node.label, below.moved(-state / 2.0, 0.0), large);
-            pen.text("old", below.moved(version / 2.0, 1.0), small);
+            pen.text("old", below.moved(label / 2.0, 1.0), small);
         }
         _ => _ = pen.text(&node.label, below, large),
     }

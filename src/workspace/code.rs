@@ -235,6 +235,8 @@ impl Component for Code {
         let running = workspace.player.read(|session| session.code().to_owned());
         let after_ms = match layout {
             Layout::Beside { .. } => EDITOR_AFTER_MS,
+            // A later step reveals it.
+            Layout::Closed if lesson.0.shows_program() => EDITOR_AFTER_MS,
             Layout::Column | Layout::Workspace | Layout::Closed => 0,
         };
         let load = link.callback(|()| Msg::LoadEditor);
@@ -357,6 +359,8 @@ impl Component for Code {
         };
         let exercise = self.exercise(ctx).unwrap_or_default();
         editor.set_exercise(&ctx.props().lesson.0.slug, exercise);
+        let player = &ctx.props().workspace.player;
+        editor.set_quoted(player.read(|session| session.focus().marks));
         if std::mem::take(&mut self.wants_tests) {
             editor.run_tests();
         }

@@ -25,7 +25,7 @@ import { DebugPart, Debugging, debuggedLines } from "./editor/debugging.js";
 import { PaneDivider } from "./editor/divider.js";
 import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
-import { diagnostic, light, lit, position } from "./editor/marks.js";
+import { diagnostic, light, lit, position, quote, quoted } from "./editor/marks.js";
 import { ApiReference } from "./editor/reference.js";
 import { SourceView } from "./editor/source.js";
 import { TestCount, TestResults, Tests } from "./editor/tests.js";
@@ -82,6 +82,7 @@ function mount(host, text, system, maxBytes, tell) {
         annotations,
         linter(null),
         lit,
+        quoted,
         untestedMarks,
         history(),
         drawSelection(),
@@ -196,6 +197,9 @@ function mount(host, text, system, maxBytes, tell) {
     },
     debugging,
     setLit,
+    setQuoted(/** @type {string} */ phrases) {
+      if (phrases !== view.state.field(quoted)) view.dispatch({ effects: quote.of(phrases) });
+    },
     goTo,
     setExercise: tests.setExercise.bind(tests),
     runTests: () => tests.run(),

@@ -53,6 +53,8 @@ extern "C" {
     fn set_fault(this: &Mounted, fault: &JsValue);
     #[wasm_bindgen(method, js_name = setLit)]
     fn set_lit(this: &Mounted, line: u32, note: &str);
+    #[wasm_bindgen(method, js_name = setQuoted)]
+    fn set_quoted(this: &Mounted, phrases: &str);
     #[wasm_bindgen(method, js_name = setExercise)]
     fn set_exercise(this: &Mounted, suites: &str, step: &str, edited: Option<String>);
     #[wasm_bindgen(method, js_name = runTests)]
@@ -154,6 +156,12 @@ impl Editor {
     /// Highlights a line, with a note, or none.
     pub fn set_lit(&self, line: Option<u32>, note: &str) {
         self.mounted.set_lit(line.unwrap_or_default(), note);
+    }
+
+    /// Highlights the code among a narration's bold words. A single name is marked on the stage.
+    pub fn set_quoted(&self, mut marks: Vec<String>) {
+        marks.retain(|words| words.contains(['(', '=', ' ']));
+        self.mounted.set_quoted(&marks.join("\n"));
     }
 
     /// Chooses the exercise whose tests are shown and run; `step` is empty for none.

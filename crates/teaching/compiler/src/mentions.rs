@@ -19,7 +19,7 @@ pub(crate) fn problems(lesson: &Lesson, painted: &Painted) -> Vec<String> {
     let session = painted.scene.session;
     let index = session.step_index();
     let step = &lesson.steps[index];
-    let shows_program = lesson.shows_program() || lesson.is_coding_step(index);
+    let shows_program = lesson.shows_program_at(index) || lesson.is_coding_step(index);
     let mut problems = Vec::new();
     for bold in step.marks() {
         // A program stands beside the stage, and is highlighted there.

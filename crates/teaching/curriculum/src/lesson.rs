@@ -340,6 +340,14 @@ impl Lesson {
         self.is_written() && !self.has_protocol
     }
 
+    /// The same at one step, which may come before the one that reveals the program.
+    #[doc(hidden)]
+    pub fn shows_program_at(&self, step: usize) -> bool {
+        let later = self.steps.iter().skip(step + 1);
+        let mut hidden = later.flat_map(|later| &later.staging.reveal);
+        self.shows_program() && !hidden.any(|part| part == crate::staging::PROGRAM)
+    }
+
     /// Whether a step opens the coding workspace: an exercise, or the last step after one.
     pub fn is_coding_step(&self, step: usize) -> bool {
         let is_last = step + 1 == self.steps.len();

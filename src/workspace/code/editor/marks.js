@@ -1,4 +1,4 @@
-// What the page marks in the text: an error, and the line behind what is selected on the stage.
+// What the page marks in the text: an error, the line behind what is selected on the stage, and the narration's quotes.
 
 import { StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
@@ -22,6 +22,27 @@ export const lit = StateField.define({
     return lines.map(changes);
   },
   provide: (field) => EditorView.decorations.from(field),
+});
+
+/** Sets the phrases that the narration quotes, one on each line. @type {StateEffectType<string>} */
+export const quote = StateEffect.define();
+
+const QUOTE = Decoration.mark({ class: "cm-quoted" });
+
+/** @type {StateField<string>} */
+export const quoted = StateField.define({
+  create: () => "",
+  update: (phrases, { effects }) => effects.find((effect) => effect.is(quote))?.value ?? phrases,
+  provide: (field) =>
+    EditorView.decorations.compute([field, "doc"], (state) => {
+      const text = state.doc.toString();
+      const phrases = state.field(field).split("\n");
+      const ranges = phrases.flatMap((phrase) => {
+        const from = phrase ? text.indexOf(phrase) : -1;
+        return from < 0 ? [] : [QUOTE.range(from, from + phrase.length)];
+      });
+      return Decoration.set(ranges, true);
+    }),
 });
 
 /**

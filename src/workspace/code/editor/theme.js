@@ -25,6 +25,8 @@ const look = EditorView.theme({
     backgroundRepeat: "repeat-y",
   },
   ".cm-line.cm-lit": { backgroundColor: tint("mark", 20), boxShadow: "inset 4px 0 var(--mark)" },
+  ".cm-quoted": { backgroundColor: "var(--mark)", borderRadius: "3px" },
+  ".cm-line .cm-quoted, .cm-line .cm-quoted *": { color: "var(--on-mark)" },
   // Beneath the line, where it is visible however long the line is.
   ".cm-lit[data-note]::after": {
     content: "attr(data-note)",

@@ -80,7 +80,7 @@ fn program(lesson: &Lesson, step: &Step, is_phone: bool) -> Option<Value> {
     let is_code = |words: &String| words.contains(['(', '=']) && code.contains(words);
     let is_quoted = step.marks().iter().any(is_code);
     let lines: Vec<_> = code.lines().take(LINES_MAX).map(escaped).collect();
-    (lesson.shows_program() && (is_quoted || !is_phone))
+    (lesson.shows_program_at(0) && (is_quoted || !is_phone))
         .then(|| json!({ "text": lines.join("\n"), "isQuoted": is_quoted }))
 }
 
@@ -96,7 +96,7 @@ fn stage(
     let (is_phone, legend) = (room.width < NARROW, legend(&views[0]));
     // The measures are those of `.program` and `.legend` in static/page.
     let mut size = room;
-    if opening.lesson.shows_program() && !is_phone {
+    if opening.lesson.shows_program_at(0) && !is_phone {
         match room.width > room.height {
             true => size.width = ((room.width + 44.0) * 0.645 - 40.0).round(),
             false => size.height -= 330.0,

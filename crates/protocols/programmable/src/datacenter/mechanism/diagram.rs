@@ -19,21 +19,33 @@ impl Diagram for Site {
             true => self.caption.paint(pen),
             false => Caption::new(format!("Requests: {short}"), short.clone(), *tone).paint(pen),
         }
+        if self.is_smallest() {
+            // Three machines would be lost on a large canvas, so they grow to fill it.
+            let across = if Floor::is_stacked(self, pen.area, pen) {
+                20.0
+            } else {
+                43.0
+            };
+            let fitting = (pen.area.width / across).min(pen.area.height / 13.5);
+            pen.unit = pen.unit.max(fitting.min(pen.unit * 1.9));
+        }
+        let is_stacked = Floor::is_stacked(self, pen.area, pen);
         // A few machines stay close to their headings.
         let rows = self
             .workers
             .len()
             .max(self.databases.len())
-            .max(self.balancers.len() * 3);
+            .max(self.balancers.len() * 3)
+            .max(if is_stacked { 3 } else { 1 });
         let spare = pen.area.height - pen.unit * (2.4 + 5.5 * rows as f32);
         let area = pen.area.inset(0.0, (spare / 2.0).max(0.0));
         let (head, mut area) = area.split_top(pen.unit * 1.4);
         let mut shown = cluster.clone();
-        let mut floor = Floor::new(self, &mut shown, area, pen);
+        let mut floor = Floor::new(self, &mut shown, (area, is_stacked), pen);
         if floor.workers.is_grid || !floor.workers.is_named {
             let legend;
             (area, legend) = area.split_bottom(pen.unit * 1.4);
-            floor = Floor::new(self, &mut shown, area, pen);
+            floor = Floor::new(self, &mut shown, (area, is_stacked), pen);
             paint_legend(legend, pen);
         }
         self.adapt(&mut shown, &mut floor, pen);
@@ -59,7 +71,7 @@ impl Diagram for Site {
                 }
             }
         }
-        self.headings(&floor, head, pen);
+        self.headings(&floor, (head, is_stacked), pen);
     }
 
     fn describe(&self) -> Vec<String> {
@@ -72,6 +84,11 @@ impl Diagram for Site {
 }
 
 impl Site {
+    /// Whether it has just one worker and one database.
+    pub(super) fn is_smallest(&self) -> bool {
+        self.workers.len() == 1 && self.databases.len() == 1 && self.balancers.is_empty()
+    }
+
     /// Takes out of the cluster the names, queues and links that this diagram draws in its own way.
     fn adapt(&self, shown: &mut Topology, floor: &mut Floor, pen: &Pen) {
         label_once(shown);
@@ -226,7 +243,7 @@ impl Site {
         }
     }
 
-    fn headings(&self, floor: &Floor, row: Rect, pen: &mut Pen) {
+    fn headings(&self, floor: &Floor, (row, is_stacked): (Rect, bool), pen: &mut Pen) {
         let (y, gap) = (row.center().y - 1.0, pen.unit * 0.6);
         let (quiet, strong) = (pen.small(Tone::Muted), pen.small(Tone::Ink).bold());
         let (workers, databases) = (floor.workers.rect, floor.databases.rect);
@@ -234,13 +251,10 @@ impl Site {
         if let Some(rate) = self.rate {
             let rate = grouped(rate as u64);
             let wordings = [&*format!("{rate} requests/s"), &format!("{rate}/s")];
-            pen.text_within(
-                &wordings,
-                Point::new(left, y),
-                strong,
-                workers.x - left - gap,
-            );
+            let end = if is_stacked { row.right() } else { workers.x };
+            pen.text_within(&wordings, Point::new(left, y), strong, end - left - gap);
         }
+        let y = if is_stacked { workers.y } else { y };
         let count = pluralise(self.workers.len(), "worker");
         let start = pen
             .opaque_text(&count, Point::new(workers.right(), y), strong.right())
@@ -254,6 +268,12 @@ impl Site {
                 start - workers.x - gap,
             );
         }
+        // Beneath the database, where its link does not run.
+        let y = if is_stacked {
+            databases.bottom() + gap
+        } else {
+            y
+        };
         let count = pluralise(self.databases.len(), "database");
         let half = strong.width(&count) / 2.0;
         let middle = match self.databases.first() {

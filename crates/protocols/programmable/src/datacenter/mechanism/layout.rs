@@ -65,8 +65,18 @@ pub struct Floor {
 }
 
 impl Floor {
+    /// Whether the tiers go from top to bottom instead, as the smallest site's do on a phone.
+    pub fn is_stacked(site: &Site, area: Rect, pen: &Pen) -> bool {
+        site.is_smallest() && area.width < pen.unit * 28.0 && area.height >= area.width * 0.75
+    }
+
     /// Turns workers into boxes where circles would be too small for their names.
-    pub fn new(site: &Site, cluster: &mut Topology, area: Rect, pen: &Pen) -> Self {
+    pub fn new(
+        site: &Site,
+        cluster: &mut Topology,
+        (area, is_stacked): (Rect, bool),
+        pen: &Pen,
+    ) -> Self {
         let unit = pen.unit;
         let width = area.width.min(unit * 76.0);
         let room = Rect::around(area.center(), width / 2.0, area.height / 2.0);
@@ -86,7 +96,7 @@ impl Floor {
                 room.height,
             )
         };
-        let radius = (unit * 1.5).min(width * 0.05);
+        let radius = (unit * 1.5).min(width * if is_stacked { 0.075 } else { 0.05 });
         let mut users = room.at(0.05, 0.5);
         let mut entrance = Rect::around(room.at(middle, 0.5), radius * 1.2, room.height / 2.0);
         if is_tight {
@@ -96,7 +106,16 @@ impl Floor {
                 entrance = entrance.split_top(unit * 4.0).1;
             }
         }
-        let workers = Tier::new(strip(from, to), site.workers.len(), 5.5, unit);
+        let (mut workers, mut databases) = (strip(from, to), strip(last, 1.0));
+        if is_stacked {
+            let band = |rect: Rect, top: f32, share: f32| {
+                Rect::new(rect.x, room.at(0.0, top).y, rect.width, room.height * share)
+            };
+            users = room.at(0.08, 0.0).moved(0.0, radius * 0.85);
+            workers = band(strip(0.18, 1.0), 0.27, 0.32);
+            databases = band(strip(0.38, 0.96), 0.66, 0.26);
+        }
+        let workers = Tier::new(workers, site.workers.len(), 5.5, unit);
         let pitch = workers.cells.first().map_or(0.0, |cell| cell.height);
         let is_round = site.workers.len() < 10 && !workers.is_grid && pitch >= unit * 2.3;
         for worker in &site.workers {
@@ -111,7 +130,7 @@ impl Floor {
             layout: ClusterLayout::at(cluster, pen, area, &places, unit),
             balancers: Tier::new(entrance, site.balancers.len(), 3.0, unit),
             workers,
-            databases: Tier::new(strip(last, 1.0), site.databases.len(), 6.5, unit),
+            databases: Tier::new(databases, site.databases.len(), 6.5, unit),
             desks: Vec::new(),
             pools: Vec::new(),
         };

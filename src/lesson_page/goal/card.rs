@@ -32,9 +32,22 @@ pub fn sign(mark: Mark) -> El {
 /// Instructions as they apply to the reader's device.
 pub fn for_device(text: String) -> String {
     match dom::matches("(pointer: coarse)") {
-        true => text.replace("Click ", "Tap ").replace(" click ", " tap "),
+        true => text
+            .replace("Click ", "Tap ")
+            .replace(" click ", " tap ")
+            .replace(" clicking ", " tapping "),
         false => text,
     }
+}
+
+/// A part of a phone's card that opens on request, to leave the room to the task or the verdict.
+fn folded(id: &'static str, title: &'static str, content: El) -> El {
+    let reveal = Callback::from(|_| dom::show_soon("#goal-card details[open]:focus-within"));
+    el("details")
+        .id(id)
+        .class("folded")
+        .child(el("summary").text(title).on_click(reveal))
+        .child(content)
 }
 
 impl GoalView<'_> {
@@ -46,7 +59,12 @@ impl GoalView<'_> {
         );
         let has_controls = !self.page.fills_phone();
         let dials = board.dials.iter().filter_map(|dial| match &board.chart {
-            Some(chart) => Some(dials::charted(dial, chart, theme, on_move)),
+            Some(chart) if has_controls => Some(dials::charted(dial, chart, theme, on_move)),
+            Some(chart) => Some(folded(
+                "goal-chart",
+                "Chart of your tests",
+                dials::charted(dial, chart, theme, on_move),
+            )),
             None => has_controls.then(|| dials::view(dial, on_move)),
         });
         let rules = self
@@ -68,8 +86,10 @@ impl GoalView<'_> {
             .coaching(self.page.state)
             .filter(|_| has_controls)
             .map(|words| el("p").id("coach").text(for_device(words)));
-        let checklist = if !has_controls && board.is_won() {
-            self.solved_checklist()
+        // Decisions have their signs beneath the headline instead.
+        let is_decision = self.active.goal().kind() == Kind::Decide;
+        let checklist = if !has_controls && board.is_won() && !is_decision {
+            folded("solved-checklist", "Checklist complete", self.checklist())
         } else {
             let tally = (is_break && has_controls).then(|| self.tally("p"));
             self.checklist().child_some(tally)
@@ -139,14 +159,6 @@ impl GoalView<'_> {
                 .id("checklist")
                 .children(lines.iter().enumerate().map(line)),
         )
-    }
-
-    /// Folded away, to leave the room to the explanation.
-    fn solved_checklist(&self) -> El {
-        el("details")
-            .id("solved-checklist")
-            .child(el("summary").text("Checklist complete"))
-            .child(self.checklist())
     }
 
     pub fn tally(&self, tag: &'static str) -> El {

@@ -42,7 +42,7 @@ impl GoalView<'_> {
             None if !goal.is_challenge() => page
                 .answer_feedback(index)
                 .map(|line| line.flag("data-read", !active.is_untouched()))
-                // A phone shortens it until it has the focus.
+                // A low phone shortens it until it has the focus.
                 .map(|line| line.set_some("tabindex", page.fills_phone().then_some("0"))),
             hint => hint,
         };
@@ -75,6 +75,10 @@ impl GoalView<'_> {
     /// On a phone, the decisions made or the moves used stand beneath the headline.
     fn score(&self) -> Option<El> {
         let (goal, board) = (self.active.goal(), self.active.board());
+        let is_count_useful = match board.max_moves {
+            Some(most) => most > 1,
+            None => goal.par() > 1 && board.moves > 0,
+        };
         match goal.kind() {
             _ if !self.page.fills_phone() => None,
             Kind::Decide => {
@@ -82,7 +86,7 @@ impl GoalView<'_> {
                 let row = el("span").class("signs").set("aria-hidden", "true");
                 Some(row.children(signs))
             }
-            Kind::Break if board.max_moves.unwrap_or(goal.par()) > 1 => Some(self.tally("span")),
+            Kind::Break if is_count_useful => Some(self.tally("span")),
             _ => None,
         }
     }

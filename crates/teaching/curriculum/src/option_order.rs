@@ -91,14 +91,16 @@ pub fn shown_order(id: &str, options: &[String], shuffle: Option<bool>) -> Vec<u
 #[doc(hidden)]
 pub fn review_order(options: &[String], turn: usize) -> Vec<usize> {
     let mut order: Vec<_> = (0..options.len()).collect();
-    let is_movable = |option: &&str| natural::closing_rank(option).is_none();
-    let movable: Vec<_> = options
-        .iter()
-        .map(String::as_str)
-        .take_while(is_movable)
-        .collect();
-    if movable.len() < 2 || options.iter().any(|option| natural::fixes_order(option)) {
+    if options.len() < 2 || options.iter().any(|option| natural::fixes_order(option)) {
         return order;
+    }
+    let mut movable: Vec<_> = options.iter().map(String::as_str).collect();
+    // "Both" or "neither" sums up the others only if it follows at least two.
+    let closing = movable
+        .iter()
+        .position(|option| natural::closing_rank(option).is_some());
+    if let Some(start @ 2..) = closing {
+        movable.truncate(start);
     }
     let places = &mut order[..movable.len()];
     if natural::amounts(&movable).is_some() {

@@ -11,6 +11,8 @@ const MARKER: &str = "Going deeper";
 const TAKEAWAYS: usize = 3;
 /// Three takeaways of this many characters fit on a phone's first screen.
 const TAKEAWAY_LENGTH: usize = 140;
+/// Anything shorter only introduces its point, so it keeps the next sentence too.
+const LEAD_IN_LENGTH: usize = 50;
 
 /// The recap of a lesson or, if that is given, only of its main part.
 pub fn points(lesson: &Lesson, main_part: Option<MainPart>) -> Vec<Block> {
@@ -64,8 +66,13 @@ fn opening(text: &[Inline]) -> Vec<Inline> {
         }
     }
     openings.push(text.to_vec());
-    let fits = |text: &Vec<Inline>| plain(text).trim_end().chars().count() <= TAKEAWAY_LENGTH;
-    openings.swap_remove(openings.iter().rposition(fits).unwrap_or(0))
+    let length = |text: &Vec<Inline>| plain(text).trim_end().chars().count();
+    let lead_ins = openings.iter().filter(|text| length(text) < LEAD_IN_LENGTH);
+    let shortest = lead_ins.count().min(openings.len() - 1);
+    let longest = openings
+        .iter()
+        .rposition(|text| length(text) <= TAKEAWAY_LENGTH);
+    openings.swap_remove(longest.unwrap_or(0).max(shortest))
 }
 
 /// The terms that it teaches, without those that only the steps ahead bring up.

@@ -56,6 +56,9 @@ fn a_click_makes_the_only_move_at_once_and_undo_takes_it_back() {
     assert!(tab.goal().menu().is_none());
     assert_says(tab.commands(), "crash 2");
     assert_says(tab.announcement(), "Node 2: Crash. Time is paused");
+    tab.send(Intent::Say("Focus moved.".to_owned()));
+    assert_says(tab.announcement(), "Node 2: Crash.");
+    assert_says(tab.announcement(), "Focus moved.");
 
     // A double click is one move, and opens nothing.
     tab.click("2").rest();
@@ -198,8 +201,9 @@ fn goals_load_only_once_the_reader_sets_out_and_get_another_chance() {
     tab.is_offline = true;
     assert_eq!(tab.rest().notices(), [Notice::GoalsUnloaded]);
     tab.is_offline = false;
+    let step = tab.session().step_index();
     assert!(
-        tab.send(Intent::Step(2))
+        tab.send(Intent::Step(step))
             .rest()
             .state
             .activity()

@@ -57,10 +57,14 @@ fn every_lesson_has_three_takeaways_in_whole_sentences_from_its_main_part() {
         let recap = Vec::from_iter(recap.iter().map(Block::plain)).join("\n");
         let takeaways = takeaways(lesson);
         assert_eq!(takeaways.len(), 3, "{}", lesson.slug);
+        // Anything longer pushes Next off a phone's first screen.
+        let length: usize = takeaways
+            .iter()
+            .map(|text| plain(text).chars().count())
+            .sum();
+        assert!(length <= 520, "{}: {length}", lesson.slug);
         for text in takeaways.iter().map(|text| plain(text)) {
             assert_says(&recap, &text);
-            // Anything longer pushes Next off a phone's first screen.
-            assert!(text.chars().count() <= 200, "{}: {text}", lesson.slug);
             assert!(
                 text.trim_end().ends_with(['.', '?', '\u{201d}']),
                 "{}: {text}",
@@ -73,7 +77,7 @@ fn every_lesson_has_three_takeaways_in_whole_sentences_from_its_main_part() {
 #[test]
 fn a_recap_without_bullet_points_has_takeaways_too() {
     let paragraph = |words: &str| Block::Paragraph(vec![Inline::Text(words.to_owned())]);
-    let opening = "Time out, e.g. after 0.5 s. Then retry.";
+    let opening = "Time out, e.g. after 0.5 s. Then send the request again.";
     let long = format!("{opening} {}", "And wait a little longer, ".repeat(5));
     let mut lesson = COURSE.lesson("01-nodes").unwrap().clone();
     for (recap, expected, has_more) in [

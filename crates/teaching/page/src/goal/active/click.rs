@@ -28,6 +28,15 @@ impl ActiveGoal {
         }
     }
 
+    /// Whether such a move is the last thing that a screen reader was told.
+    pub(super) fn is_direct_move_announced(&self, page: &LessonState) -> bool {
+        self.direct_move.is_some()
+            && page
+                .status
+                .announcement()
+                .ends_with(&self.last_announcement)
+    }
+
     fn move_or_offer(&mut self, page: &mut LessonState, selected: Selected, anchor: Rect) {
         let (subject, at) = (subject_of(&selected.what), page.session().now());
         // The second half of a double click must not resume the node that the first has paused.

@@ -53,6 +53,11 @@ impl ActiveGoal {
                 self.close_menu(page);
                 return Some(message);
             }
+            // A dropped message takes the focus with it, and that news must not displace the move's.
+            Message::Intent(Intent::Say(words)) if self.is_direct_move_announced(page) => {
+                page.status
+                    .announce(format!("{} {words}", page.status.announcement()));
+            }
             // The other panels would change the run behind the goal's back.
             Message::TogglePanel(panel) if !panel.is_text() => {}
             Message::ToggleTools => {}

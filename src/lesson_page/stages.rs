@@ -57,12 +57,17 @@ impl Stages {
         };
         let mechanisms: Vec<_> = panes().map(mechanism).collect();
         let results: Vec<_> = panes().map(result).collect();
+        let title = state.mechanism_title();
+        let title = title.map(|title| format!("Shown above: \u{201c}{title}\u{201d}"));
         el("div")
             .class("stages")
             .id("stages")
             .node(&self.whole)
             .set("data-shown", view_switch::name(shown))
-            .child(canvases("mechanism", &self.mechanisms, &mechanisms, false))
+            .child(
+                canvases("mechanism", &self.mechanisms, &mechanisms, false)
+                    .set_some("data-run", title),
+            )
             .child(canvases(
                 "stage",
                 &self.results,

@@ -1,7 +1,8 @@
-//! The captions of a playing step: its author's, or else the main events of its run.
+//! The captions of a moving picture: its author's, or else the main events of its run.
 
 mod main_events;
 
+use faultline_curriculum::Step;
 use faultline_curriculum::caption::Caption;
 use faultline_sim::Time;
 
@@ -11,29 +12,33 @@ use main_events::main_events;
 /// Explains a picture that has jumped.
 pub(crate) const NEW_RUN: &str = "This is a new run.";
 
-/// How far the page is with the captions of the step that is playing.
+/// How far the page is with the captions of what is playing.
 #[derive(Default)]
 pub(crate) struct Captioning {
-    /// What the step plays, until its captions have been chosen.
+    /// The stretch that is playing, until its captions have been chosen.
     awaited: Option<(Time, Time)>,
     /// How many of them have been announced.
     spoken: usize,
 }
 
 impl LessonState {
-    /// The caption that is due, if a step is playing.
+    /// Whether a step is playing, or a lead-in that has no words of its own.
+    fn wants_captions(&self) -> bool {
+        let opening = self.opening_text();
+        self.playing_step().is_some() || opening.is_some_and(|text| text.set_up.is_empty())
+    }
+
+    /// The caption that is due.
     pub(crate) fn caption(&self) -> Option<&str> {
-        self.playing_step()?;
         self.playback.captions().current()
     }
 
-    /// Whether the step that is playing has captions, or may yet get some.
+    /// Whether what is playing has captions, or may yet get some.
     pub(crate) fn has_captions(&self) -> bool {
-        let has_any = !self.playback.captions().is_empty() || self.captioning.awaited.is_some();
-        has_any && self.playing_step().is_some()
+        !self.playback.captions().is_empty() || self.captioning.awaited.is_some()
     }
 
-    /// A step has begun to play.
+    /// A step or the lead-in has begun to play.
     pub(crate) fn begin_captions(&mut self, until: Time) {
         self.playback.set_captions(Vec::new());
         let from = self.session().now();
@@ -43,9 +48,9 @@ impl LessonState {
         };
     }
 
-    /// Chooses the captions once the step's run is known, and drops them when it is over.
+    /// Chooses the captions once the run is known, and drops them when they no longer apply.
     pub(crate) fn follow_captions(&mut self) {
-        if self.playing_step().is_none() {
+        if !self.wants_captions() {
             self.captioning = Captioning::default();
             return self.playback.set_captions(Vec::new());
         }
@@ -58,46 +63,59 @@ impl LessonState {
         self.playback.follow_captions();
     }
 
-    /// The caption that has appeared since this was last asked.
+    /// The caption that has appeared since this was last asked. The lead-in's would interrupt the
+    /// first reading of the page.
     pub(crate) fn take_spoken_caption(&mut self) -> Option<String> {
         let count = self.playback.caption_count();
         let is_new = std::mem::replace(&mut self.captioning.spoken, count) != count;
-        self.caption().filter(|_| is_new).map(str::to_owned)
+        let caption = self.caption().filter(|_| is_new && !self.is_leading_in());
+        caption.map(str::to_owned)
     }
 
     /// None while too little is known of the run.
     fn choose_captions(&self, from: Time, until: Time) -> Option<Vec<Caption>> {
-        let session = self.session();
+        let (session, step) = (self.session(), self.playing_step());
         if session.needs_recording() || session.is_catching_up() {
             return None;
         }
-        let steps = self.lesson().steps.get(session.step_index()..);
         // An incident's events would name its cause.
-        let Some([step, next, ..]) = steps.filter(|_| !self.content.is_incident()) else {
+        if self.content.is_incident() {
             return Some(Vec::new());
-        };
-        let mut written = self.content.extras().captions.iter();
-        let written = written.find(|written| written.step == step.id && written.next == next.id);
-        // The author never saw what the learner's own program does.
-        let is_as_written = session.code() == self.lesson().moment(session.step_index() + 1).code;
-        if let Some(written) = written.filter(|_| is_as_written) {
-            let from_start = |caption: &Caption| Caption {
-                at: caption.at.max(from),
-                words: caption.words.clone(),
-            };
-            return Some(written.captions.iter().map(from_start).collect());
         }
-        if session.recorded_until() < until.min(session.end()) {
-            return None;
+        let written = step.and_then(|step| self.written_captions(step, from));
+        if written.is_some() || session.recorded_until() < until.min(session.end()) {
+            return written;
         }
         let lab = session.lab(self.stage_view.followed(session));
-        let mut captions = main_events(lab, from, until, next.right());
-        if let Some(first) = captions.first_mut()
-            && first.at == from
-            && step.action.run.is_some()
-        {
-            first.words = format!("{NEW_RUN} {}", first.words);
+        let next = self.lesson().steps.get(self.destination_step());
+        let mut captions = main_events(lab, from, until, next.and_then(Step::right));
+        if step.is_some_and(|step| step.action.run.is_some() && step.options.is_empty()) {
+            match captions.first_mut().filter(|first| first.at == from) {
+                Some(first) => first.words = format!("{NEW_RUN} {}", first.words),
+                None => captions.insert(
+                    0,
+                    Caption {
+                        at: from,
+                        words: NEW_RUN.to_owned(),
+                    },
+                ),
+            }
         }
         Some(captions)
+    }
+
+    /// The author's captions, if the step plays what they were written for.
+    fn written_captions(&self, step: &Step, from: Time) -> Option<Vec<Caption>> {
+        let (lesson, index) = (self.lesson(), self.destination_step());
+        let next = lesson.steps.get(index)?;
+        let mut all = self.content.extras().captions.iter();
+        let written = all.find(|written| written.step == step.id && written.next == next.id)?;
+        // The learner's own program may do something else.
+        let is_authors_run = self.session().code() == lesson.moment(index).code;
+        let from_start = |caption: &Caption| Caption {
+            at: caption.at.max(from),
+            words: caption.words.clone(),
+        };
+        is_authors_run.then(|| written.captions.iter().map(from_start).collect())
     }
 }

@@ -9,8 +9,6 @@ use crate::captions::NEW_RUN;
 use crate::{LessonState, question};
 
 const PAUSED: &str = "The run is paused. Press Play to see what happens, or skip ahead.";
-/// Stands until the first caption of a step that goes on from the last.
-const CONTINUES: &str = "The run continues.";
 
 impl LessonState {
     /// What stands in for the step's text, unless that is true of the stage.
@@ -24,17 +22,27 @@ impl LessonState {
             };
             return Some(vec![Inline::Text(format!("{caption}{pause}"))]);
         }
-        let (words, prompt) = match self.opening_text() {
-            Some(text) => (text.set_up, WATCH),
+        let words = match self.opening_text() {
+            Some(text) => text.set_up,
             None => match self.playing_step()? {
-                step if step.options.is_empty() => (Vec::new(), self.prompt_for(step)),
-                step => (question::within(&step.say), WATCH),
+                step if step.options.is_empty() => Vec::new(),
+                step => question::within(&step.say),
             },
         };
         if !words.is_empty() {
             return Some(words);
         }
-        let prompt = if is_moving { prompt } else { PAUSED };
+        let step = self.playing_step();
+        let prompt = if !is_moving {
+            PAUSED
+        } else if step.is_some_and(|step| step.action.run.is_some()) {
+            NEW_RUN
+        } else if self.has_captions() {
+            // A prompt would be gone before it had been read.
+            ""
+        } else {
+            WATCH
+        };
         Some(vec![Inline::Text(prompt.to_owned())])
     }
 
@@ -56,14 +64,9 @@ impl LessonState {
         step.filter(|step| is_playing && !step.by_code)
     }
 
-    fn prompt_for(&self, step: &Step) -> &'static str {
-        if step.action.run.is_some() {
-            NEW_RUN
-        } else if self.has_captions() {
-            CONTINUES
-        } else {
-            WATCH
-        }
+    /// The index of the step that is shown or, while one plays, of the step that it leads to.
+    pub(crate) fn destination_step(&self) -> usize {
+        self.session().step_index() + usize::from(self.playing_step().is_some())
     }
 }
 

@@ -56,6 +56,7 @@ struct Spread {
     rounds: u32,
     /// The mode and the fan-out.
     rule: String,
+    is_push: bool,
     is_rumour: bool,
     can_overwrite: bool,
     repaired: Vec<NodeId>,
@@ -106,6 +107,7 @@ pub(super) fn diagram(run: &Scene<Gossip>) -> Mechanism {
         period: settings.period,
         rounds: branches::rounds(run),
         rule: format!("{mode}, fanout {}", settings.fanout.min(settings.nodes - 1)),
+        is_push: matches!(settings.mode, Mode::Push),
         is_rumour: settings.is_rumour(),
         can_overwrite: settings.can_forget(),
         repaired: repaired(run),
@@ -116,15 +118,16 @@ impl Diagram for Spread {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         let unit = pen.unit;
         let mut area = pen.area;
-        // Where nodes fall silent or forget, their colours tell more than the growth does.
         let is_alone = !pen.shows("tree");
+        // Where nodes fall silent or forget, their colours tell more than the growth does.
         let may_grow =
             is_alone && cluster.nodes.len() > RING_NODES as usize && self.darkens_fresh_nodes();
         let has_room = area.width >= GROWTH_ROOM.0 * unit && area.height >= GROWTH_ROOM.1 * unit;
         if may_grow && has_room && pen.shows("growth") {
             return self.paint_beside_growth(cluster, pen);
         }
-        if may_grow && pen.shows("curve") {
+        // The other modes are compared with push on charts of their own.
+        if may_grow && self.is_push && pen.shows("curve") {
             let (heading, columns) = area.split_top(2.8 * unit);
             pen.reserve(heading);
             self.heading(false, heading, pen);

@@ -52,6 +52,7 @@ impl LessonState {
                     self.watch_lead_in();
                     self.playback.change(|session| session.seek(from, u64::MAX));
                     self.playback.play_until(to);
+                    self.begin_captions(to);
                 }
             }
             LeadIn::Paused if self.playback.is_playing() => self.watch_lead_in(),

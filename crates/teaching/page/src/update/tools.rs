@@ -1,6 +1,10 @@
 //! Whether a lesson's tools are in sight, or wait behind *Explore this run*.
 
+use faultline_view::Label;
+use faultline_view::arrangement::Shown;
+
 use crate::panel::Panel;
+use crate::panes;
 use crate::state::Placement;
 use crate::{Effect, LessonState};
 
@@ -25,6 +29,16 @@ impl LessonState {
             || self.shows_workspace()
             || self.session().is_compared()
             || !plays_by_itself && self.stage_view.differs_from_step(&self.playback)
+    }
+
+    /// The title of the run whose mechanism stands beside the results of several, unless the switch
+    /// says so.
+    pub fn mechanism_title(&self) -> Option<Label> {
+        let (session, view) = (self.session(), &self.stage_view);
+        let is_ambiguous = session.pane_count() > 1
+            && view.shown(&self.playback) == Shown::Both
+            && !self.shows_view_switch();
+        is_ambiguous.then(|| panes::title(session, view.followed(session)))
     }
 
     pub(super) fn toggle_tools(&mut self) {

@@ -1,15 +1,21 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
 use faultline_course::author::captions_of;
+use faultline_course::author::screens::{self, SCREENS};
 use faultline_course::{Lesson, plain};
+use faultline_edits::{Editor, Edits};
 use faultline_page::Message;
 use faultline_page::keys::Press;
+use faultline_page::panel::leaves_room_for_both;
 use faultline_page::playback::HasPlayback as _;
+use faultline_session::events::events_between;
 use faultline_sim::{Span, Time};
 use faultline_view::arrangement::Shown;
+use faultline_view::comparison::share_heights;
 use faultline_view::display::{DisplayList, Size};
+use faultline_view::{View, legibility};
 
-use crate::support::{COURSE, FILES, Tab, assert_says};
+use crate::support::{COURSE, FILES, Tab, assert_says, original};
 
 const KEY_LESSONS: [u32; 9] = [1, 2, 3, 4, 5, 6, 8, 9, 10];
 const STORM: &str = "#/10-breaker?step=storm";
@@ -116,29 +122,82 @@ fn a_caption_follows_the_cursor_and_goes_with_its_step_or_its_run() {
 
 #[test]
 fn a_step_without_captions_tells_events_of_its_run_once_they_have_happened() {
-    let lessons = COURSE.lessons.iter();
-    let lessons = lessons.filter(|lesson| !KEY_LESSONS.contains(&lesson.number));
-    for lesson in lessons.filter(|lesson| lesson.opening.code.is_empty()) {
-        for (index, step) in lesson.steps.iter().enumerate() {
-            if step.action.play.is_empty() || !lesson.moment(index + 1).code.is_empty() {
+    let mut told = 0;
+    for lesson in COURSE.lessons.iter().filter(|lesson| lesson.code.is_none()) {
+        let written = captions_of(&FILES, lesson);
+        for pair in lesson.steps.windows(2) {
+            let (step, answer) = (&pair[0], pair[1].right());
+            if step.action.play.is_empty() || written.iter().any(|written| written.step == step.id)
+            {
                 continue;
             }
             let mut tab = Tab::open(&format!("#/{}?step={}", lesson.slug, step.id));
             if tab.state.activity().has_stage() {
                 continue;
             }
-            let (seen, _) = watch(start(&mut tab));
-            println!(
-                "{} {} -> {:?}",
-                lesson.slug,
-                step.id,
-                lesson.steps[index + 1].right()
-            );
-            for seen in seen {
-                println!("    {} {} {}", seen.since, seen.for_ms, seen.words);
+            let from = start(&mut tab).session().now();
+            let until = tab.state.playback().playing_until().unwrap();
+            let pane = tab.state.stage_view().followed(tab.session());
+            let events = events_between(tab.session().lab(pane), from, until, u64::MAX);
+            let (seen, _) = watch(&mut tab);
+            assert!(seen.len() <= 4, "{seen:#?}");
+            for Seen { words, since, .. } in &seen {
+                let event = words.trim_start_matches("This is a new run.").trim();
+                if event.is_empty() || event.ends_with('?') || events.is_empty() {
+                    continue;
+                }
+                let has_happened =
+                    |(at, sentence): &(Time, String)| at <= since && sentence == event;
+                assert!(events.iter().any(has_happened), "{}: {seen:#?}", step.id);
+                assert!(
+                    answer.is_none_or(|answer| !event.contains(answer)),
+                    "{event}"
+                );
+                told += 1;
             }
         }
     }
+    assert!(told > 100, "{told}");
+}
+
+#[test]
+fn the_main_events_of_an_election_are_its_start_and_its_winner() {
+    let (seen, _) = watch(start(&mut Tab::open("#/16-election?step=again")));
+    assert_says(&seen[1].words, "Node 4 starts an election");
+    assert_says(&seen[2].words, "Node 4 wins a majority");
+}
+
+#[test]
+fn a_lead_in_without_a_set_up_has_captions_that_are_not_spoken() {
+    let mut tab = Tab::just_opened("#/30-once-or-twice");
+    tab.wait_until(|tab| tab.text().contains("sends request"));
+    assert!(tab.state.is_leading_in());
+    assert_eq!(tab.announcement(), "");
+    let say = plain(&tab.state.lesson().steps[0].say);
+    assert_eq!(tab.rest().text(), say);
+}
+
+#[test]
+fn a_copy_keeps_a_steps_captions_only_while_it_leads_to_the_same_step() {
+    let first_words = |skipped: &str| {
+        let mut editor = Editor::new(&original("10-breaker"), Edits::of("10-breaker"));
+        editor.follow(skipped);
+        editor.toggle_skip();
+        let address = editor.edits().to_address().unwrap();
+        start(&mut Tab::open(&format!("{address}&step=fail-fast"))).text()
+    };
+    let written = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
+    assert_eq!(first_words("outage"), written);
+    assert_ne!(first_words("open"), written);
+}
+
+#[test]
+fn a_button_plays_the_run_that_it_names() {
+    let mut tab = Tab::open("#/11-stampede?step=together");
+    assert_eq!(tab.button(), "Replay with jitter");
+    start(&mut tab);
+    let pane = tab.state.stage_view().followed(tab.session());
+    assert_eq!(tab.session().pane_id(pane), "jitter");
 }
 
 #[test]
@@ -158,35 +217,68 @@ fn a_wide_stage_keeps_the_system_beside_the_chart_that_grows() {
     }
 }
 
-/// For each chart on the stage, its title and how high it draws the value 100.
+#[test]
+fn a_system_beside_its_chart_is_legible_in_the_narrowest_stage_that_has_both() {
+    let mut screen = SCREENS[0];
+    let fits = |width: &f32| leaves_room_for_both(Size::new(*width, screen.height));
+    screen.widths.0 = (0..u16::MAX).map(f32::from).find(fits).unwrap();
+    let mut faults = Vec::new();
+    for lesson in key_lessons() {
+        let steps = lesson.steps.iter();
+        for step in steps.filter(|step| step.staging.view == Shown::Both) {
+            let tab = Tab::open(&format!("#/{}?step={}", lesson.slug, step.id));
+            let views = screens::views(tab.session());
+            for canvas in screen.paint(tab.session(), &views, Shown::Both) {
+                let found = legibility::faults(&canvas.list, canvas.size).into_iter();
+                faults.extend(found.map(|fault| format!("{} {}: {fault}", lesson.slug, step.id)));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+/// For each chart of each pane, its title and the share of its height that the value 1 takes.
 fn scales(tab: &Tab) -> Vec<(String, f32)> {
-    let results = tab.state.playback().results(0);
-    let scale = |chart: &faultline_view::chart::Chart| {
-        let plot = chart.paint(Size::new(800.0, 400.0), &mut DisplayList::new())?;
-        let height = (plot.y_of(0.0) - plot.y_of(1.0)) / plot.area().height;
-        Some((chart.title().to_owned(), height))
-    };
-    results
-        .stage
-        .charts()
-        .into_iter()
-        .filter_map(scale)
-        .collect()
+    let panes = 0..tab.session().pane_count();
+    let views: Vec<_> = panes
+        .map(|pane| View::clone(&tab.state.playback().results(pane)))
+        .collect();
+    let mut scales = Vec::new();
+    for mut view in views.clone() {
+        // The stage does this for its panes as it paints them.
+        share_heights(&mut view, &views);
+        for chart in view.stage.charts() {
+            let plot = chart.paint(Size::new(800.0, 400.0), &mut DisplayList::new());
+            let share = plot.map(|plot| (plot.y_of(0.0) - plot.y_of(1.0)) / plot.area().height);
+            let share = share.filter(|share| share.is_finite());
+            scales.extend(share.map(|share| (chart.title().to_owned(), share)));
+        }
+    }
+    scales
 }
 
 #[test]
-fn consecutive_steps_of_a_key_lesson_draw_the_same_chart_on_the_same_scale() {
+fn a_key_lesson_draws_a_chart_on_one_scale_in_all_panes_and_in_consecutive_steps() {
+    let mut compared = Vec::new();
     for lesson in key_lessons() {
-        for pair in lesson.steps.windows(2) {
-            if pair
-                .iter()
-                .any(|step| step.staging.view == Shown::Mechanism)
-            {
+        let mut previous = Vec::new();
+        for step in &lesson.steps {
+            if step.staging.view == Shown::Mechanism {
+                previous.clear();
                 continue;
             }
-            let open = |id: &str| Tab::open(&format!("#/{}?step={id}", lesson.slug));
-            let [before, after] = [&pair[0], &pair[1]].map(|step| scales(&open(&step.id)));
-            println!("{} {} {before:?} {after:?}", lesson.slug, pair[0].id);
+            let own = scales(&Tab::open(&format!("#/{}?step={}", lesson.slug, step.id)));
+            for (title, share) in &own {
+                let others = own.iter().chain(&previous);
+                for (_, other) in others.filter(|(other, _)| other == title) {
+                    assert!((share / other - 1.0).abs() < 0.01, "{} {title}", step.id);
+                }
+                if previous.iter().any(|(other, _)| other == title) {
+                    compared.push(step.id.as_str());
+                }
+            }
+            previous = own;
         }
     }
+    assert!(compared.contains(&"recovered"), "{compared:?}");
 }

@@ -18,7 +18,7 @@ fn an_opening_tells_its_result_when_the_picture_shows_it() {
     for (address, result) in [
         ("#/03-balancing", "51"),
         (SHARDING, "74.6%"),
-        ("#/06-quorums", "7 of 19"),
+        ("#/06-quorums", "old price"),
         ("#/08-gossip", "100 of 100"),
         (BULLY, "took over"),
     ] {
@@ -84,13 +84,13 @@ fn the_result_is_there_at_once_with_less_motion_or_after_the_still() {
 
 #[test]
 fn a_playing_step_does_not_describe_the_picture_that_it_has_left() {
-    let mut tab = Tab::open(BULLY);
-    assert!(
-        tab.send(Message::Answer(0))
-            .text()
-            .starts_with("Which leader")
+    let mut tab = Tab::open("#/16-election?step=signs");
+    assert_eq!(
+        tab.send(Message::Answer(0)).text(),
+        "Which follower will start the election?"
     );
-    assert_says(tab.rest().press("Enter").text(), "This is a new run.");
+    let mut tab = Tab::open("#/16-election?step=disturbed");
+    assert_eq!(tab.press("Enter").text(), "This is a new run.");
 }
 
 #[test]

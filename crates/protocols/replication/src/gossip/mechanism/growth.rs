@@ -8,9 +8,6 @@ use faultline_view::mechanism::Pen;
 use super::{Spread, UPDATE};
 use crate::gossip::picture::COLUMNS_MAX;
 
-/// The width that a column's count needs, in units.
-const LABEL_WIDTH: f32 = 2.9;
-
 /// Where the columns are narrow, only every few are labelled, counting back from the latest.
 pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
     let all = &spread.tree.infections;
@@ -27,7 +24,9 @@ pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
     let nodes = (spread.census.live as usize).max(all.len());
     let usual = 1.7 * (nodes.ilog2() + 1) as f32;
     let pitch = (plot.width - unit) / usual.max(columns as f32);
-    let stride = ((LABEL_WIDTH * unit / pitch).ceil() as u64).max(1);
+    let style = pen.small(UPDATE).bold().centered();
+    let label_width = style.width(&grouped(all.len() as u64)) + 0.5 * unit;
+    let stride = ((label_width / pitch).ceil() as u64).max(1);
     for (place, round) in (spread.round - columns + 1..=spread.round).enumerate() {
         let end = origin.at + spread.period * round;
         let reached = all.partition_point(|one| one.at <= end);
@@ -41,7 +40,6 @@ pub(super) fn paint(spread: &Spread, area: Rect, pen: &mut Pen) {
         if !(spread.round - round).is_multiple_of(stride) {
             continue;
         }
-        let style = pen.small(UPDATE).bold().centered();
         pen.text(&grouped(reached as u64), top.moved(0.0, -0.7 * unit), style);
         let at = Point::new(top.x, axis.at(0.0, 0.55).y);
         pen.text(&round.to_string(), at, quiet.centered());

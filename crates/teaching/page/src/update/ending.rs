@@ -7,12 +7,14 @@ use crate::{Control, Effect, LessonState, Region};
 impl LessonState {
     /// Whether the closing questions and the recap have taken the place of the last step.
     pub fn shows_end_page(&self) -> bool {
-        !self.is_presenting() && self.panels.modal() == Some(Modal::Recap)
+        !self.is_presenting()
+            && self.panels.modal() == Some(Modal::Recap)
+            && self.content.placement() == Placement::Page
     }
 
     pub(super) fn open_ending(&mut self) {
         self.panels.set_modal(Some(Modal::Recap));
-        if self.shows_end_page() && self.content.placement() == Placement::Page {
+        if self.shows_end_page() {
             self.playback.pause();
             // The browser's Back button returns to the address as it is now.
             self.write_address();

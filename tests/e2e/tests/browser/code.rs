@@ -16,8 +16,8 @@ use super::support::saved;
 /// The lessons in which a hash and a policy are written.
 pub const HASH: &str = "#/13-hash";
 const POLICY: &str = "#/14-policy";
-/// The lesson in which the first data centre is built.
-const SERVER: &str = "#/20-one-server";
+/// The lesson in which the first data centre is built, at the step that reveals its program.
+const SERVER: &str = "#/20-one-server?step=machines";
 const ROOMY: Visit = Visit {
     folder: None,
     base: "/",
@@ -364,6 +364,19 @@ fn server(rate: u32) -> String {
     format!("db = Database(); w = Worker(db); sim = Simulation(w); sim.run({rate})")
 }
 
+async fn the_program_comes_with_the_step_that_quotes_it(page: &Page) -> Result<()> {
+    lesson::open(page, "#/20-one-server").await?;
+    page.wait_for("#program[hidden]").await?;
+    lesson::open_with_figures(page, SERVER).await?;
+    until_written(page, "Database()").await?;
+    page.until(
+        "[...document.getElementById('code-editor').shadowRoot.querySelectorAll('.cm-quoted')]
+            .map((quote) => quote.textContent).join('') === 'db = Database()w = Worker(db)'",
+    )
+    .await
+    .map(drop)
+}
+
 async fn an_overflow_leads_to_its_moment_and_a_node_to_its_line(page: &Page) -> Result<()> {
     run(page, &server(40)).await?;
     page.run("document.activeElement.blur()").await?;
@@ -417,7 +430,9 @@ async fn many_runs_come_to_what_the_command_line_comes_to(page: &Page) -> Result
 async fn a_data_centre_is_mended_and_kept_and_a_policy_is_run_many_times() -> Result<()> {
     visit("code-server", ROOMY, async |page| {
         saved::catch(page).await?;
-        lesson::open_with_figures(page, SERVER).await?;
+        the_program_comes_with_the_step_that_quotes_it(page)
+            .await
+            .context("the quoted lines")?;
         page.wait_for("td[data-metric='score']").await?;
         an_overflow_leads_to_its_moment_and_a_node_to_its_line(page)
             .await

@@ -430,7 +430,7 @@ async fn only_a_store_is_told_whether_its_answers_fit_together(page: &Page) -> R
     ensure!(page.run(is_judged).await? == false, "sharding is judged");
 
     // Who waits for two has no stale read; who waits for one has.
-    lesson::follow(page, "#/06-quorums").await?;
+    lesson::follow(page, "#/06-quorums?step=compared").await?;
     open_panel(page, "#tab-messages").await?;
     // The diagram opens on the run that the step follows.
     page.wait_for_text("#st-answers", "Not linearizable")

@@ -24,7 +24,8 @@ const ACK: &str = "Ack";
 const AVAILABILITY: &str = "availability";
 /// The comparison of R + W with N, beneath Alice and Bob.
 const RULE: &str = "rule";
-/// Between Alice and Bob: the acks with W, both quorums with R, and the versions beneath prices.
+/// Between Alice and Bob: the acks with W, both quorums with R, and the versions beneath prices
+/// with the links' latencies.
 const ACKS: &str = "acks";
 const QUORUMS: &str = "quorums";
 const VERSIONS: &str = "versions";

@@ -248,7 +248,7 @@ fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
     let lab = missed(&[], &[("6s", "read")], &[]);
     let view = lab.view();
     let states: Vec<&str> = view.cluster.nodes.iter().map(|node| &*node.state).collect();
-    assert_eq!(states[1..], ["new", "new", "old"]);
+    assert_eq!(states[1..], ["current", "current", "old"]);
     let read = "The last read returned v2, counting nodes 2 and 3.";
     assert!(view.mechanism.describe().contains(&read.to_owned()));
 }

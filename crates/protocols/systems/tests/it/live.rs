@@ -241,7 +241,7 @@ fn bad_values_are_refused_with_what_is_allowed() {
     for (system, command, allowed) in [
         ("service", "rate -1", "0.01 to 10000"),
         ("service", "rate 1e-30", "or 0 to stop"),
-        ("service", "size 1 0", "0.25 to 8"),
+        ("service", "size 1 0", "0.1 to 8"),
         ("service", "size client 2", "not a server"),
         ("breaker", "errors 101", "0 to 100"),
         ("breaker", "every 0s", "from 10ms"),

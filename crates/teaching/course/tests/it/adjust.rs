@@ -264,7 +264,8 @@ fn a_command_without_effect_is_reported_before_the_cursor_reaches_it() {
 #[test]
 fn a_lost_message_is_found_by_its_receiver() {
     let lesson = COURSE.lesson("06-quorums").unwrap();
-    let mut session = open(lesson.moment(3));
+    let dials = lesson.steps.iter().position(|step| step.id == "dials");
+    let mut session = open(lesson.moment(dials.unwrap()));
     assert_eq!(timeline(&session, 0), "write hello; drop Alice.3; read");
     set(&mut session, "n", "2");
     assert_eq!(timeline(&session, 0), "write hello; drop Alice.2; read");
@@ -299,7 +300,15 @@ fn a_button_does_what_its_label_says_or_nothing() {
     assert!(press(&mut session, "Isolate node 3").is_err());
     set(&mut session, "n", "5");
     press(&mut session, "Isolate node 3").unwrap();
-    assert_eq!(timeline(&session, 0), "partition client,1,2,4,5|3");
+    let commands = timeline(&session, 0);
+    let (_, partition) = commands.split_once("partition ").unwrap();
+    let (majority, rest) = partition.split_once('|').unwrap();
+    let mut majority: Vec<_> = majority.split(',').collect();
+    majority.sort_unstable();
+    assert_eq!(
+        (majority.join(","), rest),
+        ("1,2,4,5,Alice,Bob".to_owned(), "3; read")
+    );
 }
 
 #[test]

@@ -15,7 +15,7 @@ use faultline_systems::Value;
 use faultline_view::comparison::Headline;
 use faultline_view::sentences;
 
-use crate::support::{COURSE, QUESTION, SHARDING, STALE_READ, Tab, assert_says};
+use crate::support::{COURSE, QUESTION, SHARDING, STALE_READ, TWO_STORES, Tab, assert_says};
 
 const GOSSIP: &str = "#/gossip";
 const THREE_POINTS: &str = "#/05-sharding?step=three-points";
@@ -278,7 +278,7 @@ fn the_sentence_leaves_out_a_pane_that_is_not_on_the_stage() {
 
 #[test]
 fn a_pane_that_the_slider_does_not_change_is_not_compared() {
-    let mut tab = Tab::paused("#/06-quorums");
+    let mut tab = Tab::paused(TWO_STORES);
     let control = tab.state.step_control().unwrap();
     let playback = tab.send(control.set("3")).rest().state.playback();
     let is_compared = |pane| {

@@ -9,7 +9,7 @@ use faultline_sim::Time;
 use faultline_systems::Value;
 
 use crate::support::experiments::{experiment, is_true_title, starts};
-use crate::support::{BULLY, COURSE, SHARDING, Tab, assert_says};
+use crate::support::{BULLY, COURSE, SHARDING, TWO_STORES, Tab, assert_says};
 
 const FIRST: Panes = Panes::Only(0);
 const SECOND: Panes = Panes::Only(1);
@@ -101,7 +101,7 @@ fn titles_name_what_tells_the_runs_apart() {
         ["100 nodes", "50 nodes"]
     );
 
-    let mut quorums = Tab::paused("#/06-quorums");
+    let mut quorums = Tab::paused(TWO_STORES);
     quorums.adjust("n", "5").adjust_in(SECOND, "w", "3");
     assert_eq!(tabs(&quorums), ["R = 1 \u{b7} W = 1", "R = 2 \u{b7} W = 3"]);
 

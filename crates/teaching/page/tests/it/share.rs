@@ -9,7 +9,7 @@ use faultline_page::{Message, clock};
 use faultline_view::arrangement::Shown;
 use faultline_view::theme::Theme;
 
-use crate::support::{ROUTING, SHARDING, Tab};
+use crate::support::{ROUTING, SHARDING, TWO_STORES, Tab};
 
 fn stage(tab: &Tab) -> Subject {
     Subject::of_stage(&tab.state)
@@ -31,7 +31,7 @@ fn shows_time(frame: &Frame, nanos: u64) -> bool {
 
 #[test]
 fn an_image_has_both_sides_of_a_comparison_unless_one_is_chosen() {
-    let tab = Tab::open("#/06-quorums");
+    let tab = Tab::open(TWO_STORES);
     let sides = |pane| {
         let svg = Subject {
             pane,
@@ -47,7 +47,7 @@ fn an_image_has_both_sides_of_a_comparison_unless_one_is_chosen() {
 
 #[test]
 fn an_image_of_the_stage_has_only_the_cluster_that_is_on_it() {
-    let mut tab = Tab::open("#/06-quorums");
+    let mut tab = Tab::open(TWO_STORES);
     let clusters = |tab: &Tab, subject: Subject| {
         let picture = subject.paint(tab.session(), SIZE);
         let texts = picture.texts().into_iter();

@@ -9,6 +9,9 @@ use faultline_page::keys::Press;
 use faultline_page::narration::MainButton;
 use faultline_page::state::Modal;
 use faultline_page::{Control, Effect, Message, Notice};
+use faultline_page::playback::HasPlayback as _;
+use faultline_view::display::{DisplayList, Size, TargetKind};
+use faultline_view::mechanism;
 
 use crate::support::{BULLY, COURSE, QUESTION, SHARDING, Tab, assert_says, opening};
 
@@ -132,4 +135,29 @@ fn a_story_keeps_no_progress_and_ends_by_starting_again() {
     tab.press("Enter");
     assert_eq!(tab.announcement(), "That was the last step.");
     assert_eq!(tab.device.progress.borrow().lessons().count(), 0);
+}
+
+#[test]
+fn a_question_offers_no_repair_unless_the_fault_is_the_readers_own() {
+    let offers_heal = |tab: &Tab| {
+        let (playback, mut list) = (tab.state.playback(), DisplayList::new());
+        let size = Size::new(358.0, 340.0);
+        mechanism::paint(&tab.session().view(1), size, playback.focus(), &mut list);
+        [TargetKind::Action, TargetKind::Cut].map(|kind| list.find(kind, "heal").is_some())
+    };
+    let mut tab = Tab::open(BULLY);
+    assert_eq!(offers_heal(tab.rest()), [false; 2]);
+    assert_eq!(offers_heal(tab.choose("partition 1").rest()), [true; 2]);
+}
+
+#[test]
+fn no_step_leads_forward_with_a_button_that_seems_to_go_back() {
+    for lesson in &COURSE.lessons {
+        for step in &lesson.steps {
+            let label = &step.action.label;
+            let starts = ["Go back", "Start again", "Replay from"];
+            let is_backward = starts.iter().any(|start| label.starts_with(start));
+            assert!(!is_backward, "{}: {label}", lesson.slug);
+        }
+    }
 }

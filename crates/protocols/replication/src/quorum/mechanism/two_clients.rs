@@ -200,16 +200,13 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     if let Some(label) = written_back {
         pen.callout(label);
     }
-    if !shows_quorums {
-        return;
+    if shows_quorums {
+        seats.tags(quorums, pen);
     }
-    seats.tags(quorums, pen);
     // The distances predict whose reply will come first, which is settled once Bob has one.
-    if quorums
-        .exchanges
-        .iter()
-        .any(|one| one.from.0 == bob || one.to.0 == bob)
-    {
+    let mut exchanges = quorums.exchanges.iter();
+    let is_settled = exchanges.any(|exchange| exchange.from.0 == bob || exchange.to.0 == bob);
+    if is_settled || !pen.shows(VERSIONS) {
         return;
     }
     for (id, distance) in distances {

@@ -34,6 +34,7 @@ pub const LAST_STEP: &str = "#/09-bully?step=patience";
 pub const QUESTION: &str = "#/17-agreement?step=written";
 /// A goal of each kind that the lessons have: breaking, tuning and deciding.
 pub const STALE_READ: &str = "#/06-quorums?step=in-both";
+pub const TWO_STORES: &str = "#/06-quorums?step=compared";
 pub const DIALS: &str = "#/06-quorums?step=dials";
 pub const ROUTING: &str = "#/03-balancing?step=overloaded";
 pub const EXERCISE: &str = "#/31-echo?step=empty";

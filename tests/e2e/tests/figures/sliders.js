@@ -36,5 +36,12 @@
 
   const sliders = () => document.querySelectorAll(".setting-group input[type=range]");
 
-  Object.assign(window, { drag, sliders });
+  /** Moves the cursor to the end of the timeline, which pauses the run. */
+  function pauseAtEnd() {
+    const scrub = /** @type {HTMLInputElement} */ (document.getElementById("scrub"));
+    scrub.value = scrub.max;
+    scrub.dispatchEvent(new Event("input", { bubbles: true }));
+  }
+
+  Object.assign(window, { drag, pauseAtEnd, sliders });
 })();

@@ -47,6 +47,8 @@ pub async fn drags(page: &Page) -> Result<()> {
     }
 
     open(page, "gossip").await?;
+    // The trace grows with the cursor, so both readings are taken where it is longest.
+    page.run("pauseAtEnd();").await?;
     drag_each_slider(page, REACH).await?;
     let first = settled_megabytes(page).await?;
     let start = Instant::now();
@@ -62,7 +64,7 @@ pub async fn drags(page: &Page) -> Result<()> {
     Ok(())
 }
 
-/// Opens a playground, which goes on playing throughout.
+/// Opens a playground, which plays until it is paused.
 async fn open(page: &Page, system: &str) -> Result<()> {
     page.open(&format!("#/{system}")).await?;
     page.wait_for("#settings input[type=range]").await?;

@@ -1,8 +1,7 @@
 //! The trace entries that a timeline keeps: a contiguous range of ids, bounded in number.
 
-use std::collections::VecDeque;
-
 use super::Model;
+use super::chunked::Chunked;
 use crate::{Entry, EntryId, Time};
 
 /// A model that records from this id on keeps no entries.
@@ -10,7 +9,7 @@ pub(super) const NEVER: EntryId = EntryId(u64::MAX);
 
 #[derive(Clone)]
 pub(super) struct Entries {
-    list: VecDeque<Entry>,
+    list: Chunked<Entry>,
     limit: usize,
     /// Kept between uses, to save the allocation.
     scratch: Vec<Entry>,
@@ -19,7 +18,7 @@ pub(super) struct Entries {
 impl Entries {
     pub(super) fn new(limit: usize) -> Self {
         Self {
-            list: VecDeque::new(),
+            list: Chunked::new(),
             limit,
             scratch: Vec::new(),
         }
@@ -27,7 +26,7 @@ impl Entries {
 
     /// The ids kept, the end excluded; `None` when there are none.
     fn ids(&self) -> Option<(u64, u64)> {
-        let first = self.list.front()?.id.0;
+        let first = self.list.get(0)?.id.0;
         Some((first, first + self.list.len() as u64))
     }
 
@@ -49,14 +48,14 @@ impl Entries {
                 known = ((end - from) as usize).min(self.scratch.len());
             } else {
                 // Before what is kept, or after a gap: the range starts anew here.
-                self.list.clear();
+                self.list.truncate(0);
             }
         }
         let fresh = self.scratch.len() - known;
         // A busy run has a thousand entries a frame: the oldest make room for all of them at once.
         let skipped = fresh.saturating_sub(self.limit);
         let excess = (self.list.len() + fresh - skipped).saturating_sub(self.limit);
-        self.list.drain(..excess);
+        self.list.remove_first(excess);
         self.list
             .extend(self.scratch.drain(..).skip(known + skipped));
     }

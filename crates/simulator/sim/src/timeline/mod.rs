@@ -8,6 +8,7 @@
 //! The state *at* t has all events and all commands up to and including t.
 
 mod checkpoints;
+mod chunked;
 mod destination;
 mod entries;
 mod model;

@@ -1,0 +1,119 @@
+//! A double-ended list that is stored in small chunks.
+//!
+//! A full trace in one buffer takes about 20 MB. Every replay would need a gap of that size, and
+//! WebAssembly's memory, which never shrinks, would grow whenever none was left.
+
+use std::collections::VecDeque;
+use std::ops::Range;
+
+const CHUNK: usize = 512;
+
+#[derive(Clone)]
+pub(super) struct Chunked<T> {
+    /// All but the last are full.
+    chunks: VecDeque<Vec<T>>,
+    /// How many items of the first chunk have been removed.
+    head: usize,
+    len: usize,
+}
+
+impl<T> Chunked<T> {
+    pub(super) fn new() -> Self {
+        Self {
+            chunks: VecDeque::new(),
+            head: 0,
+            len: 0,
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.len
+    }
+
+    fn at(&self, index: usize) -> &T {
+        let place = self.head + index;
+        &self.chunks[place / CHUNK][place % CHUNK]
+    }
+
+    pub(super) fn get(&self, index: usize) -> Option<&T> {
+        (index < self.len).then(|| self.at(index))
+    }
+
+    pub(super) fn range(&self, range: Range<usize>) -> impl DoubleEndedIterator<Item = &T> {
+        (range.start..range.end.min(self.len)).map(|index| self.at(index))
+    }
+
+    /// As [`slice::partition_point`].
+    pub(super) fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        let (mut low, mut high) = (0, self.len);
+        while low < high {
+            let middle = low.midpoint(high);
+            if is_before(self.at(middle)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        low
+    }
+
+    pub(super) fn extend(&mut self, items: impl Iterator<Item = T>) {
+        for item in items {
+            match self.chunks.back_mut() {
+                Some(last) if last.len() < CHUNK => last.push(item),
+                _ => self.chunks.push_back(vec![item]),
+            }
+            self.len += 1;
+        }
+    }
+
+    pub(super) fn remove_first(&mut self, count: usize) {
+        let count = count.min(self.len);
+        let head = self.head + count;
+        self.chunks.drain(..head / CHUNK);
+        (self.head, self.len) = (head % CHUNK, self.len - count);
+    }
+
+    pub(super) fn truncate(&mut self, len: usize) {
+        self.len = self.len.min(len);
+        let end = self.head + self.len;
+        self.chunks.truncate(end.div_ceil(CHUNK));
+        if let Some(partial) = self.chunks.get_mut(end / CHUNK) {
+            partial.truncate(end % CHUNK);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_agrees_with_a_plain_list_on_every_side_of_a_chunk_s_edge() {
+        let sizes = [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK];
+        let (mut chunked, mut plain, mut next) = (Chunked::new(), Vec::new(), 0);
+        for added in sizes {
+            for removed in sizes {
+                for cut in sizes {
+                    chunked.extend(next..next + added);
+                    plain.extend(next..next + added);
+                    next += added;
+                    chunked.remove_first(removed);
+                    plain.drain(..removed.min(plain.len()));
+                    let kept = plain.len().saturating_sub(cut);
+                    chunked.truncate(kept);
+                    plain.truncate(kept);
+
+                    assert!(chunked.range(0..usize::MAX).eq(&plain));
+                    assert_eq!(chunked.get(plain.len()), None);
+                    let is_early = |item: &usize| item + CHUNK < next;
+                    assert_eq!(
+                        chunked.partition_point(is_early),
+                        plain.partition_point(is_early)
+                    );
+                    assert!(chunked.chunks.len() <= plain.len() / CHUNK + 2);
+                }
+            }
+        }
+    }
+}

@@ -33,10 +33,11 @@ export const heading = (title, ...beside) => make("div.row.tool-heading", {}, ma
  */
 function dropZone(prompt, buttons, note) {
   const zone = make("div.drop-zone", {}, make("h2", {}, prompt), make("div.row", {}, ...buttons), make("p.muted", {}, note));
+  const leave = () => zone.classList.remove("over");
   zone.ondragover = () => zone.classList.add("over");
-  zone.ondragleave = () => zone.classList.remove("over");
+  zone.ondragleave = leave;
   // A tool may keep the drop from reaching the zone, and a pointer reports nothing during a drag.
-  zone.onpointermove = zone.ondragleave;
+  zone.onpointermove = leave;
   return zone;
 }
 

@@ -46,9 +46,12 @@ impl LessonState {
         Some(vec![Inline::Text(prompt.to_owned())])
     }
 
-    /// The first step has one heading during its lead-in and another afterwards. This is the one
-    /// that is not shown, whose space is kept so that the picture stays where it is.
+    /// A step has another heading while it plays, and so has the first during its lead-in. This is
+    /// the one that is not shown, whose space is kept so that the picture stays where it is.
     pub fn reserved_heading(&self) -> Option<String> {
+        if let Some(step) = self.playing_step() {
+            return Some(unbroken(&step.event));
+        }
         let (lesson, session) = (self.lesson(), self.session());
         session.lead_in().filter(|_| session.step_index() == 0)?;
         Some(unbroken(match self.is_leading_in() {

@@ -11,14 +11,14 @@ const EVENTS_PER_SLICE: usize = 32;
 /// gives a sample, and the list ends early once `max_events` have been simulated.
 pub fn events_between(lab: &Lab, from: Time, until: Time, max_events: u64) -> Vec<(Time, String)> {
     let (mut lab, mut budget) = (lab.clone(), max_events);
-    let mut events = Vec::new();
+    let mut events = Vec::<(Time, String)>::new();
     let length = until.since(from).as_nanos();
     for slice in 0..=SLICES {
         let elapsed = length - length / SLICES * (SLICES - slice);
         let progress = lab.seek(from + Span::from_nanos(elapsed), budget);
         for event in lab.latest_events(EVENTS_PER_SLICE).into_iter().rev() {
             if event.0 >= from && !events.contains(&event) {
-                events.push(event);
+                events.insert(events.partition_point(|(at, _)| *at <= event.0), event);
             }
         }
         budget = budget.saturating_sub(progress.events);
@@ -26,6 +26,5 @@ pub fn events_between(lab: &Lab, from: Time, until: Time, max_events: u64) -> Ve
             break;
         }
     }
-    events.sort_by_key(|(at, _)| *at);
     events
 }

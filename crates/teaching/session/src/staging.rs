@@ -11,8 +11,10 @@ use faultline_view::mechanism::{CONTROLS, FAULT_BUTTONS, Focus};
 
 use crate::Session;
 
-/// The most events that another step's run may take, because the page waits for it.
-const COMPARED_EVENTS: u64 = 100_000;
+/// The most events that compared steps may take together, because the page waits for them.
+const COMPARED_EVENTS: u64 = 300_000;
+/// The most steps on either side with which one is compared. A story may have many alike.
+const COMPARED_STEPS: usize = 2;
 
 impl Session {
     /// The stage directions of the current step; the defaults without a lesson.
@@ -63,8 +65,12 @@ impl Session {
             (differs && is_same_test && is_native).then_some(())
         };
         let is_linked = |index: &usize| is_compared_with_next(*index).is_some();
-        let earlier = (0..step).rev().take_while(is_linked).count();
-        let later = (step..).take_while(is_linked).count();
+        let earlier = (0..step)
+            .rev()
+            .take(COMPARED_STEPS)
+            .take_while(is_linked)
+            .count();
+        let later = (step..step + COMPARED_STEPS).take_while(is_linked).count();
         if earlier + later == 0 {
             return 0..0;
         }
@@ -74,14 +80,17 @@ impl Session {
     /// The views of every pane at these steps' moments, apart from those that take long to reach.
     #[doc(hidden)]
     pub fn results_of(&self, steps: Range<usize>) -> Vec<View> {
-        let mut views = Vec::new();
+        let (mut views, mut budget) = (Vec::new(), COMPARED_EVENTS);
         for run in steps.filter_map(|step| Some(self.lesson()?.moment(step))) {
             let built = self.setup.build(&run, &run.commands, 1);
             for mut pane in built.map(|(panes, _)| panes).unwrap_or_default() {
                 let (lab, at) = (&mut pane.lab, Time::from_nanos(run.at));
-                if !lab.is_heavy() && lab.seek(at, COMPARED_EVENTS).reached {
-                    views.push(lab.view());
+                if lab.is_heavy() {
+                    return views;
                 }
+                let progress = lab.seek(at, budget);
+                budget = budget.saturating_sub(progress.events);
+                views.extend(progress.reached.then(|| lab.view()));
             }
         }
         views

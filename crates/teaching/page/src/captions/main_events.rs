@@ -38,13 +38,20 @@ pub(super) fn main_events(
     } else {
         LOOK_AHEAD
     };
-    let mut commands: Vec<Time> = lab.commands().iter().map(|command| command.at).collect();
+    let mut commands = lab.commands();
     let answer = answer.map(str::to_lowercase);
     let mut candidates = Vec::<Candidate>::new();
     for (at, sentence) in events_between(lab, from, until, budget) {
         // At one moment, commands come before what they cause.
-        let command = commands.iter().position(|command| *command == at);
-        let is_command = command.map(|index| commands.remove(index)).is_some();
+        let command = commands.iter().position(|command| command.at == at);
+        let command = command.map(|index| commands.remove(index).text);
+        // Lessons set the latency only to stage their messages.
+        if command
+            .as_ref()
+            .is_some_and(|text| text.starts_with("latency "))
+        {
+            continue;
+        }
         let kind = kind_of(&sentence);
         let is_answer = |answer: &String| sentence.to_lowercase().contains(answer);
         if let Some(known) = candidates.iter_mut().find(|known| known.kind == kind) {
@@ -55,7 +62,7 @@ pub(super) fn main_events(
                 caption: Caption { at, words },
                 kind,
                 count: 1,
-                is_command,
+                is_command: command.is_some(),
             });
         }
     }

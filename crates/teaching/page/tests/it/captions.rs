@@ -104,6 +104,14 @@ fn each_caption_waits_for_its_moment_stays_to_be_read_and_is_heard_once() {
 }
 
 #[test]
+fn a_playing_step_keeps_the_room_of_its_heading() {
+    let mut tab = Tab::open(STORM);
+    let heading = tab.heading();
+    assert_ne!(start(&mut tab).heading(), heading);
+    assert_eq!(tab.state.reserved_heading(), Some(heading));
+}
+
+#[test]
 fn a_caption_follows_the_cursor_and_goes_with_its_step_or_its_run() {
     let mut tab = Tab::open(STORM);
     let first = start(&mut tab).text();

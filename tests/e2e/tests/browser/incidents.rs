@@ -47,7 +47,7 @@ async fn two_rows_of_buttons_never_cover_the_focus(page: &Page) -> Result<()> {
     page.resize(320, 640).await?;
     for (address, control) in [
         ("#/93-slow-site?step=respond", ".option-card:last-child"),
-        ("#/58-shuffle-sharding?step=everyone", "#goal-card summary"),
+        ("#/05-sharding?step=one-place", "#goal-card summary"),
     ] {
         open(page, address).await?;
         let script = format!(

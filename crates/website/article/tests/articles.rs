@@ -6,7 +6,7 @@ use faultline_article::{Article, Edition, Solutions};
 use faultline_course::author::Files;
 use faultline_course::author::screens::views;
 use faultline_course::figure::{Figure, Width, shapes};
-use faultline_course::{Address, Block, Course, compile};
+use faultline_course::{Address, Block, Course, Lesson, compile};
 use faultline_exports::html;
 use faultline_reader::handout;
 use faultline_view::Tone;
@@ -161,21 +161,15 @@ fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() 
 #[test]
 fn each_key_article_opens_on_its_system_and_pictures_its_goals() {
     let (files, course) = ours();
-    for slug in [
-        "01-nodes",
-        "02-scaling",
-        "03-balancing",
-        "04-rate-limiting",
-        "05-sharding",
-        "06-quorums",
-        "08-gossip",
-        "09-bully",
-        "10-breaker",
-    ] {
+    let is_key = |lesson: &&Lesson| matches!(lesson.number, 1..=6 | 8..=10);
+    let key_lessons: Vec<_> = course.lessons.iter().filter(is_key).collect();
+    assert_eq!(key_lessons.len(), 9);
+    for lesson in key_lessons {
+        let slug = &lesson.slug;
         let mut files = files.clone();
         // Sweeps take seconds.
         files.remove(&format!("{slug}/sweeps.toml"));
-        let article = Article::new(&files, course.lesson(slug).unwrap(), &Solutions::Shown);
+        let article = Article::new(&files, lesson, &Solutions::Shown);
         let (page, figures) = published(&course, article);
         let (_, body) = page.split_once("</h1>\n").unwrap();
         let (opening, _) = body.split_once("</figure>").unwrap();

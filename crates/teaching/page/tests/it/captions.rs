@@ -144,9 +144,13 @@ fn a_step_without_captions_tells_events_of_its_run_once_they_have_happened() {
                 continue;
             }
             let from = start(&mut tab).session().now();
-            let until = tab.state.playback().playing_until().unwrap();
+            // The button of a main part's last step leads to the ending instead.
+            let Some(until) = tab.state.playback().playing_until() else {
+                continue;
+            };
             let pane = tab.state.stage_view().followed(tab.session());
-            let events = events_between(tab.session().lab(pane), from, until, u64::MAX);
+            let mut events = events_between(tab.session().lab(pane), from, until, u64::MAX);
+            events.retain(|(_, sentence)| !sentence.starts_with("Messages now take"));
             let (seen, _) = watch(&mut tab);
             assert!(seen.len() <= 4, "{seen:#?}");
             for Seen { words, since, .. } in &seen {

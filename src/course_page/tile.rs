@@ -25,10 +25,14 @@ pub fn tile(
     let LessonRef(data) = lesson;
     let journey = journey::of(&site.progress);
     let (done, steps) = journey.steps_done(data);
+    let minutes = journey.roadmap.main_minutes(data);
     let time = match done {
-        0 => format!("{} min", journey.roadmap.main_minutes(data)),
-        _ if done == steps => "Done".to_owned(),
-        _ => format!("{} min left", journey.minutes_left(data)),
+        0 => format!("{minutes} min"),
+        _ if done == steps => format!("{minutes} min, done"),
+        _ => {
+            let left = journey.minutes_left(data);
+            format!("{done} of {steps} steps done, {left} min left")
+        }
     };
     let solved = progress.count(data, Standing::Solved);
     let exercises = data.steps.iter().filter(|step| step.by_code).count();

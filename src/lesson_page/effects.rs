@@ -94,6 +94,7 @@ impl LessonPage {
             Effect::StopTimer(timer) => self.timers.set(timer, None),
             Effect::WriteAddress(address) => self.address_bar.write(address.as_deref()),
             Effect::RestoreAddress => self.address_bar.restore(),
+            Effect::LeaveEndPage => super::end_page::leave_entry(),
             Effect::Navigate(address) => dom::go(&address),
             // `static/article/goal.js` listens for these.
             Effect::ReturnToArticle { is_won: true } => dom::announce("goal-won"),

@@ -13,14 +13,9 @@ use crate::app::part::Part;
 impl PageView<'_> {
     pub(super) fn end_page(&self) -> El {
         let props = self.recap();
-        let on_back = props.on_back.clone();
-        let go_back = Callback::from(move |_| match dom::window().history() {
-            Ok(history) if has_entry() => _ = history.back(),
-            _ => on_back.emit(()),
-        });
         let back = button_of("back", "Back to the last step")
             .id("end-back")
-            .on_click(go_back);
+            .on_click(props.on_back.reform(|_| ()));
         let content = Callback::from(move |tools: &'static Tools| (tools.end_page)(props.clone()));
         el("div")
             .id("end-page")
@@ -37,6 +32,15 @@ fn marker() -> JsValue {
 fn has_entry() -> bool {
     let state = dom::window().history().and_then(|history| history.state());
     state.is_ok_and(|state| state == marker())
+}
+
+/// Does nothing if the browser's Back button has already left the entry.
+pub(super) fn leave_entry() {
+    if let Ok(history) = dom::window().history()
+        && has_entry()
+    {
+        let _ = history.back();
+    }
 }
 
 /// Has the browser's Back button call `on_back` instead of leaving the lesson.

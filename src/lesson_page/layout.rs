@@ -68,7 +68,8 @@ impl PageView<'_> {
         let is_plain = activity.stage.is_none();
         let compare_bar = self.compare_bar().filter(|_| is_plain);
         let has_ended = state.shows_end_page();
-        let modal = state.panels().modal().filter(|_| !has_ended);
+        let modal = state.panels().modal();
+        let modal = modal.filter(|modal| !has_ended || *modal != Modal::Recap);
         let is_covered = state.slide().is_some();
         // A panel, a console or a design needs the corner for itself.
         let has_corner = is_plain

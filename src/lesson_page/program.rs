@@ -11,9 +11,8 @@ use crate::workspace::code::{self, Layout};
 impl PageView<'_> {
     pub(super) fn program(&self) -> El {
         let (state, workspace, lesson) = (self.state, self.workspace.clone(), self.lesson());
-        let is_revealed = lesson.0.shows_program_at(state.session().step_index());
         let layout = match state.has_room_for_tabs() {
-            _ if !state.is_coding() && !is_revealed => Layout::Closed,
+            _ if !state.reveals_editor() => Layout::Closed,
             true if state.is_coding() => Layout::Workspace,
             expands => Layout::Beside { expands },
         };

@@ -97,8 +97,9 @@ impl Reader {
         // The browser closes an open definition by itself.
         let closes_definition = press == Press::Close && exists(":popover-open");
         // At the end of a lesson there is no stage to control, and the keys scroll the page.
+        let needs_stage = !matches!(press, Press::Close | Press::Help);
         let is_unwanted =
-            has_dialog() && press != Press::Blank || press != Press::Close && exists("#end-page");
+            has_dialog() && press != Press::Blank || needs_stage && exists("#end-page");
         if event.default_prevented() || closes_definition || is_unwanted {
             return;
         }

@@ -182,11 +182,6 @@ impl Player {
         self.inspect(Playback::playing_until)
     }
 
-    /// Whether time has run to the end of the timeline since this was last asked.
-    pub fn has_played_out(&self) -> bool {
-        self.with_playback(Playback::take_played_out)
-    }
-
     /// Virtual seconds per real second.
     pub fn speed(&self) -> f64 {
         self.inspect(Playback::speed)

@@ -11,6 +11,8 @@ use faultline_session::events::events_between;
 use faultline_sim::{Span, Time};
 use faultline_systems::text::readable;
 
+use crate::is_withheld;
+
 /// The set-up, and three events.
 const MAX_CAPTIONS: usize = 4;
 /// Three lines on a phone.
@@ -36,9 +38,10 @@ pub fn captions_of(files: &Files, lesson: &Lesson) -> Vec<StepCaptions> {
             words: entry.says.get_ref().clone(),
         })
     };
+    let is_published = |step: &StepEntry| !is_withheld(files, &lesson.slug, step.id.get_ref());
     let pairs = manifest.steps.get_ref().windows(2);
     pairs
-        .filter(|pair| !pair[0].captions.is_empty())
+        .filter(|pair| !pair[0].captions.is_empty() && pair.iter().all(is_published))
         .map(|pair| StepCaptions {
             step: pair[0].id.get_ref().clone(),
             next: pair[1].id.get_ref().clone(),

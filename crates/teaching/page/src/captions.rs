@@ -78,8 +78,8 @@ impl LessonState {
         if session.needs_recording() || session.is_catching_up() {
             return None;
         }
-        // An incident's events would name its cause.
-        if self.content.is_incident() {
+        // An incident's events would name its cause, and captions are always in English.
+        if self.content.is_incident() || self.is_translated(step) {
             return Some(Vec::new());
         }
         let written = step.and_then(|step| self.written_captions(step, from));
@@ -102,6 +102,16 @@ impl LessonState {
             }
         }
         Some(captions)
+    }
+
+    /// Whether an instructor has put the playing step, or the one it leads to, into another language.
+    fn is_translated(&self, step: Option<&Step>) -> bool {
+        let next = self.lesson().steps.get(self.destination_step());
+        let mut steps = step.into_iter().chain(next);
+        steps.any(|step| {
+            let lang = self.content.lang_of(&step.id);
+            lang.is_some_and(|lang| lang.split('-').next() != Some("en"))
+        })
     }
 
     /// The author's captions, if the step plays what they were written for.

@@ -35,6 +35,8 @@ pub enum Effect {
     WriteAddress(Option<String>),
     /// Takes the address bar back from *Plot a sweep*.
     RestoreAddress,
+    /// Steps back from the end page's entry in the browser's history.
+    LeaveEndPage,
     /// Follows a link to this fragment.
     Navigate(String),
     /// Asks the article around the page to close its frame.

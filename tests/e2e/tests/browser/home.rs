@@ -66,7 +66,7 @@ async fn look_at_the_paths(page: &Page) -> Result<()> {
         .await?;
     page.assert_accessible().await?;
     page.run("location.hash = '#/?path=workshop';").await?;
-    page.wait_for("#path-workshop[aria-pressed=true]").await?;
+    page.wait_for_text(".path h2", "A one-day workshop").await?;
     page.wait_for(".path [data-lesson='17-agreement']").await?;
     page.click("#path-cascades").await?;
     page.wait_for("#follow-path[href='#/95-you-may-also-like']")

@@ -1,6 +1,7 @@
 //! The proof that a caption's event has happened when it appears.
 
-use faultline_course::author::{Files, captions_of, compile, lint};
+use faultline_compiler::withhold;
+use faultline_course::author::{Files, Selection, captions_of, compile, lint};
 
 /// The step plays from 1 s to 2 s. Node D joins at its start, and the move ends at 1.59 s.
 fn lesson(captions: &str) -> Files {
@@ -97,5 +98,18 @@ fn a_caption_that_is_early_unproved_or_out_of_place_is_reported() {
             faults.len() == 1 && faults[0].contains(problem),
             "{captions}: {faults:?}"
         );
+    }
+}
+
+#[test]
+fn a_withheld_step_takes_the_captions_on_both_sides_along() {
+    let files = lesson(r#"{ says = "Node D joins." }"#);
+    let course = compile(&files).unwrap();
+    let lesson = &course.lessons[0];
+    assert_eq!(captions_of(&files, lesson).len(), 1);
+    for step in ["three", "four"] {
+        let mut selection = Selection::new(files.clone(), Files::default());
+        withhold(&mut selection, &lesson.slug, &[step.to_owned()]);
+        assert!(captions_of(selection.files(), lesson).is_empty(), "{step}");
     }
 }

@@ -5,7 +5,7 @@ use faultline_sim::Span;
 use faultline_systems::text::{capitalised, counted};
 use faultline_systems::{Lab, bully, gossip};
 
-use super::catalogue::{is_down, numbered};
+use super::catalogue::{BURST, is_down, numbered};
 use super::{Demo, Move};
 use crate::topics;
 use crate::words::{Readings, instead_of};
@@ -87,6 +87,13 @@ impl Change<'_> {
         }
         let [passed, rejected] = ["allowed", "rejected"].map(|name| self.added(&metric(name)));
         Some(match passed {
+            // The user's other requests cannot be told from those of the burst.
+            _ if passed + rejected != BURST => {
+                format!(
+                    "the bucket runs out of tokens, and rejects {rejected} of this user\u{2019}s last {} requests",
+                    passed + rejected
+                )
+            }
             0 => format!("the bucket is empty, so all {rejected} are rejected"),
             _ => format!(
                 "the bucket has {} for them, so {rejected} are rejected",

@@ -10,6 +10,8 @@ use crate::words::Readings;
 
 /// A slow server's speed, as the command `size` takes it.
 const SLOW: &str = "0.25";
+/// The requests in a burst, which is more than a bucket holds.
+pub(super) const BURST: u64 = 12;
 /// The sizes of the ring at which the picture and its sentence stay clear.
 const RING_NODES: std::ops::RangeInclusive<usize> = 2..=6;
 
@@ -191,8 +193,12 @@ fn resize(lab: &Lab, server: &str) -> Move {
 }
 
 fn burst(user: &str) -> Move {
-    let command = format!("burst {user} 12");
-    Move::new(["Send", "sent"], "12 requests at once", command)
+    let command = format!("burst {user} {BURST}");
+    Move::new(
+        ["Send", "sent"],
+        &format!("{BURST} requests at once"),
+        command,
+    )
 }
 
 /// The ring's nodes once every command has taken effect, in the order in which they joined.

@@ -34,6 +34,8 @@ pub struct Panels {
     wants_tools: bool,
     is_exploring: bool,
     modal: Option<Modal>,
+    /// The dialog lies over the end page, which stays when it closes.
+    covers_ending: bool,
 }
 
 impl Panels {
@@ -137,6 +139,16 @@ impl Panels {
     }
 
     pub(crate) fn set_modal(&mut self, modal: Option<Modal>) {
-        self.modal = modal;
+        (self.modal, self.covers_ending) = (modal, false);
+    }
+
+    /// Opens a dialog over the end page, or closes it again.
+    pub(crate) fn cover_ending(&mut self, modal: Option<Modal>) {
+        self.modal = modal.or(Some(Modal::Recap));
+        self.covers_ending = modal.is_some();
+    }
+
+    pub(crate) fn covers_ending(&self) -> bool {
+        self.covers_ending
     }
 }

@@ -20,6 +20,15 @@ impl LessonState {
         self.lesson().shows_program() || self.editor.has_opened_protocol() || self.is_coding()
     }
 
+    /// Whether the editor is in sight. A lesson may reveal it late, but never hides the reader's own
+    /// program.
+    pub fn reveals_editor(&self) -> bool {
+        let (lesson, step) = (self.lesson(), self.session().step_index());
+        self.is_coding()
+            || lesson.shows_program_at(step)
+            || lesson.shows_program() && self.runs_own_program()
+    }
+
     /// A projector and a panel of tools both need the height that the workspace's tabs would take.
     pub fn has_room_for_tabs(&self) -> bool {
         !self.is_presenting() && !self.panels.has_tools_open()

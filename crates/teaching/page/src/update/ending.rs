@@ -8,7 +8,7 @@ impl LessonState {
     /// Whether the closing questions and the recap have taken the place of the last step.
     pub fn shows_end_page(&self) -> bool {
         !self.is_presenting()
-            && self.panels.modal() == Some(Modal::Recap)
+            && (self.panels.modal() == Some(Modal::Recap) || self.panels.covers_ending())
             && self.content.placement() == Placement::Page
     }
 
@@ -27,9 +27,10 @@ impl LessonState {
     pub(super) fn press_on_end_page(&mut self, press: Press) -> bool {
         match press {
             Press::Close if self.environment.is_menu_open => false,
-            Press::Theme | Press::NextLesson | Press::Present => false,
+            Press::Theme | Press::Help | Press::NextLesson | Press::Present => false,
             Press::Backward | Press::Close => {
                 self.panels.set_modal(None);
+                self.emit(Effect::LeaveEndPage);
                 self.emit(Effect::Focus(Control::MainButton));
                 true
             }

@@ -53,7 +53,15 @@ impl LessonState {
         if self.environment.is_menu_open {
             self.emit(Effect::LeaveMenu);
         }
-        self.panels.set_modal(modal);
+        let keeps_ending = match modal {
+            Some(modal) => matches!(modal, Modal::Help | Modal::Backup) && self.shows_end_page(),
+            None => self.panels.covers_ending(),
+        };
+        if keeps_ending {
+            self.panels.cover_ending(modal);
+        } else {
+            self.panels.set_modal(modal);
+        }
     }
 
     /// Pauses, and offers what can be done to what is selected, or asks for a text.

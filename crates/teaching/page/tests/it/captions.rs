@@ -1,9 +1,9 @@
 //! Captions while a step plays, the system beside its chart, and the scales of compared charts.
 
-use faultline_course::author::captions_of;
 use faultline_course::author::screens::{self, SCREENS};
+use faultline_course::author::captions_of;
 use faultline_course::{Lesson, plain};
-use faultline_edits::{Editor, Edits};
+use faultline_edits::{Editor, Edits, Field, Place};
 use faultline_page::Message;
 use faultline_page::keys::Press;
 use faultline_page::panel::leaves_room_for_both;
@@ -201,6 +201,22 @@ fn a_copy_keeps_a_steps_captions_only_while_it_leads_to_the_same_step() {
     let written = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
     assert_eq!(first_words("outage"), written);
     assert_ne!(first_words("open"), written);
+}
+
+#[test]
+fn a_translated_step_plays_without_captions() {
+    let first_words = |lang: &str| {
+        let mut editor = Editor::new(&original("10-breaker"), Edits::of("10-breaker"));
+        editor.select(Place::About);
+        editor.set_text(Field::Lang, lang.to_owned());
+        editor.follow("fail-fast");
+        editor.set_text(Field::Narration, "Und nun?".to_owned());
+        let address = editor.edits().to_address().unwrap();
+        start(&mut Tab::open(&format!("{address}&step=fail-fast"))).text()
+    };
+    let written = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
+    assert_eq!(first_words("en-GB"), written);
+    assert_ne!(first_words("de"), written);
 }
 
 #[test]

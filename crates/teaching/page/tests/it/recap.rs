@@ -3,6 +3,7 @@
 use faultline_curriculum::{Block, Inline, plain};
 use faultline_page::keys::Press;
 use faultline_page::recap::{adds_to, points, takeaways, terms};
+use faultline_page::state::Modal;
 use faultline_page::{Control, Message};
 
 use crate::support::{COURSE, ROADMAP, Tab, assert_says};
@@ -93,6 +94,21 @@ fn a_recap_without_bullet_points_has_takeaways_too() {
             expected
         );
         assert_eq!(adds_to(&found, &lesson.remember), has_more);
+    }
+}
+
+#[test]
+fn the_end_page_stays_beneath_the_help_and_a_backup() {
+    let mut tab = Tab::open("#/09-bully?step=same-silence");
+    tab.press("Enter");
+    for open in [
+        Message::Press(Press::Help),
+        Message::ShowModal(Some(Modal::Backup)),
+    ] {
+        assert!(tab.send(open).state.shows_end_page());
+        assert_ne!(tab.state.panels().modal(), Some(Modal::Recap));
+        assert!(tab.send(Message::ShowModal(None)).state.shows_end_page());
+        assert_eq!(tab.state.panels().modal(), Some(Modal::Recap));
     }
 }
 

@@ -110,6 +110,17 @@ fn a_click_is_answered_for_the_node_that_was_clicked() {
     assert_eq!(balancing.live.caption(), DEMOS[0].introduction);
 }
 
+#[test]
+fn overlapping_bursts_are_counted_together() {
+    let mut visit = Visit::to("rate-limit");
+    visit.live.press();
+    let words = visit.press();
+    assert!(
+        words.contains("rejects 19 of this user\u{2019}s last 24"),
+        "{words}"
+    );
+}
+
 proptest! {
     #![proptest_config(crate::seeded(6, 200))]
 

@@ -19,3 +19,12 @@ fn a_data_centres_link_proves_its_score_on_another_device() {
     assert_eq!(reader.session().code(), program);
     assert_eq!(final_score(&mut reader), score);
 }
+
+#[test]
+fn a_link_shows_its_program_before_the_lesson_would() {
+    let mut author = Tab::open("#/20-one-server");
+    assert!(!author.state.reveals_editor());
+    let program = "sim = Simulation(Worker(Database())); sim.run(22)";
+    author.send(Intent::Code(program.to_owned())).rest();
+    assert!(Tab::open(&author.address).state.reveals_editor());
+}

@@ -25,7 +25,7 @@ import { DebugPart, Debugging, debuggedLines } from "./editor/debugging.js";
 import { PaneDivider } from "./editor/divider.js";
 import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
-import { diagnostic, light, lit, position, quote, quoted } from "./editor/marks.js";
+import { diagnostic, light, lit, position, quote, quoted, quotes } from "./editor/marks.js";
 import { ApiReference } from "./editor/reference.js";
 import { SourceView } from "./editor/source.js";
 import { TestCount, TestResults, Tests } from "./editor/tests.js";
@@ -198,7 +198,10 @@ function mount(host, text, system, maxBytes, tell) {
     debugging,
     setLit,
     setQuoted(/** @type {string} */ phrases) {
-      if (phrases !== view.state.field(quoted)) view.dispatch({ effects: quote.of(phrases) });
+      if (phrases === view.state.field(quoted)) return;
+      view.dispatch({ effects: quote.of(phrases) });
+      const [first] = quotes(view.state.doc, phrases);
+      if (first && !view.hasFocus) centre(view.state.doc.lineAt(first.from).number);
     },
     goTo,
     setExercise: tests.setExercise.bind(tests),

@@ -29,20 +29,23 @@ export const quote = StateEffect.define();
 
 const QUOTE = Decoration.mark({ class: "cm-quoted" });
 
+/** Marks the first occurrence of each phrase. @param {Text} doc @param {string} phrases */
+export function quotes(doc, phrases) {
+  const text = doc.toString();
+  return phrases.split("\n").flatMap((phrase) => {
+    const from = phrase ? text.indexOf(phrase) : -1;
+    return from < 0 ? [] : [QUOTE.range(from, from + phrase.length)];
+  });
+}
+
 /** @type {StateField<string>} */
 export const quoted = StateField.define({
   create: () => "",
   update: (phrases, { effects }) => effects.find((effect) => effect.is(quote))?.value ?? phrases,
   provide: (field) =>
-    EditorView.decorations.compute([field, "doc"], (state) => {
-      const text = state.doc.toString();
-      const phrases = state.field(field).split("\n");
-      const ranges = phrases.flatMap((phrase) => {
-        const from = phrase ? text.indexOf(phrase) : -1;
-        return from < 0 ? [] : [QUOTE.range(from, from + phrase.length)];
-      });
-      return Decoration.set(ranges, true);
-    }),
+    EditorView.decorations.compute([field, "doc"], (state) =>
+      Decoration.set(quotes(state.doc, state.field(field)), true),
+    ),
 });
 
 /**

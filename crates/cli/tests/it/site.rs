@@ -428,10 +428,13 @@ fn a_site_has_articles_and_a_sitemap_if_its_address_is_known() {
     let sitemap = here.read("public/sitemap.xml");
     assert!(sitemap.contains(address) && sitemap.matches("<loc>").count() == 3);
     assert!(here.read("public/index.html").contains("href=\"read/\""));
-    assert!(
-        here.read("public/read/index.html")
-            .contains("href=\"60-mine/\"")
-    );
+    let gallery = here.read("public/read/index.html");
+    assert!(gallery.contains("href=\"60-mine/\""));
+    let version = Published::read(&here).version;
+    let picture = format!("{version}/course/60-mine.thumbnail.svg");
+    assert!(gallery.contains(&format!("src=\"../{picture}\"")));
+    assert!(here.read(&format!("public/{picture}")).starts_with("<svg"));
+    assert!(article.contains(&format!("\"../../{version}/page/menu.css")));
 
     let (site, own) = (Published::read(&here), here.read("public/60-mine.html"));
     let (title, version) = (site.lesson("60-mine").title, &site.version);

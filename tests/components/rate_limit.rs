@@ -16,7 +16,7 @@ struct Trace {
 }
 
 /// The good user's trace and the greedy user's, whose badges the text alternative must count.
-fn traces(picture: &Picture) -> [Trace; 2] {
+fn traces(picture: &Picture, past: &str) -> [Trace; 2] {
     let axis = picture.time_axis();
     let row = |status: &str, tone: Tone, client: usize| -> Vec<f32> {
         let label = picture.labels(status)[client];
@@ -28,7 +28,7 @@ fn traces(picture: &Picture) -> [Trace; 2] {
         let passed = row("passed", PASSED, client);
         let rejected = row("rejected", Tone::Bad, client);
         picture.assert_says(&format!(
-            "{name}: in the last 2.1 s, {} passed and {} got a 429.",
+            "{name}: in the last {past}, {} passed and {} got a 429.",
             passed.len(),
             rejected.len()
         ));
@@ -55,14 +55,14 @@ fn second(page: &mut Page, client: &str, trace: &Trace, from: u64) -> [usize; 2]
 async fn a_token_bucket_holds_back_the_greedy_user_and_a_shared_one_the_good_user_too() {
     let mut page = Page::playground("rate-limit", &[]).await;
     page.seek(10_050).await;
-    let [good, greedy] = traces(&page.cluster(0).await);
+    let [good, greedy] = traces(&page.cluster(0).await, "2.1 s");
     // Of ten requests a second, an empty bucket passes the five that it is refilled with.
     assert_eq!(second(&mut page, "bad", &greedy, 9_050), [5, 5]);
     assert_eq!(second(&mut page, "good", &good, 9_050), [1, 0]);
     assert!(good.rejected.is_empty());
 
     page.set("key", "address").await;
-    let [good, greedy] = traces(&page.cluster(0).await);
+    let [good, greedy] = traces(&page.cluster(0).await, "2.1 s");
     let [greedy_passed, _] = second(&mut page, "bad", &greedy, 9_050);
     let [good_passed, _] = second(&mut page, "good", &good, 9_050);
     // They share those five, give or take the token that was being refilled at either end.
@@ -77,7 +77,8 @@ async fn going_over_the_limit_reveals_a_trace_in_which_each_window_fills_up() {
 
     page.take_step("Go over the limit").await;
     assert_eq!(text("#go"), "Try to beat the limit");
-    let [_, greedy] = traces(&page.cluster(0).await);
+    // A fixed window's axis reaches further ahead, to its next boundary.
+    let [_, greedy] = traces(&page.cluster(0).await, "2.0 s");
     assert_eq!(second(&mut page, "bad", &greedy, 1_050), [5, 5]);
     // A fixed window passes the first five of each second, and nothing after them.
     let within_window = |times: &[f32]| times.iter().map(|at| at.fract()).collect::<Vec<_>>();
@@ -89,6 +90,6 @@ async fn going_over_the_limit_reveals_a_trace_in_which_each_window_fills_up() {
     assert!(rejected.iter().all(|at| *at > 0.5), "{rejected:?}");
 
     // A token bucket spreads the same five over the second.
-    let [_, greedy] = traces(&page.cluster(1).await);
+    let [_, greedy] = traces(&page.cluster(1).await, "2.1 s");
     assert!(within_window(&greedy.passed).iter().any(|at| *at > 0.5));
 }

@@ -72,7 +72,7 @@ impl GoalView<'_> {
         }
     }
 
-    /// On a phone, the decisions made or the moves used stand beneath the headline.
+    /// On a phone, the pass mark and the decisions made, or the moves used, stand beneath the headline.
     fn score(&self) -> Option<El> {
         let (goal, board) = (self.active.goal(), self.active.board());
         let is_count_useful = match board.max_moves {
@@ -84,7 +84,9 @@ impl GoalView<'_> {
             Kind::Decide => {
                 let signs = board.checklist.iter().map(|line| sign(line.mark));
                 let row = el("span").class("signs").set("aria-hidden", "true");
-                Some(row.children(signs))
+                let pass_mark = board.caption.clone().map(|words| el("span").text(words));
+                let score = el("span").class("decisions").child_some(pass_mark);
+                Some(score.child(row.children(signs)))
             }
             Kind::Break if is_count_useful => Some(self.tally("span")),
             _ => None,

@@ -98,6 +98,22 @@ fn a_new_verdict_cannot_be_dismissed_unread() {
 }
 
 #[test]
+fn an_update_in_flight_counts_as_a_copy() {
+    let mut tab = Tab::open("#/08-gossip?step=push");
+    let copies = |tab: &Tab| tab.goal().board().checklist[1].shows.clone();
+    assert_eq!(copies(&tab), "2 left");
+    tab.choose("crash 1").rest();
+    assert_eq!(copies(&tab), "1 left");
+    assert_eq!(marks(&tab), ["holding", "open"]);
+    tab.choose("drop 1.1").rest();
+    assert_eq!(marks(&tab), ["holding", "holding"]);
+    assert_says(
+        tab.goal().way_out(&tab.state).unwrap(),
+        "Now press \u{201c}Let the nodes gossip\u{201d}",
+    );
+}
+
+#[test]
 fn quorums_are_tuned() {
     let mut tab = Tab::open(DIALS);
     tab.choose("r=3");
@@ -135,8 +151,9 @@ fn requests_are_routed_by_clicking_servers() {
     assert_says(tab.choose("answer 3").rest().verdict(), "Not quite.");
     tab.press("z").rest();
     // A right answer needs no second click.
-    for server in ["2", "2", "1", "2"] {
+    for (request, server) in (1..).zip(["2", "2", "1", "2"]) {
         assert_says(tab.click(server).rest().verdict(), "Right.");
+        assert_says(tab.verdict(), &format!("When request {request} arrived"));
     }
     assert_says(tab.click("1").rest().verdict(), "Solved: 5 of 5 right.");
     assert_eq!(tab.press("Enter").rest().step(), 4);

@@ -51,7 +51,9 @@ impl ActiveGoal {
             }
             Kind::Tune => {
                 let caption = self.board.caption.as_deref();
-                caption.unwrap_or("Not tested yet").to_owned()
+                caption
+                    .unwrap_or("Not tested yet. This is just one run.")
+                    .to_owned()
             }
             _ if page.playback.is_playing() => "Time is running".to_owned(),
             _ if self.board.verdict.is_some() => format!("Ended at {now}"),
@@ -136,7 +138,10 @@ impl ActiveGoal {
         }
         let button = board.button.as_ref()?;
         (board.max_moves == Some(board.moves) && !page.playback.is_playing()).then(|| {
-            format!("You have no moves left. Press \u{201c}{button}\u{201d} to see what happens.")
+            let made = if board.moves == 1 { "move" } else { "moves" };
+            format!(
+                "You have made your {made}. Now press \u{201c}{button}\u{201d} to see what happens."
+            )
         })
     }
 

@@ -8,8 +8,9 @@ use faultline_sim::{NodeId, Span, Time};
 
 /// How many of the latest events are kept.
 const EVENTS_MAX: usize = 512;
-/// How many of the latest changes of state are kept: enough for a playground's whole run, even if
-/// its nodes hold one election after another.
+/// As many changes of state are kept too. Recent ones are kept up to a higher limit, so that a
+/// playground's whole run is on its charts even if the nodes hold one election after another.
+const RECENT: Span = Span::from_secs(60);
 const CHANGES_MAX: usize = 8_192;
 /// The most points of a curve; beyond it, every second one goes.
 const POINTS_MAX: usize = 2_000;
@@ -49,7 +50,10 @@ impl<T: Copy + PartialEq> States<T> {
             }
             // What lasted no time could not be seen.
             if now > *since {
-                if self.past.len() == CHANGES_MAX {
+                while let Some((.., ended)) = self.past.front()
+                    && self.past.len() >= EVENTS_MAX
+                    && (self.past.len() == CHANGES_MAX || now.since(*ended) > RECENT)
+                {
                     self.past.pop_front();
                 }
                 let node = NodeId(index as u32);

@@ -208,7 +208,7 @@ impl LiveDemo {
         let link = el("a")
             .id("live-lesson")
             .set("href", Address::lesson(demo.lesson).to_string())
-            .text("Find out how");
+            .text("See the lesson");
         el("p").class("demo-words").child(words).child(link)
     }
 

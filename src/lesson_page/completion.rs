@@ -87,8 +87,8 @@ fn place(place: &Place) -> El {
         .set("aria-hidden", "true")
         .children(place.finished.iter().map(segment));
     el("p")
-        .child(el("b").text(format!("{}: ", place.title)))
-        .text(place.count())
+        .child(el("b").text(place.count()))
+        .text(format!(" in \u{201c}{}\u{201d}", place.title))
         .child(bar)
 }
 

@@ -58,7 +58,7 @@ fn a_lesson_is_complete_although_every_question_was_missed() {
         "You can review 2 questions later, on the home page."
     );
     let place = end.place().unwrap();
-    assert_eq!(place.title, "Seven key ideas");
+    assert_eq!(place.title, "The key ideas");
     assert_eq!(place.count(), "2 of 9 lessons done");
 }
 

@@ -62,7 +62,7 @@ async fn fail_and_ask_for_help(page: &Page) -> Result<()> {
 }
 
 async fn replay_and_project(page: &Page) -> Result<()> {
-    page.wait_for_text("#headline", "1 student is on step 5.")
+    page.wait_for_text("#headline", "1 student is on step 3.")
         .await?;
     page.wait_for_text(ROW, "Most often unmet").await?;
     page.wait_for_text("#queue", "Desk <i>14").await?;

@@ -82,8 +82,7 @@ pub fn Catalogue(props: &Props) -> Html {
         }
         query.set(field.value());
     });
-    let field =
-        search_field("find", "Search the lessons", "Search\u{2026}").on_input(on_type);
+    let field = search_field("find", "Search the lessons", "Search\u{2026}").on_input(on_type);
     let bar = el("div")
         .class("catalogue-bar")
         .child(el("p").id("found").set("role", "status").text(status))

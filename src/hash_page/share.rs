@@ -26,8 +26,7 @@ pub fn Share(props: &Props) -> Html {
         [true, false].map(|has_keys| setup.to_address(has_keys).ok())
     });
     let [with_keys, Some(without_keys)] = &*addresses else {
-        let words =
-            "The programs are too long for a link. Download yours from the menu instead.";
+        let words = "The programs are too long for a link. Download yours from the menu instead.";
         return el("p").text(words).into();
     };
     let address = with_keys

@@ -105,7 +105,7 @@ impl Completion<'_> {
         })
     }
 
-    /// What they have achieved besides the goals and the questions. Steps are mentioned only if
+    /// Their achievements besides the goals and the questions. Steps are mentioned only if
     /// there is nothing else.
     pub fn achievements(&self) -> Vec<String> {
         let progress = self.journey.progress.of(&self.lesson.slug);

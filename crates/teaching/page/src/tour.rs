@@ -148,7 +148,7 @@ impl LiveDemo {
                 answer: None,
             });
         } else {
-            // A run holds only so many commands.
+            // The run has reached its limit of commands.
             self.restart();
         }
         self.play();

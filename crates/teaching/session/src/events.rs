@@ -3,7 +3,7 @@
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 
-/// A system remembers only its latest events, so the stretch is read in so many slices.
+/// A system remembers only its latest events, so the stretch is read in slices.
 const SLICES: u64 = 24;
 const EVENTS_PER_SLICE: usize = 32;
 

@@ -31,7 +31,7 @@ pub struct Edition<'a> {
     name: &'a str,
 }
 
-/// What differs between pages. `main` is HTML.
+/// The parts that differ between pages. `main` is HTML.
 struct Page<'a> {
     root: &'a str,
     title: &'a str,

@@ -145,7 +145,7 @@ impl ActiveGoal {
         })
     }
 
-    /// What to do next: at a dead end, or for someone who has never played a goal of this kind.
+    /// Advice at a dead end, or for someone who has never played a goal of this kind.
     pub fn coaching(&self, page: &LessonState) -> Option<String> {
         self.way_out(page).or_else(|| self.first_steps(page))
     }

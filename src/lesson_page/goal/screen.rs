@@ -168,5 +168,5 @@ fn verdict(heading: &str, verdict: &Verdict, was_only_watched: bool) -> El {
         .class(class)
         .child(sign(mark).set("aria-hidden", "true"))
         .child(el("b").text(format!("{heading} ")))
-        .child(el("span").text(unbroken(&verdict.reason) + " "))
+        .child(el("span").text(for_device(unbroken(&verdict.reason)) + " "))
 }

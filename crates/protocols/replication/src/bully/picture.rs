@@ -60,7 +60,11 @@ fn headline(run: &Scene<Bully>) -> Block {
     let summary = Summary::of_scene(run);
     if summary.is_split() {
         let several = figure(seconds(summary.several)).tone(Tone::Bad);
-        return several.and("with several\nleaders");
+        let brief = several.clone().and("with several\nleaders");
+        if leaders(run).count() < 2 {
+            return brief;
+        }
+        return either([several.and("with several\nleaders so far"), brief]);
     }
     let leaderless = if summary.leaderless == Span::ZERO {
         figure("0 s")

@@ -101,9 +101,9 @@ fn a_new_verdict_cannot_be_dismissed_unread() {
 fn an_update_in_flight_counts_as_a_copy() {
     let mut tab = Tab::open("#/08-gossip?step=push");
     let copies = |tab: &Tab| tab.goal().board().checklist[1].shows.clone();
-    assert_eq!(copies(&tab), "2 left");
+    assert_eq!(copies(&tab), "copies: 2");
     tab.choose("crash 1").rest();
-    assert_eq!(copies(&tab), "1 left");
+    assert_eq!(copies(&tab), "copies: 1");
     assert_eq!(marks(&tab), ["holding", "open"]);
     tab.choose("drop 1.1").rest();
     assert_eq!(marks(&tab), ["holding", "holding"]);

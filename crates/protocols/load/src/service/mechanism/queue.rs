@@ -96,6 +96,7 @@ pub fn paint_caption(
         let count = grouped(lane.abandoned.into());
         let wordings = [
             &*format!("plus {count} timed out but still here"),
+            &format!("+{count} timed out, still here"),
             &format!("+{count} timed out"),
             "",
         ];

@@ -140,7 +140,7 @@ impl ActiveGoal {
         (board.max_moves == Some(board.moves) && !page.playback.is_playing()).then(|| {
             let made = if board.moves == 1 { "move" } else { "moves" };
             format!(
-                "You have made your {made}. Now press \u{201c}{button}\u{201d} to see what happens."
+                "You have made your {made}. Now press \u{201c}{button}\u{201d} to see what happens, or Undo to change your mind."
             )
         })
     }

@@ -41,6 +41,8 @@ async function keep({ wantsEditor = false } = {}) {
     const download = () => fetch(path, { cache: "no-cache", integrity, priority: "low" });
     await cache.put(path, copy ?? (await download()));
   }
+  // An earlier release's worker deletes this cache if it takes over meanwhile.
+  if (!(await caches.has(KEPT))) await keep({ wantsEditor: hasEditor });
 }
 
 /** @typedef {{ cache: Cache, request: Request }} Copy A file in another version's cache. */
@@ -100,7 +102,11 @@ function movedTo(folder, html) {
 }
 
 async function takeOver() {
+  // The cache may have been deleted while this version was waiting.
+  if (VERSION && !(await caches.has(KEPT))) await keep().catch(() => {});
   for (const name of await caches.keys()) {
+    // Any of these may belong to a newer version, which will tidy up when it takes over.
+    if (registration.installing || registration.waiting) break;
     if (name.startsWith(OURS) && name !== KEPT) await caches.delete(name);
   }
   await (VERSION ? clients.claim() : registration.unregister());

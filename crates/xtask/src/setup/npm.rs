@@ -105,7 +105,7 @@ impl Packages {
             "tests/offline",
         ];
         let tests = || {
-            let mut lines = ["node tests/live/all.js", "node tests/offline/reuse.js"].into_iter();
+            let mut lines = ["node tests/live/all.js", "node tests/offline/all.js"].into_iter();
             lines.try_for_each(|line| process::run(&mut process::parsed(line, &context.root)))
         };
         process::both(

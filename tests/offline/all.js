@@ -1,0 +1,4 @@
+// The service worker, without a browser: `node tests/offline/all.js`.
+
+import "./reuse.js";
+import "./update.js";

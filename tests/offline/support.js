@@ -1,0 +1,85 @@
+// The service worker of one version of a site, with its caches and server in memory.
+
+import { createHash, webcrypto } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { runInNewContext } from "node:vm";
+
+const SCRIPT = readFileSync(new URL("../../static/sw.js", import.meta.url), "utf8");
+export const SCOPE = "https://example.edu/course/";
+
+/** @typedef {Record<string, string>} Files Contents by address within the site. */
+/** @typedef {Map<string, Response>} Kept A cache's responses by their whole address. */
+/** @typedef {Record<string, Kept>} Caches By name. */
+
+/** @type {(folder: string, sentence: string) => Files} */
+export function site(folder, sentence) {
+  const page = `<meta name="version" content="${folder}"><script src="${folder}/app.js">`;
+  return {
+    "./": page,
+    "read/01-same/": `${page}Unchanged, in any script: \u03bb`,
+    "read/02-edited/": page + sentence,
+    [`${folder}/app.js`]: "The program.",
+    [`${folder}/course/02-edited.bin`]: sentence,
+  };
+}
+
+/** @param {string | { url: string }} file */
+export const address = (file) => (typeof file === "string" ? new URL(file, SCOPE).href : file.url);
+
+/** @param {string} version */
+export const cacheName = (version) => `faultline ${SCOPE} ${version}`;
+
+/** @param {Files} files */
+export function kept(files) {
+  const entries = Object.entries(files);
+  return new Map(entries.map(([path, content]) => [address(path), new Response(content)]));
+}
+
+/**
+ * @param {string} version
+ * @param {Files} files
+ * @param {Caches} caches As in a browser, a deleted cache still takes files from whoever has it open.
+ * @param {(path: string) => Promise<void> | void} onDownload The download waits for it.
+ */
+export function worker(version, files, caches, onDownload) {
+  const hashes = Object.entries(files).map(([path, content]) => {
+    return [path, `sha256-${createHash("sha256").update(content).digest("base64")}`];
+  });
+  const list = JSON.stringify(Object.fromEntries(hashes));
+  const script = SCRIPT.replace('""', `"${version}"`).replace("FILES = {}", `FILES = ${list}`);
+  /** @param {Kept} cache */
+  const opened = (cache) => ({
+    keys: async () => [...cache.keys()].map((url) => ({ url })),
+    match: async (/** @type {string} */ file) => cache.get(address(file))?.clone(),
+    put: async (/** @type {string} */ file, /** @type {Response} */ response) => {
+      cache.set(address(file), response);
+    },
+  });
+  /** @type {Record<string, (event: object) => void>} */
+  const listeners = {};
+  /** @type {{ scope: string, installing?: object, waiting?: object }} */
+  const registration = { scope: SCOPE };
+  runInNewContext(script, {
+    URL,
+    Response,
+    TextEncoder,
+    btoa,
+    addEventListener: (/** @type {string} */ name, /** @type {() => void} */ listener) => (listeners[name] = listener),
+    crypto: webcrypto,
+    registration,
+    clients: { claim() {} },
+    caches: {
+      keys: async () => Object.keys(caches),
+      has: async (/** @type {string} */ name) => name in caches,
+      open: async (/** @type {string} */ name) => opened((caches[name] ??= new Map())),
+      delete: async (/** @type {string} */ name) => delete caches[name],
+    },
+    fetch: async (/** @type {string} */ path) => {
+      await onDownload(path);
+      return new Response(files[path]);
+    },
+  });
+  /** @type {(name: string) => Promise<void>} */
+  const dispatch = (name) => new Promise((waitUntil) => listeners[name]({ waitUntil }));
+  return { registration, install: () => dispatch("install"), activate: () => dispatch("activate") };
+}

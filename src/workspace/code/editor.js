@@ -25,6 +25,7 @@ import { DebugPart, Debugging, debuggedLines } from "./editor/debugging.js";
 import { PaneDivider } from "./editor/divider.js";
 import { download, readProgram } from "./editor/files.js";
 import { help } from "./editor/help.js";
+import { TAB_SIZE, spacesOnly, withSpaces } from "./editor/indentation.js";
 import { diagnostic, light, lit, position, quote, quoted, quotes } from "./editor/marks.js";
 import { ApiReference } from "./editor/reference.js";
 import { SourceView } from "./editor/source.js";
@@ -56,7 +57,7 @@ function mount(host, text, system, maxBytes, tell) {
 
   const open = (/** @type {File} */ file) =>
     readProgram(file, maxBytes).then(
-      (program) => tell("opened", program),
+      (program) => tell("opened", withSpaces(program)),
       (error) => tell("refused", error.message),
     );
   const chooser = make("input", { type: "file", accept: ".py,.star", hidden: true });
@@ -87,8 +88,9 @@ function mount(host, text, system, maxBytes, tell) {
         history(),
         drawSelection(),
         indentOnInput(),
-        indentUnit.of("    "),
-        EditorState.tabSize.of(4),
+        indentUnit.of(" ".repeat(TAB_SIZE)),
+        EditorState.tabSize.of(TAB_SIZE),
+        spacesOnly,
         bracketMatching(),
         highlightActiveLine(),
         highlightActiveLineGutter(),

@@ -230,6 +230,11 @@ async fn a_graders_link_explains_its_failure_until_the_program_changes(page: &Pa
     page.until("!location.hash.includes('&test=')").await
 }
 
+async fn pasted_tabs_become_spaces_except_in_strings(page: &Page) -> Result<()> {
+    paste(page, "if True:\n\ttext = '''a\tb\n\tc'''").await?;
+    until_written(page, "if True:\n    text = '''a\tb\n\tc'''").await
+}
+
 async fn stopped_tests_are_undecided(page: &Page) -> Result<()> {
     paste(page, STUCK).await?;
     run_by_keys(page).await?;
@@ -280,6 +285,9 @@ async fn a_graders_link_is_explained_and_neither_stopping_nor_viewing_solves_it(
         a_graders_link_explains_its_failure_until_the_program_changes(page)
             .await
             .context("a grader's link")?;
+        pasted_tabs_become_spaces_except_in_strings(page)
+            .await
+            .context("pasting tabs")?;
         stopped_tests_are_undecided(page)
             .await
             .context("stopping the tests")?;

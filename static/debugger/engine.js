@@ -10,10 +10,10 @@
  *   | { suite: object, scenario: string, request: Uint8Array }} Job
  */
 
-/** The engine reports every second unless a program is stuck in a single operation. */
+/** The engine reports every second, except during one long operation of a program or a checker. */
 const SILENCE_MAX_MS = 20_000;
 
-const STUCK = "The program was stuck in a single operation, and was stopped.";
+const STUCK = `The run took too long: it reported nothing for ${SILENCE_MAX_MS / 1000} seconds, and was stopped.`;
 const UNLOADED = "The Python engine did not load. Check your connection and try again.";
 
 export class Engine {

@@ -17,11 +17,11 @@
 
 const address = new URL("worker.js", /** @type {HTMLScriptElement} */ (document.currentScript).src);
 
-/** The engine reports every second unless a program is stuck in a single operation. */
+/** The engine reports every second, except during one long operation of a program or a checker. */
 const SILENCE_MAX_MS = 20_000;
 
 const STOPPED = "You stopped the tests before they had finished.";
-const STUCK = "The program was stuck in a single operation, such as a regular expression, and was stopped.";
+const STUCK = `A run took too long: it reported nothing for ${SILENCE_MAX_MS / 1000} seconds, and was stopped.`;
 const UNLOADED = "The Python engine did not load. Check your connection and try again.";
 
 /**

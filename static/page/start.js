@@ -96,7 +96,11 @@ async function keep() {
   window.addEventListener("take-over", () => registration.waiting?.postMessage("take-over"));
   watch();
   tell();
-  const keepEditor = async () => (await worker.ready).active?.postMessage("keep-editor");
+  // A newer version may have made its copy already, without the editor.
+  const keepEditor = async () => {
+    const { active, waiting, installing } = await worker.ready;
+    for (const version of [active, waiting, installing]) version?.postMessage("keep-editor");
+  };
   window.addEventListener("editor-loaded", keepEditor);
   if (document.getElementById("editor/style.css")) keepEditor();
   // This protects the copy when the disk fills up. Firefox would ask the reader.

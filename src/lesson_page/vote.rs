@@ -41,7 +41,8 @@ fn draw(page: &PageView, piece: Piece) -> Option<Html> {
             Some(join::elsewhere(&on_press))
         }
         Piece::Corner if page.state.is_presenting() => {
-            Some(join::corner(voting.room()?, &on_press))
+            let news = voting.late_news(page.state);
+            Some(join::corner(voting.room()?, news, &on_press))
         }
         Piece::Invitation if voting.shows_code() => Some(join::large(voting.room()?, &on_press)),
         _ => None,
@@ -69,6 +70,7 @@ fn view(tally: &Tally, on_press: &Callback<Press>) -> El {
     let foot = el("div")
         .class("vote-foot")
         .child(status)
+        .child_some(outcome.and(tally.turnout.warning.clone()).map(warning))
         .child(match outcome {
             Some(outcome) => legend(outcome),
             None => turnout(&tally.turnout),

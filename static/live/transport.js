@@ -10,6 +10,8 @@ export const MESSAGE_BYTES_MAX = 33 * 1024;
 /** MQTT 5's retain handling. We retain nothing, so a retained message is somebody's junk. */
 const NO_RETAINED = 2;
 const RETRY_MS = { first: 500, most: 5_000 };
+/** How long a ping may go unanswered before the listener is told, and then before redialling. */
+const PATIENCE_MS = { silent: 2_000, dead: 8_000 };
 
 // Reasons for refusing a connection, in MQTT 3.1.1 and 5.
 const WRONG_VERSION = [1, 132];
@@ -53,15 +55,21 @@ export class BrokerConnection {
   #retry;
   #failures = 0;
   #version = 5;
+  #patience;
+  /** @type {"down" | "up" | "pinged" | "silent"} */
+  #link = "down";
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #deadline;
 
   /**
    * @param {(address: string, options: object) => MqttClient} connect
    * @param {string} broker
    * @param {Listener} listener
    */
-  constructor(connect, broker, listener) {
+  constructor(connect, broker, listener, patience = PATIENCE_MS) {
     const { protocol, host, pathname, search, username, password } = new URL(broker);
     this.#listener = listener;
+    this.#patience = patience;
     this.#dial = () =>
       connect(`${protocol}//${host}${pathname}${search}`, {
         // Whoever knows a client's id can disconnect it, so this is random and used only once.
@@ -86,13 +94,17 @@ export class BrokerConnection {
     const client = (this.#client = this.#dial());
     /** @type {Listener["onDown"]} */
     const fail = (cause) => {
-      if (client !== this.#client) return;
-      this.#drop(true);
-      // The jitter keeps a whole class from returning at the same moment.
-      const delay = Math.min(RETRY_MS.first * 2 ** this.#failures++, RETRY_MS.most) * (0.5 + Math.random() / 2);
-      this.#retry = setTimeout(() => this.reconnect(), delay);
-      this.#listener.onDown(cause);
+      if (client === this.#client) this.#fail(cause);
     };
+    // Any packet will do, because the answer to a ping can be stuck behind a whole class's votes.
+    client.on("packetreceive", () => {
+      if (client !== this.#client || this.#link === "down") return;
+      const wasSilent = this.#link === "silent";
+      this.#link = "up";
+      clearTimeout(this.#deadline);
+      if (wasSilent) this.#listener.onUp();
+      this.#listener.onAlive?.();
+    });
     client.on("connect", () => {
       // MQTT.js would hang up on a larger packet, and mosquitto 2.0.11 lets one more byte through,
       // so a single message of that size could disconnect the whole class.
@@ -101,6 +113,7 @@ export class BrokerConnection {
         if (client !== this.#client) return;
         if (error || granted?.some(({ qos }) => qos > 2)) return fail("subscription");
         this.#failures = 0;
+        this.#link = "up";
         this.#listener.onUp();
       });
     });
@@ -126,15 +139,38 @@ export class BrokerConnection {
     if (this.#client?.connected) this.#client.publish(topic, message);
   }
 
+  /** A stalled broker keeps its connections open, and MQTT's keep-alive takes 30 seconds to notice. */
+  ping() {
+    if (this.#link !== "up") return;
+    this.#link = "pinged";
+    this.#deadline = setTimeout(() => {
+      this.#link = "silent";
+      this.#deadline = setTimeout(() => this.#fail("closed"), this.#patience.dead);
+      this.#listener.onSilent?.();
+    }, this.#patience.silent);
+    this.#client?.sendPing();
+  }
+
   close() {
     this.#drop(!this.#client?.connected);
+  }
+
+  /** @type {Listener["onDown"]} */
+  #fail(cause) {
+    this.#drop(true);
+    // The jitter keeps a whole class from returning at the same moment.
+    const delay = Math.min(RETRY_MS.first * 2 ** this.#failures++, RETRY_MS.most) * (0.5 + Math.random() / 2);
+    this.#retry = setTimeout(() => this.reconnect(), delay);
+    this.#listener.onDown(cause);
   }
 
   /** @param {boolean} force Whether to abandon what has not been sent. */
   #drop(force) {
     const client = this.#client;
     this.#client = null;
+    this.#link = "down";
     clearTimeout(this.#retry);
+    clearTimeout(this.#deadline);
     client?.end(force);
   }
 }

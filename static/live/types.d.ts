@@ -20,6 +20,8 @@ export interface Tally extends Asked {
   key: string;
   title: string;
   votes: [number[], number[]];
+  /** In each round, how many devices' last votes came too late to count. */
+  late: [number, number];
   /** The right options, even before they are revealed. */
   answer?: number[];
 }
@@ -81,6 +83,8 @@ export interface Transport {
   publish(topic: string, message: Bytes): void;
   /** Replaces a connection that may have died unnoticed. */
   reconnect(): void;
+  /** Asks for a sign of life, if there is a broker to ask. */
+  ping?(): void;
   close(): void;
 }
 
@@ -89,6 +93,10 @@ export interface Listener {
   onMessage(topic: string, message: Bytes): void;
   onUp(): void;
   onDown(cause: "closed" | "credentials" | "refused" | "subscription"): void;
+  /** Something has come from the broker. */
+  onAlive?(): void;
+  /** A ping has gone unanswered. `onUp` or `onDown` follows. */
+  onSilent?(): void;
 }
 
 export type Connect = (listener: Listener) => Transport;
@@ -98,6 +106,7 @@ export interface MqttClient {
   on(event: string, handler: (...values: any[]) => void): void;
   subscribe(topics: string[], options: { qos: 0; rh: number }, done: (error: unknown, granted?: { qos: number }[]) => void): void;
   publish(topic: string, message: any): void;
+  sendPing(): void;
   end(force: boolean): void;
   options: { properties?: { maximumPacketSize?: number } };
   connected: boolean;
@@ -162,6 +171,8 @@ export interface Overview {
   locked: boolean;
   current: string | null;
   questions: Tally[];
+  /** The keys of questions whose votes may be stuck at the broker, which has not answered since a round closed. */
+  unconfirmed: string[];
 }
 
 export interface RoomStatus extends Overview {

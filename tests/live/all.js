@@ -8,5 +8,6 @@ import "./pacing.js";
 import "./released-batches.js";
 import "./released-messages.js";
 import "./released-storage.js";
+import "./stall.js";
 import "./transport.js";
 import "./trust.js";

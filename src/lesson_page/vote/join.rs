@@ -9,8 +9,9 @@ use crate::app::dialog::Dialog;
 use crate::app::el::{El, el};
 use crate::workspace::keys::Press;
 
-/// For latecomers.
-pub fn corner(room: &Room, on_press: &Callback<Press>) -> Html {
+/// For latecomers. It also has any news of votes that came too late.
+pub fn corner(room: &Room, news: Option<String>, on_press: &Callback<Press>) -> Html {
+    let trouble = room.warning().map(str::to_owned).or(news);
     el("button")
         .class("join-corner")
         .set("type", "button")
@@ -20,7 +21,7 @@ pub fn corner(room: &Room, on_press: &Callback<Press>) -> Html {
             el("span")
                 .child(el("span").text(room.address.clone()))
                 .child(code(room))
-                .child_some(room.warning().map(warning)),
+                .child_some(trouble.map(warning)),
         )
         .child(picture(room))
         .into()

@@ -60,9 +60,11 @@ export function roomPanel(room, ownSite, { send, download }) {
   return {
     element: make("div.stack", {}, make("div.invitation", {}, qr, instructions), nextStep, warning, actions),
     /** @param {RoomStatus} room */
-    update({ problem, connected, present, locked }) {
+    update({ problem, connected, present, locked, questions }) {
+      const late = questions.flatMap((question) => question.late).reduce((sum, count) => sum + count, 0);
       const turnout = `Connected. ${counted(present, "device")} ${present === 1 ? "is" : "are"} in the room.`;
       status.textContent = problem ?? (connected ? turnout : "Connecting…");
+      if (late > 0) status.append(` So far, ${counted(late, "vote")} ${late === 1 ? "has" : "have"} arrived too late to count.`);
       status.className = problem ? "bad" : "";
       lock.checked = locked;
     },

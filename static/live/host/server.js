@@ -23,8 +23,11 @@ const COMMIT_MS = 100;
 const FLUSH_MS = 50;
 /** An announcement goes to everyone, so knocking must not be a way to flood the class. */
 const REPEAT_MS = { knocked: 1_000, unasked: 10_000 };
+/** How long the broker may be quiet before it is pinged. */
+const PING_MS = { voting: 500, otherwise: 4_500 };
 
-const OFFLINE = "The broker cannot be reached. Votes so far are safe, and the room is reconnecting.";
+const OFFLINE = "The broker cannot be reached. Votes that have arrived are safe, and the room is reconnecting.";
+const SILENT = "The broker has stopped answering, so votes may be held up there. Those that have arrived are safe.";
 const UNSAVED = "This browser cannot save the room, so phones get no new questions or receipts. Free some disk space.";
 const TOO_LARGE = "This question is too long to send to phones.";
 
@@ -44,6 +47,9 @@ export class Server {
   #announcedAt = -Infinity;
   #wasKnocked = false;
   #isConnected = false;
+  #aliveAt = -Infinity;
+  /** @type {Set<string>} Questions that have had a round closed since then. */
+  #unconfirmed = new Set();
   #isCommitting = false;
   #hasWork = false;
   #isEnded = false;
@@ -66,26 +72,43 @@ export class Server {
         this.#repeat();
         this.#flush();
       },
-      onUp: () => this.#setConnected(true),
-      onDown: () => this.#setConnected(false),
+      onUp: () => {
+        this.#noteAlive();
+        this.#setBrokerProblem(null);
+      },
+      onAlive: () => this.#noteAlive(),
+      onSilent: () => this.#setBrokerProblem(SILENT),
+      onDown: () => this.#setBrokerProblem(OFFLINE),
     });
-    this.#timer = setInterval(() => this.#work(), REPEAT_MS.knocked);
+    this.#timer = setInterval(() => {
+      const pause = this.#openRound() ? PING_MS.voting : PING_MS.otherwise;
+      if (performance.now() - this.#aliveAt >= pause) this.#transport.ping?.();
+      this.#work();
+    }, REPEAT_MS.knocked);
     this.#work();
   }
 
   /** @returns {Overview} */
   get overview() {
     const problem = Object.values(this.#problems).find(Boolean) ?? null;
-    return { ...JSON.parse(this.#parts.machine.overview(Date.now())), connected: this.#isConnected, problem };
+    // A healthy broker confirms a closing within milliseconds, which is not worth a warning.
+    const unconfirmed = this.#isConnected ? [] : [...this.#unconfirmed];
+    return { ...JSON.parse(this.#parts.machine.overview(Date.now())), connected: this.#isConnected, problem, unconfirmed };
   }
 
   /** @param {{ type: string, command?: unknown }} command */
   apply(command) {
+    const before = this.#openRound();
     try {
       this.#parts.machine.apply(JSON.stringify(command));
       if (command.type === "show") this.#problems.command = null;
     } catch (error) {
       this.#problems.command = /** @type {Error} */ (error).message;
+    }
+    const after = this.#openRound();
+    if (before?.key !== after?.key || before?.round !== after?.round) {
+      if (before) this.#unconfirmed.add(before.key);
+      this.#transport.ping?.();
     }
     this.#work();
   }
@@ -103,10 +126,21 @@ export class Server {
     this.#transport.close();
   }
 
-  /** @param {boolean} isConnected */
-  #setConnected(isConnected) {
-    this.#isConnected = isConnected;
-    this.#problems.broker = isConnected ? null : OFFLINE;
+  /** The question that is taking votes, if any. */
+  #openRound() {
+    const { current, questions } = this.overview;
+    return current ? questions.find(({ key, phase }) => key === current && phase === "open") : undefined;
+  }
+
+  #noteAlive() {
+    this.#aliveAt = performance.now();
+    this.#unconfirmed.clear();
+  }
+
+  /** @param {string | null} problem */
+  #setBrokerProblem(problem) {
+    this.#isConnected = problem === null;
+    this.#problems.broker = problem;
     this.#announcedAt = -Infinity;
     this.#work();
   }

@@ -45,6 +45,8 @@ pub trait Voting {
     fn cue(&self, page: &LessonState) -> VoteCue;
     /// The live room, if one is open.
     fn room(&self) -> Option<&Room>;
+    /// How many votes have just come too late, in words, unless the vote on the screen says so.
+    fn late_news(&self, page: &LessonState) -> Option<String>;
     /// Whether it is open in another tab instead.
     fn is_elsewhere(&self) -> bool;
     /// Whether the code for joining it fills the screen.

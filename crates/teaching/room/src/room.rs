@@ -1,6 +1,6 @@
 //! Everything that a room remembers: its questions, its devices and their votes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -39,9 +39,33 @@ struct Device {
     lab_sequence: u64,
     /// By question and round. Totals are counted from these, so no vote can count twice.
     choices: BTreeMap<usize, [Option<u8>; 2]>,
+    /// The questions and rounds in which its last vote came too late to count.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    late: BTreeSet<(usize, u8)>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Timing {
+    InTime,
+    /// Its round has closed.
+    Late,
 }
 
 impl Device {
+    fn vote(&mut self, ballot: Ballot, timing: Timing) {
+        let round = usize::from(ballot.round - 1);
+        if timing == Timing::InTime {
+            self.choices.entry(ballot.question).or_default()[round] = Some(ballot.choice);
+        }
+        // Nothing is lost if a late ballot repeats the one that counts.
+        let counted = self.choices.get(&ballot.question);
+        if counted.and_then(|choices| choices[round]) == Some(ballot.choice) {
+            self.late.remove(&(ballot.question, ballot.round));
+        } else {
+            self.late.insert((ballot.question, ballot.round));
+        }
+    }
+
     fn is_recent(&self, now_ms: u64) -> bool {
         (self.seen_ms).is_some_and(|seen| now_ms.saturating_sub(seen) < PRESENT_FOR_MS)
     }
@@ -70,6 +94,8 @@ pub struct Tally<'a> {
     pub question: &'a Question,
     /// By round and option.
     pub votes: [Vec<u32>; 2],
+    /// By round, how many devices' last votes came too late to count.
+    pub late: [usize; 2],
 }
 
 impl Room {
@@ -121,7 +147,7 @@ impl Room {
         if is_new && (self.locked || !self.make_space(now_ms)) {
             return false;
         }
-        let counts = request.ballot.is_some_and(|ballot| self.accepts(ballot));
+        let timing = request.ballot.and_then(|ballot| self.timing(ballot));
         let device = self.devices.entry(name.to_owned()).or_default();
         device.seen_ms = (!request.leaving).then_some(now_ms);
         let ballot = (request.ballot).filter(|ballot| ballot.sequence > device.ballot_sequence);
@@ -130,9 +156,8 @@ impl Room {
         if let Some(ballot) = ballot {
             // A late ballot uses up its number too, or a copy could count if the round reopens.
             device.ballot_sequence = ballot.sequence;
-            if counts {
-                let choices = device.choices.entry(ballot.question).or_default();
-                choices[usize::from(ballot.round - 1)] = Some(ballot.choice);
+            if let Some(timing) = timing {
+                device.vote(ballot, timing);
             }
         }
         if let Some(lab) = lab {
@@ -144,10 +169,18 @@ impl Room {
         has_changed
     }
 
-    fn accepts(&self, ballot: Ballot) -> bool {
-        self.question().is_some_and(|(id, question)| {
-            (id, question.round, question.phase) == (ballot.question, ballot.round, Phase::Open)
-                && usize::from(ballot.choice) < question.options.len()
+    /// None if the ballot is for a question, a round or an option that does not exist.
+    fn timing(&self, ballot: Ballot) -> Option<Timing> {
+        let question = &self.asked.get(ballot.question)?.question;
+        if !matches!(ballot.round, 1 | 2) || usize::from(ballot.choice) >= question.options.len() {
+            return None;
+        }
+        let is_open = self.current == Some(ballot.question)
+            && (question.round, question.phase) == (ballot.round, Phase::Open);
+        Some(if is_open {
+            Timing::InTime
+        } else {
+            Timing::Late
         })
     }
 
@@ -227,10 +260,15 @@ impl Room {
             }
             totals
         });
+        let late = [1, 2].map(|round| {
+            let was_late = |device: &&Device| device.late.contains(&(id, round));
+            self.devices.values().filter(was_late).count()
+        });
         Tally {
             title,
             question,
             votes,
+            late,
         }
     }
 

@@ -70,14 +70,14 @@ impl VoteCue {
             split: lecture.subject(page).and_then(split),
             own: lecture.own_question().cloned(),
             is_elsewhere: lecture.is_elsewhere,
-            room: room.map(connection),
+            room: room.map(|room| connection(room, lecture.record.late())),
             shows_code: lecture.shows_code,
             has_results: lecture.record.polls.iter().any(Poll::has_votes),
         }
     }
 }
 
-fn connection(room: &Room) -> (bool, String) {
+fn connection(room: &Room, late: u32) -> (bool, String) {
     let (state, device) = match &room.problem {
         Some(problem) => return (false, problem.clone()),
         None if !room.connected => return (false, "Connecting to the room\u{2026}".to_owned()),
@@ -85,7 +85,12 @@ fn connection(room: &Room) -> (bool, String) {
         None => ("Connected", "device"),
     };
     let devices = pluralise(room.present, device);
-    (true, format!("{state}, with {devices} in the room."))
+    let late = match late {
+        0 => String::new(),
+        1 => " So far, 1 vote has arrived too late to count.".to_owned(),
+        _ => format!(" So far, {late} votes have arrived too late to count."),
+    };
+    (true, format!("{state}, with {devices} in the room.{late}"))
 }
 
 impl Split {

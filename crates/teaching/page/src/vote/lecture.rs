@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::poll::{Phase, Poll};
+use super::poll::{Phase, Poll, late_votes};
 use super::record::{Place, Record};
 use super::room::{Question, Request, Status};
 use super::{Attempt, Moment, Room, Source, Subject, Tally, VoteCue, Voting};
@@ -35,6 +35,10 @@ pub struct Lecture {
     pub(super) is_elsewhere: bool,
     /// The presenter knows that the open round has lost its phones.
     pub(super) has_warned: bool,
+    /// How many votes have come too late since the presenter's last press.
+    newly_late: u32,
+    /// The room has reported its votes since the page opened.
+    has_heard_room: bool,
     /// The presenter has been offered the other tab's room, or has moved it there.
     knows_of_room: bool,
     has_resumed: bool,
@@ -56,6 +60,8 @@ impl Lecture {
             is_lingering: false,
             is_elsewhere: false,
             has_warned: false,
+            newly_late: 0,
+            has_heard_room: false,
             knows_of_room: false,
             has_resumed: false,
             was_playing: false,
@@ -258,6 +264,7 @@ fn next_stage(poll: &Poll, subject: &Subject) -> &'static str {
 
 impl Voting for Lecture {
     fn press(&mut self, page: &mut LessonState, press: Press) -> bool {
+        self.newly_late = 0;
         self.take_press(page, press)
     }
 
@@ -271,7 +278,11 @@ impl Voting for Lecture {
         }
         self.is_elsewhere = elsewhere;
         self.knows_of_room |= room.is_some();
+        let before = self.record.late();
         self.record.set_room(room, &self.browser.today());
+        if std::mem::replace(&mut self.has_heard_room, self.record.room.is_some()) {
+            self.newly_late = (self.newly_late + self.record.late()).saturating_sub(before);
+        }
     }
 
     fn ask(&mut self, page: &mut LessonState, question: &str) {
@@ -326,6 +337,13 @@ impl Voting for Lecture {
 
     fn room(&self) -> Option<&Room> {
         self.record.room.as_ref()
+    }
+
+    fn late_news(&self, page: &LessonState) -> Option<String> {
+        let subject = self.subject(page);
+        let poll = subject.as_ref().and_then(|subject| self.shown(subject));
+        let is_beside_vote = poll.is_some_and(|poll| poll.late_on_screen() >= self.newly_late);
+        late_votes(self.newly_late).filter(|_| !is_beside_vote)
     }
 
     fn is_elsewhere(&self) -> bool {

@@ -1,5 +1,6 @@
 //! One asking of a question, with its two rounds.
 
+use faultline_view::plural::pluralise;
 use serde::{Deserialize, Serialize};
 
 use super::Subject;
@@ -16,6 +17,11 @@ pub fn percent(votes: u32, all: u32) -> u32 {
         _ if votes >= all => 100,
         _ => ((votes * 100 + all / 2) / all).clamp(1, 99),
     }
+}
+
+/// Such as "2 votes arrived too late"; none if no vote did.
+pub(super) fn late_votes(count: u32) -> Option<String> {
+    (count > 0).then(|| format!("{} arrived too late", pluralise(count, "vote")))
 }
 
 /// Such as "A, B and C".
@@ -98,6 +104,9 @@ pub(super) struct Poll {
     pub options: Vec<String>,
     pub right: Vec<usize>,
     pub rounds: [Round; 2],
+    /// How many phones' votes came too late for each round. After a reload, the room says so again.
+    #[serde(skip)]
+    pub late: [u32; 2],
     pub is_second: bool,
     pub phase: Phase,
     /// It is off the screen and the phones, until the presenter resumes it.
@@ -131,6 +140,14 @@ impl Poll {
 
     pub fn has_votes(&self) -> bool {
         self.rounds.iter().any(|round| round.turnout() > 0)
+    }
+
+    /// The late votes of the current round, or of both once voting is over.
+    pub fn late_on_screen(&self) -> u32 {
+        match self.phase {
+            Phase::Tied | Phase::Revealed => self.late.iter().sum(),
+            _ => self.late[usize::from(self.is_second)],
+        }
     }
 
     /// Whether the second round counts. A presenter who presses on through it may catch a few quick

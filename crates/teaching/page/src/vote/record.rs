@@ -68,6 +68,7 @@ impl Record {
             options: subject.options.clone(),
             right: subject.right.clone(),
             rounds: [round.clone(), round],
+            late: [0; 2],
             is_second: false,
             phase: Phase::Open,
             is_suspended: false,
@@ -98,14 +99,22 @@ impl Record {
                     if is_new {
                         (poll.is_second, poll.phase) = (heard.is_second, heard.phase);
                     }
+                    poll.late = heard.late;
                     for (round, heard) in poll.rounds.iter_mut().zip(heard.rounds) {
                         round.phones = heard.phones;
                     }
                 }
-                None if heard.has_votes() => self.polls.push(heard),
+                None if heard.has_votes() || heard.late != [0; 2] => self.polls.push(heard),
                 _ => {}
             }
         }
+    }
+
+    /// How many votes have come too late to count in the open room.
+    pub fn late(&self) -> u32 {
+        let code = self.room.as_ref().map(|room| &room.code);
+        let polls = self.polls.iter().filter(|poll| poll.room.as_ref() == code);
+        polls.flat_map(|poll| poll.late).sum()
     }
 
     /// A row for each option of each round in which anybody voted.

@@ -26,6 +26,9 @@ pub struct Room {
     pub present: u32,
     #[serde(default, skip_serializing)]
     pub(super) questions: Vec<Count>,
+    /// The ids of the polls that closed without any word from the broker since.
+    #[serde(default, skip_serializing)]
+    pub(super) unconfirmed: Vec<String>,
 }
 
 impl Room {
@@ -61,6 +64,8 @@ pub(super) struct Count {
     #[serde(default)]
     answer: Vec<usize>,
     votes: [Vec<u16>; 2],
+    #[serde(default)]
+    late: [u32; 2],
 }
 
 impl Count {
@@ -79,6 +84,7 @@ impl Count {
                 phones,
                 ..Round::new(self.options.len(), false)
             }),
+            late: self.late,
             options: self.options,
             is_second: self.round == 2,
             phase: self.phase,

@@ -4,7 +4,7 @@ use faultline_curriculum::plain;
 use faultline_view::plural::pluralise;
 use serde::{Deserialize, Serialize};
 
-use super::poll::{Phase, Poll, letters, total};
+use super::poll::{Phase, Poll, late_votes, letters, total};
 use super::{Lecture, Moment, Room, Source, Subject};
 use crate::LessonState;
 
@@ -40,7 +40,7 @@ pub struct Turnout {
     pub figure: String,
     /// Such as "have answered".
     pub words: String,
-    /// Why the figure may be out of date.
+    /// Why the figure may be out of date, or leaves votes out.
     pub warning: Option<String>,
 }
 
@@ -152,9 +152,17 @@ impl Turnout {
         Self {
             figure,
             words: words.to_owned(),
-            warning: room.and_then(Room::warning).map(str::to_owned),
+            warning: room.and_then(|room| warning(poll, room)),
         }
     }
+}
+
+fn warning(poll: &Poll, room: &Room) -> Option<String> {
+    if poll.phase != Phase::Open && room.unconfirmed.contains(&poll.id) {
+        return Some("Connection lost: votes may be missing".to_owned());
+    }
+    let trouble = room.warning().map(str::to_owned);
+    trouble.or_else(|| late_votes(poll.late_on_screen()))
 }
 
 /// The totals, while they can be typed.

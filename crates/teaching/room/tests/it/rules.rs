@@ -71,6 +71,30 @@ fn a_late_change_never_replaces_the_vote_that_counted() {
 }
 
 #[test]
+fn each_device_whose_vote_is_lost_counts_as_late_until_it_votes_again() {
+    let late = |host: &Host| host.room().overview(0).questions[0].late;
+    let mut host = voting();
+    for device in ["changes", "repeats"] {
+        cast(&mut host, device, ballot(1, 0));
+    }
+    host.apply(show(question("a", 1, Closed))).unwrap();
+    cast(&mut host, "repeats", ballot(2, 0));
+    cast(&mut host, "no such option", ballot(1, 3));
+    assert_eq!(late(&host), [0, 0]);
+    cast(&mut host, "changes", ballot(2, 1));
+    host.apply(show(question("b", 1, Open))).unwrap();
+    for sequence in [1, 1, 2] {
+        cast(&mut host, "stalled", ballot(sequence, 2));
+    }
+    let mut host = Host::restore(&host.begin_commit().unwrap()).unwrap();
+    assert_eq!((late(&host), &votes(&host, 0)[0]), ([2, 0], &vec![2, 0, 0]));
+
+    host.apply(show(question("a", 1, Open))).unwrap();
+    cast(&mut host, "stalled", ballot(3, 2));
+    assert_eq!((late(&host), &votes(&host, 0)[0]), ([1, 0], &vec![2, 0, 1]));
+}
+
+#[test]
 fn a_ballot_for_something_else_is_not_counted() {
     let mut host = voting();
     cast(&mut host, "phone", ballot(1, 3));

@@ -3,7 +3,9 @@
 use faultline_page::Message;
 use serde_json::json;
 
-use super::{csv, every_kind_of_question, on_phones, phones_vote, projected, report, with_room};
+use super::{
+    csv, every_kind_of_question, on_phones, phones_vote, projected, report, split, with_room,
+};
 use crate::support::{BULLY, DIALS, QUESTION, Tab, assert_says};
 
 #[test]
@@ -24,6 +26,50 @@ fn the_projector_shows_a_lost_broker_and_warns_before_closing() {
             assert_ne!(on_phones(tab.press(key)), open);
         }
     }
+}
+
+fn late_news(tab: &Tab) -> Option<String> {
+    tab.state.voting().unwrap().late_news(&tab.state)
+}
+
+#[test]
+fn a_result_says_that_votes_may_be_missing_and_then_how_many_came_late() {
+    for mut tab in every_kind_of_question().map(with_room) {
+        let mut counts = phones_vote(tab.press("PageDown"), [[1, 0], [0, 0]]);
+        assert!(projected(tab.press("Shift+Enter").rest()).outcome.is_some());
+        let stalled = json!({
+            "code": "ROOM", "address": "", "qr": "", "rehearsal": false, "connected": false,
+            "present": 3, "unconfirmed": [counts[0]["key"]],
+        });
+        tab.send(Message::Room(json!({ "room": stalled }).to_string()));
+        let warnings = |tab: &Tab| {
+            [projected(tab).turnout, split(tab).turnout].map(|turnout| turnout.warning.unwrap())
+        };
+        assert_eq!(warnings(&tab), ["Connection lost: votes may be missing"; 2]);
+
+        counts[0]["late"] = json!([2, 0]);
+        report(&mut tab, "ROOM", &counts);
+        assert_eq!(warnings(&tab), ["2 votes arrived too late"; 2]);
+        assert_eq!(late_news(&tab), None);
+    }
+}
+
+#[test]
+fn votes_that_arrive_after_their_question_has_gone_are_announced_once() {
+    let mut tab = with_room(Tab::present(QUESTION));
+    let mut counts = phones_vote(tab.press("PageDown"), [[1, 0], [0, 0]]);
+    tab.press("Shift+Enter").rest().press("PageDown").rest();
+    assert_eq!(tab.state.tally(), None);
+    counts[0]["late"] = json!([1, 0]);
+    report(&mut tab, "ROOM", &counts);
+    assert_eq!(late_news(&tab).unwrap(), "1 vote arrived too late");
+    assert_eq!(late_news(tab.press("PageDown")), None);
+
+    let mut tab = tab.reload();
+    report(&mut tab, "ROOM", &counts);
+    assert_eq!(late_news(&tab), None);
+    let (_, line) = tab.state.cue(true).vote.room.unwrap();
+    assert_says(line, "1 vote has arrived too late to count");
 }
 
 #[test]

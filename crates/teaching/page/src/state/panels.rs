@@ -121,12 +121,11 @@ impl Panels {
         self.open = self.pinned.filter(|_| self.is_pinning);
     }
 
-    /// Pins the open panel, or unpins; returns what saves that.
+    /// Pins the open tool or the one that has made way for a text, or unpins; returns what saves that.
     pub(crate) fn set_pinning(&mut self, is_pinning: bool) -> Effect {
         self.is_pinning = is_pinning;
-        self.pinned = self
-            .open
-            .filter(|panel| is_pinning && panel.can_be_pinned());
+        let mut panels = self.open.into_iter().chain(self.set_aside);
+        self.pinned = panels.find(|panel| is_pinning && panel.can_be_pinned());
         Effect::SavePinnedPanel(self.pinned)
     }
 

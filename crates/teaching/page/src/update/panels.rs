@@ -24,7 +24,8 @@ impl LessonState {
             }
             self.emit(Effect::Reveal(Region::Panel));
         }
-        if self.panels.is_pinning() {
+        // A text only borrows the column from the pinned tool.
+        if self.panels.is_pinning() && panel.can_be_pinned() {
             self.pin_panel(true);
         }
     }

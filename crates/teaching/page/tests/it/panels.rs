@@ -30,6 +30,25 @@ fn one_panel_is_open_at_a_time_and_a_pinned_one_comes_back() {
 }
 
 #[test]
+fn reading_a_text_leaves_the_pinned_panel_pinned() {
+    let log = Some(Panel::Inspect(Inside::Log));
+    for text in [Panel::Why, Panel::Words] {
+        let mut tab = Tab::open(SHARDING);
+        tab.press("l").send(Message::PinPanel(true));
+        assert_eq!(open_panel(tab.send(Message::TogglePanel(text))), Some(text));
+        assert_eq!(open_panel(&tab.visit(BULLY)), log);
+        assert_eq!(open_panel(tab.press("Escape")), log);
+        assert_eq!(open_panel(&tab.visit(BULLY)), log);
+
+        // The box can also be ticked while the text covers the tool.
+        tab.send(Message::PinPanel(false));
+        tab.send(Message::TogglePanel(text))
+            .send(Message::PinPanel(true));
+        assert_eq!(open_panel(&tab.visit(BULLY)), log);
+    }
+}
+
+#[test]
 fn escape_puts_away_one_thing_at_a_time() {
     let mut tab = Tab::present(QUESTION);
     tab.press("a m").click("1");

@@ -35,6 +35,7 @@ Examples:
 
 pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let (course, selection) = args.lessons.course_and_sources()?;
+    args.lessons.warn_of_stray_edits();
     let lesson = lesson_named(&course, &args.lesson)?;
     let mut article = Article::new(selection.files(), lesson, &Solutions::Shown);
     let problems = match args.draft {

@@ -1,6 +1,7 @@
 //! The lessons, from their folder or built in.
 
-use std::fs;
+mod search;
+
 use std::path::{Path, PathBuf};
 
 use faultline_course::author::migrate::is_old;
@@ -17,6 +18,7 @@ use crate::failure::{Failure, one_line, say};
 use crate::program::UNNAMED;
 use crate::source::{Source, names_file};
 use faultline_course::nearest::did_you_mean;
+pub use search::{is_course, misnamed_course_file, nearest_folder, stray_edits, within};
 
 /// Where lessons are looked for in the working directory and above it.
 pub const FOLDER: &str = "lessons";
@@ -67,6 +69,13 @@ impl LessonsFolder {
     /// The folder that was named or found; none for the built-in course.
     pub fn folder(&self) -> Option<PathBuf> {
         self.lessons.clone().map(within).or_else(nearest_folder)
+    }
+
+    /// Says on standard error which files of edits are left out, for a command that shows lessons.
+    pub fn warn_of_stray_edits(&self) {
+        for stray in self.folder().iter().flat_map(|folder| stray_edits(folder)) {
+            say(&one_line(&format!("warning: {stray}")));
+        }
     }
 
     /// The course in the lessons folder, or the built-in one if there is no such folder.
@@ -128,6 +137,7 @@ impl LessonsFolder {
     /// Its options are in the order in which the page shows them. The source files come with it.
     pub fn only(&self, given: &str) -> Result<(Course, Selection), Failure> {
         let (course, sources) = self.course_and_sources()?;
+        self.warn_of_stray_edits();
         let address = if given.contains('#') || names_file(given) {
             match Source::read(given, self)? {
                 Source::Link(link) => Address::parse(&link).map_err(Failure::refused)?,
@@ -294,37 +304,6 @@ pub fn suite_of(lesson: &Lesson, step: Option<&str>) -> Result<Suite, Failure> {
     })
 }
 
-/// The nearest folder of lessons, from the working directory upward, or else that directory itself
-/// if it has a course file.
-pub fn nearest_folder() -> Option<PathBuf> {
-    let here = std::env::current_dir().ok()?;
-    let itself = here.join(COURSE_FILE).is_file().then(|| here.clone());
-    let above = here.ancestors().map(|folder| folder.join(FOLDER));
-    above.chain(itself).find(|folder| is_course(folder))
-}
-
-/// The lessons folder that a path means: itself, or the `lessons` folder in it.
-pub fn within(folder: PathBuf) -> PathBuf {
-    let inner = folder.join(FOLDER);
-    match !folder.join(COURSE_FILE).is_file() && is_course(&inner) {
-        true => inner,
-        false => folder,
-    }
-}
-
-/// Tells a course, even a broken one, from somebody's unrelated folder of the same name.
-pub fn is_course(folder: &Path) -> bool {
-    let mentions = |file: PathBuf, words: [&str; 2]| {
-        let bytes = fs::read(file).unwrap_or_default();
-        decode(&bytes).is_ok_and(|text| words.iter().all(|word| text.contains(word)))
-    };
-    let mut entries = fs::read_dir(folder).into_iter().flatten().flatten();
-    mentions(folder.join(COURSE_FILE), ["tracks", "summary"])
-        || mentions(folder.join(COURSE_FILE), ["include", "["])
-        || mentions(folder.join(COURSE_FILE), ["no_solutions", "="])
-        || entries.any(|entry| mentions(entry.path().join("lesson.toml"), ["system", "promise"]))
-}
-
 /// The course in a folder, with what it takes from the built-in one.
 pub fn select(folder: &Path) -> Result<Selection, Failure> {
     let files = read_files(folder)?;
@@ -373,6 +352,9 @@ pub fn read_files(folder: &Path) -> Result<Files, Failure> {
             "{} is not a folder; specify the folder that contains the lesson folders",
             folder.display()
         )));
+    }
+    if let Some(problem) = misnamed_course_file(folder) {
+        return Err(problem);
     }
     let files = read_folder(folder).map_err(Failure::Failed)?;
     if files.get("lesson.toml").is_some_and(|text| is_old(text)) {

@@ -10,7 +10,7 @@ use faultline_script::ErrorCause;
 use faultline_systems::Lab;
 use faultline_systems::text::pluralise;
 
-use crate::course::{Base, COURSE_FILE, built_in, is_course, locate, nearest_folder};
+use crate::course::{Base, COURSE_FILE, built_in, is_course, locate, nearest_folder, stray_edits};
 use crate::failure::{Failure, one_line, say};
 use crate::program;
 use crate::site::broker_fault;
@@ -63,8 +63,15 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
     let mut faults = selection.lint(&is_wanted, Some(&Engine));
     faults.extend(broker_fault(&selection));
     faults.extend(faultline_article::lint(&selection));
+    let located = faults
+        .iter()
+        .map(|fault| locate(Some(folder), &selection, fault));
+    let strays = stray_edits(folder)
+        .into_iter()
+        .map(|stray| one_line(&stray.to_string()));
+    let faults: Vec<_> = located.chain(strays).collect();
     for fault in &faults {
-        writeln!(out, "{}", locate(Some(folder), &selection, fault))?;
+        writeln!(out, "{fault}")?;
     }
     for warning in selection.edit_warnings() {
         say(&one_line(&format!(

@@ -34,8 +34,17 @@ pub fn one_line(error: &clap::Error, command: &Command) -> String {
         }
         ErrorKind::MissingRequiredArgument => {
             let arguments = refusing.get_arguments();
+            let missing = error.get(ContextKind::InvalidArg).map(ToString::to_string);
+            let missing = missing.unwrap_or_default();
+            // When one option requires another, the required arguments may all be present.
+            let is_missing = |argument: &&clap::Arg| {
+                let names = argument.get_value_names().unwrap_or_default();
+                names
+                    .iter()
+                    .any(|name| missing.contains(&format!("<{name}>")))
+            };
             let required = arguments.filter(|argument| argument.is_required_set());
-            required.map(described).collect()
+            required.filter(is_missing).map(described).collect()
         }
         _ => Vec::new(),
     };

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use std::str::FromStr;
 
 use super::{COURSE, cannot_write, create};
-use crate::course::COURSE_FILE;
+use crate::course::{COURSE_FILE, FOLDER, misnamed_course_file};
 use crate::failure::Failure;
 
 const WORKFLOW: &str = ".github/workflows/pages.yml";
@@ -91,7 +91,8 @@ fn check_folder(folder: &Path) -> Result<(), Failure> {
             folder.display()
         )
     } else {
-        return Ok(());
+        // A new course file beside that one would hide the author's own.
+        return misnamed_course_file(&folder.join(FOLDER)).map_or(Ok(()), Err);
     };
     Err(Failure::Refused(problem))
 }

@@ -71,6 +71,7 @@ impl<'a> Builder<'a> {
         if let Some(problem) = args.title.as_deref().and_then(title_problem) {
             return Err(Failure::Refused(format!("--title: the title {problem}")));
         }
+        args.lessons.warn_of_stray_edits();
         Ok(Self {
             args,
             folder: args.lessons.folder(),

@@ -123,7 +123,11 @@ fn all_instructions_run_the_workflow_after_choosing_the_source() {
 #[test]
 fn starting_a_course_changes_no_file() {
     let here = Scratch::new("course-start");
-    fails(here.call("new . --course"), 2, "--release-from");
+    fails(
+        here.call("new . --course"),
+        2,
+        "--release-from <OWNER/REPOSITORY>\n",
+    );
     for repository in ["faultline", "a/b/c", "a/$(id)", "a/b\"", "a/..", "/b"] {
         let reply = here.call(&format!("{NEW} {repository}"));
         fails(reply, 2, "such as my-university/faultline");
@@ -135,4 +139,83 @@ fn starting_a_course_changes_no_file() {
     assert!(here.read(WORKFLOW).contains("\"uni/faultline\""));
     let inside = "new lessons --course --release-from uni/faultline";
     fails(here.call(inside), 2, "is a lessons folder");
+}
+
+/// A repository whose course has only Bully.
+fn with_bully(name: &str) -> (Scratch, &'static str) {
+    let here = Scratch::new(name);
+    let course = "title = \"Programación distribuida\"\ninclude = [\"09-bully\"]\n";
+    here.write("lessons/course.toml", course);
+    (here, course)
+}
+
+#[test]
+fn a_course_file_that_windows_has_saved_is_read_or_refused_but_never_passed_over() {
+    const COMMANDS: [&str; 6] = [
+        "lint",
+        "lint .",
+        "handout 09-bully",
+        "handout 09-bully --lessons .",
+        "run 09-bully",
+        "new payments",
+    ];
+    let (here, course) = with_bully("course-windows");
+    let file = here.0.join("lessons/course.toml");
+    let units = course.encode_utf16().flat_map(u16::to_le_bytes);
+    fs::write(
+        &file,
+        [0xff, 0xfe].into_iter().chain(units).collect::<Vec<_>>(),
+    )
+    .unwrap();
+    fails(here.call("handout 08-gossip"), 2, "allowed: 09-bully");
+
+    let ansi = course.chars().map(|letter| u8::try_from(letter).unwrap());
+    fs::write(&file, ansi.collect::<Vec<_>>()).unwrap();
+    for command in COMMANDS {
+        fails(
+            here.call(command),
+            1,
+            "course.toml: line 1 is neither UTF-8",
+        );
+    }
+
+    fs::remove_file(&file).unwrap();
+    here.write("lessons/course.toml.txt", course);
+    let start = format!("{NEW} uni/faultline");
+    for command in COMMANDS.into_iter().chain([&*start]) {
+        fails(
+            here.call(command),
+            1,
+            "course.toml.txt must be named course.toml",
+        );
+    }
+    assert!(!file.exists());
+
+    let download = file.with_file_name("course (1).toml");
+    fs::rename(file.with_file_name("course.toml.txt"), download).unwrap();
+    fails(here.call("lint"), 1, "course (1).toml must be named");
+}
+
+#[test]
+fn edits_beside_the_lessons_folder_are_reported_until_the_course_has_them() {
+    let (here, _) = with_bully("course-stray");
+    here.write("pyproject.toml", "[project]\nname = \"homework\"\n");
+    let edits = "format = 9\nlesson = \"09-bully\"\n[about]\ntitle = \"Elecciones\"\n";
+    here.write(
+        "gossip-story.edits.toml",
+        "format = 9\nlesson = \"gossip\"\n[story]\nsystem = \"gossip\"\n",
+    );
+    for stray in [
+        "09-bully.edits (1).toml",
+        "edits/09-bully.edits.toml",
+        "week-3.toml",
+    ] {
+        here.write(stray, edits);
+        let words = format!("{stray}:1:1: these edits are not used");
+        fails(here.call("lint"), 1, &words);
+        fails(here.call("lint lessons"), 1, &words);
+        assert!(succeeds(here.call("handout 09-bully")).err.contains(&words));
+    }
+    here.write("lessons/edits/09-bully.edits.toml", edits);
+    succeeds(here.call("lint"));
 }

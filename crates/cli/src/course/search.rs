@@ -1,0 +1,162 @@
+//! Finding a course's folder, and the files that were meant for it but have the wrong name or place.
+
+use std::fmt::{self, Display};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use faultline_course::author::Selection;
+use faultline_course::format::text::decode;
+use faultline_edits::{Edits, FOLDER as EDITS_FOLDER};
+
+use super::{COURSE_FILE, FOLDER, select};
+use crate::failure::Failure;
+
+/// The nearest folder of lessons, from the working directory upward, or else that directory itself
+/// if it has a course file.
+pub fn nearest_folder() -> Option<PathBuf> {
+    let here = std::env::current_dir().ok()?;
+    let itself = course_file(&here).map(|_| here.clone());
+    let above = here.ancestors().map(|folder| folder.join(FOLDER));
+    above.chain(itself).find(|folder| is_course(folder))
+}
+
+/// The lessons folder that a path means: itself, or the `lessons` folder in it.
+pub fn within(folder: PathBuf) -> PathBuf {
+    let inner = folder.join(FOLDER);
+    if !folder.join(COURSE_FILE).is_file() && is_course(&inner) {
+        inner
+    } else {
+        folder
+    }
+}
+
+/// Tells a course, even a broken one, from somebody's unrelated folder of the same name.
+pub fn is_course(folder: &Path) -> bool {
+    let course = course_file(folder).map(|file| skim(&file));
+    let course = course.unwrap_or_default();
+    let mentions = |text: &str, words: [&str; 2]| words.iter().all(|word| text.contains(word));
+    let is_lesson =
+        |entry: &PathBuf| mentions(&skim(&entry.join("lesson.toml")), ["system", "promise"]);
+    mentions(&course, ["tracks", "summary"])
+        || mentions(&course, ["include", "["])
+        || mentions(&course, ["no_solutions", "="])
+        || entries(folder).iter().any(is_lesson)
+        || entries(&folder.join(EDITS_FOLDER))
+            .iter()
+            .any(|file| is_named_as_edits(file))
+}
+
+/// Refuses a folder whose course file has a name such as `course.toml.txt`, which Notepad gives it.
+pub fn misnamed_course_file(folder: &Path) -> Option<Failure> {
+    let file = course_file(folder).filter(|file| !file.ends_with(COURSE_FILE))?;
+    Some(Failure::Failed(format!(
+        "{} must be named {COURSE_FILE}; rename it (your file manager may be hiding the extension)",
+        file.display()
+    )))
+}
+
+/// The course file under its own name, or else under one that an editor or a browser has given it.
+fn course_file(folder: &Path) -> Option<PathBuf> {
+    let proper = folder.join(COURSE_FILE);
+    if proper.is_file() {
+        return Some(proper);
+    }
+    let is_near = |file: &PathBuf| {
+        let name = lowercase_name(file);
+        let is_own = name.starts_with("course.") || name.starts_with("course (");
+        is_own && is_toml(file)
+    };
+    entries(folder).into_iter().find(is_near)
+}
+
+/// A file of edits that lies beside the lessons folder, where it changes nothing.
+pub struct StrayEdits {
+    file: PathBuf,
+    /// The folder in which it would count.
+    home: PathBuf,
+}
+
+impl Display for StrayEdits {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (file, home) = (self.file.display(), self.home.display());
+        write!(
+            f,
+            "{file}:1:1: these edits are not used; move the file into {home} to publish them, \
+             or remove it"
+        )
+    }
+}
+
+/// Unpublished edits of a course's lessons in its repository's top folder, or in `edits` there.
+pub fn stray_edits(lessons: &Path) -> Vec<StrayEdits> {
+    let whole = lessons.canonicalize().unwrap_or_default();
+    // Under any other name, a lessons folder need not be in a repository of its own.
+    let given = Some(lessons).filter(|path| path.ends_with(FOLDER));
+    let named = given.or(Some(&*whole).filter(|path| path.ends_with(FOLDER)));
+    let Some(top) = named.and_then(Path::parent) else {
+        return Vec::new();
+    };
+    let top = if top.as_os_str().is_empty() {
+        Path::new(".")
+    } else {
+        top
+    };
+    let home = lessons.join(EDITS_FOLDER);
+    let published = entries(&home).into_iter().map(|file| skim(&file));
+    let published: Vec<_> = published
+        .filter_map(|text| Edits::from_draft(&text).ok())
+        .collect();
+    let files = entries(top)
+        .into_iter()
+        .chain(entries(&top.join(EDITS_FOLDER)));
+    // A story is never published in this way, and a spare copy of a published file does no harm.
+    let is_missed = |edits: Edits| {
+        let has_lesson = |course: Selection| course.slugs().contains(&*edits.lesson);
+        edits.story.is_none()
+            && !published.contains(&edits)
+            && select(lessons).is_ok_and(has_lesson)
+    };
+    files
+        .filter(|file| is_toml(file))
+        .filter(|file| {
+            Edits::from_draft(&skim(file)).map_or_else(|_| is_named_as_edits(file), is_missed)
+        })
+        .map(|file| StrayEdits {
+            file,
+            home: home.clone(),
+        })
+        .collect()
+}
+
+/// Browsers rename a repeated download, as in `08-gossip.edits (1).toml`.
+fn is_named_as_edits(file: &Path) -> bool {
+    is_toml(file) && lowercase_name(file).contains(".edits")
+}
+
+/// Allows for the `.txt` that Notepad adds. Hidden files do not count.
+fn is_toml(file: &Path) -> bool {
+    let name = lowercase_name(file);
+    name.trim_end_matches(".txt").ends_with(".toml") && !name.starts_with('.') && file.is_file()
+}
+
+fn lowercase_name(file: &Path) -> String {
+    let name = file.file_name().unwrap_or_default();
+    name.to_string_lossy().to_lowercase()
+}
+
+/// A folder's contents in order; none if it cannot be read.
+fn entries(folder: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let mut paths: Vec<_> = entries.map(|entry| entry.path()).collect();
+    paths.sort();
+    paths
+}
+
+/// A file's text, or its ASCII characters if the encoding is wrong. Reading the course reports that.
+fn skim(file: &Path) -> String {
+    let bytes = fs::read(file).unwrap_or_default();
+    decode(&bytes).unwrap_or_else(|_| {
+        let ascii = bytes.iter().filter(|byte| (1..0x80).contains(*byte));
+        ascii.copied().map(char::from).collect()
+    })
+}

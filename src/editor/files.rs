@@ -62,7 +62,7 @@ async fn edits(file: &File) -> Result<(String, Request), String> {
 }
 
 async fn story(files: Vec<File>) -> Result<(String, Request), String> {
-    let story = story_folder::import(files).await?;
+    let (story, lesson) = story_folder::import(files).await?;
     let system = story.steps[0].moment.system.clone();
     if !has_system(&system) {
         return Err(format!(
@@ -77,7 +77,7 @@ async fn story(files: Vec<File>) -> Result<(String, Request), String> {
     let open = open.filter(|lesson| lesson.opening.system == system);
     Ok((
         open.map_or(system, |lesson| lesson.slug.clone()),
-        Request::Story(story),
+        Request::Folder(Box::new((story, lesson))),
     ))
 }
 

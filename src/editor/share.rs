@@ -1,6 +1,6 @@
 //! The dialog with the copy's link, and the other ways to hand it on.
 
-use faultline_edits::FOLDER;
+use faultline_edits::{Edited, FOLDER};
 use wasm_bindgen_futures::spawn_local;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -55,8 +55,12 @@ pub fn content(open: &Open, link: &Scope<Screen>) -> Html {
         .text("Open it as a student would");
     let download = button_of("btn", "Download the file").on_click(link.callback(|_| Msg::Download));
     let file = if edits.story.is_some() {
-        part("Keep it", "The file opens in this editor again. A lesson folder is a start for a lesson of your own, and has up to eight steps, without their headings or formatting.".to_owned())
-            .child(el("p").class("row").child(download).child(export(open, link)))
+        part("Keep it", keeping_words(open.editor().edited())).child(
+            el("p")
+                .class("row")
+                .child(download)
+                .child(export(open, link)),
+        )
     } else {
         part("Publish it in your course", format!("If you publish a site of your own, put the file in its folder lessons/{FOLDER}, and the site shows your version of the lesson. The file includes your speaker notes, and opens in this editor again."))
             .child(el("p").child(download))
@@ -94,21 +98,33 @@ fn part(title: &'static str, words: String) -> El {
         .child(el("p").class("muted").text(words))
 }
 
+fn keeping_words(story: &Edited) -> String {
+    let mut words =
+        "The file opens in this editor again. A lesson folder is a start for a lesson of \
+        your own, and holds up to eight steps with their feedback and speaker notes."
+            .to_owned();
+    let left_out = story.left_out_of_folder();
+    if !left_out.is_empty() {
+        words += &format!(" It leaves out {}.", left_out.join(", and "));
+    }
+    words
+}
+
 fn export(open: &Open, link: &Scope<Screen>) -> El {
-    let (story, source, link) = (
-        open.editor().edited().to_story(),
-        open.source.clone(),
-        link.clone(),
-    );
+    let edited = open.editor().edited();
+    let (story, wording) = (edited.to_story(), edited.wording());
+    let (source, link) = (open.source.clone(), link.clone());
     button_of("btn", "Export a lesson folder")
         .id("story-export")
         .on_click(Callback::from(move |_| {
-            let (story, source) = (story.clone(), source.clone());
+            let (story, wording, source) = (story.clone(), wording.clone(), source.clone());
             link.send_future(async move {
-                Msg::Said(match story_folder::export(story, source.lesson()).await {
-                    Ok(name) => format!("Saved as {name}."),
-                    Err(why) => format!("Not saved: {why}."),
-                })
+                Msg::Said(
+                    match story_folder::export(story, wording, source.lesson()).await {
+                        Ok(name) => format!("Saved as {name}."),
+                        Err(why) => format!("Not saved: {why}."),
+                    },
+                )
             });
         }))
 }

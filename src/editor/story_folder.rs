@@ -5,7 +5,7 @@ use std::error::Error;
 use std::io::{Cursor, Write};
 
 use faultline_curriculum::Lesson;
-use faultline_sharing::{MAX_ARCHIVE_BYTES, Story};
+use faultline_sharing::{MAX_ARCHIVE_BYTES, Story, Wording};
 use js_sys::{Array, Uint8Array};
 use web_sys::{Blob, File};
 use zip::ZipWriter;
@@ -21,22 +21,24 @@ const UNLOADED: &str = "the import and export tools did not load; check your con
 type Outcome<T> = Result<T, Box<dyn Error>>;
 /// A file's name and its bytes.
 type Picked = (String, Vec<u8>);
+/// A story, and the lesson that has the rest of its words.
+type Read = Result<(Story, Lesson), String>;
 
 struct Part {
-    write: fn(&Story, &Lesson) -> Outcome<Vec<u8>>,
-    read: fn(&[Picked]) -> Result<Story, String>,
+    write: fn(&Story, &Wording, &Lesson) -> Outcome<Vec<u8>>,
+    read: fn(&[Picked]) -> Read,
 }
 
 lazy! { story_folder:
     fn load() -> Result<Part, Unloaded> {
-        Ok(Part { write, read: |picked| Story::from_archive(picked, course()) })
+        Ok(Part { write, read: |picked| Story::with_lesson_from_archive(picked, course()) })
     }
 }
 
 /// Hands the folder of a story on a lesson to the reader, and returns the file's name.
-pub async fn export(story: Story, base: &Lesson) -> Result<String, String> {
+pub async fn export(story: Story, wording: Wording, base: &Lesson) -> Result<String, String> {
     let part = load().await.map_err(|_| UNLOADED)?;
-    let bytes = (part.write)(&story, base).map_err(|why| why.to_string())?;
+    let bytes = (part.write)(&story, &wording, base).map_err(|why| why.to_string())?;
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(&bytes[..])));
     let name = format!("{}.zip", story.slug());
     if blob.is_ok_and(|blob| download::save(&name, &blob)) {
@@ -47,7 +49,7 @@ pub async fn export(story: Story, base: &Lesson) -> Result<String, String> {
 }
 
 /// Reads a story from a zip file, or from the files of a lesson's folder.
-pub async fn import(files: Vec<File>) -> Result<Story, String> {
+pub async fn import(files: Vec<File>) -> Read {
     let mut picked = Vec::new();
     for file in files {
         picked.push((file.name(), bytes_of(&file, MAX_ARCHIVE_BYTES).await?));
@@ -56,9 +58,9 @@ pub async fn import(files: Vec<File>) -> Result<Story, String> {
     (part.read)(&picked)
 }
 
-fn write(story: &Story, base: &Lesson) -> Outcome<Vec<u8>> {
+fn write(story: &Story, wording: &Wording, base: &Lesson) -> Outcome<Vec<u8>> {
     let mut zip = ZipWriter::new(Cursor::new(Vec::new()));
-    for (path, text) in story.to_folder(base)? {
+    for (path, text) in story.to_worded_folder(base, wording)? {
         zip.start_file(format!("lessons/{path}"), SimpleFileOptions::default())?;
         zip.write_all(text.as_bytes())?;
     }

@@ -1,11 +1,15 @@
 //! Stories in their earlier form, which links, browser storage and zip files still hold.
 
-use faultline_curriculum::{Block, plain};
-use faultline_sharing::{Story, StoryStep};
+use faultline_curriculum::sentences::PART_BREAK;
+use faultline_curriculum::{Block, Lesson, Step, plain};
+use faultline_parser::prose::FEEDBACK;
+use faultline_parser::snippet::for_file;
+use faultline_sharing::{StepWording, Story, StoryStep, Wording};
+use faultline_view::arrangement::Shown;
 
-use crate::apply::{CLOSING, Edited};
+use crate::apply::{CLOSING, CONTINUE, Edited, notes_heading};
 use crate::file::{Edits, Entry, StoryOf};
-use crate::markdown::{escaped, paragraph};
+use crate::markdown::{blocks, escaped, inlines, paragraph};
 use crate::moment::Moment;
 use crate::original::Original;
 
@@ -21,7 +25,6 @@ impl Original {
 
     /// An earlier story as edits, whether or not it is finished.
     pub fn edits_of(&self, story: &Story) -> Edits {
-        let given = |text: String| Some(text).filter(|text| !text.is_empty());
         let entry = |(step, number): (&StoryStep, usize)| {
             let run = step.moment.with_fewest_params(self.system);
             let mut entry = Entry {
@@ -46,9 +49,110 @@ impl Original {
         edits.steps = story.steps.iter().zip(1..).map(entry).collect();
         edits
     }
+
+    /// The same for a story from a folder, whose lesson has the rest of its words.
+    pub fn edits_of_folder(&self, story: &Story, lesson: &Lesson) -> Edits {
+        let mut edits = self.edits_of(story);
+        let (general_notes, step_notes) = split_notes(&lesson.notes, lesson.steps.len());
+        let about = edits.about.get_or_insert_default();
+        about.subtitle = given(lesson.subtitle.clone());
+        // A folder needs an introduction, so the promise stands in for a missing one.
+        about.introduction = given(blocks(&lesson.intro)).filter(|text| *text != lesson.promise);
+        about.notes = given(blocks(&general_notes));
+        for ((entry, step), notes) in edits.steps.iter_mut().zip(&lesson.steps).zip(step_notes) {
+            let words = wording_of(step);
+            let staging = words.staging;
+            entry.heading = given(words.heading);
+            entry.narration = given(words.narration);
+            entry.button = given(words.button).filter(|words| words != CONTINUE);
+            entry.feedback = given(words.feedback);
+            entry.why = given(words.why);
+            entry.notes = given(blocks(&notes));
+            entry.view =
+                Some(staging.view).filter(|view| *view != Shown::Both || staging.mechanism_first);
+            entry.follow = given(staging.follow);
+        }
+        edits
+    }
+}
+
+fn given(text: String) -> Option<String> {
+    Some(text).filter(|text| !text.is_empty())
+}
+
+/// Separates a lesson's own notes from those that are listed under each step's heading.
+fn split_notes(notes: &[Block], steps: usize) -> (Vec<Block>, Vec<Vec<Block>>) {
+    let (mut general, mut by_step) = (Vec::new(), vec![Vec::new(); steps]);
+    let mut current = None;
+    for block in notes {
+        match (
+            (0..steps).find(|index| *block == notes_heading(index + 1)),
+            current,
+        ) {
+            (Some(index), _) => current = Some(index),
+            (None, Some(index)) => by_step[index].push(block.clone()),
+            (None, None) => general.push(block.clone()),
+        }
+    }
+    (general, by_step)
+}
+
+fn wording_of(step: &Step) -> StepWording {
+    // In a folder, this heading would make the next paragraph the question's feedback.
+    let why = step.why.iter().map(|block| match block {
+        Block::Heading(text) if plain(text) == FEEDBACK => Block::Paragraph(text.clone()),
+        block => block.clone(),
+    });
+    StepWording {
+        heading: step.event.clone(),
+        button: step.action.label.clone(),
+        narration: paragraph(&inlines(&step.say)),
+        feedback: paragraph(&inlines(&step.feedback)),
+        why: blocks(&why.collect::<Vec<_>>()),
+        staging: step.staging.clone(),
+    }
+}
+
+fn spelt_for_file(words: StepWording) -> StepWording {
+    StepWording {
+        narration: for_file(&words.narration),
+        feedback: for_file(&words.feedback),
+        why: for_file(&words.why),
+        ..words
+    }
 }
 
 impl Edited {
+    /// The texts that [`Self::to_story`] leaves out or flattens.
+    pub fn wording(&self) -> Wording {
+        let lesson = &self.material.lesson;
+        let steps = lesson
+            .steps
+            .iter()
+            .filter(|step| !step.id.starts_with(CLOSING));
+        Wording {
+            subtitle: lesson.subtitle.clone(),
+            introduction: for_file(&blocks(&lesson.intro)),
+            notes: for_file(&blocks(&lesson.notes)),
+            steps: steps.map(wording_of).map(spelt_for_file).collect(),
+        }
+    }
+
+    /// The parts of a story that its lesson folder does not hold, in words.
+    pub fn left_out_of_folder(&self) -> Vec<&'static str> {
+        let has_parts = |step: &Step| plain(&step.say).contains(PART_BREAK);
+        let parts = [
+            (!self.lang.is_empty(), "the story's language"),
+            (!self.material.questions.is_empty(), "the closing questions"),
+            (
+                self.material.lesson.steps.iter().any(has_parts),
+                "the blank lines that choose the phones' question",
+            ),
+        ];
+        let present = parts.into_iter().filter(|(is_present, _)| *is_present);
+        present.map(|(_, words)| words).collect()
+    }
+
     /// Its narration, questions and runs as such a story, which can become a lesson folder.
     pub fn to_story(&self) -> Story {
         let lesson = &self.material.lesson;
@@ -57,7 +161,7 @@ impl Edited {
         let steps = steps.map(|(index, step)| {
             let why: Vec<_> = step.why.iter().map(Block::plain).collect();
             StoryStep {
-                say: plain(&step.say),
+                say: plain(&step.say).replace(PART_BREAK, " ").trim().to_owned(),
                 note: why.join(" ").replace('\n', " "),
                 moment: lesson.moment(index),
                 options: step.options.clone(),

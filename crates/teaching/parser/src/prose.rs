@@ -14,7 +14,7 @@ const SECTIONS: [&str; 3] = ["Recap", "Read on", "Notes"];
 /// The first section's other name.
 const RECAP_ALIAS: &str = "Remember";
 /// The heading above the feedback on a question.
-const FEEDBACK: &str = "Feedback";
+pub const FEEDBACK: &str = "Feedback";
 /// Characters of the line above the stage.
 pub const MAX_EVENT: usize = 90;
 

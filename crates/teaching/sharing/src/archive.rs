@@ -2,7 +2,7 @@
 
 use std::io::{Cursor, Read};
 
-use faultline_curriculum::Course;
+use faultline_curriculum::{Course, Lesson};
 use faultline_parser::{Files, MAX_FILE_BYTES};
 use faultline_run::format::text;
 use zip::ZipArchive;
@@ -19,6 +19,15 @@ impl Story {
     /// # Errors
     /// A damaged file, and whatever [`Story::from_folder`] refuses.
     pub fn from_archive(picked: &[(String, Vec<u8>)], course: &Course) -> Result<Story, String> {
+        Ok(Self::with_lesson_from_archive(picked, course)?.0)
+    }
+
+    /// The same with the lesson, which has the rest of its words.
+    #[doc(hidden)]
+    pub fn with_lesson_from_archive(
+        picked: &[(String, Vec<u8>)],
+        course: &Course,
+    ) -> Result<(Story, Lesson), String> {
         let mut files = Files::new();
         for (name, bytes) in picked {
             if !name.to_ascii_lowercase().ends_with(".zip") {
@@ -36,7 +45,7 @@ impl Story {
                 add(&mut files, path, file)?;
             }
         }
-        Story::from_folder(&files, course)
+        Story::with_lesson(&files, course)
     }
 }
 

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use faultline_curriculum::{Block, Course, Lesson, Step, plain};
 use faultline_parser::folder::{self, COURSE_FILE, STARTER};
-use faultline_parser::write::{field, literal, run_table};
+use faultline_parser::write::{field, literal, run_table, staging_keys};
 use faultline_parser::{Diagnostics, Files, manifest, prose, rules};
 use faultline_run::LinkError;
 use faultline_session::is_protocol;
 use faultline_systems::protocol::FILE as PROTOCOL;
 
 use crate::story::{CLOSING, Story, StoryStep};
+use crate::wording::Wording;
 
 /// The number of a story's folder: after those of the course.
 const NUMBER: u32 = 90;
@@ -34,7 +35,19 @@ impl Story {
     /// # Errors
     /// As [`Story::lesson`].
     pub fn to_folder(&self, base: &Lesson) -> Result<Files, LinkError> {
-        let (lesson, slug) = (self.lesson(base)?, self.slug());
+        self.to_worded_folder(base, &Wording::default())
+    }
+
+    /// The same, with these texts in place of the story's plain ones.
+    #[doc(hidden)]
+    pub fn to_worded_folder(&self, base: &Lesson, wording: &Wording) -> Result<Files, LinkError> {
+        let (mut lesson, slug) = (self.lesson(base)?, self.slug());
+        lesson.subtitle.clone_from(&wording.subtitle);
+        for (step, words) in lesson.steps.iter_mut().zip(&wording.steps) {
+            step.event.clone_from(&words.heading);
+            step.action.label.clone_from(&words.button);
+            step.staging.clone_from(&words.staging);
+        }
         let programs = lesson
             .steps
             .iter()
@@ -45,7 +58,7 @@ impl Story {
         };
         let own = [
             ("lesson.toml".to_owned(), manifest_of(&lesson)),
-            ("lesson.md".to_owned(), prose_of(&lesson, base)),
+            ("lesson.md".to_owned(), prose_of(&lesson, base, wording)),
             (opening.to_owned(), lesson.opening.code.clone()),
         ];
         let own = own
@@ -73,6 +86,11 @@ impl Story {
     /// # Errors
     /// The first thing that is wrong with its files, or that keeps it from being a story.
     pub fn from_folder(files: &Files, course: &Course) -> Result<Story, String> {
+        Ok(Self::with_lesson(files, course)?.0)
+    }
+
+    /// The same with the lesson, which has the rest of its words.
+    pub(crate) fn with_lesson(files: &Files, course: &Course) -> Result<(Story, Lesson), String> {
         let homes = files
             .keys()
             .filter_map(|path| path.strip_suffix("lesson.toml"));
@@ -112,9 +130,10 @@ impl Story {
         if let Some(fault) = faults.sorted().first() {
             return Err(fault.to_string().replacen(&format!("{slug}/"), "", 1));
         }
-        story_of(&lesson.unwrap_or_default())
-            .checked()
-            .map_err(|why| why.to_string())
+        let mut lesson = lesson.unwrap_or_default();
+        let story = story_of(&lesson).checked().map_err(|why| why.to_string())?;
+        lesson.steps.retain(|step| step.id != CLOSING);
+        Ok((story, lesson))
     }
 }
 
@@ -153,6 +172,7 @@ fn manifest_of(lesson: &Lesson) -> String {
     let mut lines = vec![
         field("track", &*lesson.track),
         field("title", &*lesson.title),
+        field("subtitle", &*lesson.subtitle),
         field("promise", &*lesson.promise),
         field("teaches", lesson.teaches.clone()),
         field("minutes", lesson.minutes),
@@ -171,6 +191,7 @@ fn manifest_of(lesson: &Lesson) -> String {
             field("button", &*action.label),
             field("options", step.options.clone()),
             field("answer", step.right().unwrap_or_default()),
+            staging_keys(&step.staging),
             field("do.play", &*action.play),
         ]);
         lines.extend(action.speed.map(|speed| field("do.speed", speed)));
@@ -181,22 +202,37 @@ fn manifest_of(lesson: &Lesson) -> String {
 }
 
 /// `lesson.md`. What is to be remembered is where the story ends, until its author says more.
-fn prose_of(lesson: &Lesson, base: &Lesson) -> String {
-    let mut parts = vec![literal(&lesson.promise)];
+fn prose_of(lesson: &Lesson, base: &Lesson, wording: &Wording) -> String {
+    let section =
+        |heading: &str, text: &str| (!text.is_empty()).then(|| format!("{heading}\n\n{text}"));
+    let mut parts = vec![if wording.introduction.is_empty() {
+        literal(&lesson.promise)
+    } else {
+        wording.introduction.clone()
+    }];
     let mut remember = String::new();
-    for step in &lesson.steps {
+    for (index, step) in lesson.steps.iter().enumerate() {
         let say = plain(&step.say);
-        let heading = format!("## {} {{#{}}}", literal(&step.event), step.id);
-        parts.extend([heading, literal(&say), literal(&note(step))]);
+        parts.push(format!("## {} {{#{}}}", literal(&step.event), step.id));
+        if let Some(words) = wording.steps.get(index) {
+            parts.extend([words.narration.clone(), words.why.clone()]);
+            parts.extend(section(
+                &format!("### {}", prose::FEEDBACK),
+                &words.feedback,
+            ));
+        } else {
+            parts.extend([literal(&say), literal(&note(step))]);
+        }
         if step.id != CLOSING {
             remember = format!("{say} {}", step.right().unwrap_or_default());
         }
     }
     parts.push(format!("## Recap\n\n{}", literal(remember.trim())));
     parts.push(format!(
-        "## Read on\n\nThe lesson “{}”\n",
+        "## Read on\n\nThe lesson “{}”",
         literal(&base.title)
     ));
+    parts.extend(section("## Notes", &wording.notes));
     parts.retain(|part| !part.is_empty());
-    parts.join("\n\n")
+    parts.join("\n\n") + "\n"
 }

@@ -11,8 +11,10 @@ mod archive;
 mod folder;
 pub mod menu;
 mod story;
+mod wording;
 
 pub use address::{Address, AddressError};
 #[cfg(feature = "folders")]
 pub use archive::MAX_ARCHIVE_BYTES;
 pub use story::{MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};
+pub use wording::{StepWording, Wording};

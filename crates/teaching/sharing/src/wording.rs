@@ -1,0 +1,33 @@
+//! The words of a story that [`Story`](crate::Story), a released type, has no fields for.
+
+use faultline_curriculum::staging::Staging;
+
+/// A story's texts, as its lesson folder has them.
+#[derive(Clone, Debug, Default)]
+pub struct Wording {
+    /// Plain text; may be empty.
+    pub subtitle: String,
+    /// Markdown; may be empty.
+    pub introduction: String,
+    /// The speaker's, in Markdown; may be empty.
+    pub notes: String,
+    /// One for each of the story's steps.
+    pub steps: Vec<StepWording>,
+}
+
+/// A step's texts, and what its stage shows.
+#[derive(Clone, Debug)]
+pub struct StepWording {
+    /// Plain text.
+    pub heading: String,
+    /// Plain text; empty for a question or the last step.
+    pub button: String,
+    /// One paragraph of Markdown.
+    pub narration: String,
+    /// The same; may be empty.
+    pub feedback: String,
+    /// Markdown; may be empty.
+    pub why: String,
+    /// The view, and the pane that is followed.
+    pub staging: Staging,
+}

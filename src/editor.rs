@@ -6,6 +6,7 @@ mod draft;
 mod files;
 mod form;
 mod frame;
+mod frames;
 mod labels;
 pub mod linked;
 mod list;
@@ -19,10 +20,9 @@ mod top;
 
 use std::cell::RefCell;
 
+use faultline_curriculum::Lesson;
 use faultline_edits::Capture;
 use faultline_sharing::{Address, Story};
-use faultline_storage::Store as _;
-use faultline_storage::copies::KEYS;
 use futures_util::future::join;
 use web_sys::File;
 use yew::prelude::*;
@@ -68,6 +68,8 @@ enum Request {
     File(String),
     /// A story in its earlier form.
     Story(Story),
+    /// A story's folder, with the lesson that has the rest of its words.
+    Folder(Box<(Story, Lesson)>),
 }
 
 thread_local! {
@@ -94,19 +96,9 @@ pub fn address_for(state: &faultline_page::LessonState) -> String {
     }
 }
 
-/// The slugs of the lessons that this browser has copies of. It only searches their files, since
-/// every lesson asks.
+/// The slugs of the lessons that this browser has copies of.
 pub fn edited_lessons() -> Vec<String> {
-    let slug_in = |key: String| {
-        let file = Local.get(&key)?;
-        let (_, rest) = file.split_once("\nlesson = \"")?;
-        Some(rest.split_once('"')?.0.to_owned())
-    };
-    let keys = Local.keys().into_iter().filter(|key| key.starts_with(KEYS));
-    let mut slugs: Vec<_> = keys.filter_map(slug_in).collect();
-    slugs.sort();
-    slugs.dedup();
-    slugs
+    faultline_storage::copies::lessons(&Local)
 }
 
 /// Opens the editor with what is on the stage as a new step.

@@ -1,13 +1,13 @@
 //! The dialog that lists the saved copies and stories, and starts or opens others.
 
 use faultline_edits::Edits;
+use faultline_page::versions::{are_versions, history, is_default};
 use faultline_sharing::Story;
 use faultline_storage::copies::Saved;
-use wasm_bindgen::JsValue;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::draft::{earlier_stories, saved_copies};
+use super::draft::{date_of, earlier_stories, saved_copies};
 use super::screen::Open;
 use super::{Request, address_of, files, go_with};
 use crate::app::dom;
@@ -49,14 +49,14 @@ fn Copies(props: &Props) -> Html {
             }
         })
     };
-    let copies = saved_copies().into_iter();
-    let copies = copies.map(|(saved, edits)| {
-        row(
-            &saved,
-            &edits,
-            props.open.as_ref() == Some(&saved.id),
-            &on_deleted,
-        )
+    let all = saved_copies();
+    let copies = all.iter().map(|(saved, edits)| {
+        let versions = all.iter().filter(|(_, other)| are_versions(other, edits));
+        let standing = Standing {
+            is_open: props.open.as_ref() == Some(&saved.id),
+            is_default: versions.count() > 1 && is_default(&all, saved, &edits.lesson),
+        };
+        row(saved, edits, standing, &on_deleted)
     });
     let stories = earlier_stories(&props.slug);
     let rows: Vec<_> = copies
@@ -135,7 +135,14 @@ fn line(title: String, about: String) -> El {
     )
 }
 
-fn row(saved: &Saved, edits: &Edits, is_open: bool, on_deleted: &Callback<String>) -> El {
+#[derive(Clone, Copy)]
+struct Standing {
+    is_open: bool,
+    /// It is the one of several versions that the site's links lead to.
+    is_default: bool,
+}
+
+fn row(saved: &Saved, edits: &Edits, standing: Standing, on_deleted: &Callback<String>) -> El {
     let lesson = course()
         .lesson(&edits.lesson)
         .map_or(&edits.lesson, |lesson| &lesson.title);
@@ -144,15 +151,19 @@ fn row(saved: &Saved, edits: &Edits, is_open: bool, on_deleted: &Callback<String
         None => ("A copy of", &**lesson),
     };
     let title = edits.title().unwrap_or(untitled).to_owned();
-    let date = js_sys::Date::new(&JsValue::from(saved.changed_ms as f64));
-    let date = String::from(date.to_locale_string("en-GB", &JsValue::UNDEFINED));
+    let history = history(saved, &date_of(saved));
     let downloaded = if saved.is_downloaded {
         "downloaded"
     } else {
         "not downloaded"
     };
-    let about = format!("{kind} {lesson}, changed {date}, {downloaded}");
-    let open = if is_open {
+    let about = format!("{kind} {lesson}, {history}, {downloaded}");
+    let shown_title = if standing.is_default {
+        format!("{title} (your default)")
+    } else {
+        title.clone()
+    };
+    let open = if standing.is_open {
         el("span").class("muted").text("Open now")
     } else {
         el("a")
@@ -174,7 +185,7 @@ fn row(saved: &Saved, edits: &Edits, is_open: bool, on_deleted: &Callback<String
             on_deleted.emit(saved.id.clone());
         }
     }));
-    line(title, about).child(open).child(delete)
+    line(shown_title, about).child(open).child(delete)
 }
 
 /// A story that an earlier release saved. It stays as it is, and opens as a new one.

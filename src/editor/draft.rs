@@ -3,8 +3,10 @@
 use std::cell::RefCell;
 
 use faultline_edits::{Editor, Edits, Place};
+use faultline_page::versions::Rival;
 use faultline_sharing::{Address, Story};
-use faultline_storage::copies::Saved;
+use faultline_storage::copies::{Origin, Saved};
+use wasm_bindgen::JsValue;
 
 use super::source::Source;
 use super::{Request, address_of};
@@ -36,13 +38,23 @@ pub struct Draft {
     pub is_unsaved: bool,
     /// What its author should be told.
     pub notice: Option<String>,
+    /// Another version that its author may have meant to open.
+    pub rival: Option<Rival>,
+    /// The file or link that it was opened from.
+    opened_by: Option<Origin>,
 }
 
 pub fn now_ms() -> u64 {
     js_sys::Date::now() as u64
 }
 
-/// The saved copies that can be read, the latest first.
+/// When a copy was last changed, in words.
+pub fn date_of(saved: &Saved) -> String {
+    let date = js_sys::Date::new(&JsValue::from(saved.changed_ms as f64));
+    date.to_locale_string("en-GB", &JsValue::UNDEFINED).into()
+}
+
+/// The saved copies that can be read, in the order of [`Saved::all`].
 pub fn saved_copies() -> Vec<(Saved, Edits)> {
     let read = |saved: Saved| Some((Edits::from_draft(&saved.file).ok()?, saved));
     let all = Saved::all(&Local).into_iter().filter_map(read);
@@ -86,6 +98,13 @@ impl Draft {
                 .next()
         });
         let is_unsaved = unsaved.is_some();
+        let opened_by = match request {
+            Some(Request::File(_) | Request::Folder(_)) => Some(Origin::File),
+            _ => linked
+                .as_ref()
+                .filter(|_| wants_latest && !is_unsaved)
+                .map(|_| Origin::Link),
+        };
         let (saved, edits) = unsaved.unwrap_or_else(|| match (&request, linked) {
             (Some(Request::NewCopy), _) => (None, blank()),
             (Some(Request::NewStory), _) => (None, original.new_story()),
@@ -94,6 +113,9 @@ impl Draft {
                 &Edits::eq,
             ),
             (Some(Request::Story(story)), _) => find(original.edits_of(story), &Edits::eq),
+            (Some(Request::Folder(folder)), _) => {
+                find(original.edits_of_folder(&folder.0, &folder.1), &Edits::eq)
+            }
             (_, Some(linked)) => find(linked, &|own, linked| own.without_notes() == *linked),
             (_, None) => {
                 let latest = named.or_else(|| copies.first().cloned());
@@ -112,7 +134,19 @@ impl Draft {
             kept: edits,
             is_unsaved,
             notice,
+            rival: None,
+            opened_by,
         };
+        if opened_by == Some(Origin::File) {
+            draft.import();
+            draft.mark_downloaded();
+        }
+        draft.rival = Rival::of(
+            &saved_copies(),
+            draft.saved.as_ref(),
+            &draft.kept,
+            opened_by,
+        );
         draft.begin(&fragment, request);
         draft
     }
@@ -126,12 +160,6 @@ impl Draft {
             .follow(Address::step_in(fragment).unwrap_or_default());
         match request {
             Some(Request::Moment(capture)) => self.editor.add_step(Some(&capture), now_ms()),
-            Some(Request::File(_)) => {
-                if self.saved.is_none() {
-                    self.write();
-                }
-                self.mark_downloaded();
-            }
             Some(Request::Story(_)) if self.saved.is_none() => self.write(),
             _ => {}
         }
@@ -155,10 +183,32 @@ impl Draft {
         }
     }
 
+    /// Saves a copy from a file or a link as it arrived, unless the browser has it already.
+    fn import(&mut self) {
+        if let Some(origin) = self.opened_by.filter(|_| self.saved.is_none()) {
+            self.saved = Saved::import(&Local, origin, self.kept.to_text(), now_ms()).ok();
+            self.is_unsaved = self.saved.is_none();
+        }
+    }
+
+    /// Makes it the version that the site's links lead to.
+    pub fn prefer(&mut self) {
+        let was_downloaded = self.saved.as_ref().is_some_and(|saved| saved.is_downloaded);
+        self.write();
+        if was_downloaded {
+            self.mark_downloaded();
+        }
+        self.rival.take_if(|_| !self.is_unsaved);
+    }
+
     fn write(&mut self) {
+        self.import();
         self.kept = self.editor.edits().clone();
         let outcome = Saved::save(&Local, self.saved.as_ref(), self.kept.to_text(), now_ms());
         self.is_unsaved = outcome.is_err();
+        if let Some(rival) = &mut self.rival {
+            rival.is_default &= self.is_unsaved;
+        }
         if let Ok(saved) = outcome
             && let Some(former) = self.saved.replace(saved.clone())
             && former.id != saved.id

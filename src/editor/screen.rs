@@ -88,6 +88,9 @@ pub enum Msg {
     Present,
     Said(String),
     Dismiss,
+    /// Makes the open version the default.
+    Prefer,
+    DismissRival,
 }
 
 impl Msg {
@@ -288,6 +291,8 @@ impl Open {
             Msg::Present if self.is_ready("presented") => return self.present(site),
             Msg::Said(words) => self.said = words,
             Msg::Dismiss => self.draft.notice = None,
+            Msg::Prefer => self.draft.prefer(),
+            Msg::DismissRival => self.draft.rival = None,
             Msg::Present | Msg::Loaded(_) | Msg::Retry => {}
         }
         if *self.editor().selected() != before {
@@ -351,7 +356,9 @@ impl Open {
             linked::remember(self.editor().edits());
             dom::enter_full_screen();
             site.on_project.emit(true);
-            dom::go(&address.to_string());
+            let step = self.editor().resumed_step();
+            let step = step.map(|(_, step)| format!("&step={}", step.id));
+            dom::go(&format!("{address}{}", step.unwrap_or_default()));
         }
     }
 

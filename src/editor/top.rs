@@ -4,6 +4,8 @@ use faultline_edits::Editor;
 use yew::html::Scope;
 use yew::{Callback, KeyboardEvent};
 
+use super::address_of;
+use super::draft::date_of;
 use super::screen::{Column, Dialog, Msg, Open, Screen};
 use crate::app::Site;
 use crate::app::el::{El, button, button_of, el};
@@ -27,6 +29,11 @@ impl Open {
             .class("title")
             .child(el("h1").text(self.editor().edited().material.lesson.title.clone()))
             .child(el("small").id("edit-standing").text(self.standing()));
+        let from_step = self.editor().resumed_step().map(|(number, _)| {
+            el("span")
+                .class("from-step")
+                .text(format!("\u{a0}from step {number}"))
+        });
         let actions = el("div")
             .class("actions")
             .child_some(can_redo.then(redo))
@@ -41,7 +48,11 @@ impl Open {
                 Msg::Show(Some(Dialog::Share))
             }))
             .child(action("edit-download", "Download", || Msg::Download))
-            .child(action("edit-present", "Present", || Msg::Present).class("black"));
+            .child(
+                action("edit-present", "Present", || Msg::Present)
+                    .class("black")
+                    .child_some(from_step),
+            );
         let escape = Callback::from(|event: KeyboardEvent| {
             if event.key() == "Escape" {
                 menu::close();
@@ -87,7 +98,31 @@ impl Open {
             .set("role", "status")
             .child_some(self.draft.is_unsaved.then(|| line(UNSAVED.to_owned())))
             .child_some(notice)
+            .child_some(self.rival(link))
             .child_some(said)
+    }
+
+    fn rival(&self, link: &Scope<Screen>) -> Option<El> {
+        let rival = self.draft.rival.as_ref()?;
+        let address = address_of(&self.editor().edits().lesson);
+        let other = el("a")
+            .class("btn")
+            .id("open-rival")
+            .set("href", format!("{address}={}", rival.saved.id))
+            .text("Open that one");
+        let prefer = button_of("btn", "Use this one")
+            .id("prefer")
+            .on_click(link.callback(|_| Msg::Prefer));
+        let dismiss = button("dismiss-rival", Icon::Cross, "Dismiss")
+            .class("btn icon")
+            .on_click(link.callback(|_| Msg::DismissRival));
+        let words = el("p").text(rival.words(&date_of(&rival.saved)));
+        Some(
+            el("div")
+                .class("notice")
+                .id("rival")
+                .children([words, other, prefer, dismiss]),
+        )
     }
 
     /// A narrow window shows one column at a time.

@@ -70,7 +70,6 @@ pub mod panes;
 pub mod playback;
 pub mod preview;
 pub mod program;
-mod question;
 pub mod quiz;
 pub mod recap;
 pub mod settings;
@@ -84,6 +83,7 @@ pub mod state;
 pub mod studio;
 pub mod tour;
 mod update;
+pub mod versions;
 pub mod vote;
 
 pub use effect::{Control, Effect, Notice, Region, Timer};

@@ -16,7 +16,7 @@ use crate::merge::{Merged, merge};
 use crate::progress::{LessonProgress, Progress};
 use crate::recovery::{original_key, set_aside};
 use crate::results::{self, Results};
-use crate::{Full, PREFIX, Store, briefs, history, studio};
+use crate::{Full, PREFIX, Store, briefs, copies, history, studio};
 
 const VERSION: u64 = 2;
 /// The largest file that is read: several times what a browser stores for a site.
@@ -188,12 +188,17 @@ impl Backup {
     /// # Errors
     /// The store filled up part way. Restoring the same file again is harmless.
     pub fn restore(&self, store: &dyn Store, course: &Course) -> Result<(), Full> {
+        let edited_here = copies::lessons(store);
         for (key, text) in &self.storage {
             if let Some(original) = original_key(key) {
                 set_aside(store, original, text)?;
                 continue;
             }
-            match merge(store, course, key, text)? {
+            let merged = match copies::id_in(key) {
+                Some(_) => copies::merge(store, key, text, &edited_here)?,
+                None => merge(store, course, key, text)?,
+            };
+            match merged {
                 Merged::Unreadable => set_aside(store, key, text)?,
                 Merged::UnknownKind if store.get(key).is_none() => history::save(store, key, text)?,
                 Merged::UnknownKind | Merged::Done => {}

@@ -6,46 +6,125 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use crate::merge::Merged;
 use crate::{Full, Store, history};
 
-/// What their keys start with; the id follows.
-pub const KEYS: &str = "faultline.copy.v1.";
+/// How the keys start of copies that were begun in this browser; the id follows.
+const KEYS: &str = "faultline.copy.v1.";
+/// The same for those that have an [`Origin`].
+const IMPORTED_KEYS: &str = "faultline.copy.v2.";
 const DOWNLOADED: &str = "downloaded";
+const EDITED: &str = "edited";
 
-/// A copy as it is stored: a line with the time and perhaps the word `downloaded`, then its file.
+/// Where a copy came from, if it was not begun in this browser.
+#[derive(Clone, Copy, Debug, Eq, PartialEq)]
+pub enum Origin {
+    /// A file of edits, or a story's folder.
+    File,
+    /// A link that was opened in the editor.
+    Link,
+    /// A backup, which met another copy of the lesson here.
+    Backup,
+}
+
+impl Origin {
+    const ALL: [Self; 3] = [Self::File, Self::Link, Self::Backup];
+
+    /// Its stored name, which is also the word for it.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::File => "file",
+            Self::Link => "link",
+            Self::Backup => "backup",
+        }
+    }
+}
+
+/// A copy as it is stored: a line with the time and a few words, then its file.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Saved {
     /// What names it in an address.
     pub id: String,
-    /// When it was last changed, in milliseconds since 1970.
+    /// When it was last changed, or else opened from a file, in milliseconds since 1970.
     pub changed_ms: u64,
     /// Whether it has been downloaded since then.
     pub is_downloaded: bool,
+    /// None if it was begun in this browser.
+    pub origin: Option<Origin>,
+    /// False for an imported copy that is still as it arrived.
+    pub is_edited: bool,
     /// Its file of edits.
     pub file: String,
 }
 
+/// The id in a key, if that is a copy's.
+pub(crate) fn id_in(key: &str) -> Option<&str> {
+    key.strip_prefix(KEYS).or(key.strip_prefix(IMPORTED_KEYS))
+}
+
+fn keys_of(id: &str) -> [String; 2] {
+    [KEYS, IMPORTED_KEYS].map(|start| format!("{start}{id}"))
+}
+
+fn lesson_in(file: &str) -> Option<&str> {
+    let (_, rest) = file.split_once("\nlesson = \"")?;
+    Some(rest.split_once('"')?.0)
+}
+
+/// The slugs of the lessons that have copies. It only searches their files, since every lesson asks.
+pub fn lessons(store: &dyn Store) -> Vec<String> {
+    let lesson = |key: String| {
+        id_in(&key)?;
+        lesson_in(&store.get(&key)?).map(str::to_owned)
+    };
+    let mut slugs: Vec<_> = store.keys().into_iter().filter_map(lesson).collect();
+    slugs.sort();
+    slugs.dedup();
+    slugs
+}
+
 impl Saved {
-    fn parse(id: &str, text: &str) -> Option<Self> {
+    fn parse(key: &str, text: &str) -> Option<Self> {
         let (head, file) = text.split_once('\n')?;
         let mut words = head.split(' ');
-        Some(Self {
-            id: id.to_owned(),
+        let mut copy = Self {
+            id: id_in(key)?.to_owned(),
             changed_ms: words.next()?.parse().ok()?,
             is_downloaded: words.next() == Some(DOWNLOADED),
+            origin: None,
+            is_edited: true,
             file: file.to_owned(),
-        })
+        };
+        if key.starts_with(IMPORTED_KEYS) {
+            let name = words.next()?;
+            copy.origin = Some(
+                Origin::ALL
+                    .into_iter()
+                    .find(|origin| origin.name() == name)?,
+            );
+            copy.is_edited = words.next() == Some(EDITED);
+        }
+        Some(copy)
     }
 
     /// The copy with an id, if it can be read.
     pub fn load(store: &dyn Store, id: &str) -> Option<Self> {
-        Self::parse(id, &store.get(&format!("{KEYS}{id}"))?)
+        let read = |key: &String| Self::parse(key, &store.get(key)?);
+        keys_of(id).iter().find_map(read)
     }
 
-    /// All copies, the latest first.
+    /// All copies, the latest first. A file does not say when it was written, so one that has only
+    /// been opened comes after all the work whose age is known.
     pub fn all(store: &dyn Store) -> Vec<Self> {
-        let load = |key: String| Self::load(store, key.strip_prefix(KEYS)?);
-        let mut all: Vec<_> = store.keys().into_iter().filter_map(load).collect();
-        all.sort_by_key(|copy| std::cmp::Reverse(copy.changed_ms));
+        let read = |key: String| {
+            id_in(&key)?;
+            Self::parse(&key, &store.get(&key)?)
+        };
+        let mut all: Vec<_> = store.keys().into_iter().filter_map(read).collect();
+        all.sort_by_key(|copy| (copy.is_undated(), std::cmp::Reverse(copy.changed_ms)));
         all
+    }
+
+    /// Whether its time is only that of its import.
+    pub fn is_undated(&self) -> bool {
+        !self.is_edited && self.origin != Some(Origin::Backup)
     }
 
     /// Saves a file as a new copy, or in place of the `former` version of one. If another tab has
@@ -67,6 +146,30 @@ impl Saved {
             id: id.unwrap_or_else(|| free_id(store, &file, now_ms)),
             changed_ms: now_ms,
             is_downloaded: false,
+            origin: former.and_then(|former| former.origin),
+            is_edited: true,
+            file,
+        };
+        copy.write(store)?;
+        Ok(copy)
+    }
+
+    /// Saves a file from elsewhere as a new copy, which displaces no other until it is edited.
+    ///
+    /// # Errors
+    /// There is no room.
+    pub fn import(
+        store: &dyn Store,
+        origin: Origin,
+        file: String,
+        now_ms: u64,
+    ) -> Result<Self, Full> {
+        let copy = Self {
+            id: free_id(store, &file, now_ms),
+            changed_ms: now_ms,
+            is_downloaded: origin == Origin::File,
+            origin: Some(origin),
+            is_edited: false,
             file,
         };
         copy.write(store)?;
@@ -85,7 +188,7 @@ impl Saved {
 
     /// Deletes it.
     pub fn delete(&self, store: &dyn Store) {
-        store.remove(&format!("{KEYS}{}", self.id));
+        keys_of(&self.id).iter().for_each(|key| store.remove(key));
     }
 
     fn write(&self, store: &dyn Store) -> Result<(), Full> {
@@ -94,9 +197,19 @@ impl Saved {
         } else {
             "changed"
         };
-        let text = format!("{} {mark}\n{}", self.changed_ms, self.file);
-        history::save(store, &format!("{KEYS}{}", self.id), &text)
+        let ([mut key, imported], mut head) =
+            (keys_of(&self.id), format!("{} {mark}", self.changed_ms));
+        if let Some(origin) = self.origin {
+            let state = if self.is_edited { EDITED } else { "unedited" };
+            key = imported;
+            head += &format!(" {} {state}", origin.name());
+        }
+        history::save(store, &key, &format!("{head}\n{}", self.file))
     }
+}
+
+fn is_taken(store: &dyn Store, id: &str) -> bool {
+    keys_of(id).iter().any(|key| store.get(key).is_some())
 }
 
 fn free_id(store: &dyn Store, file: &str, now_ms: u64) -> String {
@@ -104,20 +217,30 @@ fn free_id(store: &dyn Store, file: &str, now_ms: u64) -> String {
     loop {
         (file, now_ms).hash(&mut hasher);
         let id = format!("{:08x}", hasher.finish() as u32);
-        if store.get(&format!("{KEYS}{id}")).is_none() {
+        if !is_taken(store, &id) {
             return id;
         }
     }
 }
 
-/// Restores a copy from a backup. Another version of one that is here is kept beside it.
-pub(crate) fn merge(store: &dyn Store, key: &str, text: &str) -> Result<Merged, Full> {
-    let Some(mut copy) = Saved::parse(&key[KEYS.len()..], text) else {
+/// Restores a copy, with its own time. Another version of one that is here is kept beside it, and
+/// is marked as a backup's if its lesson is among those that were `edited_here` beforehand.
+pub(crate) fn merge(
+    store: &dyn Store,
+    key: &str,
+    text: &str,
+    edited_here: &[String],
+) -> Result<Merged, Full> {
+    let Some(mut copy) = Saved::parse(key, text) else {
         return Ok(Merged::Unreadable);
     };
     if Saved::all(store).iter().all(|here| here.file != copy.file) {
-        if store.get(key).is_some() {
+        if is_taken(store, &copy.id) {
             copy.id = free_id(store, &copy.file, copy.changed_ms);
+        }
+        let lesson = lesson_in(&copy.file);
+        if !copy.is_undated() && edited_here.iter().any(|slug| Some(&**slug) == lesson) {
+            (copy.origin, copy.is_edited) = (Some(Origin::Backup), false);
         }
         copy.write(store)?;
     }

@@ -38,6 +38,7 @@ mod timeline;
 mod timing;
 mod tools;
 mod tour;
+mod versions;
 mod voting;
 mod worksheet;
 

@@ -1,5 +1,6 @@
+use faultline_storage::Store as _;
 use faultline_storage::backup::Backup;
-use faultline_storage::copies::Saved;
+use faultline_storage::copies::{self, Origin, Saved};
 use faultline_storage::progress::Progress;
 
 use crate::{COURSE, Memory};
@@ -59,5 +60,60 @@ fn a_backup_brings_a_copy_back_beside_its_later_version() {
             .restore(&store, &COURSE)
             .unwrap();
         assert_eq!(files(&store), ["now", "then"]);
+    }
+}
+
+fn gossip(version: &str) -> String {
+    format!("format = 9\nlesson = \"08-gossip\"\n# {version}\n")
+}
+
+fn restore(from: &Memory, into: &Memory) {
+    let backup = Backup::of(from, &Progress::default()).to_text();
+    Backup::from_text(&backup)
+        .unwrap()
+        .restore(into, &COURSE)
+        .unwrap();
+}
+
+#[test]
+fn an_opened_file_comes_after_the_newest_work_until_it_is_edited() {
+    let store = Memory::default();
+    let own = save(&store, None, &gossip("newest"), 1);
+    let opened = Saved::import(&store, Origin::File, gossip("old"), 2).unwrap();
+    assert_eq!(Saved::all(&store), [own.clone(), opened.clone()]);
+    assert_eq!(
+        store
+            .get(&format!("faultline.copy.v2.{}", opened.id))
+            .unwrap(),
+        format!("2 downloaded file unedited\n{}", opened.file)
+    );
+    let elsewhere = Memory::default();
+    restore(&store, &elsewhere);
+    assert_eq!(Saved::all(&elsewhere), Saved::all(&store));
+
+    let edited = save(&store, Some(&opened), &gossip("revived"), 3);
+    assert_eq!(
+        (&edited.id, edited.origin),
+        (&opened.id, Some(Origin::File))
+    );
+    assert_eq!(Saved::all(&store), [edited.clone(), own.clone()]);
+    own.delete(&store);
+    assert_eq!(copies::lessons(&store), ["08-gossip"]);
+    edited.delete(&store);
+    assert!(store.keys().is_empty());
+}
+
+#[test]
+fn a_restored_version_is_marked_and_takes_its_place_by_its_own_time() {
+    for (changed_ms, expected) in [
+        (1, [None, Some(Origin::Backup)]),
+        (3, [Some(Origin::Backup), None]),
+    ] {
+        let (here, laptop) = (Memory::default(), Memory::default());
+        save(&here, None, &gossip("here"), 2);
+        save(&laptop, None, &gossip("laptop"), changed_ms);
+        restore(&laptop, &here);
+        let origins: Vec<_> = Saved::all(&here).iter().map(|copy| copy.origin).collect();
+        assert_eq!(origins, expected);
     }
 }

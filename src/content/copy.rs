@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::pin::Pin;
 use std::rc::Rc;
 
+use faultline_curriculum::Lesson;
 use faultline_curriculum::outline::Outline;
 use faultline_curriculum::roadmap::MainPart;
 use faultline_sharing::Address;
@@ -16,6 +17,8 @@ use crate::lazy::lazy;
 pub struct OpenCopy {
     /// The code in its address.
     pub code: String,
+    /// The lesson that it makes.
+    pub lesson: &'static Lesson,
     /// Files of the folder `course`, by name.
     pub files: Vec<(String, Vec<u8>)>,
     /// The course's outline, with this copy in place of its lesson.
@@ -33,9 +36,14 @@ pub fn note(copy: OpenCopy) {
     OPEN.set(Some(Rc::new(copy)));
 }
 
-/// The copy that was opened last, for as long as the address has its code.
+/// The copy that was opened last.
+pub fn latest() -> Option<Rc<OpenCopy>> {
+    OPEN.with_borrow(Clone::clone)
+}
+
+/// The same, for as long as the address has its code.
 pub fn current() -> Option<Rc<OpenCopy>> {
-    let copy = OPEN.with_borrow(Clone::clone)?;
+    let copy = latest()?;
     dom::fragment().contains(&copy.code).then_some(copy)
 }
 

@@ -54,7 +54,7 @@ thread_local! {
     static PREVIEW: RefCell<Preview> = RefCell::default();
 }
 
-fn element() -> Option<Element> {
+pub(super) fn element() -> Option<Element> {
     dom::window()
         .frame_element()
         .ok()?

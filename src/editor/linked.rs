@@ -9,8 +9,8 @@ use faultline_storage::copies::Saved;
 
 use super::frame;
 use super::source::Source;
-use crate::app::outline;
 use crate::app::storage::Local;
+use crate::app::{dom, outline};
 use crate::content::copy::{self, OpenCopy};
 use crate::content::{LessonRef, Loaded, OpenError, Whole, link};
 use crate::lesson_page::tab_storage;
@@ -21,6 +21,7 @@ const PRESENTED: &str = "faultline.presented-copy";
 /// Loads the original, and applies the edits in an address to it.
 pub async fn open(address: Address) -> Result<Loaded, OpenError> {
     frame::listen();
+    prepare_qr_code();
     let refused = |why: CopyLinkError| OpenError::Copy(why.to_string());
     let edits = Edits::in_address(&address).and_then(|edits| edits.ok_or(CopyLinkError::Damaged));
     let edits = edits.map_err(refused)?;
@@ -38,6 +39,21 @@ pub async fn open(address: Address) -> Result<Loaded, OpenError> {
     let (whole, system) = (install(&copy, code), source.system);
     frame::note(Rc::new(source), copy);
     Ok((whole, system, Some(link::load().await?)))
+}
+
+/// Loads the script that puts a copy's link on its worksheet. A preview is never printed.
+fn prepare_qr_code() -> Option<()> {
+    const ID: &str = "print-code";
+    let document = dom::document();
+    if frame::element().is_some() || document.get_element_by_id(ID).is_some() {
+        return None;
+    }
+    let script = document.create_element("script").ok()?;
+    let source = crate::content::address("live/print-code.js");
+    for (name, value) in [("id", ID), ("type", "module"), ("src", &source)] {
+        script.set_attribute(name, value).ok()?;
+    }
+    dom::root()?.append_child(&script).ok().map(drop)
 }
 
 /// Has the page use a copy's goals, questions, tests and incident.
@@ -60,17 +76,25 @@ pub(super) fn install(copy: &LessonCopy, code: &str) -> Whole {
         files.push(("incident.bin", postcard::to_allocvec(incident).ok()));
     }
     let named = |(kind, bytes): (&str, Option<Vec<u8>>)| Some((format!("{slug}.{kind}"), bytes?));
-    let former = copy::current().map(|former| former.outline);
+    let former = copy::latest();
+    let lesson = reuse_or_leak(
+        former.as_ref().map(|former| former.lesson),
+        copy.lesson.clone(),
+    );
     copy::note(OpenCopy {
         code: code.to_owned(),
+        lesson,
         files: files.into_iter().filter_map(named).collect(),
-        // A preview comes here at every key, which seldom changes the outline.
-        outline: former
-            .filter(|former| **former == outline)
-            .unwrap_or_else(|| Box::leak(Box::new(outline))),
+        outline: reuse_or_leak(former.map(|former| former.outline), outline),
         main_part: copy.extras.main_part,
     });
-    (LessonRef::leak(copy.lesson.clone()), copy.extras.clone())
+    (LessonRef(lesson), copy.extras.clone())
+}
+
+/// Only an edit costs memory, which the editor gets back by replacing its preview's frame.
+fn reuse_or_leak<T: PartialEq>(former: Option<&'static T>, value: T) -> &'static T {
+    let same = former.filter(|former| **former == value);
+    same.unwrap_or_else(|| Box::leak(Box::new(value)))
 }
 
 /// Keeps a copy's notes for this tab, even if it is changed in another while it is presented.

@@ -1,5 +1,7 @@
 //! The lesson page as the editor's preview, and as the source of an added step.
 
+mod renewal;
+
 use faultline_curriculum::Lesson;
 use faultline_edits::Capture;
 use faultline_view::arrangement::Shown;
@@ -11,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::opening::Extras;
 use crate::panel::Panel;
 use crate::{Effect, LessonState, Message};
+pub use renewal::Renewal;
 
 /// The size at which the stage is painted to see what it highlights.
 const STAGE: Size = Size {
@@ -71,7 +74,9 @@ impl LessonState {
             let index = index + usize::from(is_answered);
             if self.session().step_id() != lesson.steps[index].id || self.is_off_script() {
                 self.go_to_step(index);
+                self.take_solution_back();
             }
+            self.run_expected_solution();
             let guesses = &mut self.walkthrough.guesses;
             guesses.retain(|(id, _)| *id != step.id);
             guesses.extend(is_answered.then(|| (step.id.clone(), step.answer)));
@@ -85,6 +90,30 @@ impl LessonState {
         self.update(Message::Changed, self.environment.clone())
     }
 
+    /// The solution of the exercise that the current step follows, if the site has it.
+    fn expected_solution(&self) -> Option<&'static str> {
+        let lesson = self.lesson();
+        let solution = lesson.solution(lesson.steps.get(self.earlier_exercise()?));
+        Some(solution).filter(|code| !code.is_empty())
+    }
+
+    /// Students reach a step after an exercise with a program that works, so a preview runs one.
+    fn run_expected_solution(&mut self) {
+        if let Some(solution) = self.expected_solution().filter(|_| self.lacks_solution()) {
+            self.try_change(|session| session.set_code(solution));
+        }
+    }
+
+    /// They reach the exercise itself without it.
+    fn take_solution_back(&mut self) {
+        let (session, lesson) = (self.session(), self.lesson());
+        let is_exercise = session.current_step().is_some_and(|step| step.by_code);
+        if is_exercise && session.code() == session.solution() {
+            let starter = lesson.moment(session.step_index()).code;
+            self.try_change(|session| session.set_code(&starter));
+        }
+    }
+
     /// The stage as it is now.
     pub fn capture(&self) -> Capture {
         let (session, view) = (self.session(), &self.stage_view);
@@ -95,8 +124,13 @@ impl LessonState {
         if !view.differs_from_step(&self.playback) && !self.content.is_playground() {
             shown = session.staging().view;
         }
+        let mut run = session.titled_run();
+        // An added step runs each student's own program there, and must not carry the solution.
+        if self.content.is_preview() && self.expected_solution() == Some(&run.code) {
+            run.code.clone_from(&moment.code);
+        }
         Capture {
-            run: session.titled_run(),
+            run,
             is_untouched: is_at_moment && !self.content.is_playground()
                 || self.activity.has_stage() && session.command_count() == moment.commands.len(),
             view: shown,

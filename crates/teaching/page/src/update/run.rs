@@ -8,7 +8,7 @@ use crate::{LessonState, clock};
 
 impl LessonState {
     /// Changes the run, or says why that is refused.
-    pub(super) fn try_change<T>(
+    pub(crate) fn try_change<T>(
         &mut self,
         change: impl FnOnce(&mut Session) -> Result<T, RunError>,
     ) -> Option<T> {

@@ -117,6 +117,22 @@ impl Editor {
         next.unwrap_or(&shown[shown.len() - 1])
     }
 
+    /// The step at which a presentation resumes, with its number; none if it is the first. The
+    /// closing questions, challenges and recap are reached from the end of the main part.
+    pub fn resumed_step(&self) -> Option<(usize, &Step)> {
+        let material = &self.edited.material;
+        let steps = &material.lesson.steps;
+        let number = match self.selected {
+            Place::About => 1,
+            Place::Step(_) => {
+                let id = &self.previewed_step().id;
+                1 + steps.iter().position(|step| step.id == *id)?
+            }
+            _ => material.main_part.map_or(steps.len(), |part| part.steps),
+        };
+        (number > 1).then(|| (number, &steps[number - 1]))
+    }
+
     /// Opens the form of the step or challenge that a preview has been taken to.
     pub fn follow(&mut self, id: &str) {
         if !id.starts_with(CLOSING) {

@@ -5,6 +5,7 @@
 //! nothing else of the run, so it cannot claim what was not measured. Rates and shares cover the
 //! last whole second.
 
+mod caches;
 mod cascade;
 mod culprit;
 mod data;
@@ -21,6 +22,7 @@ mod traffic;
 
 use faultline_runtime::Scene;
 
+pub use caches::CacheTimeouts;
 pub use cascade::{Cascade, Degraded, Guard, Root, Starvation, Stragglers, Symptom, Trouble};
 pub(crate) use culprit::culprit;
 pub use culprit::highlighted;
@@ -33,7 +35,7 @@ pub use pools::Pool;
 pub use queues::{Backlog, Blockage, Brake};
 pub use scaling::Scaler;
 pub use shards::{Fate, OtherShards, Primary, Reads, Unavailable};
-pub use traffic::{Hindrance, Late, Neighbours, Rejection, Rule, Timeouts};
+pub use traffic::{Hindrance, Hold, Late, Neighbours, Rejection, Rule, Timeouts};
 
 use crate::Studio;
 use crate::moment::Moment;
@@ -88,6 +90,8 @@ pub enum Finding {
     Backlog(Backlog),
     /// Some or all of a cache's nodes cannot answer.
     CacheDown(CacheDown),
+    /// A cache is running, but calls to it time out.
+    CacheTimeouts(CacheTimeouts),
     /// A rate limiter or a circuit breaker rejects requests.
     Rejection(Rejection),
     /// Calls on a connection time out.
@@ -164,6 +168,7 @@ impl Diagnosis {
         let is_minor = findings.is_empty();
         findings.extend(cascade::degraded(run, moment).map(Finding::Degraded));
         findings.extend(optional);
+        findings.extend(caches::timeouts(run, moment).map(Finding::CacheTimeouts));
         findings.extend(data::orphans(run).map(Finding::Orphans));
         findings.extend(stragglers);
         findings.extend(shards::joining(moment).map(Finding::Resharding));
@@ -234,6 +239,7 @@ impl Finding {
             Self::Outage(outage) => outage.impact != Impact::NoRequests,
             Self::Survival(_)
             | Self::Degraded(_)
+            | Self::CacheTimeouts(_)
             | Self::Resharding(_)
             | Self::Loss(_)
             | Self::Duplicates(_)
@@ -255,6 +261,7 @@ impl Finding {
             | Self::Survival(Survival { machines, .. }) => Some(machines.part),
             Self::Cascade(found) => found.undersized.or(Some(found.root.part)),
             Self::Degraded(found) => Some(found.root.part),
+            Self::CacheTimeouts(found) => Some(found.calls.to),
             Self::Unavailable(Unavailable { part, .. })
             | Self::Stragglers(Stragglers { part, .. })
             | Self::Orphans(Orphans { part, .. })

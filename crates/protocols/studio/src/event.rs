@@ -35,6 +35,7 @@ pub enum Event {
         id: RequestId,
         call: u64,
         connection: u16,
+        is_read: bool,
         answer: Answer,
     },
     /// The attempt `call`, which it has just sent, is a copy of the slow attempt `first`.

@@ -1,7 +1,8 @@
 //! The one sentence that says what matters most at the cursor.
 //!
 //! It puts the first finding of a [`Diagnosis`] into words, names any open breaker, and counts the
-//! faults that it leaves out. Harm to the data is mentioned even when other news comes first.
+//! faults that it leaves out. Harm to the data and a total outage are mentioned even when other
+//! news comes first.
 //!
 //! It quotes rounded rates from whole seconds, so it can be read during playback. A count is always
 //! the total at the cursor, and those that never stop rising are left to the results.
@@ -24,7 +25,7 @@ use std::ops::Range;
 use faultline_design::Design;
 use faultline_runtime::Lab;
 
-use draft::Draft;
+use draft::{Draft, Extent};
 pub use hindsight::{cause_of, in_hindsight};
 use names::Names;
 pub use words::called;
@@ -111,6 +112,7 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
         }
         None => health::summary(names, health),
     };
+    let (overall, after_finding) = (health::overall(health, draft.extent), draft.end());
     let mut breakers = diagnosis.open_breakers.clone();
     breakers.retain(|breaker| match finding {
         Some(Finding::Rejection(found)) => found.part != *breaker,
@@ -140,12 +142,18 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
         .detail(faults::open_circuits(names, &circuits))
         .detail(diagnosis.scaler.map(|found| load::scaler(names, found)));
     let told = finding.map(Finding::faults).unwrap_or_default();
-    let draft = faults::left_out(names, draft, &diagnosis.faults, &told);
+    let mut draft = faults::left_out(names, draft, &diagnosis.faults, &told);
+    if let Some(overall) = overall {
+        draft = draft.warning_at(after_finding, &overall);
+    }
     let harms = data::left_out(names, diagnosis, draft.topic);
     let misdirection = diagnosis
         .misdirection
         .map(|found| data::misdirection(names, found));
-    let warnings = harms.into_iter().chain(misdirection.as_deref());
+    let cache = traffic::cache_left_out(names, &diagnosis.findings);
+    let warnings = (harms.into_iter())
+        .chain(misdirection.as_deref())
+        .chain(cache.as_deref());
     Explanation::new(
         &warnings.fold(draft, Draft::warning),
         finding.and_then(Finding::part),
@@ -165,6 +173,7 @@ fn worded(names: Names, finding: &Finding, health: &Health) -> Draft {
         Finding::Orphans(found) => data::orphans(names, found, health),
         Finding::Backlog(found) => load::backlog(names, found, health),
         Finding::CacheDown(found) => faults::cache_down(names, found, health),
+        Finding::CacheTimeouts(found) => traffic::cache_timeouts(names, found, health),
         Finding::Rejection(found) => traffic::rejection(names, found),
         Finding::Timeouts(found) => traffic::timeouts(names, found),
         Finding::Late(found) => traffic::late(names, found, health),

@@ -140,6 +140,7 @@ fn end_attempt(part: &mut dyn Behaviour, call: Call, mut answer: Answer, cx: &mu
         id,
         call: call.number,
         connection,
+        is_read: call.task.request.is_read(),
         answer,
     });
     part.on_attempt_ended(&call, cx);

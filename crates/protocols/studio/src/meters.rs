@@ -224,7 +224,10 @@ impl Meters {
                 }
             }
             Event::Returned {
-                connection, answer, ..
+                connection,
+                is_read,
+                answer,
+                ..
             } => {
                 let status = &mut self.current.connections[usize::from(connection)];
                 if !answer.outcome.failure().is_some_and(Failure::is_redirect) {
@@ -241,10 +244,14 @@ impl Meters {
                             self.timeouts += 1;
                         }
                     }
-                    outcome if plan.target(connection.into()).kind == Kind::Cache => {
-                        meter.current.count_lookup(outcome)
-                    }
                     _ => {}
+                }
+                // Only the caller knows whether a hit arrived in time, so it counts for both ends.
+                if is_read && plan.target(connection.into()).kind == Kind::Cache {
+                    for end in [node, answer.by] {
+                        let counts = &mut self.machines[end.index()].current;
+                        counts.count_lookup(answer.outcome);
+                    }
                 }
             }
             Event::Hedged { connection, .. } => {
@@ -285,9 +292,6 @@ impl Meters {
                     _ if answer.by != node => {}
                     Outcome::Failed(Failure::Shed | Failure::Limited | Failure::BreakerOpen) => {
                         meter.current.shed += 1
-                    }
-                    outcome if plan.kind_of(node) == Kind::Cache => {
-                        meter.current.count_lookup(outcome)
                     }
                     _ => {}
                 }

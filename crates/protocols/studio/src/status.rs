@@ -120,7 +120,7 @@ pub struct Load {
     pub queue_limit: u32,
     /// The mean wait for a worker.
     pub wait: Span,
-    /// The share of look-ups that hit, for a cache that had any.
+    /// The share of look-ups that hit, for a cache that had any. One that times out is a miss.
     pub hit_rate: Option<f64>,
     /// The entries of a cache, or the keys that have been written in a database.
     pub entries: u32,

@@ -152,6 +152,7 @@ impl Finding {
                 }
             }
             Self::Timeouts(found) => hindering(found.cause),
+            Self::CacheTimeouts(found) => hindering(found.calls.cause),
             Self::Late(found) => hindering(found.cause.map(|(.., cause)| cause)),
             Self::Loss(found) => match found.example.kind {
                 AnomalyKind::Lost {

@@ -15,6 +15,8 @@ use crate::status::{Role, Second, StaleCause, Totals};
 const TIED: (f64, f64) = (0.75, 0.5);
 /// How many of a group's overdue requests are examined.
 const SAMPLE: usize = 1_000;
+/// With no more requests than this, a second can pass without a response by chance.
+const LIGHT_TRAFFIC: u32 = 10;
 
 /// How the clients are faring.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +29,8 @@ pub struct Health {
     pub failing: f64,
     /// Whether any request was [waiting](crate::status::Outcomes::waiting) at its end.
     pub has_overdue: bool,
+    /// Whether clients wanted answers in it, and no request has succeeded since it began.
+    pub is_total_outage: bool,
     /// The whole run so far.
     pub totals: Totals,
     /// The part that is nearest its limit, if any has done work.
@@ -90,6 +94,7 @@ impl Health {
             second: moment.second(),
             failing: moment.failing(),
             has_overdue,
+            is_total_outage: is_total_outage(moment, has_overdue),
             totals: moment.status.totals,
             busiest: busiest(moment),
             tail: tail(moment),
@@ -104,6 +109,13 @@ pub(super) fn overdue_requests(run: &Scene<Studio>) -> impl Iterator<Item = &Req
     let end = Time::from_secs(run.now().as_secs_f64() as u64);
     let groups = run.system.meters.groups.iter();
     groups.flat_map(move |group| group.waits.requests_waiting(end).rev().take(SAMPLE))
+}
+
+fn is_total_outage(moment: &Moment, has_overdue: bool) -> bool {
+    let second = moment.second();
+    second.succeeded == 0
+        && (second.failed > 0 || has_overdue || second.requests > LIGHT_TRAFFIC)
+        && moment.status.totals.succeeded == moment.so_far(|second| second.succeeded)
 }
 
 fn traffic(moment: &Moment, has_overdue: bool) -> Traffic {

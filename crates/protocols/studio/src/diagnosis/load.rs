@@ -161,16 +161,16 @@ fn cause(moment: &Moment, part: usize) -> Option<Strain> {
 
 fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
     let (design, keys) = (&moment.design, &moment.status.parts[part].keys);
-    let ends = &design.connections[shards::caches_before(moment, part).next()?];
+    let connection = shards::caches_before(moment, part).next()?;
+    let ends = &design.connections[connection];
     let (cache, reads) = (ends.to, keys.other_reads + keys.failed_reads);
     if let Some(out) = Unresponsive::of(moment, cache) {
         return (reads > 0.0).then_some(Strain::CacheDown(out));
     }
-    let Some(hits) = moment.load(cache).hit_rate else {
-        let is_cold = moment
-            .machines(cache)
-            .iter()
-            .any(|one| moment.is_back(one, WARMING));
+    let is_cold = (moment.machines(cache).iter()).any(|machine| moment.is_back(machine, WARMING));
+    let flow = &moment.status.connections[connection];
+    let has_only_outage = moment.is_recovering(cache) && flow.timeouts == flow.ended;
+    let Some(hits) = moment.load(cache).hit_rate.filter(|_| !has_only_outage) else {
         return (is_cold && reads > 0.0).then_some(Strain::CacheBack(cache));
     };
     let is_starved = design

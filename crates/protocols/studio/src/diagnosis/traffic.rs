@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, Span};
 
 use super::faults::longest_delay;
 use super::health::overdue_requests;
-use super::{Cascade, Finding, MANY, Pool, Symptom, trace};
+use super::{Cascade, FEW, Finding, MANY, Pool, Symptom, trace};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -19,6 +19,43 @@ pub struct Rejection {
     pub share: f64,
     /// Why it does.
     pub rule: Rule,
+    /// Its leaky bucket, if the requests that it admits time out after waiting there.
+    pub hold: Option<Hold>,
+}
+
+/// A leaky bucket that can hold requests for most of a timeout, on a route where calls time out.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Hold {
+    /// The rate limiter.
+    pub limiter: usize,
+    /// The wait in a full bucket.
+    pub wait: Span,
+    /// The part whose calls time out.
+    pub caller: usize,
+    /// How long it waits for each.
+    pub timeout: Span,
+}
+
+impl Hold {
+    /// That of a part, if it is such a bucket for the calls on a connection that leads to it.
+    fn of(moment: &Moment, part: usize, connection: usize) -> Option<Self> {
+        let limiter = (moment.kind(part) == Kind::Limiter)
+            .then(|| settings::Limiter::read(moment.settings(part)))?;
+        let wait = Span::from_secs(limiter.burst.into()).scaled(1.0 / f64::from(limiter.rate));
+        let (timeout, load) = (moment.timeouts[connection], moment.load(part));
+        // With a bucket for each group, the total rate does not show that any of them is filling.
+        let is_filling = load.shed > 0.0 || !limiter.per_group && load.rate > limiter.rate.into();
+        (limiter.algorithm == settings::Algorithm::LeakyBucket
+            && is_filling
+            && wait * 2 >= timeout
+            && moment.status.connections[connection].timing_out() >= FEW)
+            .then(|| Self {
+                limiter: part,
+                wait,
+                caller: moment.ends(connection).0,
+                timeout,
+            })
+    }
 }
 
 /// Why a part rejects requests.
@@ -66,6 +103,8 @@ pub struct Timeouts {
     pub cause: Option<Hindrance>,
     /// A pool that holds them up, because it is too small.
     pub pool: Option<Pool>,
+    /// A leaky bucket that holds them up.
+    pub hold: Option<Hold>,
 }
 
 /// What stands in the way of the calls on a connection.
@@ -174,6 +213,7 @@ fn cause(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
         }
         Origin::Timeouts(connection, cause) => {
             let (from, to) = moment.ends(connection);
+            let behind = moment.design.reached_from(to);
             Finding::Timeouts(Timeouts {
                 from,
                 to,
@@ -181,6 +221,9 @@ fn cause(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
                 timeout: moment.timeouts[connection],
                 cause,
                 pool: Pool::behind(run, moment, connection),
+                hold: awaited(moment)
+                    .filter(|part| behind[*part])
+                    .find_map(|part| Hold::of(moment, part, connection)),
             })
         }
     })
@@ -197,6 +240,8 @@ fn rejection(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reject
         part,
         share: load.shed / load.rate.max(1.0),
         rule,
+        hold: (moment.upstream(part).into_iter())
+            .find_map(|connection| Hold::of(moment, part, connection)),
     })
 }
 

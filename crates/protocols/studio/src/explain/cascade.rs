@@ -7,7 +7,7 @@ use super::health::toll;
 use super::load::strain;
 use super::traffic::hindrance;
 use super::words::{capitalised, duration, percent, share};
-use super::{Draft, Names, Topic};
+use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{
     Cascade, Degraded, Guard, Health, Pool, Root, Starvation, Stragglers, Symptom, Trouble,
 };
@@ -114,7 +114,9 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
                 Guard::Breaker => ", because earlier ones kept failing.".to_owned(),
             };
             let effect = format!("The {} from {from} to {to} {state}", guard.noun());
-            Draft::new(topic, ["", &effect, ""]).or_short(&reason, ".")
+            Draft::new(topic, ["", &effect, ""])
+                .with_extent(Extent::OneCause(refused))
+                .or_short(&reason, ".")
         }
         Symptom::Timeouts(timeouts, timeout) => {
             let calls = format!(
@@ -129,6 +131,7 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
                     ".",
                 ],
             )
+            .with_extent(Extent::OneCause(timeouts))
         }
         Symptom::Late => {
             let effect = format!(
@@ -188,6 +191,7 @@ fn starved(service: String, dependency: &str, found: Starvation, health: &Health
     let only = if found.busy < 0.005 { "" } else { "only " };
     let opening = format!("{service} is {only}{} busy, but ", share(found.busy));
     Draft::new(Topic::Cascade, [&opening, &waiting, ""])
+        .with_extent(found.rejected.map_or(Extent::Unstated, Extent::OneCause))
         .or_short(&effect, "")
         .or_short(&extent, ".")
 }

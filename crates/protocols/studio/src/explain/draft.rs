@@ -9,8 +9,20 @@ const ROOM: usize = 220;
 /// Beyond this length, details give way to their short forms.
 const LONGEST: usize = 260;
 
+/// How much of the clients' failures a draft accounts for.
+#[derive(Clone, Copy)]
+pub(super) enum Extent {
+    /// It gives no figure.
+    Unstated,
+    /// It gives this share, for one cause.
+    OneCause(f64),
+    /// It says how the requests as a whole are faring.
+    Overall,
+}
+
 pub(super) struct Draft {
     pub topic: Topic,
+    pub extent: Extent,
     /// The text before the key phrase, and the phrase.
     opening: [String; 2],
     /// What follows, each in full and in short.
@@ -23,11 +35,21 @@ impl Draft {
         let opening = [before, phrase].map(String::from);
         Self {
             topic,
+            extent: Extent::Unstated,
             opening,
             clauses: Vec::new(),
             asides: Vec::new(),
         }
         .or_short(after, after)
+    }
+
+    pub fn with_extent(self, extent: Extent) -> Self {
+        Self { extent, ..self }
+    }
+
+    /// The place after its last clause, for [`Self::warning_at`].
+    pub fn end(&self) -> usize {
+        self.clauses.len()
     }
 
     /// Adds words that have a shorter form.
@@ -49,14 +71,20 @@ impl Draft {
 
     /// Adds a sentence to which details give way, unless there is no room even without them.
     pub fn warning(self, sentence: &str) -> Self {
+        let end = self.end();
+        self.warning_at(end, sentence)
+    }
+
+    /// Inserts a warning among the clauses.
+    pub fn warning_at(mut self, place: usize, sentence: &str) -> Self {
         let sentence = format!(" {sentence}.");
         let shortest = self.clauses.iter().map(|[_, short]| short);
         let pieces = self.opening.iter().chain(shortest).chain([&sentence]);
         let length: usize = pieces.map(|piece| piece.chars().count()).sum();
-        match length <= LONGEST {
-            true => self.or_short(&sentence, &sentence),
-            false => self,
+        if length <= LONGEST {
+            self.clauses.insert(place, [sentence.clone(), sentence]);
         }
+        self
     }
 
     /// Adds a sentence at the very end, if there is plenty of room.

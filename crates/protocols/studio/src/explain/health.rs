@@ -3,9 +3,12 @@
 use faultline_runtime::text::counted;
 
 use super::data::stale_sources;
-use super::words::{availability, percent, rounded};
-use super::{Draft, Names, Topic};
+use super::words::{availability, percent, rounded, share};
+use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{Busiest, Health, Traffic};
+
+/// A sentence understates the failures if their share is this much more than the one that it gives.
+const UNDERSTATED: f64 = 0.1;
 
 pub(super) fn summary(names: Names, health: &Health) -> Draft {
     let (totals, quiet) = (&health.totals, |text| {
@@ -15,6 +18,7 @@ pub(super) fn summary(names: Names, health: &Health) -> Draft {
         Traffic::Starting => return quiet("The first requests are on their way."),
         Traffic::Idle => {
             return quiet("No request has finished in the last second.")
+                .with_extent(Extent::Overall)
                 .then((totals.failed > 0).then(|| toll(health)));
         }
         Traffic::PilingUp => {
@@ -60,6 +64,19 @@ pub(super) fn summary(names: Names, health: &Health) -> Draft {
         .aside(
             (totals.own_writes_missed > 0).then(|| "A user has missed their own write".to_owned()),
         )
+}
+
+/// How the requests as a whole are faring, if a sentence about one cause would understate that.
+pub(super) fn overall(health: &Health, extent: Extent) -> Option<String> {
+    match extent {
+        Extent::Overall => None,
+        _ if health.is_total_outage => Some("No request is succeeding".to_owned()),
+        Extent::OneCause(given) if health.failing >= given + UNDERSTATED => Some(format!(
+            "In all, {} of requests fail",
+            share(health.failing)
+        )),
+        Extent::OneCause(_) | Extent::Unstated => None,
+    }
 }
 
 /// The failures so far, which alone would flatter a design that keeps its requests waiting.

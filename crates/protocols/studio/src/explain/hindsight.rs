@@ -69,6 +69,9 @@ pub fn in_hindsight(design: &Design, finding: &Finding) -> Option<String> {
                     names.part(next)
                 )
             }
+            _ if rejection.hold.is_some() => {
+                format!("{name} rejected some requests, and others timed out after waiting in it")
+            }
             _ => format!("{name} rejected too many requests"),
         },
         Finding::Timeouts(found) => match found.cause {

@@ -6,7 +6,7 @@ use faultline_sim::Time;
 use super::cascade::pool_limit;
 use super::health::busiest;
 use super::words::{duration, percent, rounded, share};
-use super::{Draft, Names, Topic};
+use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{Backlog, Brake, Health, Overload, Scaler, Strain};
 
 /// A smaller share of failures is not worth a clause.
@@ -24,8 +24,10 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
     if found.also_times_out {
         effect += ". Others time out";
     }
+    let mut extent = found.rejected.map_or(Extent::Unstated, Extent::OneCause);
     if found.also_times_out || found.rejected.is_none() && health.failing >= NOTABLE {
         effect += &format!(", and {} of all requests fail", share(health.failing));
+        extent = Extent::Overall;
     }
     let name = names.subject(found.part);
     let cause = found.cause.as_ref().map(|cause| strain(names, cause));
@@ -34,6 +36,7 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
             Topic::Overload,
             ["", &format!("{name} is the bottleneck"), ""],
         )
+        .with_extent(extent)
         .or_short(&format!(": {effect}."), ".")
         .then(cause);
     };
@@ -42,7 +45,10 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
         [&format!("{name} is overloaded in "), "a retry storm", ""],
     );
     if storm.timeouts < NOTABLE {
-        return draft.or_short(&format!(": {effect}."), ".").then(cause);
+        return draft
+            .with_extent(extent)
+            .or_short(&format!(": {effect}."), ".")
+            .then(cause);
     }
     let calls = format!(
         ": {} of the calls from {} time out after {}, and {} are retries.",
@@ -126,7 +132,9 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
             ", because {consumer} cannot keep up, so it rejects {} of new writes.",
             share(rejected)
         );
-        return Draft::new(Topic::Overload, ["", &format!("{name} is full"), &rest]).detail(brake);
+        return Draft::new(Topic::Overload, ["", &format!("{name} is full"), &rest])
+            .with_extent(Extent::OneCause(rejected))
+            .detail(brake);
     }
     let rest = format!(
         ": it accepts writes at once, but the oldest has waited over {} s for {consumer}.",

@@ -4,14 +4,19 @@ use faultline_runtime::text::grouped;
 use faultline_view::chart::number;
 
 use super::cascade::with_pool;
-use super::health::busiest;
+use super::health::{busiest, toll};
 use super::words::{capitalised, duration, rounded, share};
-use super::{Draft, Names, Topic};
-use crate::diagnosis::{Health, Hindrance, Late, Neighbours, Rejection, Rule, Timeouts};
+use super::{Draft, Extent, Names, Topic};
+use crate::diagnosis::{
+    CacheTimeouts, Finding, Health, Hindrance, Hold, Late, Neighbours, Rejection, Rule, Timeouts,
+};
+
+/// A cache's timeouts are mentioned beside other news from this share of its calls.
+const NOTABLE: f64 = 0.1;
 
 pub(super) fn failures(failing: f64) -> Draft {
     let effect = format!("{} of requests failed", share(failing));
-    Draft::new(Topic::Failures, ["In the last second, ", &effect, "."])
+    Draft::new(Topic::Failures, ["In the last second, ", &effect, "."]).with_extent(Extent::Overall)
 }
 
 pub(super) fn rejection(names: Names, found: &Rejection) -> Draft {
@@ -62,7 +67,27 @@ pub(super) fn rejection(names: Names, found: &Rejection) -> Draft {
             )
         }
     };
-    Draft::new(Topic::Rejection, ["", &effect, &reason])
+    let draft = Draft::new(Topic::Rejection, ["", &effect, ""])
+        .or_short(&reason, ".")
+        .with_extent(Extent::OneCause(found.share));
+    let Some(hold) = found.hold else {
+        return draft;
+    };
+    let holds = format!(" It holds the rest for up to {}", duration(hold.wait));
+    let full = format!(
+        "{holds}, and calls from {} time out after {}.",
+        names.part(hold.caller),
+        duration(hold.timeout)
+    );
+    draft.or_short(&full, &format!("{holds}, and calls time out."))
+}
+
+fn holding(names: Names, hold: Hold) -> String {
+    format!(
+        "{} is over its limit, and can hold a request for up to {}",
+        names.subject(hold.limiter),
+        duration(hold.wait)
+    )
 }
 
 /// A clause about a hindrance on a connection, which is `there`.
@@ -107,11 +132,34 @@ pub(super) fn timeouts(names: Names, found: &Timeouts) -> Draft {
         names.part(found.to)
     );
     let effect = format!("timed out after {}", duration(found.timeout));
-    let draft = Draft::new(Topic::Failures, [&calls, &effect, &reason]);
+    let draft = Draft::new(Topic::Failures, [&calls, &effect, &reason])
+        .with_extent(Extent::OneCause(found.share));
     match found.pool {
         Some(pool) if found.cause.is_none() => with_pool(names, draft, pool),
-        _ => draft,
+        _ => draft.detail(found.hold.map(|hold| holding(names, hold))),
     }
+}
+
+pub(super) fn cache_timeouts(names: Names, found: &CacheTimeouts, health: &Health) -> Draft {
+    let mut draft = timeouts(names, &found.calls);
+    draft.topic = Topic::Survived;
+    let misses = found.hit_rate.map(|hits| {
+        format!(
+            "A look-up that times out is a miss, so the hit rate is {}",
+            share(hits)
+        )
+    });
+    draft.detail(misses).detail(Some(toll(health)))
+}
+
+/// Mentions a cache's timeouts when another finding comes first.
+pub(super) fn cache_left_out(names: Names, findings: &[Finding]) -> Option<String> {
+    findings.iter().skip(1).find_map(|finding| match finding {
+        Finding::CacheTimeouts(CacheTimeouts { calls, .. }) if calls.share >= NOTABLE => {
+            Some(format!("Calls to {} are timing out", names.part(calls.to)))
+        }
+        _ => None,
+    })
 }
 
 pub(super) fn late(names: Names, found: &Late, health: &Health) -> Draft {
@@ -128,10 +176,13 @@ pub(super) fn late(names: Names, found: &Late, health: &Health) -> Draft {
             rounded(count.into())
         ),
     };
-    let draft = Draft::new(
+    let mut draft = Draft::new(
         Topic::Failures,
         ["", "Requests are being kept waiting", &rest],
     );
+    if health.second.succeeded == 0 && health.has_overdue {
+        draft.extent = Extent::Overall;
+    }
     let Some((from, to, cause)) = found.cause else {
         return match found.pool {
             Some(pool) => with_pool(names, draft, pool),

@@ -317,6 +317,7 @@ impl Context<'_, '_> {
                 id: call.task.request.id,
                 call: call.number,
                 connection: call.connection as u16,
+                is_read: call.task.request.is_read(),
                 answer: Answer::new(Outcome::Failed(Failure::TimedOut), to),
             });
         }

@@ -50,8 +50,7 @@ impl Counts {
     pub(super) fn count_lookup(&mut self, outcome: Outcome) {
         match outcome {
             Outcome::Value(_) => self.hits += 1,
-            Outcome::Miss => self.misses += 1,
-            _ => {}
+            _ => self.misses += 1,
         }
     }
 

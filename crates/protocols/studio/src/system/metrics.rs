@@ -155,7 +155,7 @@ impl Studio {
         for (name, part) in (parts(run, |kind| matches!(kind, Kind::Service | Kind::Cache))) {
             /// Look-ups that hit, in a cache or by a service.
             "part.<name>.hits" = counts(run, part).hits;
-            /// Look-ups that missed, in a cache or by a service.
+            /// Look-ups that missed or timed out, in a cache or by a service.
             "part.<name>.misses" = counts(run, part).misses;
             /// The share of the part's look-ups that hit.
             "part.<name>.hit_percent" ["%"] = 100.0 * counts(run, part).hit_rate().unwrap_or(0.0);

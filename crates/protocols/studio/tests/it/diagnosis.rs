@@ -49,12 +49,31 @@ Users>Shop>A Shop>Queue>Worker>A | Users.rate=20 Users.writes=100 Queue.prefetch
 Users>Shop>A Shop>Cache | Users.writes=40 Users.keys=5 Cache.invalidate=false Cache.ttl=60s | 1s crash A2 | 4s | reads have been stale | lost
 Users>Shop>A | Users.rate=1 Users.writes=40 Users.Shop.loss=100 | | 9s | requests have failed | being answered
 Users>Shop>A | | 1s partition Users | 4s | The clients cannot reach Shop1 | cut off
+CACHED | Shop.Cache.timeout=20ms | 2s slow-part Cache 100 | 5s | timed out after 20 ms, and Cache1 is running slowly. A look-up that times out is a miss, so the hit rate is 0% | fault
+CACHED | Shop.Cache.timeout=1ms | | 4s | no longer than a round trip takes. A look-up | Every request
+CACHED | Shop.Cache.timeout=20ms Shop.Cache.loss=20 | | 4s | drops 20% of messages. A look-up | Every request
+CACHED | Shop.Cache.timeout=1ms Users.writes=100 | | 4s | timed out after 1 ms | hit rate
+CACHED | Shop.Cache.timeout=1ms A.workers=1 A.read_time=20ms | | 4s | Calls to the cache are timing out | Every request
+CACHED | Shop.Cache.timeout=20ms | 1s crash Cache1; 3s restart Cache1 | 3s | Every request is being answered | timed out
+Users>Limiter>Shop>A | LEAKY Limiter.burst=110 | | 5s | It holds the rest for up to 1.1 s, and calls from Users time out after 1 s. No request is succeeding | In all
+Users>Shop>Limiter>A | LEAKY Limiter.burst=150 Shop.workers=64 | | 5s | It holds the rest for up to 1.5 s, and calls from Shop time out after 1 s. No request is succeeding | In all
+Users>Limiter>Shop>A | LEAKY Limiter.burst=5000 | | 5s | Limiter is over its limit, and can hold a request for up to 50 s. No request is succeeding | rejecting
+Users>Limiter>Shop>A | LEAKY Limiter.burst=10 | | 5s | Limiter is rejecting | time out
+Users>Limiter>Shop>A | Users.rate=500 Limiter.rate=100 Limiter.Shop.loss=100 | | 5s | No request is succeeding | holds
+Users>Limiter>Shop>A | Users.rate=200 Limiter.rate=100 Limiter.Shop.loss=25 | | 5s | In all, | No request
+Users>Shop>A | | 1s crash Shop1 | 4s | go unanswered. No request is succeeding | In all
+Users>Shop>A | | 1s crash Shop1; 3s restart Shop1 | 3500ms | Shop1 is running again | No request
 Users>Limiter>Shop>A | Limiter.rate=130 | | 4s | Limiter is nearest its limit | Shop";
 
 #[test]
 fn a_sentence_claims_only_what_the_run_shows() {
     let cases = CASES
         .replace("SHARDS", "Users>Shop>Router>A Router>B")
+        .replace("CACHED", "Users>Shop>A Shop>Cache")
+        .replace(
+            "LEAKY",
+            "Users.rate=500 Limiter.rate=100 Limiter.algorithm=leaky-bucket",
+        )
         .replace("B_DIES", "2s crash B1; 2s crash B2")
         .replace(
             "REPEATS",
@@ -114,12 +133,13 @@ fn under_random_faults_good_news_is_true_and_no_dead_machine_is_ignored() {
         }
         let mut open = BTreeMap::new();
         for second in 1..12 {
-            let mut has_failed = false;
+            let (mut has_failed, mut has_succeeded) = (false, false);
             watch(&mut lab, Time::from_secs(second), |_, event| match event {
                 Event::Began { request } => _ = open.insert(request.id, request.began),
                 Event::Finished { request, answer } => {
                     open.remove(&request.id);
                     has_failed |= answer.outcome.failure().is_some();
+                    has_succeeded |= answer.outcome.failure().is_none();
                 }
                 _ => {}
             });
@@ -132,6 +152,17 @@ fn under_random_faults_good_news_is_true_and_no_dead_machine_is_ignored() {
                     "seed {seed}: {text}"
                 );
             }
+            let says_none = [
+                "No request is succeeding",
+                "none succeeded",
+                "No request has finished",
+            ]
+            .iter()
+            .any(|words| text.contains(words));
+            let says_all = ["100% of all requests fail", "100% of requests failed"]
+                .iter()
+                .any(|words| text.contains(words));
+            assert_eq!(says_none || says_all, !has_succeeded, "seed {seed}: {text}");
             let parts = crate::parts::status(&lab).parts;
             for machine in parts.iter().flat_map(|part| &part.machines) {
                 let is_told = text.contains(&*machine.name) || text.contains(" fault");

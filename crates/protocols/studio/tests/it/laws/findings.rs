@@ -150,6 +150,7 @@ fn supports_finding(record: &Record, finding: &Finding) -> bool {
         },
         Finding::Degraded(found) => record.has_on(found.from, found.to, skipped),
         Finding::Timeouts(found) => record.has_on(found.from, found.to, timed_out),
+        Finding::CacheTimeouts(found) => record.has_on(found.calls.from, found.calls.to, timed_out),
         Finding::Rejection(found) => record.has_rejected(found.part),
         Finding::Backlog(found) => {
             record.any(|part, event| part == found.queue && matches!(event, Event::Enqueued { .. }))

@@ -15,6 +15,41 @@ fn reads_go_to_the_database_while_the_cache_is_down() {
 }
 
 #[test]
+fn a_look_up_that_times_out_is_a_miss_at_both_ends() {
+    for fault in [
+        "slow-part Cache 100",
+        "crash Cache1",
+        "pause Cache1",
+        "partition Cache1",
+        "lose-replies Shop Cache",
+    ] {
+        let mut lab = cached("Users.writes=0", &format!("2s {fault}"), "8s");
+        for metric in [
+            "part.Shop.hit_percent",
+            "part.Cache.hit_percent",
+            "cache_hit_percent",
+        ] {
+            // The cache answered about 350 of the 1,600 reads before the fault.
+            expect(&lab, metric, 18..=26);
+        }
+        let fetched = number(&lab, "part.A.requests") as u64;
+        expect(&lab, "part.Shop.misses", fetched..=fetched + 3);
+        assert_eq!(status(&lab).parts[3].load.hit_rate, Some(0.0), "{fault}");
+
+        let hits = number(&lab, "part.Cache.hits");
+        faultline_runtime::testing::seek(&mut lab, "9s");
+        assert_eq!(number(&lab, "part.Cache.hits"), hits, "{fault}");
+    }
+}
+
+#[test]
+fn an_invalidation_that_times_out_is_no_miss() {
+    let lab = cached("Users.writes=100", "1s crash Cache1", "3s");
+    expect(&lab, "timeouts", 300..);
+    expect_none(&lab, "part.Shop.misses part.Cache.misses");
+}
+
+#[test]
 fn the_cache_answers_for_a_database_that_is_down() {
     let keys = status(&cached("A.replicas=0", "3s crash A1", "6s")).parts[2].keys;
     assert!(

@@ -10,6 +10,7 @@
 
 mod characters;
 mod diagnostic;
+mod literal;
 mod markdown;
 mod mismatch;
 pub mod rules;

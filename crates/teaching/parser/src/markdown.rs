@@ -8,6 +8,7 @@ use faultline_curriculum::{Block, Inline, plain};
 use pulldown_cmark::{Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd};
 
 use crate::diagnostic::{Diagnostics, Source};
+use crate::literal::{Protected, restored};
 
 /// How deep lists and quotations may nest.
 const MAX_DEPTH: usize = 6;
@@ -36,25 +37,39 @@ pub(crate) enum Part {
 
 impl<'a> Reader<'a> {
     pub fn new(source: Source<'a>, slugs: &'a BTreeSet<&'a str>) -> Self {
-        Self::with(source, slugs, Options::ENABLE_HEADING_ATTRIBUTES)
+        Self::with(source, slugs, false)
     }
 
     pub fn of_snippet(source: Source<'a>, slugs: &'a BTreeSet<&'a str>) -> Self {
-        Self {
-            is_snippet: true,
-            ..Self::with(source, slugs, Options::empty())
+        Self::with(source, slugs, true)
+    }
+
+    fn with(source: Source<'a>, slugs: &'a BTreeSet<&'a str>, is_snippet: bool) -> Self {
+        let mut options = Options::ENABLE_TABLES;
+        options.set(Options::ENABLE_HEADING_ATTRIBUTES, !is_snippet);
+        let protected = Protected::new(source.text, is_snippet);
+        let events = Parser::new_ext(&protected.text, options).into_offset_iter();
+        let events = events.map(|(event, span)| (event.into_static(), protected.source_span(span)));
+        Reader {
+            source,
+            events: events.collect(),
+            next: 0,
+            slugs,
+            is_snippet,
         }
     }
 
-    fn with(source: Source<'a>, slugs: &'a BTreeSet<&'a str>, options: Options) -> Self {
-        let parser = Parser::new_ext(source.text, Options::ENABLE_TABLES | options);
-        Reader {
-            source,
-            events: parser.into_offset_iter().collect(),
-            next: 0,
-            slugs,
-            is_snippet: false,
-        }
+    /// How deep its markup nests.
+    pub fn depth(&self) -> usize {
+        let depths = self.events.iter().scan(0, |depth, (event, _)| {
+            match event {
+                Event::Start(_) => *depth += 1,
+                Event::End(_) => *depth -= 1,
+                _ => {}
+            }
+            Some(*depth)
+        });
+        depths.max().unwrap_or(0)
     }
 
     /// The next part at the top of the file.
@@ -77,7 +92,7 @@ impl<'a> Reader<'a> {
                     diagnostics.add(&self.source, span, message);
                 }
                 HeadingLevel::H2 => {
-                    let (text, id) = (plain(&text), id.map(|id| id.into_string()));
+                    let (text, id) = (plain(&text), id.map(|id| restored(&id)));
                     return Some(Part::Heading { text, id, span });
                 }
                 _ => return Some(Part::Block(Block::Heading(text))),
@@ -131,7 +146,7 @@ impl<'a> Reader<'a> {
             match event {
                 Event::End(_) => break,
                 // The items of a tight list have their text without a paragraph around it.
-                Event::Start(tag) if !is_inline(tag) => {
+                Event::Start(tag) if !is_inline(tag.to_end()) => {
                     blocks.extend(self.block(depth, diagnostics));
                 }
                 Event::Rule | Event::Html(_) => blocks.extend(self.block(depth, diagnostics)),
@@ -154,7 +169,7 @@ impl<'a> Reader<'a> {
     fn code(&mut self) -> String {
         let mut code = String::new();
         while let Some((Event::Text(text), _)) = self.events.get(self.next) {
-            code.push_str(text);
+            code.push_str(&restored(text));
             self.next += 1;
         }
         code.truncate(code.trim_end_matches('\n').len());
@@ -188,13 +203,13 @@ impl<'a> Reader<'a> {
         while let Some((event, span)) = self.events.get(self.next).cloned() {
             match event {
                 Event::End(_) | Event::Rule | Event::Html(_) => break,
-                Event::Start(ref tag) if !is_inline(tag) => break,
+                Event::Start(ref tag) if !is_inline(tag.to_end()) => break,
                 _ => self.next += 1,
             }
             match event {
                 Event::Text(text) => push_text(&mut inlines, &text),
                 Event::SoftBreak => push_text(&mut inlines, " "),
-                Event::Code(code) => inlines.push(Inline::Code(code.into_string())),
+                Event::Code(code) => inlines.push(Inline::Code(restored(&code))),
                 Event::Start(Tag::Emphasis) => {
                     inlines.push(Inline::Emphasis(self.inlines(diagnostics)));
                     self.next += 1;
@@ -208,7 +223,7 @@ impl<'a> Reader<'a> {
                     dest_url,
                     ..
                 }) => {
-                    let to = self.destination(link_type, &dest_url, span, diagnostics);
+                    let to = self.destination(link_type, &restored(&dest_url), span, diagnostics);
                     let text = self.inlines(diagnostics);
                     self.next += 1;
                     inlines.push(Inline::Link { to, text });
@@ -296,9 +311,9 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn is_inline(tag: &Tag) -> bool {
+pub(crate) fn is_inline(tag: TagEnd) -> bool {
     matches!(
-        tag.to_end(),
+        tag,
         TagEnd::Emphasis
             | TagEnd::Strong
             | TagEnd::Strikethrough
@@ -311,8 +326,10 @@ fn is_inline(tag: &Tag) -> bool {
 
 /// Adds text, joined to the text before it: the parser hands it over in pieces.
 fn push_text(inlines: &mut Vec<Inline>, text: &str) {
+    let text = restored(text);
     match inlines.last_mut() {
-        Some(Inline::Text(last)) => last.push_str(text),
-        _ => inlines.push(Inline::Text(text.to_owned())),
+        _ if text.is_empty() => {}
+        Some(Inline::Text(last)) => last.push_str(&text),
+        _ => inlines.push(Inline::Text(text)),
     }
 }

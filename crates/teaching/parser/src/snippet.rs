@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use faultline_curriculum::{Block, Inline};
-use pulldown_cmark::{Event, Options, Parser};
 
 use crate::diagnostic::{Diagnostics, Source};
+pub use crate::literal::{could_be_markup, for_file};
 use crate::markdown::{Part, Reader};
 
 /// How deep markup may nest. The reader recurses, and a link can bring any text.
@@ -16,19 +16,11 @@ const MAX_NESTING: usize = 24;
 /// # Errors
 /// The first thing that is not allowed, as a sentence.
 pub fn blocks(text: &str, slugs: &[String]) -> Result<Vec<Block>, String> {
-    let mut depth = 0;
-    for event in Parser::new_ext(text, Options::ENABLE_TABLES) {
-        match event {
-            Event::Start(_) if depth == MAX_NESTING => {
-                return Err("This text's formatting is nested too deeply.".to_owned());
-            }
-            Event::Start(_) => depth += 1,
-            Event::End(_) => depth -= 1,
-            _ => {}
-        }
-    }
     let slugs: BTreeSet<_> = slugs.iter().map(String::as_str).collect();
     let mut reader = Reader::of_snippet(Source { path: "", text }, &slugs);
+    if reader.depth() > MAX_NESTING {
+        return Err("This text's formatting is nested too deeply.".to_owned());
+    }
     let (mut blocks, mut diagnostics) = (Vec::new(), Diagnostics::default());
     while let Some(Part::Block(block)) = reader.part(&mut diagnostics) {
         blocks.push(block);

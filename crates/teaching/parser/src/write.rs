@@ -1,7 +1,9 @@
 //! Writing parts of `lesson.toml` and `lesson.md`, for stories and for converted lessons.
 
+use faultline_curriculum::staging::Staging;
 use faultline_run::{Panes, Run};
 use faultline_sim::Time;
+use faultline_view::arrangement::Shown;
 use toml::Value;
 
 /// A line of TOML; none for an empty text or list.
@@ -11,6 +13,17 @@ pub fn field(name: &str, value: impl Into<Value>) -> String {
         Value::Array(list) if list.is_empty() => String::new(),
         value => format!("{name} = {value}\n"),
     }
+}
+
+/// The keys for a step's view and pane, unless they are the defaults of a lesson without `format`.
+pub fn staging_keys(staging: &Staging) -> String {
+    let view = match staging.view {
+        Shown::Mechanism => field("view", "mechanism"),
+        Shown::Result => field("view", "result"),
+        Shown::Both if staging.mechanism_first => field("mechanism_first", true),
+        Shown::Both => String::new(),
+    };
+    view + &field("follow", &*staging.follow)
 }
 
 /// A run as a table of this name, with its panes and its timeline.

@@ -9,6 +9,7 @@
 
 pub mod caption;
 mod check;
+pub mod direction;
 mod edit;
 mod exercise;
 pub mod fragment;

@@ -1,76 +1,210 @@
-//! Splitting a narration into its sentences.
+//! Splitting a narration into its sentences, and finding its question.
+//!
+//! Unicode's rules for sentences (UAX #29) break after every abbreviation that a capital follows,
+//! and their tables would not fit in a lesson's first download. Where these rules are in doubt they
+//! go on, because a sentence too many does less harm than half of one.
 
-use crate::Inline;
+use crate::{Inline, direction, plain};
 
-const ABBREVIATIONS: [&str; 5] = ["e.g.", "i.e.", " vs.", " cf.", " al."];
-const CLOSERS: [char; 5] = ['\u{201d}', '\u{2019}', '"', '\'', ')'];
+/// Separates the parts of a narration whose author has set its question apart.
+pub const PART_BREAK: char = '\n';
 
-#[derive(Default)]
-struct Sentence {
-    inlines: Vec<Inline>,
-    plain: String,
-}
-
-impl Sentence {
-    fn push(&mut self, inline: Inline) {
-        write_plain(&inline, &mut self.plain);
-        match (self.inlines.last_mut(), inline) {
-            (Some(Inline::Text(text)), Inline::Text(more)) => text.push_str(&more),
-            (_, inline) => self.inlines.push(inline),
-        }
-    }
-
-    fn ends_before(&self, next: &Inline) -> bool {
-        let Some(text) = self.plain.strip_suffix([' ', '\n']) else {
-            return false;
-        };
-        let mut following = String::new();
-        write_plain(next, &mut following);
-        // A sentence may start with a name such as "n1", so only a quotation needs a capital after it.
-        let goes_on = text.ends_with(CLOSERS) && !following.starts_with(char::is_uppercase);
-        text.trim_end_matches(CLOSERS).ends_with(['.', '!', '?'])
-            && !goes_on
-            && !ABBREVIATIONS.iter().any(|short| text.ends_with(short))
-    }
-}
-
-fn write_plain(inline: &Inline, plain: &mut String) {
-    match inline {
-        Inline::Text(text) => plain.push_str(text),
-        // Its punctuation is not the sentence's.
-        Inline::Code(_) => plain.push('_'),
-        Inline::Emphasis(text) | Inline::Strong(text) | Inline::Link { text, .. } => {
-            text.iter().for_each(|inner| write_plain(inner, plain));
-        }
-    }
-}
+const QUESTION_MARKS: [char; 4] = ['?', '？', '؟', '\u{37e}'];
+const CLOSERS: [char; 10] = ['”', '’', '"', '\'', ')', '»', '）', '」', '』', '》'];
+const BRACKETS: [(char, char); 7] = [
+    ('(', ')'),
+    ('（', '）'),
+    ('“', '”'),
+    ('«', '»'),
+    ('「', '」'),
+    ('《', '》'),
+    ('¿', '?'),
+];
+/// Those in lower case count with a capital too.
+const ABBREVIATIONS: &str = "Abb Alg Ch Def Dr Dra Eq Kap Mr Mrs Ms Nr Prof Sec Sr Sra St Tab al \
+    approx aprox bspw bzw ca cf ej esp ex fig ggf incl inkl pág resp sog vgl viz vs";
+/// Any other word of up to this many letters may be one too.
+const SHORT_WORD: usize = 5;
+/// After one of these, a number with a full stop is a German ordinal.
+const ARTICLES: &str = "am beim das dem den der des die im vom zum zur";
+/// After one of these, a capital letter is a name rather than an initial, as it is if it recurs.
+const NAMED: &str = "client gateway knoten mod node nodo nœud replica server worker";
+/// Before one of these too, since they begin a sentence and are nobody's surname.
+const OPENERS: &str = "a after all any are can click cut did do does each from here how if in is it \
+    make node now reads so step that the then there these they this those to two what when where \
+    which while who why will with without work writes you";
 
 /// Each sentence keeps its markup, and the space that follows it.
 pub fn split(narration: &[Inline]) -> Vec<Vec<Inline>> {
-    let (mut sentences, mut sentence) = (Vec::new(), Sentence::default());
-    let mut add = |inline: Inline| {
-        if sentence.ends_before(&inline) {
-            sentences.push(std::mem::take(&mut sentence).inlines);
+    let words = prose(narration);
+    let (mut sentences, mut sentence) = (Vec::new(), Vec::new());
+    let (mut start, mut at) = (0, 0);
+    let mut end_if_due = |sentence: &mut Vec<Inline>, length: usize| {
+        if is_boundary(&words[start..at], &words[at..]) {
+            sentences.push(std::mem::take(sentence));
+            start = at;
         }
-        sentence.push(inline);
+        at += length;
     };
     for inline in narration {
-        match inline {
-            Inline::Text(text) => text
-                .split_inclusive([' ', '\n'])
-                .for_each(|word| add(Inline::Text(word.to_owned()))),
-            other => add(other.clone()),
+        let Inline::Text(text) = inline else {
+            end_if_due(&mut sentence, prose(std::slice::from_ref(inline)).len());
+            sentence.push(inline.clone());
+            continue;
+        };
+        for letter in text.chars() {
+            end_if_due(&mut sentence, letter.len_utf8());
+            match sentence.last_mut() {
+                Some(Inline::Text(text)) => text.push(letter),
+                _ => sentence.push(Inline::Text(letter.into())),
+            }
         }
     }
-    sentences.push(sentence.inlines);
+    sentences.push(sentence);
     sentences
 }
 
 /// Whether a sentence ends in a question mark.
 pub fn is_question(sentence: &[Inline]) -> bool {
-    let mut plain = String::new();
-    for inline in sentence {
-        write_plain(inline, &mut plain);
-    }
-    plain.trim_end().ends_with('?')
+    let words = prose(sentence);
+    let words = words.trim_end().trim_end_matches(['!', '！']);
+    words.ends_with(QUESTION_MARKS)
 }
+
+/// A narration's question: its sentences that end in a question mark or, if none does, the last one.
+/// The others describe the stage before the answer, so they are untrue beside a vote's result.
+/// In a narration with [parts](PART_BREAK), each of those counts as one sentence.
+pub fn question(narration: &[Inline]) -> Vec<Inline> {
+    let has_parts = prose(narration).contains(PART_BREAK);
+    let (mut asked, mut part, mut asks) = (Vec::new(), Vec::new(), false);
+    let mut sentences = split(narration).into_iter().peekable();
+    while let Some(sentence) = sentences.next() {
+        let is_last = sentences.peek().is_none();
+        let ends_part = is_last || !has_parts || prose(&sentence).ends_with(PART_BREAK);
+        asks |= is_question(&sentence);
+        part.extend(sentence);
+        if ends_part {
+            if std::mem::take(&mut asks) || is_last && asked.is_empty() {
+                asked.append(&mut part);
+            }
+            part.clear();
+        }
+    }
+    direction::mark_inlines(&mut asked);
+    asked
+}
+
+/// The same as one line without markup.
+pub fn plain_question(narration: &[Inline]) -> String {
+    let words = plain(&question(narration));
+    words.trim().replace(PART_BREAK, " ")
+}
+
+/// The words, without the punctuation of any code, which is not the sentence's.
+fn prose(inlines: &[Inline]) -> String {
+    let mut words = String::new();
+    for inline in inlines {
+        match inline {
+            Inline::Text(text) => words += text,
+            Inline::Code(_) => words.push('_'),
+            Inline::Emphasis(text) | Inline::Strong(text) | Inline::Link { text, .. } => {
+                words += &prose(text);
+            }
+        }
+    }
+    words
+}
+
+fn is_boundary(before: &str, after: &str) -> bool {
+    let Some(next) = after.chars().next().filter(|next| !next.is_whitespace()) else {
+        return false;
+    };
+    if before.ends_with(PART_BREAK) {
+        return true;
+    }
+    let text = before.trim_end_matches([' ', '\u{3000}']);
+    let body = text.trim_end_matches(CLOSERS);
+    let (is_spaced, is_quoted) = (text.len() < before.len(), body.len() < text.len());
+    let mut letters = body.chars();
+    let (mark, body) = (letters.next_back().unwrap_or(' '), letters.as_str());
+    let ends = match mark {
+        // A quoted question may stand in the middle of a sentence.
+        '？' | '！' if is_quoted && !is_spaced => false,
+        '。' | '？' | '！' => true,
+        '?' | '!' | '؟' if !is_spaced => !is_quoted && is_caseless(next),
+        '.' | '?' | '!' | '؟' | '۔' | '।' | '\u{37e}' if is_spaced => {
+            let word = after.split(' ').next().unwrap_or_default();
+            let may_begin = if is_quoted {
+                next.is_uppercase() || matches!(next, '¿' | '¡') || mark == '.' && is_caseless(next)
+            } else {
+                // A sentence may begin with a name such as "n1" or "gRPC".
+                let is_name = word.contains(|c: char| c.is_numeric() || c.is_uppercase());
+                let letters = body.chars().rev().take_while(|c| c.is_alphabetic());
+                !next.is_lowercase() || is_name || mark == '?' || letters.count() > SHORT_WORD
+            };
+            may_begin && (mark != '.' || !is_abbreviated(body, after))
+        }
+        _ => false,
+    };
+    let is_open = |&(open, close): &(char, char)| {
+        before.rfind(open) > before.rfind(close) && after.contains(close)
+    };
+    let is_trailing =
+        ".,;:?!=+×*/。，、；：？！".contains(next) || !is_spaced && CLOSERS.contains(&next);
+    ends && !is_trailing && !BRACKETS.iter().any(is_open)
+}
+
+/// Whether a full stop after some text belongs to its last word, given the text that follows.
+fn is_abbreviated(text: &str, after: &str) -> bool {
+    let next = after.split(' ').next().unwrap_or_default();
+    let mut words = text.rsplit(|c: char| !(c.is_alphanumeric() || "._/'’".contains(c)));
+    let (word, previous) = (
+        words.next().unwrap_or_default(),
+        words.next().unwrap_or_default(),
+    );
+    let is_letter = |word: &str| word.chars().count() == 1 && word.starts_with(char::is_alphabetic);
+    let is_initial = |word: &str| word.strip_suffix('.').is_some_and(is_letter);
+    let is_word = word.chars().all(char::is_alphabetic);
+    let is_short = |part: &str| part.chars().count() <= 2 && part.chars().all(char::is_alphabetic);
+    let is_before_number = next.starts_with(char::is_numeric) && !next.contains(char::is_uppercase);
+    if is_listed(ABBREVIATIONS, word) || word.contains('.') && word.split('.').all(is_short) {
+        true
+    } else if word.starts_with(char::is_numeric) {
+        word.len() == text.len() || is_listed(ARTICLES, previous)
+    } else if is_before_number {
+        is_word && (1..=SHORT_WORD).contains(&word.chars().count())
+    } else if !is_letter(word) {
+        false
+    } else if is_initial(previous) || is_initial(next) {
+        true
+    } else if word.starts_with(char::is_uppercase) {
+        let next = next.trim_end_matches([',', '?']);
+        next.starts_with(char::is_uppercase)
+            && !text
+                .split(' ')
+                .rev()
+                .skip(1)
+                .chain(after.split(' '))
+                .any(|other| other == word)
+            && !is_listed(NAMED, previous)
+            && !is_listed(OPENERS, next)
+    } else {
+        // Such as "د." for a doctor, but not the unit in "5 s."
+        word.starts_with(is_caseless) && !previous.ends_with(char::is_numeric)
+    }
+}
+
+fn is_listed(list: &str, word: &str) -> bool {
+    let matches = |entry: &str| {
+        entry == word || entry.starts_with(char::is_lowercase) && entry.eq_ignore_ascii_case(word)
+    };
+    list.split(' ').any(matches)
+}
+
+/// Whether a letter is of a script without capitals, such as Chinese or Arabic.
+pub fn is_caseless(letter: char) -> bool {
+    letter.is_alphabetic() && !letter.is_lowercase() && !letter.is_uppercase()
+}
+
+#[cfg(test)]
+mod tests;

@@ -82,7 +82,7 @@ pub fn inlines(text: &[Inline]) -> String {
 fn joined(parts: impl Iterator<Item = String>) -> String {
     let mut html = String::new();
     for part in parts {
-        let words = part.trim_start_matches(['.', ',', ':', ';', '?', '!', ')']);
+        let words = part.trim_start_matches(|mark| ".,:;?!)。，、：；？！）،؛؟".contains(mark));
         let end = html.strip_suffix("</span>").map_or(html.len(), str::len);
         html.insert_str(end, &part[..part.len() - words.len()]);
         html += words;

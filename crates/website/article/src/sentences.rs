@@ -2,10 +2,7 @@
 
 use std::ops::Range;
 
-use faultline_curriculum::{Inline, plain};
-
-/// Words whose full stop ends no sentence.
-const ABBREVIATIONS: [&str; 5] = ["e.g.", "i.e.", "vs.", "cf.", "al."];
+use faultline_curriculum::{Inline, plain, sentences};
 
 /// The text within a range of bytes of its plain words.
 fn slice(text: &[Inline], range: Range<usize>) -> Vec<Inline> {
@@ -61,37 +58,30 @@ pub fn of(words: &str) -> Vec<Inline> {
 
 /// A paragraph's sentences. None ends inside a link, code or emphasis.
 pub fn split(text: &[Inline]) -> Vec<Vec<Inline>> {
-    let words = plain(text);
-    let (mut sentences, mut start, mut offset) = (Vec::new(), 0, 0);
-    for inline in text {
-        if let Inline::Text(own) = inline {
-            for at in own.match_indices(' ').map(|(at, _)| offset + at) {
-                if at == start || is_boundary(&words[start..at], &words[at + 1..]) {
-                    sentences.push(slice(text, start..at));
-                    start = at + 1;
-                }
-            }
-        }
-        offset += inline.plain().len();
-    }
-    sentences.push(slice(text, start..usize::MAX));
-    sentences.retain(|sentence| !sentence.is_empty());
-    sentences
-}
-
-fn is_boundary(before: &str, after: &str) -> bool {
-    let last = before.rsplit([' ', '(']).next().unwrap_or_default();
-    let unquoted = last.trim_end_matches(['”', '"', ')']);
-    // A quotation such as “tea?” may stand in the middle of a sentence.
-    let may_end = unquoted == last || after.starts_with(char::is_uppercase);
-    may_end && unquoted.ends_with(['.', '?', '!']) && !ABBREVIATIONS.contains(&last)
+    let trimmed = |sentence: &Vec<Inline>| {
+        let words = plain(sentence);
+        let start = words.len() - words.trim_start().len();
+        slice(sentence, start..words.trim_end().len().max(start))
+    };
+    let all = sentences::split(text);
+    all.iter()
+        .map(trimmed)
+        .filter(|sentence| !sentence.is_empty())
+        .collect()
 }
 
 /// Sentences as one paragraph.
 pub fn join(sentences: impl IntoIterator<Item = Vec<Inline>>) -> Vec<Inline> {
-    let sentences: Vec<_> = sentences
+    let mut paragraph = Vec::new();
+    for sentence in sentences
         .into_iter()
-        .filter(|one| !one.is_empty())
-        .collect();
-    sentences.join(&Inline::Text(" ".to_owned()))
+        .filter(|sentence| !sentence.is_empty())
+    {
+        // Chinese and Japanese punctuation includes its space.
+        if !paragraph.is_empty() && !plain(&paragraph).ends_with(['。', '？', '！']) {
+            paragraph.push(Inline::Text(" ".to_owned()));
+        }
+        paragraph.extend(sentence);
+    }
+    paragraph
 }

@@ -232,6 +232,10 @@ impl Open {
             .child(el("label").set("for", id).text(label))
             .child(input)
             .child(notes)
+            .child_some(
+                self.phone_question(link)
+                    .filter(|_| field == Field::Narration),
+            )
     }
 
     /// What stands beneath a field: its problems, and the original if that has changed.

@@ -18,6 +18,34 @@ fn option_id(index: usize) -> String {
 }
 
 impl Open {
+    /// The part of the open step's narration that counts as its question, and how to change that.
+    pub(super) fn phone_question(&self, link: &Scope<Screen>) -> Option<El> {
+        let editor = self.editor();
+        let (question, is_whole) = editor
+            .phone_question()
+            .filter(|_| !editor.options().0.is_empty())?;
+        let help = "To choose other sentences, set them apart with blank lines in the narration. ";
+        let whole = (!is_whole).then(|| {
+            let change = Editor::ask_whole_narration;
+            let focus = move |_| Msg::Edit(Box::new(change), Some(id_of(Field::Narration)));
+            button_of("inline", "Use the whole narration")
+                .id("ask-whole")
+                .on_click(link.callback(focus))
+        });
+        Some(
+            el("div")
+                .class("advice")
+                .child(el("b").text("Phones will ask"))
+                .child(
+                    el("p")
+                        .id("phone-question")
+                        .set("dir", "auto")
+                        .child(Html::from(question)),
+                )
+                .child(el("p").class("help").text(help).child_some(whole)),
+        )
+    }
+
     pub(super) fn options(&self, link: &Scope<Screen>) -> El {
         let (options, answer) = self.editor().options();
         let count = options.len();
@@ -89,7 +117,6 @@ impl Open {
                 Editor::remove_question,
             )
         };
-        let help = "End the narration with the question. In a live room, phones show only the sentences that end in a question mark.";
         let buttons = el("div")
             .class("row")
             .child_some((count < MAX_OPTIONS).then(|| add("Add an answer").class("inline")))
@@ -99,7 +126,6 @@ impl Open {
                 .child(el("legend").text("Answers"))
                 .children(options.into_iter().enumerate().zip('A'..='Z').map(option))
                 .child(self.notes_on(Field::Options))
-                .child_some(is_step.then(|| el("p").class("help").text(help)))
                 .child(buttons),
         )
     }

@@ -1,5 +1,6 @@
 //! What the page needs of an edited lesson beyond the lesson itself.
 
+use faultline_curriculum::Step;
 use faultline_exports::html;
 use serde::{Deserialize, Serialize};
 
@@ -15,6 +16,10 @@ pub struct Annotations {
     notes: Vec<(String, String)>,
     /// The id of the original's last step.
     original_end: Option<String>,
+    /// The ids of the steps to which the instructor has added a question.
+    added_questions: Vec<String>,
+    /// The ids of the steps whose words do not say what plays after them.
+    unannounced: Vec<String>,
 }
 
 impl Annotations {
@@ -22,7 +27,15 @@ impl Annotations {
     pub fn of(edited: &Edited) -> Self {
         let reworded = edited.notes.iter().filter(|step| step.is_reworded);
         let noted = edited.notes.iter().filter(|step| !step.notes.is_empty());
+        let asking = edited.notes.iter().filter(|step| step.adds_question);
+        let added_questions: Vec<_> = asking.map(|step| step.step.clone()).collect();
+        let is_reworded = |step: &&Step| reworded.clone().any(|note| note.step == step.id);
+        let steps = edited.material.lesson.steps.iter().filter(is_reworded);
+        let terse = steps.filter(|step| is_one_word(&step.action.label));
+        let unannounced = terse.map(|step| &step.id).chain(&added_questions);
         Self {
+            unannounced: unannounced.chain(&edited.unanswered).cloned().collect(),
+            added_questions,
             lang: edited.lang.clone(),
             reworded: reworded.map(|step| step.step.clone()).collect(),
             notes: noted
@@ -51,6 +64,17 @@ impl Annotations {
         Some(&*self.lang).filter(|lang| self.rewords(step) && !lang.is_empty())
     }
 
+    /// Whether the instructor has added a question to a step.
+    pub fn adds_question(&self, step: &str) -> bool {
+        self.added_questions.iter().any(|id| id == step)
+    }
+
+    /// Whether a step's button says too little to head what it plays, or its question may not be
+    /// answered by that.
+    pub fn is_unannounced(&self, step: &str) -> bool {
+        self.unannounced.iter().any(|id| id == step)
+    }
+
     /// Whether the original ends with a step.
     pub fn is_original_end(&self, step: &str) -> bool {
         self.original_end.as_deref() == Some(step)
@@ -61,4 +85,10 @@ impl Annotations {
         let found = self.notes.iter().find(|(id, _)| id == step);
         found.map_or("", |(_, notes)| notes)
     }
+}
+
+/// Such as "Next", "Weiter" or "下一步". A sentence in Chinese has no spaces either, but is longer.
+fn is_one_word(label: &str) -> bool {
+    let is_ideograph = |letter: &char| ('\u{3040}'..='\u{9fff}').contains(letter);
+    label.split_whitespace().count() == 1 && label.chars().filter(is_ideograph).count() <= 3
 }

@@ -4,6 +4,7 @@
 //! reported, and the original stands in for it.
 
 mod labels;
+mod markup;
 mod questions;
 mod route;
 mod steps;
@@ -18,6 +19,7 @@ use crate::field::{Field, Place};
 use crate::file::Edits;
 use crate::original::{Material, Original};
 use crate::problem::{Problem, Reporter, Severity};
+pub(crate) use route::CONTINUE;
 pub(crate) use steps::CLOSING;
 use texts::Texts;
 pub(crate) use texts::read_label;
@@ -31,6 +33,8 @@ pub struct Edited {
     pub lang: String,
     /// The steps that have been changed or added.
     pub notes: Vec<StepNote>,
+    /// The ids of the original's predictions whose results no longer come next.
+    pub unanswered: Vec<String>,
     /// The id of the original's last step, which in an incident shows the post-mortem.
     pub original_end: Option<String>,
     /// What could not be applied, or deserves a look.
@@ -44,6 +48,8 @@ pub struct StepNote {
     pub step: String,
     /// Whether any text that students see is the instructor's.
     pub is_reworded: bool,
+    /// Whether it asks a question where the original asks none.
+    pub adds_question: bool,
     /// The speaker's notes on it.
     pub notes: Vec<Block>,
 }
@@ -67,7 +73,8 @@ impl Original {
         self.check_labels(edits, &mut problems);
         let mut material = self.material.clone();
         let lang = self.reword_lesson(edits, &mut material.lesson, &mut problems);
-        let (notes, main_steps) = steps::apply(self, edits, &mut material, &mut problems);
+        let (notes, unanswered, main_steps) =
+            steps::apply(self, edits, &mut material, &mut problems);
         let main_questions = material.main_part.map(|part| part.questions);
         let main_questions = questions::apply(
             edits,
@@ -94,6 +101,7 @@ impl Original {
             material,
             lang,
             notes,
+            unanswered,
             original_end: written.steps.last().map(|step| step.id.clone()),
             problems,
         }
@@ -215,13 +223,17 @@ impl Original {
     }
 }
 
+/// The heading above the notes on a step. Exported stories have it, and are reopened by it.
+pub(crate) fn notes_heading(number: usize) -> Block {
+    Block::Heading(vec![Inline::Text(format!("Step {number}"))])
+}
+
 /// Lists the notes on single steps among the lesson's, which the answer key prints.
 fn add_to_notes(lesson: &mut Lesson, notes: &[StepNote]) {
     for (step, number) in lesson.steps.iter().zip(1..) {
         let note = notes.iter().find(|note| note.step == step.id);
         if let Some(note) = note.filter(|note| !note.notes.is_empty()) {
-            let heading = Inline::Text(format!("Step {number}"));
-            lesson.notes.push(Block::Heading(vec![heading]));
+            lesson.notes.push(notes_heading(number));
             lesson.notes.extend(note.notes.iter().cloned());
         }
     }

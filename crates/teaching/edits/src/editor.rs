@@ -4,7 +4,7 @@ mod labels;
 mod outline;
 mod structure;
 
-use faultline_curriculum::MAX_OPTIONS;
+use faultline_curriculum::{MAX_OPTIONS, plain, sentences};
 
 use crate::apply::Edited;
 use crate::field::{Field, Place};
@@ -159,6 +159,28 @@ impl Editor {
             .entry()
             .and_then(|entry| Some((entry.options.clone()?, entry.answer_index())));
         own.unwrap_or_else(|| self.original.options(&self.selected))
+    }
+
+    /// The open step's question as phones show it, and whether that is its whole narration.
+    pub fn phone_question(&self) -> Option<(String, bool)> {
+        let Place::Step(id) = &self.selected else {
+            return None;
+        };
+        let say = &self.edited.material.step(id)?.say;
+        let asked = sentences::plain_question(say);
+        let is_whole = asked.chars().count() >= plain(say).trim().chars().count();
+        (!asked.is_empty()).then_some((asked, is_whole))
+    }
+
+    /// Has phones show the open step's whole narration, by putting a blank line before it.
+    pub fn ask_whole_narration(&mut self) {
+        let text = self.text(Field::Narration);
+        let lines: Vec<_> = text
+            .lines()
+            .filter(|line| !line.trim().is_empty())
+            .collect();
+        self.typing = None;
+        self.set_text(Field::Narration, format!("\n{}", lines.join("\n")));
     }
 
     /// Changes the words of an option.

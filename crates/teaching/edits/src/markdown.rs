@@ -1,7 +1,9 @@
 //! Writing compiled prose as Markdown again, so that it can be edited without the lesson's source.
 
 use faultline_curriculum::glossary::LINK_PREFIX;
+use faultline_curriculum::sentences::PART_BREAK;
 use faultline_curriculum::{Block, Inline};
+use faultline_parser::snippet::could_be_markup;
 
 /// Blocks, with a blank line between them.
 pub(crate) fn blocks(blocks: &[Block]) -> String {
@@ -92,17 +94,19 @@ pub(crate) fn escaped(text: &str) -> String {
         let (before, after) = (&text[..at], &text[at + letter.len_utf8()..]);
         let is_between = |kind: fn(char) -> bool| before.ends_with(kind) && after.starts_with(kind);
         let is_markup = match letter {
-            '\\' | '`' => true,
+            '\\' => {
+                let mut rest = after.trim_start_matches('\\').chars();
+                rest.next()
+                    .is_some_and(|sign| could_be_markup(sign, rest.as_str()))
+            }
             '*' => !is_between(char::is_whitespace),
             '_' => !is_between(char::is_alphanumeric),
-            ']' => after.starts_with(['(', ':']),
-            '<' | '&' => after.starts_with(|next: char| next.is_ascii_alphabetic() || next == '#'),
-            _ => false,
+            _ => could_be_markup(letter, after),
         };
         if is_markup {
             written.push('\\');
         }
-        written.push(letter);
+        written.push(if letter == PART_BREAK { ' ' } else { letter });
     }
     written
 }

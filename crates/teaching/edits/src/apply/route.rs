@@ -5,7 +5,7 @@ use faultline_run::{Action, Panes, Run};
 use faultline_sim::Span;
 use faultline_systems::SystemInfo;
 
-pub(super) const CONTINUE: &str = "Continue";
+pub(crate) const CONTINUE: &str = "Continue";
 /// A button that has more to show than before plays for at most this many real seconds.
 const MAX_PLAY_SECONDS: f64 = 8.0;
 

@@ -39,16 +39,19 @@ struct Builder<'a> {
     /// What skipped steps would have revealed, which the next one does instead.
     unrevealed: Vec<String>,
     notes: Vec<StepNote>,
+    /// The ids of the predictions whose results do not come next.
+    unanswered: Vec<String>,
     problems: &'a mut Vec<Problem>,
 }
 
-/// Replaces the steps, and returns their notes and how many belong to a main part.
+/// Replaces the steps, and returns their notes, the ids of the predictions whose results no longer
+/// follow them, and how many steps belong to a main part.
 pub(super) fn apply(
     original: &Original,
     edits: &Edits,
     material: &mut Material,
     problems: &mut Vec<Problem>,
-) -> (Vec<StepNote>, Option<usize>) {
+) -> (Vec<StepNote>, Vec<String>, Option<usize>) {
     let skipped = skipped(original, edits, problems);
     let mut builder = Builder {
         original,
@@ -57,6 +60,7 @@ pub(super) fn apply(
         stops: Vec::new(),
         unrevealed: Vec::new(),
         notes: Vec::new(),
+        unanswered: Vec::new(),
         problems,
     };
     let deeper = original.material.main_part.map(|part| part.steps);
@@ -74,7 +78,8 @@ pub(super) fn apply(
             None => builder.close(index, "last"),
         }
     }
-    (builder.finish(&mut material.lesson), main_steps)
+    let (notes, unanswered) = builder.finish(&mut material.lesson);
+    (notes, unanswered, main_steps)
 }
 
 /// Which of the original steps are left out. A skip that the lesson cannot take is reported.
@@ -269,7 +274,8 @@ impl Builder<'_> {
         let mut texts = Texts::at(self.edits, place, self.problems);
         texts.line(Field::Heading, &mut step.event);
         texts.require(Field::Heading, &mut step.event, "New step");
-        texts.paragraph(original, Field::Narration, &mut step.say);
+        let asks = texts.asks(&step.options);
+        texts.paragraph(original, Field::Narration, &mut step.say, asks);
         if step.say.is_empty() {
             texts.report_missing(Field::Narration);
         }
@@ -281,15 +287,17 @@ impl Builder<'_> {
                 .report
                 .add(Some(Field::Options), Severity::Error, message);
         }
-        texts.paragraph(original, Field::Feedback, &mut step.feedback);
+        texts.paragraph(original, Field::Feedback, &mut step.feedback, false);
         if step.options.is_empty() {
             step.feedback.clear();
         }
         texts.blocks(original, Field::Why, &mut step.why);
         let mut notes = Vec::new();
         texts.blocks(original, Field::Notes, &mut notes);
+        let asked = original.material.step(&step.id).and_then(Step::right);
         self.notes.extend(entry.map(|entry| StepNote {
             step: step.id.clone(),
+            adds_question: asked.is_none() && !step.options.is_empty(),
             is_reworded: entry.rewords(),
             notes,
         }));
@@ -364,8 +372,46 @@ impl Builder<'_> {
         });
     }
 
+    /// Warns wherever one of the lesson's predictions is no longer followed by its result.
+    fn check_predictions(&mut self) {
+        for index in 1..self.stops.len() {
+            let (stop, next) = (&self.stops[index - 1], &self.stops[index]);
+            let is_prediction = |own: &usize| !self.steps()[*own].options.is_empty();
+            let own = stop.own.filter(is_prediction);
+            let Some(result) = own.map(|own| own + 1) else {
+                continue;
+            };
+            if stop.step.options.is_empty() || next.moment == self.moments[result] {
+                continue;
+            }
+            let (id, message) = match self.steps().get(result).filter(|_| next.slot.is_some()) {
+                Some(skipped) => (
+                    skipped.id.clone(),
+                    format!(
+                        "This step shows the result that step {index} asks students to predict. \
+                        Without it, they are told the answer while the stage shows something else. \
+                        Include it, or skip or remove that question too."
+                    ),
+                ),
+                None => (
+                    next.step.id.clone(),
+                    format!(
+                        "This step comes between the question in step {index} and its result, so \
+                        students are told the answer before they have seen it. Move it up or down."
+                    ),
+                ),
+            };
+            self.report(&id, Severity::Warning, message);
+            let question = self.stops[index - 1].step.id.clone();
+            let message = "The next step no longer shows the result of this prediction.";
+            self.report(&question, Severity::Warning, message);
+            self.unanswered.push(question);
+        }
+    }
+
     /// Connects the steps, and puts them into the lesson.
-    fn finish(mut self, lesson: &mut Lesson) -> Vec<StepNote> {
+    fn finish(mut self, lesson: &mut Lesson) -> (Vec<StepNote>, Vec<String>) {
+        self.check_predictions();
         for index in 0..self.stops.len() {
             let action = self
                 .stops
@@ -404,7 +450,7 @@ impl Builder<'_> {
             lesson.duration = Span::from_nanos(reach).to_string();
         }
         lesson.steps = self.stops.into_iter().map(|stop| stop.step).collect();
-        self.notes
+        (self.notes, self.unanswered)
     }
 
     fn route(&self, from: &Stop, to: &Stop) -> Action {

@@ -1,9 +1,11 @@
 //! Reading an entry's texts, which are untrusted, in place of the original's.
 
-use faultline_curriculum::{Block, Inline, Lesson, MAX_OPTIONS, plain};
+use faultline_curriculum::sentences::PART_BREAK;
+use faultline_curriculum::{Block, Inline, Lesson, MAX_OPTIONS, direction, plain};
 use faultline_parser::snippet;
 use faultline_systems::text::shortened;
 
+use super::markup;
 use crate::field::{Field, Place};
 use crate::file::{Edits, Entry};
 use crate::labels::{Label, Rewording, check_placeholders};
@@ -47,10 +49,52 @@ impl<'a> Texts<'a> {
 
     pub fn line(&mut self, field: Field, target: &mut String) {
         self.replace(field, target, required_line);
+        self.check_plain(field, std::slice::from_mut(target));
     }
 
     pub fn optional_line(&mut self, field: Field, target: &mut String) {
         self.replace(field, target, line);
+        self.check_plain(field, std::slice::from_mut(target));
+    }
+
+    /// Sets the direction of the entry's texts without formatting, and warns of any markup in them.
+    fn check_plain(&mut self, field: Field, texts: &mut [String]) {
+        if self.entry.is_some_and(|entry| entry.has(field)) {
+            self.warn(
+                field,
+                texts.iter().find_map(|text| markup::in_plain_text(text)),
+            );
+            texts.iter_mut().for_each(direction::mark);
+        }
+    }
+
+    fn warn(&mut self, field: Field, message: Option<&str>) {
+        if let Some(message) = message {
+            self.report.add(Some(field), Severity::Warning, message);
+        }
+    }
+
+    /// Sets the direction of the entry's Markdown, and warns of markup that has remained in it.
+    fn check_prose(&mut self, field: Field, blocks: Vec<Block>) -> Vec<Block> {
+        let Some(source) = self.entry.and_then(|entry| entry.get(field)) else {
+            return blocks;
+        };
+        let mut lesson = Lesson {
+            intro: blocks,
+            ..Lesson::default()
+        };
+        let mut warning = None;
+        lesson.edit_text(&mut |text| warning = warning.or(markup::in_prose(text)));
+        // Whoever has escaped the asterisks wants them to be seen.
+        self.warn(field, warning.filter(|_| !source.contains(r"\*\*")));
+        lesson.edit_blocks(&mut |blocks| {
+            for block in blocks {
+                if let Block::Paragraph(text) | Block::Heading(text) = block {
+                    direction::mark_inlines(text);
+                }
+            }
+        });
+        lesson.intro
     }
 
     /// Reports a text that neither the original nor the entry has, and puts a stand-in there.
@@ -98,6 +142,7 @@ impl<'a> Texts<'a> {
                 )),
             }
         });
+        self.check_plain(field, target);
     }
 
     pub fn has_labels(&self) -> bool {
@@ -126,10 +171,30 @@ impl<'a> Texts<'a> {
         }
     }
 
-    /// One paragraph of Markdown.
-    pub fn paragraph(&mut self, original: &Original, field: Field, target: &mut Vec<Inline>) {
-        self.replace(field, target, |text, limit| {
-            let mut text = snippet::paragraph(&line(text, usize::MAX)?, &original.slugs)?;
+    /// Whether a step with these options asks a question once the entry has been applied.
+    pub fn asks(&self, options: &[String]) -> bool {
+        let own = self.entry.and_then(|entry| entry.options.as_deref());
+        !own.unwrap_or(options).is_empty()
+    }
+
+    /// One paragraph of Markdown. If it `asks` a question, blank lines may set that apart.
+    pub fn paragraph(
+        &mut self,
+        original: &Original,
+        field: Field,
+        target: &mut Vec<Inline>,
+        asks: bool,
+    ) {
+        self.replace(field, target, |source, limit| {
+            let parts = if asks {
+                parts(source)
+            } else {
+                vec![source.to_owned()]
+            };
+            let read =
+                |part: &String| snippet::paragraph(&line(part, usize::MAX)?, &original.slugs);
+            let parts: Vec<_> = parts.iter().map(read).collect::<Result<_, _>>()?;
+            let mut text = parts.join(&Inline::Text(PART_BREAK.into()));
             within(&plain(&text), limit)?;
             if field == Field::Narration {
                 if text.is_empty() {
@@ -145,12 +210,10 @@ impl<'a> Texts<'a> {
             Ok(text)
         });
         let source = self.entry.and_then(|entry| entry.get(field));
-        let has_stars =
-            |inline: &Inline| matches!(inline, Inline::Text(text) if text.contains("**"));
-        if source.is_some_and(|source| source.contains("**")) && target.iter().any(has_stars) {
-            let message =
-                "Students will see ** here. For bold, put it right before and after the words.";
-            self.report.add(Some(field), Severity::Warning, message);
+        self.warn(field, source.and_then(markup::in_lines));
+        let blocks = vec![Block::Paragraph(std::mem::take(target))];
+        if let Some(Block::Paragraph(text)) = self.check_prose(field, blocks).pop() {
+            *target = text;
         }
     }
 
@@ -167,6 +230,7 @@ impl<'a> Texts<'a> {
             }
             Ok(lesson.intro)
         });
+        *target = self.check_prose(field, std::mem::take(target));
     }
 
     /// A question's options and the index of the right one. Only a step may have none.
@@ -201,18 +265,20 @@ impl<'a> Texts<'a> {
             );
         }
         (*options, *answer) = (read, index.unwrap_or_default());
+        self.check_plain(Field::Options, options);
     }
 }
 
 /// The text that an instructor has written in place of a label.
 pub(crate) fn read_label(label: &Label, text: &str) -> Result<String, String> {
-    let own = required_line(text, Field::Labels.limit(&Place::About))?;
-    if own.contains("**") && !label.words.contains("**") {
+    let mut own = required_line(text, Field::Labels.limit(&Place::About))?;
+    if markup::has_bold(&own) && !label.words.contains("**") {
         return Err("This text cannot have bold words, so leave out the asterisks.".to_owned());
     }
     if let Some(count) = label.placeholders {
         check_placeholders(&own, count)?;
     }
+    direction::mark(&mut own);
     Ok(own)
 }
 
@@ -229,6 +295,15 @@ fn read_options(given: &[String], limit: usize) -> Result<Vec<String>, String> {
         return Err(format!("A question needs 2 to {MAX_OPTIONS} answers."));
     }
     Ok(options)
+}
+
+/// The stretches between blank lines. A blank first line counts, and makes the rest one part.
+fn parts(text: &str) -> Vec<String> {
+    let lines: Vec<_> = text.trim_end().lines().collect();
+    let all = lines.split(|line| line.trim().is_empty()).enumerate();
+    all.filter(|(index, lines)| *index == 0 || !lines.is_empty())
+        .map(|(_, lines)| lines.join("\n"))
+        .collect()
 }
 
 /// A text without line breaks, which come with whatever is pasted.

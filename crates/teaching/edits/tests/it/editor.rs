@@ -92,6 +92,27 @@ fn an_outdated_change_can_be_kept_and_an_orphan_can_be_read() {
 }
 
 #[test]
+fn a_presentation_resumes_at_the_open_step_or_after_a_skipped_one() {
+    let resumed = |editor: &Editor| {
+        editor
+            .resumed_step()
+            .map(|(number, step)| (number, step.id.clone()))
+    };
+    let steps = ids(&original("09-bully").material().lesson);
+    assert_eq!(resumed(&editor_at("09-bully", steps[0])), None);
+    let mut editor = editor_at("09-bully", steps[2]);
+    assert_eq!(resumed(&editor), Some((3, steps[2].to_owned())));
+    let skip = format!(
+        "format = 9\nlesson = \"09-bully\"\n[[steps]]\nid = \"{}\"\nskip = true",
+        steps[2]
+    );
+    editor.replace(faultline_edits::Edits::from_text(&skip).unwrap());
+    assert_eq!(resumed(&editor), Some((3, steps[3].to_owned())));
+    editor.select(faultline_edits::Place::About);
+    assert_eq!(resumed(&editor), None);
+}
+
+#[test]
 fn a_story_has_only_its_own_steps_and_keeps_their_view() {
     let original = original("06-quorums");
     let mut editor = Editor::new(original, original.new_story());

@@ -7,7 +7,9 @@ mod labels;
 mod publishing;
 mod steps;
 mod stored;
+mod story_folder;
 mod texts;
+mod typed;
 
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;

@@ -1,0 +1,99 @@
+//! Warnings about markup that students will see as it was typed.
+
+use faultline_curriculum::Inline;
+use faultline_curriculum::sentences::is_caseless;
+use faultline_parser::snippet;
+
+const STARS: &str = "Students will see ** here. For bold, put one pair directly before the words \
+    and another directly after them.";
+const FORMULA: &str = "LaTeX is not supported, so students will see this formula as you typed it. \
+    You can paste signs such as ×, ≤ and ².";
+const HTML: &str = "HTML is not supported, so students will see these tags as you typed them.";
+const TILDES: &str = "Strikethrough is not supported, so students will see ~~ here.";
+const PLAIN: &str = "This text cannot have bold, italics, code or links, so students will see \
+    those marks as you typed them.";
+const LIST: &str =
+    "This text is one paragraph, so its list will run together. Put a list under Why?";
+const TAGS: &str = "a b code del em i mark p s small span strong sub sup u";
+
+/// For Markdown that has been read, outside its code.
+pub(super) fn in_prose(text: &[Inline]) -> Option<&'static str> {
+    text.iter().find_map(|inline| match inline {
+        Inline::Text(words) => unsupported(words).or(has_stray_stars(words).then_some(STARS)),
+        _ => None,
+    })
+}
+
+/// For a text that has no formatting at all.
+pub(super) fn in_plain_text(text: &str) -> Option<&'static str> {
+    unsupported(text).or(is_formatted(text).then_some(PLAIN))
+}
+
+/// For the source of a text that becomes one paragraph.
+pub(super) fn in_lines(source: &str) -> Option<&'static str> {
+    let is_item = |line: &&str| {
+        let line = line.trim_start();
+        let rest = line.trim_start_matches(|letter: char| letter.is_ascii_digit());
+        let markers = if rest == line {
+            ["- ", "* "]
+        } else {
+            [". ", ") "]
+        };
+        markers.iter().any(|marker| rest.starts_with(marker))
+    };
+    (source.lines().filter(is_item).count() > 1).then_some(LIST)
+}
+
+/// Whether a text has `**` that is not a power.
+pub(super) fn has_bold(text: &str) -> bool {
+    text.contains("**") && is_formatted(text)
+}
+
+fn is_formatted(text: &str) -> bool {
+    let read = snippet::paragraph(text, &[]).unwrap_or_default();
+    has_stray_stars(text) || read.iter().any(|inline| !matches!(inline, Inline::Text(_)))
+}
+
+fn has_stray_stars(text: &str) -> bool {
+    text.match_indices("**").any(|(at, _)| {
+        let (before, after) = (&text[..at], &text[at + 2..]);
+        let is_operand = |letter: char| {
+            letter.is_alphanumeric() && !is_caseless(letter) || "()[]{}|-−".contains(letter)
+        };
+        let is_power = before.ends_with(is_operand) && after.starts_with(is_operand);
+        !(is_power || before.ends_with(' ') && after.starts_with(' '))
+    })
+}
+
+fn unsupported(text: &str) -> Option<&'static str> {
+    let has_tag = TAGS
+        .split(' ')
+        .any(|tag| text.contains(&format!("</{tag}>")));
+    if has_formula(text) {
+        Some(FORMULA)
+    } else if has_tag
+        || ["<br>", "<br/>", "<br />"]
+            .iter()
+            .any(|tag| text.contains(tag))
+    {
+        Some(HTML)
+    } else {
+        (text.matches("~~").count() > 1).then_some(TILDES)
+    }
+}
+
+/// Dollar signs that hug what is between them are a formula's; prices are written otherwise.
+fn has_formula(text: &str) -> bool {
+    let parts: Vec<_> = text.split('$').collect();
+    let is_formula = |pair: &[&str]| {
+        let (inside, after) = (pair[0], pair[1]);
+        let is_amount = inside.ends_with(char::is_numeric)
+            && !inside.starts_with(|first: char| first.is_ascii_alphabetic())
+            && !inside.contains(['\\', '^', '=', '+']);
+        !inside.is_empty()
+            && inside.trim() == inside
+            && !is_amount
+            && !after.starts_with(char::is_numeric)
+    };
+    parts[1..].windows(2).any(is_formula) || text.contains("\\(") && text.contains("\\)")
+}

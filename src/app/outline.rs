@@ -36,6 +36,10 @@ pub(crate) async fn questions(lesson: &'static LessonOutline) -> Result<Vec<Aske
     }
     let slug = lesson.slug.as_str();
     let questions: Vec<_> = fetch(&format!("{slug}.questions.bin")).await?;
-    let asked = |question| Asked { slug, question };
+    let asked = |question| Asked {
+        slug,
+        question,
+        keeps_order: false,
+    };
     Ok(questions.into_iter().map(asked).collect())
 }

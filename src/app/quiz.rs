@@ -11,7 +11,7 @@ use yew::prelude::*;
 use super::el::{El, button_of, el};
 use super::icon::{Icon, icon};
 use super::{dom, results};
-use crate::content::LessonRef;
+use crate::content::{LessonRef, copy};
 
 /// The options' names and keys. Digits would be confused with options that are numbers.
 const LETTERS: [&str; MAX_OPTIONS] = ["A", "B", "C", "D"];
@@ -21,6 +21,8 @@ const LETTERS: [&str; MAX_OPTIONS] = ["A", "B", "C", "D"];
 pub(crate) struct Asked {
     pub slug: &'static str,
     pub question: Question,
+    /// Its options are an instructor's, and may refer to one another, as "None of the above" does.
+    pub keeps_order: bool,
 }
 
 /// Where the questions are asked.
@@ -64,8 +66,10 @@ impl Component for Quiz {
 
     fn create(ctx: &Context<Self>) -> Self {
         let shown = |asked: &Asked| match ctx.props().setting {
-            Setting::Lesson => asked.question.clone(),
-            Setting::Review => reordered(&asked.question, (js_sys::Math::random() * 1e6) as usize),
+            Setting::Review if !asked.keeps_order => {
+                reordered(&asked.question, (js_sys::Math::random() * 1e6) as usize)
+            }
+            _ => asked.question.clone(),
         };
         Self {
             questions: ctx.props().questions.iter().map(shown).collect(),
@@ -84,8 +88,12 @@ impl Component for Quiz {
         match msg {
             Msg::Choose(_) if was_final => return false,
             Msg::Choose(place) => {
-                if let Some(is_right) = self.tries.choose(question, place) {
-                    results::note_answer(slug, &question.id, is_right);
+                match self.tries.choose(question, place) {
+                    Some(false) if copy::current().is_some() => {
+                        results::note_miss_in_copy(slug, question)
+                    }
+                    Some(is_right) => results::note_answer(slug, &question.id, is_right),
+                    None => {}
                 }
                 let verdict = self.tries.verdict(question);
                 if verdict == Verdict::Corrected {

@@ -3,7 +3,9 @@
 use std::cell::RefCell;
 
 use faultline_curriculum::outline::LessonOutline;
+use faultline_curriculum::question::Question;
 use faultline_goals::moves_text;
+use faultline_storage::missed;
 pub use faultline_storage::results::GoalResult;
 use faultline_storage::results::{self, Results};
 
@@ -27,6 +29,12 @@ pub(crate) fn note_answer(slug: &str, id: &str, is_right: bool) {
     let mut news = Results::default();
     news.note_answer(id, is_right);
     save(slug, news);
+}
+
+/// Saves a wrong answer together with its question, which the course may not have.
+pub(crate) fn note_miss_in_copy(slug: &str, question: &Question) {
+    storage::report(missed::keep(&Local, slug, question));
+    note_answer(slug, &question.id, false);
 }
 
 /// All results in a lesson.

@@ -9,7 +9,7 @@ pub(crate) mod loaded;
 mod node_test;
 mod paths;
 mod results;
-mod review;
+pub(crate) mod review;
 mod search_link;
 mod sections;
 pub(crate) mod thumbnail;

@@ -2,8 +2,11 @@
 
 use std::rc::Rc;
 
+use faultline_curriculum::Step;
 use faultline_curriculum::outline::LessonOutline;
+use faultline_curriculum::question::Question;
 use faultline_sharing::Address;
+use faultline_storage::missed;
 use faultline_storage::review::Review;
 use faultline_systems::text::pluralise;
 use wasm_bindgen_futures::spawn_local;
@@ -14,6 +17,7 @@ use crate::app::el::{El, button_of, el, refused};
 use crate::app::outline::{self, outline};
 use crate::app::quiz::{Asked, Quiz, Setting};
 use crate::app::results;
+use crate::app::storage::Local;
 use crate::content::{LessonRef, Unloaded};
 use crate::lazy::lazy;
 
@@ -29,12 +33,15 @@ pub struct Reviewer {
     pub read: fn() -> Review<'static>,
     /// The section, with what to call when the results have changed.
     pub section: fn(Rc<Review<'static>>, Callback<()>) -> Html,
+    /// Notes that a step's question, in the lesson of a slug, has been missed.
+    pub note_miss: fn(&str, &Step),
 }
 
 lazy! { review:
     pub fn load() -> Result<Reviewer, Unloaded> {
         Ok(Reviewer {
-            read: || Review::new(outline(), &results::of),
+            read: || Review::new(outline(), &results::of).with_copies(outline(), &results::of, &Local),
+            note_miss: |slug, step| results::note_miss_in_copy(slug, &missed::question_of(step)),
             section: |review, on_change| html! { <Section {review} {on_change} /> },
         })
     }
@@ -67,7 +74,7 @@ fn Section(props: &Props) -> Html {
             let (sitting, wanted) = (sitting.clone(), Rc::clone(review));
             let on_begin = Callback::from(move |_| {
                 let (sitting, wanted) = (sitting.clone(), Rc::clone(&wanted));
-                spawn_local(async move { sitting.set(Some(questions(&wanted.missed).await)) });
+                spawn_local(async move { sitting.set(Some(questions(&wanted).await)) });
             });
             offers(review, on_begin).child_some(failure).into()
         }
@@ -87,7 +94,7 @@ fn Section(props: &Props) -> Html {
 }
 
 fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
-    let questions = match review.missed.len() {
+    let questions = match review.missed.len() + review.missed_in_copies().len() {
         0 => None,
         1 => Some("Review 1 missed question".to_owned()),
         count @ 2..=MAX_QUESTIONS => Some(format!("Review {count} missed questions")),
@@ -134,9 +141,15 @@ fn offers(review: &Review<'static>, on_begin: Callback<MouseEvent>) -> El {
 }
 
 /// Loads the questions for one sitting.
-async fn questions(missed: &[(&'static LessonOutline, &str)]) -> Result<Rc<[Asked]>, Unloaded> {
-    let missed = &missed[..missed.len().min(MAX_QUESTIONS)];
-    let mut all = Vec::new();
+async fn questions(review: &Review<'static>) -> Result<Rc<[Asked]>, Unloaded> {
+    let asked = |(lesson, question): &(&'static LessonOutline, Question)| Asked {
+        slug: &lesson.slug,
+        question: question.clone(),
+        keeps_order: !lesson.questions.contains(&question.id),
+    };
+    let edited = review.missed_in_copies().iter().take(MAX_QUESTIONS);
+    let mut all: Vec<_> = edited.map(asked).collect();
+    let missed = &review.missed[..review.missed.len().min(MAX_QUESTIONS - all.len())];
     for of_lesson in missed.chunk_by(|a, b| a.0.slug == b.0.slug) {
         let mut questions = outline::questions(of_lesson[0].0).await?;
         questions.retain(|asked| of_lesson.iter().any(|(_, id)| *id == asked.question.id));

@@ -111,6 +111,11 @@ impl LessonPage {
                 journey::save_version(&lesson.state.borrow());
                 site.on_progress.emit((&data.slug, progress));
             }
+            Effect::ReviewLater(step) => spawn_local(async move {
+                if let Ok(reviewer) = crate::course_page::review::load().await {
+                    (reviewer.note_miss)(&data.slug, step);
+                }
+            }),
             Effect::SaveBookmark(step) => {
                 journey::save_version(&lesson.state.borrow());
                 journey::save_bookmark(&data.slug, step);

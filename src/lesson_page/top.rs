@@ -77,12 +77,12 @@ impl PageView<'_> {
     }
 
     /// Says that this is somebody's copy, or that this browser has one of the lesson.
-    fn copy_label(&self) -> Option<El> {
+    pub(super) fn copy_label(&self) -> Option<El> {
         if self.state.content().copy().is_some() {
             return Some(
                 el("span")
                     .class("copy-label")
-                    .id("edited")
+                    .id("copy-label")
                     .text("Edited copy"),
             );
         }

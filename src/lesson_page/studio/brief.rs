@@ -123,6 +123,7 @@ impl BriefView<'_> {
             .class("top studio-top")
             .child(home_link())
             .child(title)
+            .child_some(self.page.copy_label())
             .child(el("span").class("space"))
             .child(undo)
             .child(

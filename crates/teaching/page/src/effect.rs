@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use faultline_curriculum::Step;
 use faultline_storage::progress::LessonProgress;
 
 use crate::panel::Panel;
@@ -49,6 +50,8 @@ pub enum Effect {
     CopyLink,
     /// Adds to the reader's progress in the lesson.
     SaveProgress(LessonProgress),
+    /// Keeps a question that an instructor has added to this step, and the reader has missed.
+    ReviewLater(&'static Step),
     /// Remembers the step that the reader is at, by its id.
     SaveBookmark(&'static str),
     /// Remembers which panel is always open.

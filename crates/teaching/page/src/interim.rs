@@ -2,11 +2,11 @@
 //! true during the lead-in, and no longer true once its button has been pressed.
 
 use faultline_curriculum::lead_in::WATCH;
-use faultline_curriculum::{Inline, Lesson, Step};
+use faultline_curriculum::{Inline, Lesson, Step, sentences};
 use faultline_exports::html::unbroken;
 
+use crate::LessonState;
 use crate::captions::NEW_RUN;
-use crate::{LessonState, question};
 
 const PAUSED: &str = "The run is paused. Press Play to see what happens, or skip ahead.";
 
@@ -26,7 +26,7 @@ impl LessonState {
             Some(text) => text.set_up,
             None => match self.playing_step()? {
                 step if step.options.is_empty() => Vec::new(),
-                step => question::within(&step.say),
+                step => sentences::question(&step.say),
             },
         };
         if !words.is_empty() {

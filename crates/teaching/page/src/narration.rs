@@ -1,13 +1,13 @@
 //! What the page says about the stage: its heading, the text beneath it, and the main button.
 
 use faultline_curriculum::suite::Feedback;
-use faultline_curriculum::{Inline, Step};
+use faultline_curriculum::{Inline, Step, direction, sentences};
 use faultline_exports::html::unbroken;
 use faultline_reader::walkthrough::Onward;
 
+use crate::LessonState;
 use crate::experiment::Report;
 use crate::keys::Press;
-use crate::{LessonState, question};
 
 const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
 const UNSOLVED: &str = "This step follows an exercise. The stage may differ from the text until \
@@ -146,7 +146,7 @@ impl LessonState {
             "The result of the vote"
         } else if self.exercise.summary(session).is_some()
             || self.has_replaced_example()
-            || self.lacks_solution()
+            || self.lacks_solution() && !self.content.is_preview()
         {
             "Your program in the lesson\u{2019}s run"
         } else if self.is_leading_in() && session.lead_in().is_some() {
@@ -163,6 +163,8 @@ impl LessonState {
         let action = &step.action;
         if !self.walkthrough.is_playing() || step.by_code {
             &step.event
+        } else if action.label == "Continue" || self.content.is_unannounced(&step.id) {
+            "Playing on to the next step\u{2026}"
         } else if step.options.is_empty() {
             &action.label
         } else if action.run.is_some() {
@@ -214,7 +216,7 @@ impl LessonState {
             step: index,
             preface: self.preface(index, has_vote),
             text: match walkthrough.shows_bars(session) {
-                true => Text::Question(question::within(&step.say)),
+                true => Text::Question(sentences::question(&step.say)),
                 false => Text::Step(step),
             },
             offers_why: may_explain && !step.why.is_empty(),
@@ -251,7 +253,11 @@ impl LessonState {
     /// The outcome of the question before the step at an index.
     pub fn answer_feedback(&self, index: usize) -> Option<AnswerFeedback> {
         let before = self.lesson().steps.get(index.checked_sub(1)?)?;
-        let right = before.right()?.trim_matches(['\u{201c}', '\u{201d}']);
+        let right = before.right()?;
+        let unquoted = right
+            .strip_prefix('\u{201c}')
+            .and_then(|rest| rest.strip_suffix('\u{201d}'));
+        let right = direction::isolated(unquoted.unwrap_or(right));
         let is_right = self.walkthrough.is_right(self.session(), index - 1);
         let lead = match is_right {
             Some(true) => "Correct:",
@@ -332,14 +338,21 @@ impl LessonState {
             && session.code() != example
     }
 
+    /// The index of the last exercise before the current step, unless that is one itself.
+    pub(crate) fn earlier_exercise(&self) -> Option<usize> {
+        let index = self.session().step_index();
+        let steps = self.lesson().steps.get(..=index)?;
+        let exercise = steps.iter().rposition(|step| step.by_code);
+        exercise.filter(|exercise| *exercise < index)
+    }
+
     /// Whether the step expects the solution to an earlier exercise, but the stage runs a program
     /// from before it, or an attempt while it is still unsolved.
     pub(crate) fn lacks_solution(&self) -> bool {
         let (lesson, session) = (self.lesson(), self.session());
         let index = session.step_index();
         let steps = lesson.steps.get(..=index).unwrap_or_default();
-        let exercise = steps.iter().rposition(|step| step.by_code);
-        let Some(exercise) = exercise.filter(|exercise| *exercise < index) else {
+        let Some(exercise) = self.earlier_exercise() else {
             return false;
         };
         let (code, task) = (session.code(), &steps[exercise]);

@@ -3,7 +3,7 @@
 
 use faultline_curriculum::glossary::Term;
 use faultline_curriculum::roadmap::MainPart;
-use faultline_curriculum::{Block, Inline, Lesson, Step, plain};
+use faultline_curriculum::{Block, Inline, Lesson, Step, direction, plain, sentences};
 
 /// An author puts this, in bold, before what only the optional steps teach.
 const MARKER: &str = "Going deeper";
@@ -52,20 +52,16 @@ pub fn adds_to(takeaways: &[Vec<Inline>], recap: &[Block]) -> bool {
 
 /// As many whole sentences as a takeaway has room for, and at least one.
 fn opening(text: &[Inline]) -> Vec<Inline> {
-    let mut openings = Vec::new();
-    for (index, inline) in text.iter().enumerate() {
-        let Inline::Text(words) = inline else {
-            continue;
-        };
-        for (stop, _) in words.match_indices(". ") {
-            // After an abbreviation, the sentence goes on in lower case.
-            if !words[stop + 2..].starts_with(char::is_lowercase) {
-                let last = Inline::Text(words[..=stop].to_owned());
-                openings.push([&text[..index], &[last]].concat());
-            }
+    let sentences = sentences::split(text);
+    let first = |count: usize| {
+        let mut text = sentences[..count].concat();
+        if let Some(Inline::Text(last)) = text.last_mut() {
+            last.truncate(last.trim_end().len());
         }
-    }
-    openings.push(text.to_vec());
+        direction::mark_inlines(&mut text);
+        text
+    };
+    let mut openings: Vec<_> = (1..=sentences.len()).map(first).collect();
     let length = |text: &Vec<Inline>| plain(text).trim_end().chars().count();
     let lead_ins = openings.iter().filter(|text| length(text) < LEAD_IN_LENGTH);
     let shortest = lead_ins.count().min(openings.len() - 1);

@@ -26,6 +26,8 @@ pub mod history;
 pub mod incidents;
 pub mod measured;
 mod merge;
+#[doc(hidden)]
+pub mod missed;
 pub mod progress;
 pub mod recovery;
 pub mod results;

@@ -12,7 +12,7 @@ use faultline_run::Run;
 use faultline_sharing::Address;
 
 use crate::recovery::set_aside;
-use crate::{Full, Store, briefs, history, incidents, shown};
+use crate::{Full, Store, briefs, history, incidents, missed, shown};
 
 /// What the keys start with. Another format gets another number, so that a tab with an older
 /// release leaves it alone.
@@ -216,7 +216,13 @@ pub fn may_exist(store: &dyn Store) -> bool {
 /// The store refused a write.
 pub fn reset(store: &dyn Store, course: &Course) -> Result<(), Full> {
     let is_result = |key: &&String| {
-        let kinds = [KEYS, briefs::WIN_KEYS, incidents::KEYS, shown::KEYS];
+        let kinds = [
+            KEYS,
+            briefs::WIN_KEYS,
+            incidents::KEYS,
+            missed::KEYS,
+            shown::KEYS,
+        ];
         kinds.iter().any(|kind| key.starts_with(kind))
     };
     for key in store.keys().iter().filter(is_result) {

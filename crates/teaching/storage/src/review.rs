@@ -1,8 +1,10 @@
 //! A learner's results across a course: what is solved, and what deserves another try.
 
 use faultline_curriculum::outline::{GoalOutline, LessonOutline, Outline};
+use faultline_curriculum::question::Question;
 
 use crate::results::{GoalResult, Results};
+use crate::{Store, missed};
 
 /// The results in the goals and questions that a course has now, in the order of study.
 #[derive(Debug, Default, PartialEq)]
@@ -13,6 +15,8 @@ pub struct Review<'a> {
     pub unsolved: Vec<(&'a LessonOutline, &'a GoalOutline, GoalResult)>,
     /// The lesson and the id of each solved goal.
     solved: Vec<(&'a str, &'a str)>,
+    /// The missed questions of edited copies.
+    edited: Vec<(&'a LessonOutline, Question)>,
     has_answers: bool,
 }
 
@@ -38,6 +42,36 @@ impl<'a> Review<'a> {
             }
         }
         review
+    }
+
+    /// Adds the questions that were missed in edited copies, each in place of its original.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_copies(
+        mut self,
+        outline: &'a Outline,
+        results_of: &dyn Fn(&LessonOutline) -> Results,
+        store: &dyn Store,
+    ) -> Self {
+        for (slug, question) in missed::all(store) {
+            let Some(lesson) = outline.lessons.iter().find(|lesson| lesson.slug == slug) else {
+                continue;
+            };
+            let answer = results_of(lesson).answer(&question.id);
+            self.has_answers |= answer.is_some();
+            if answer == Some(false) {
+                self.missed
+                    .retain(|(own, id)| own.slug != slug || *id != question.id);
+                self.edited.push((lesson, question));
+            }
+        }
+        self
+    }
+
+    /// Those questions, which are not among [`Self::missed`].
+    #[doc(hidden)]
+    pub fn missed_in_copies(&self) -> &[(&'a LessonOutline, Question)] {
+        &self.edited
     }
 
     /// Whether there are no results at all.

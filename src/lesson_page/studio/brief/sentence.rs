@@ -34,6 +34,7 @@ impl BriefView<'_> {
             .child_some(self.page.refusal())
             .child_some(link)
             .child_some(self.editor.remark())
+            .child_some(self.answer_feedback())
             .child_some(self.ownership())
             .child_some(active.hint().map(hint_line).or(prompt))
             .child_some(self.phone_invitation())
@@ -62,6 +63,16 @@ impl BriefView<'_> {
                     .child(self.help())
                     .child(actions),
             )
+    }
+
+    /// The outcome of a question in the step before, until there is a hint or a test to read.
+    fn answer_feedback(&self) -> Option<El> {
+        let active = self.active;
+        let is_tested =
+            active.progress().is_some() || active.report().or(active.last_loss()).is_some();
+        let is_due = !is_tested && active.hint().is_none() && !active.goal().is_challenge();
+        let step = self.page.state.session().step_index();
+        self.page.answer_feedback(step).filter(|_| is_due)
     }
 
     /// Large type leaves the side panel no room for the background, so it goes beneath the task.

@@ -87,7 +87,7 @@ async fn a_copy_is_edited_shared_presented_and_reopened() -> Result<()> {
     visit("copy-presented", Visit::default(), async |page| {
         saved::catch(page).await?;
         lesson::open(page, &link).await?;
-        page.wait_for_text("#edited", "Edited copy").await?;
+        page.wait_for_text("#copy-label", "Edited copy").await?;
         let paper = printed(page, PrintSize::A4).await?.concat();
         ensure!(paper.contains("stepdown?"), "{paper}");
         press(page, ['f']).await?;

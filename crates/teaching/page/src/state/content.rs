@@ -24,6 +24,7 @@ pub struct Content {
     is_in_course: bool,
     next_lesson: Option<&'static str>,
     placement: Placement,
+    is_preview: bool,
 }
 
 impl Content {
@@ -46,6 +47,7 @@ impl Content {
             is_in_course,
             next_lesson,
             placement,
+            is_preview: false,
         }
     }
 
@@ -54,7 +56,21 @@ impl Content {
     }
 
     pub(crate) fn reword(&mut self, lesson: &'static Lesson, extras: Extras) {
-        (self.lesson, self.extras) = (lesson, extras);
+        (self.lesson, self.extras, self.is_preview) = (lesson, extras, true);
+    }
+
+    pub(crate) fn is_preview(&self) -> bool {
+        self.is_preview
+    }
+
+    pub(crate) fn is_unannounced(&self, step: &str) -> bool {
+        let annotations = self.extras.annotations.as_ref();
+        annotations.is_some_and(|annotations| annotations.is_unannounced(step))
+    }
+
+    pub(crate) fn adds_question(&self, step: &str) -> bool {
+        let annotations = self.extras.annotations.as_ref();
+        annotations.is_some_and(|annotations| annotations.adds_question(step))
     }
 
     /// The code of the edited copy that it is, if it is one.

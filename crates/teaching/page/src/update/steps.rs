@@ -68,6 +68,13 @@ impl LessonState {
     /// An answer was chosen: the run shows whether it is right.
     pub(super) fn answer(&mut self, option: usize) {
         self.walkthrough.answer(self.playback.session(), option);
+        if let Some(step) = self.lesson().steps.get(self.session().step_index())
+            && option != step.answer
+            && self.content.is_course_lesson()
+            && self.content.adds_question(&step.id)
+        {
+            self.emit(Effect::ReviewLater(step));
+        }
         self.save_progress();
         self.take_step(Session::take_step);
     }

@@ -1,9 +1,9 @@
 //! The question on the screen, wherever in the lesson it comes from.
 
-use faultline_curriculum::plain;
+use faultline_curriculum::sentences::plain_question;
 
 use super::Setting;
-use crate::{LessonState, question};
+use crate::LessonState;
 
 /// A question that can be put to the room.
 #[derive(Clone, Debug)]
@@ -88,7 +88,7 @@ impl Subject {
         };
         Some(Self {
             key: format!("{}/{}", page.lesson().slug, step.id),
-            question: plain(&question::within(&step.say)).trim().to_owned(),
+            question: plain_question(&step.say),
             options: step.options.clone(),
             right: vec![step.answer],
             source: Source::Prediction(index),

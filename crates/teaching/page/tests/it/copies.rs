@@ -1,8 +1,12 @@
 //! An edited copy on the page, and the page as the editor's preview.
 
+use faultline_curriculum::plain;
 use faultline_edits::{Editor, Edits, Field};
 use faultline_page::journey::Journey;
+use faultline_page::keys::Press;
 use faultline_page::preview::{Aspect, Unmarked, Wanted};
+use faultline_page::{Effect, Message};
+use faultline_reader::handout::edited_worksheet;
 
 use crate::support::{BULLY, COURSE, ROADMAP, Tab, assert_says, copy_of, original, pinned};
 
@@ -122,4 +126,111 @@ fn a_capture_has_the_view_of_the_step_and_knows_whether_the_stage_was_touched() 
     assert!(capture.is_untouched);
     assert_eq!(capture.view, tab.session().staging().view);
     assert!(!tab.seek(4_000).rest().state.capture().is_untouched);
+}
+
+fn gossip(entries: &str) -> Edits {
+    Edits::from_text(&format!("format = 9\nlesson = '08-gossip'\n{entries}")).unwrap()
+}
+
+#[test]
+fn a_playing_step_is_headed_only_by_what_is_true_of_it() {
+    const NEUTRAL: &str = "Playing on to the next step\u{2026}";
+    let added = |after: &str, at: &str, params: &str| {
+        format!(
+            "id = 'mine'\nadded = true\nafter = '{after}'\nheading = 'Mine'\nnarration = 'Look.'\n\
+            run = {{ seed = 18, at = '{at}', params = {{ {params} }} }}"
+        )
+    };
+    let seven = "nodes = 7, latency = '400ms', timeout = '2s', mode = 'push-pull'";
+    for (step, entry, expected) in [
+        (
+            "middle",
+            "id = 'middle'\nheading = 'Mine'",
+            "Playing a new run to find the answer\u{2026}",
+        ),
+        ("middle", &added("middle", "5s", seven), NEUTRAL),
+        (
+            "middle",
+            "id = 'push-pull'\nskip = true",
+            "Ten times as many nodes take only a few more rounds.",
+        ),
+        (
+            "growth",
+            "id = 'growth'\noptions = ['a', 'b']\nanswer = 'A'",
+            NEUTRAL,
+        ),
+        ("growth", "id = 'growth'\nbutton = 'Weiter'", NEUTRAL),
+        (
+            "growth",
+            "id = 'growth'\nbutton = '到达其他节点'",
+            "到达其他节点",
+        ),
+        ("mine", &added("growth", "15s", "nodes = 1000"), NEUTRAL),
+    ] {
+        let mut tab = Tab::present(&address(&gossip(&format!("[[steps]]\n{entry}")), step));
+        assert_eq!(tab.send(Press::Onward).heading(), expected, "{entry}");
+    }
+}
+
+#[test]
+fn an_added_question_gives_its_feedback_and_joins_the_review_if_it_is_missed() {
+    let edits = gossip(
+        "[[steps]]\nid = 'rounds'\noptions = ['ربما!', 'No']\nanswer = 'A'\nfeedback = '2*4*10'",
+    );
+    for (option, verdict) in [(0, "Correct: “\u{2068}ربما!\u{2069}”. "), (1, "Not quite")] {
+        let mut tab = Tab::open(&address(&edits, "rounds"));
+        tab.send(Message::Answer(option));
+        let is_kept =
+            |effect: &Effect| matches!(effect, Effect::ReviewLater(step) if step.id == "rounds");
+        assert_eq!(tab.effects.iter().any(is_kept), option == 1);
+        tab.send(Message::SkipAhead).rest();
+        let feedback = tab.state.answer_feedback(tab.step() - 1).unwrap();
+        assert_says(feedback.verdict, verdict);
+        assert_eq!(plain(feedback.explanation), "2*4*10");
+    }
+}
+
+#[test]
+fn a_preview_runs_the_solution_after_an_exercise_but_does_not_capture_it() {
+    const SLUG: &str = "34-cut-cable";
+    let lesson = COURSE.lesson(SLUG).unwrap();
+    let index = lesson.steps.iter().position(|step| step.by_code).unwrap();
+    let (exercise, result) = (&lesson.steps[index], &lesson.steps[index + 1]);
+    let mut editor = Editor::new(&original(SLUG), Edits::of(SLUG));
+    editor.follow(&result.id);
+    editor.set_text(Field::Heading, "Mine".to_owned());
+    let mut tab = Tab::just_opened(&address(editor.edits(), &result.id));
+    preview(&mut tab, &editor, Aspect::Step);
+    assert_eq!(tab.heading(), "Mine");
+    assert_eq!(tab.session().code(), lesson.solution(Some(exercise)));
+    assert_eq!(tab.state.capture().run.code, lesson.moment(index + 1).code);
+    editor.follow(&exercise.id);
+    preview(&mut tab, &editor, Aspect::Step);
+    assert_eq!(tab.session().code(), lesson.moment(index).code);
+}
+
+#[test]
+fn a_copys_worksheet_shows_no_more_than_its_first_step_and_leads_to_the_copy() {
+    let edits = gossip(
+        "[[steps]]\nid = 'converged'\nnarration = '已有7个节点。1000个节点需要多少轮？'\noptions = ['15', '500']\nanswer = 'A'",
+    );
+    let sheet = |step: &str| {
+        let tab = Tab::open(&address(&edits, step));
+        let (lesson, goals) = (tab.state.lesson(), &tab.state.content().extras().goals);
+        edited_worksheet(
+            lesson,
+            tab.session(),
+            "",
+            goals,
+            Some("https://example.org/#/copy"),
+        )
+    };
+    let first = sheet("rounds");
+    assert_says(&first, "href=\"https://example.org/#/copy\"");
+    assert_says(&first, "</em> 1000个节点需要多少轮？");
+    assert!(
+        first.contains("<svg") && !first.contains("1,000 nodes</text>"),
+        "{first}"
+    );
+    assert!(!sheet("tail").contains("<svg"));
 }

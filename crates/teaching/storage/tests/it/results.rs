@@ -6,12 +6,13 @@ use faultline_course::Address;
 use faultline_course::incident::Report;
 use faultline_course::outline::{LessonOutline, Outline};
 use faultline_course::puzzle::Puzzles;
+use faultline_course::question::Question;
 use faultline_storage::backup::Backup;
 use faultline_storage::progress::Progress;
 use faultline_storage::recovery::recover;
 use faultline_storage::results::{GoalResult, Results, reset};
 use faultline_storage::review::Review;
-use faultline_storage::{Full, Store, incidents};
+use faultline_storage::{Full, Store, incidents, missed};
 use serde_json::json;
 
 use crate::{COURSE, Memory, pinned};
@@ -202,6 +203,48 @@ fn the_review_has_what_was_missed_and_is_still_in_the_course() {
         .collect();
     assert_eq!(unsolved, ["b", "c"]);
     assert!(Review::new(&outline, &|_| Results::default()).is_empty());
+}
+
+#[test]
+fn a_question_that_was_missed_in_a_copy_is_reviewed_in_the_instructors_words() {
+    let lesson =
+        json!({ "slug": SLUG, "is_optional": false, "goals": [], "questions": ["a", "b"] });
+    let outline: Outline =
+        serde_json::from_value(json!({ "featured": [], "lessons": [lesson] })).unwrap();
+    let stored = r#"{"ask":"¿2*4?","options":["6","8"],"answer":1,"why":"Así."}"#;
+    let damaged = stored.replace(":1,", ":2,");
+    let there = Memory::with(&[
+        ("faultline.missed.v1.09-bully.added-1", stored),
+        ("faultline.missed.v1.09-bully.added-2", stored),
+        ("faultline.missed.v1.09-bully.added-3", &damaged),
+        (
+            KEY,
+            "question a missed\nquestion b missed\nquestion added-1 missed\nquestion added-2 right\nquestion added-3 missed\n",
+        ),
+    ]);
+    let options = vec!["6".to_owned(), "8".to_owned()];
+    let question = |id: &str| {
+        Question::new(
+            id.to_owned(),
+            "¿2*4?".to_owned(),
+            options.clone(),
+            1,
+            "Así.".to_owned(),
+        )
+    };
+    missed::keep(&there, SLUG, &question("b")).unwrap();
+    let here = Memory::with(&[]);
+    backup(&there).restore(&here, &COURSE).unwrap();
+    let results_of = |_: &LessonOutline| Results::parse(&here.get(KEY).unwrap()).unwrap();
+    let review = Review::new(&outline, &results_of).with_copies(&outline, &results_of, &here);
+    let lesson = &outline.lessons[0];
+    assert_eq!(review.missed, [(lesson, "a")]);
+    assert_eq!(
+        review.missed_in_copies(),
+        [(lesson, question("added-1")), (lesson, question("b"))]
+    );
+    reset(&here, &COURSE).unwrap();
+    assert!(here.keys().iter().all(|key| !key.contains("missed")));
 }
 
 #[test]

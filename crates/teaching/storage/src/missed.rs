@@ -1,0 +1,67 @@
+//! Questions of an edited copy that a learner has missed. The course does not have them, and the
+//! copy's link may be lost, so each is kept whole for the review.
+
+use faultline_curriculum::question::Question;
+use faultline_curriculum::sentences::PART_BREAK;
+use faultline_curriculum::{MAX_OPTIONS, Step, plain};
+use faultline_run::is_name;
+use serde::{Deserialize, Serialize};
+
+use crate::{Full, Store, history};
+
+/// The prefix of their keys; the lesson's slug and the question's id follow.
+pub(crate) const KEYS: &str = "faultline.missed.v1.";
+
+/// The stored layout, which must never change.
+#[derive(Deserialize, Serialize)]
+struct Stored {
+    ask: String,
+    options: Vec<String>,
+    answer: usize,
+    why: String,
+}
+
+/// A step's question, with its whole narration in place of the stage.
+pub fn question_of(step: &Step) -> Question {
+    let ask = plain(&step.say).trim().replace(PART_BREAK, " ");
+    let (id, options) = (format!("step-{}", step.id), step.options.clone());
+    Question::new(id, ask, options, step.answer, plain(&step.feedback))
+}
+
+/// Keeps a question, in place of an earlier wording of it.
+///
+/// # Errors
+/// There is no room.
+pub fn keep(store: &dyn Store, slug: &str, question: &Question) -> Result<(), Full> {
+    let stored = Stored {
+        ask: question.ask.clone(),
+        options: question.options.clone(),
+        answer: question.answer,
+        why: question.why.clone(),
+    };
+    let text = serde_json::to_string(&stored).unwrap_or_default();
+    history::save(store, &format!("{KEYS}{slug}.{}", question.id), &text)
+}
+
+/// All that can be read, each with its lesson's slug. A backup may hold anything.
+pub(crate) fn all(store: &dyn Store) -> Vec<(String, Question)> {
+    let read = |key: &String| {
+        let (slug, id) = key.strip_prefix(KEYS)?.split_once('.')?;
+        let Stored {
+            ask,
+            options,
+            answer,
+            why,
+        } = serde_json::from_str(&store.get(key)?).ok()?;
+        let is_valid = is_name(id) && answer < options.len() && options.len() <= MAX_OPTIONS;
+        is_valid.then(|| {
+            (
+                slug.to_owned(),
+                Question::new(id.to_owned(), ask, options, answer, why),
+            )
+        })
+    };
+    let mut keys = store.keys();
+    keys.sort();
+    keys.iter().filter_map(read).collect()
+}

@@ -10,6 +10,7 @@ use faultline_page::state::Placement;
 use faultline_reader::handout;
 use faultline_run::SETTLE_EVENTS;
 use faultline_session::Session;
+use faultline_sharing::Address;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
@@ -75,17 +76,18 @@ fn worksheet(state: &LessonState) -> String {
     // An address on paper has to be typed, so it does without the lesson's own page.
     let page = dom::base_address();
     let site = page.strip_suffix(&format!("{}.html", lesson.slug));
-    // A copy's link is too long to type, as a story's is, and the original's address would mislead.
-    let copy = extras.copy.as_ref().map(|code| Lesson {
-        story: Some(code.clone()),
-        ..lesson.clone()
-    });
-    let sheet = handout::worksheet_with_goals(
-        copy.as_ref().unwrap_or(lesson),
-        session,
-        site.unwrap_or(&page),
-        &extras.goals,
-    );
+    let (site, goals) = (site.unwrap_or(&page), &extras.goals);
+    let sheet = if extras.annotations.is_some() {
+        let code = extras.copy.as_ref().or(lesson.story.as_ref());
+        let link = code.map(|code| {
+            Address::lesson(&lesson.slug)
+                .with_edits(Some(code))
+                .on(site)
+        });
+        handout::edited_worksheet(lesson, session, site, goals, link.as_deref())
+    } else {
+        handout::worksheet_with_goals(lesson, session, site, goals)
+    };
     sheet + &extras.questions
 }
 

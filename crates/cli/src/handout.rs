@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::ExitCode;
 
-use faultline_compiler::{brief_step_of, solution_in_words};
+use faultline_compiler::{brief_step_of, edits_of, solution_in_words};
 use faultline_course::author::{Files, goals_of, questions_of, sweeps_of};
 use faultline_course::sweep::Curves;
 use faultline_course::{Lesson, handout, html};
@@ -59,14 +59,15 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         goal.solution = solution_in_words(goal);
     }
     let ids: Vec<_> = goals.iter().map(|goal| goal.id.clone()).collect();
-    let mut body = match args.key {
-        true => handout::key_with_goals(lesson, &goals),
-        false => handout::worksheet_with_goals(
-            lesson,
-            &execute(&course, lesson.opening.clone(), program::UNNAMED)?,
-            &args.site,
-            &ids,
-        ),
+    let mut body = if args.key {
+        handout::key_with_goals(lesson, &goals)
+    } else {
+        let session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
+        if edits_of(sources.files(), lesson).is_some() {
+            handout::edited_worksheet(lesson, &session, &args.site, &ids, None)
+        } else {
+            handout::worksheet_with_goals(lesson, &session, &args.site, &ids)
+        }
     };
     // On the worksheet, a chart would give the predictions away.
     if args.key {

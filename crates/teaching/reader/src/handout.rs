@@ -1,11 +1,14 @@
 //! A lesson on paper, as HTML that `static/page/handout.css` lays out.
 
+use faultline_curriculum::direction::isolated;
 use faultline_curriculum::question::Question;
-use faultline_curriculum::{Block, Lesson, Step, plain};
+use faultline_curriculum::sentences::plain_question;
+use faultline_curriculum::{Block, Lesson, Step};
 use faultline_exports::html::{self, blocks, element, inlines};
 use faultline_goals::{Goal, Kind};
 use faultline_session::Session;
 use faultline_sharing::Address;
+use faultline_view::arrangement::Shown;
 use faultline_view::display::{DisplayList, Size};
 use faultline_view::paint::paint_untitled;
 use faultline_view::picture::{Picture, row, space};
@@ -41,6 +44,47 @@ pub fn worksheet_with_goals(
     site: &str,
     goals: &[String],
 ) -> String {
+    let picture = html::stage(session, PICTURE) + &legend(session);
+    pages(lesson, &escaped(&caption(lesson, site)), &picture, goals)
+}
+
+/// [`worksheet_with_goals`] for an edited lesson, with the `link` to it if it is a copy.
+///
+/// An instructor may ask about anything that the first step does not show, so the picture has no
+/// more than that, and there is none unless the session is at that step.
+#[doc(hidden)]
+pub fn edited_worksheet(
+    lesson: &Lesson,
+    session: &Session,
+    site: &str,
+    goals: &[String],
+    link: Option<&str>,
+) -> String {
+    let caption = match link {
+        Some(link) => {
+            // `static/live/print-code.js` adds its QR code.
+            let start = format!("a class=copy-link href=\"{}\"", escaped(link));
+            element(
+                &start,
+                "Faultline: open the link that your instructor has shared.",
+            )
+        }
+        None => escaped(&caption(lesson, site)),
+    };
+    let shown = session.staging().shown(false, false);
+    let picture = if session.step_index() > 0 {
+        String::new()
+    } else if shown == Shown::Result && session.view(0).has_results() {
+        html::stage(session, PICTURE) + &legend(session)
+    } else {
+        let size = Size::new(PICTURE.width, PICTURE.height * 0.8);
+        html::mechanism(session, session.followed_pane(), size)
+    };
+    pages(lesson, &caption, &picture, goals)
+}
+
+/// A worksheet with a caption and a picture, both in HTML.
+fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> String {
     let code = &lesson.opening.code;
     let program = (1..=PROGRAM_LINES)
         .contains(&code.lines().count())
@@ -51,11 +95,10 @@ pub fn worksheet_with_goals(
     };
     let front = [
         element("p class=name", "Name"),
-        element("p class=caption", &escaped(&caption(lesson, site))),
+        element("p class=caption", caption),
         element("h1", &escaped(&lesson.title)),
         element("p class=promise", &escaped(promise)),
-        html::stage(session, PICTURE),
-        legend(session),
+        picture.to_owned(),
         blocks(&lesson.intro),
         blocks(program.as_slice()),
     ];
@@ -87,19 +130,19 @@ pub fn worksheet_with_goals(
             _ if !step.options.is_empty() => {
                 let text = match is_told {
                     true => inlines(&step.say),
-                    false => escaped(last_sentence(&plain(&step.say))),
+                    false => escaped(&plain_question(&step.say)),
                 };
                 let task = "Tick your prediction before you run it. What happened, and why?";
-                (setting(lesson, index) + &text, task.to_owned())
+                (with_setting(lesson, index, text, picture), task.to_owned())
             }
             _ if !is_told => continue,
             "" => (inlines(&step.say), "In your own words:".to_owned()),
             label => (
                 inlines(&step.say),
-                format!("Press “{label}”. What do you see?"),
+                format!("Press “{}”. What do you see?", isolated(label)),
             ),
         };
-        let options = step.options.iter().map(|one| element("li", &escaped(one)));
+        let options = step.options.iter().map(|text| element("li", &quoted(text)));
         let step = [
             heading(lesson, index, is_titled),
             element("p", &text),
@@ -117,16 +160,17 @@ pub fn worksheet_with_goals(
 }
 
 /// Warns that a question is not about the worksheet's picture, which could suggest a wrong answer.
-fn setting(lesson: &Lesson, index: usize) -> String {
+fn with_setting(lesson: &Lesson, index: usize, question: String, picture: &str) -> String {
     let changes_run = |step: &Step| step.action.run.is_some() || !step.action.set.is_empty();
     if !lesson.steps[..index].iter().any(changes_run) {
-        return String::new();
+        return question;
     }
-    let words = format!(
-        "This is not the run in the picture, so look at step {} on the page.",
-        index + 1
-    );
-    element("em", &words) + " "
+    let lead = match picture {
+        "" => "Look",
+        _ => "This is not the run in the picture, so look",
+    };
+    let words = format!("{lead} at step {} on the page.", index + 1);
+    element("em", &words) + " " + &isolated(&question)
 }
 
 /// Where the lesson is. A story's link is too long to type, so it has none.
@@ -137,16 +181,6 @@ fn caption(lesson: &Lesson, site: &str) -> String {
     }
 }
 
-fn last_sentence(text: &str) -> &str {
-    let ends = text
-        .rmatch_indices(['.', '?', '!'])
-        .map(|(at, _)| &text[at + 1..]);
-    let mut rests = ends.filter_map(|rest| rest.strip_prefix(' '));
-    rests
-        .find(|rest| !rest.starts_with(char::is_lowercase))
-        .unwrap_or(text)
-}
-
 /// For the instructor: each step with its answer and the reasons, the solution, and the notes.
 pub fn key(lesson: &Lesson) -> String {
     key_with_goals(lesson, &[])
@@ -154,11 +188,11 @@ pub fn key(lesson: &Lesson) -> String {
 
 /// [`key`], with the hints and a solution for each of these goals.
 pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
-    let mut parts = vec![element("h1", &format!("Key: {}", escaped(&lesson.title)))];
+    let mut parts = vec![element("h1", &format!("Key: {}", quoted(&lesson.title)))];
     for (index, step) in lesson.steps.iter().enumerate() {
         let right = step
             .right()
-            .map(|right| format!("Answer: {}", escaped(right)));
+            .map(|right| format!("Answer: {}", quoted(right)));
         let goal = goals.iter().find(|goal| goal.id == step.id);
         let step = [
             heading(lesson, index, true),
@@ -210,10 +244,10 @@ pub fn printed_questions(questions: &[Question], goals: &[Goal]) -> String {
 pub fn closing_questions(questions: &[Question], with_answers: bool) -> String {
     let question = |(one, number): (&Question, usize)| {
         let rest = if with_answers {
-            let right = format!("Answer: {}", escaped(&one.options[one.answer]));
+            let right = format!("Answer: {}", quoted(&one.options[one.answer]));
             element("p class=right", &right) + &element("p", &escaped(&one.why))
         } else {
-            let options = one.options.iter().map(|text| element("li", &escaped(text)));
+            let options = one.options.iter().map(|text| element("li", &quoted(text)));
             element("ul class=boxes", &options.collect::<String>())
         };
         let heading = element("h2", &format!("Check yourself: question {number}"));
@@ -234,7 +268,7 @@ fn solution(goal: &Goal) -> String {
     let hints = goal
         .hints
         .iter()
-        .map(|hint| element("p", &format!("Hint: {}", escaped(hint))));
+        .map(|hint| element("p", &format!("Hint: {}", quoted(hint))));
     let script = goal.solution.join("; ");
     let moves = match script
         .strip_prefix("design ")
@@ -273,9 +307,14 @@ fn legend(session: &Session) -> String {
 fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
     let (number, event) = (index + 1, &lesson.steps[index].event);
     match with_event && *event != lesson.title {
-        true => element("h2", &format!("Step {number}. {}", escaped(event))),
+        true => element("h2", &format!("Step {number}. {}", quoted(event))),
         false => element("h2", &format!("Step {number}.")),
     }
+}
+
+/// An author's text after words of ours or a tick box, as HTML.
+fn quoted(text: &str) -> String {
+    escaped(&isolated(text))
 }
 
 fn section(title: &str, text: &[Block]) -> String {

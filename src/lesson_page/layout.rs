@@ -75,11 +75,13 @@ impl PageView<'_> {
         let has_corner = is_plain
             && !(is_covered || state.content().extras().diagnosis.is_some() || state.has_editor())
             && state.panels().open().is_none();
+        let is_edited = state.content().extras().annotations.is_some();
         let main = self
             .main()
             .class_if(class, state.is_presenting(), "room")
             .flag("data-tools-hidden", is_plain && !state.shows_tools())
             .set_some("data-column", state.panels().open().map(column::width))
+            .flag("data-edited", is_plain && is_edited && !state.has_editor())
             .flag("data-fills-phone", is_plain && self.fills_phone())
             .child_some((state.is_presenting() || is_in_article).then(|| self.spoken_title()))
             .child(above)

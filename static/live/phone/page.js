@@ -80,7 +80,7 @@ function ballotPaper(question) {
       isCorrect ? "button.option.correct" : "button.option",
       { type: "button", disabled: question.phase !== "open", onclick: () => member?.vote(index) },
       make("span.letter", { translate: false }, letter(index)),
-      make("span", {}, text, tag && make("small", {}, tag)),
+      make("span", {}, make("bdi", {}, text), tag && make("small", {}, tag)),
     );
   });
   const isLong = options.length > 3 || question.text.length > 110 || question.options.some((text) => text.length > 36);
@@ -88,7 +88,7 @@ function ballotPaper(question) {
     isLong ? "section.stack.long" : "section.stack",
     {},
     make("p.muted", { id: "stage" }, stage(question)),
-    make("h1", { id: "question" }, question.text),
+    make("h1", { id: "question", dir: "auto" }, question.text),
     make("div.options", { role: "group", "aria-labelledby": "question" }, ...options),
   );
 }

@@ -17,7 +17,9 @@ export function state({ view, waiting, isExpanded }) {
   const { node, when, notice, groups } = view.state;
   const name = node && view.nodes.length > 1 ? menu("inspect", "Show the state of this node", view.nodes, node) : node || "Your program";
   const table = variables(groups);
-  table.querySelector(".changed")?.setAttribute("data-anchor", String(view.call?.index));
+  const anchor = table.querySelector(".suspect") ?? table.querySelector(".changed");
+  // A failure can accuse a variable of the call that is already shown.
+  anchor?.setAttribute("data-anchor", `${view.call?.index} ${anchor.className}`);
   return [make("div.debug-head", {}, make("p", {}, name, ` ${when}`), expander(isExpanded)), make("p.muted", {}, notice), table];
 }
 
@@ -32,15 +34,15 @@ export function variables(groups) {
 }
 
 /** @param {Row} row @param {boolean} hasOrigins */
-function variable({ depth, name, isOpen, value, isChanged, difference, origin, compare }, hasOrigins) {
+function variable({ depth, name, isOpen, value, isChanged, isSuspect, difference, origin, compare }, hasOrigins) {
   const label = name.action && isOpen !== null ? actionButton("button.fold", name.action, name.text, { "aria-expanded": String(isOpen) }) : linked(name);
   const change = isChanged && make("small", {}, linked(difference) ?? "(new)");
   const title = `Compare ${name.text} across nodes`;
   return make(
-    isChanged ? "tr.changed" : "tr",
+    `tr${isChanged ? ".changed" : ""}${isSuspect ? ".suspect" : ""}`,
     {},
     make("th", { scope: "row", "data-depth": Math.min(depth, DEPTH_MAX) }, label),
-    make("td.value", {}, make("code", {}, value), " ", change),
+    make("td.value", {}, make("code", {}, value), " ", change, isSuspect && make("small.accusation", {}, "(see the failure)")),
     hasOrigins && make("td.origin", {}, linked(origin)),
     hasOrigins && make("td.across", {}, compare && actionButton("button.link", compare, "Compare", { title, "aria-label": title })),
   );

@@ -36,6 +36,7 @@
  * @property {boolean | null} isOpen
  * @property {string} value
  * @property {boolean} isChanged
+ * @property {boolean} isSuspect
  * @property {Link | null} difference
  * @property {Link | null} origin
  * @property {Action | null} compare

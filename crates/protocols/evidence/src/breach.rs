@@ -34,6 +34,8 @@ pub struct Clue {
     pub key: Option<String>,
     /// A variable that is worth comparing across the nodes.
     pub variable: Option<&'static str>,
+    /// A variable of the node that holds a wrong value after that call.
+    pub suspect: Option<String>,
     /// The view that shows it. A clue with a node defaults to the cluster.
     pub view: Option<StageView>,
     /// What the stage should highlight, such as "value 17".
@@ -110,6 +112,13 @@ impl Breach {
     #[must_use]
     pub fn comparing(mut self, variable: &'static str) -> Self {
         self.clue.variable = Some(variable);
+        self
+    }
+
+    /// Points at a variable of the node, instead of comparing one across the nodes.
+    #[must_use]
+    pub fn suspecting(mut self, variable: &str) -> Self {
+        (self.clue.suspect, self.clue.variable) = (Some(variable.to_owned()), None);
         self
     }
 

@@ -98,6 +98,8 @@ pub enum Action {
         key: Option<String>,
         /// A word in the name of the variable to compare across nodes.
         variable: Option<String>,
+        /// The name of the node's variable that holds a wrong value.
+        suspect: Option<String>,
     },
     /// Shows this node's state until another call is selected.
     Inspect(String),

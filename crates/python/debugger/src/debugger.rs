@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use faultline_script::Python;
-use faultline_script::trace::{Focus, Origin};
+use faultline_script::trace::{Focus, Origin, Value};
 use faultline_sim::{MessageId, Time};
 
 use crate::history::History;
@@ -35,6 +35,8 @@ pub struct Debugger {
     /// How many parts of each open value are shown, by its path.
     pub(crate) expanded: BTreeMap<Vec<String>, usize>,
     pub(crate) compared: Option<Vec<String>>,
+    /// The variable that a failed test accuses, until another call is selected.
+    pub(crate) suspect: Option<String>,
 }
 
 impl Debugger {
@@ -65,6 +67,7 @@ impl Debugger {
             inspected: None,
             expanded,
             compared,
+            suspect: None,
         };
         debugger.follow(cursor);
         if let Some(fatal) = debugger.history.fatal_call() {
@@ -107,9 +110,13 @@ impl Debugger {
                 message,
                 key,
                 variable,
+                suspect,
             } => {
                 self.show_evidence(at, node, message.as_deref(), key.as_deref());
-                self.compared = variable.and_then(|word| self.variable_named(&word));
+                self.compared = variable
+                    .and_then(|word| self.variable_named(self.selected?, &word))
+                    .map(|(name, _)| vec![name.to_owned()]);
+                self.suspect = suspect.and_then(|word| self.show_suspect(&word));
             }
             Action::Inspect(node) => self.inspected = Some(node),
             Action::Expand(path, count) => _ = self.expanded.insert(path, count),
@@ -150,6 +157,7 @@ impl Debugger {
             let latest = self.latest();
             if latest != self.selected {
                 (self.selected, self.pass, self.pointed) = (latest, None, None);
+                self.suspect = None;
             }
         }
     }
@@ -169,7 +177,7 @@ impl Debugger {
         self.matches = self.filter.apply(&self.history);
         (self.selected, self.elapsed) = (Some(index), index + 1);
         (self.pass, self.pointed) = (None, self.filter.line);
-        (self.inspected, self.message) = (None, None);
+        (self.inspected, self.message, self.suspect) = (None, None, None);
         (self.cursor, self.has_moved) = (self.history.moments[index], true);
     }
 
@@ -263,15 +271,38 @@ impl Debugger {
         }
     }
 
-    /// The path of the largest variable whose name has this word in it, or is that word.
-    fn variable_named(&self, word: &str) -> Option<Vec<String>> {
-        let state = self.history.call(self.selected?).state.as_ref()?;
+    /// Points at the line that changed a variable at the selected moment, if one did. Returns the
+    /// variable's full name.
+    fn show_suspect(&mut self, word: &str) -> Option<String> {
+        let selected = self.selected?;
+        let at = self.history.moments[selected].at;
+        // A node that resumes after a pause runs several calls at once.
+        let simultaneous = (self.matches.iter().copied().rev())
+            .filter(|index| self.history.moments[*index].at == at);
+        let change = [selected]
+            .into_iter()
+            .chain(simultaneous)
+            .find_map(|index| {
+                let (_, value) = self.variable_named(index, word)?;
+                (value.changed.call == index).then_some(value.changed)
+            });
+        if let Some(change) = change {
+            self.select(change.call);
+            self.pointed = change.place.map(Line::from);
+        }
+        let (name, _) = self.variable_named(self.selected?, word)?;
+        Some(name.to_owned())
+    }
+
+    /// The variable after a call that is named by this word, or else the largest whose name has it.
+    fn variable_named(&self, call: usize, word: &str) -> Option<(&str, &Value)> {
+        let state = self.history.call(call).state.as_ref()?;
         let variables = state.disk.iter().chain(state.memory.iter());
         let is_exact = |name: &str| name.split(['.', '"']).any(|part| part == word);
-        let (name, _) = variables
+        let (name, value) = variables
             .filter(|(name, _)| name.contains(word))
             .max_by_key(|(name, value)| (is_exact(name), value.items.len()))?;
-        Some(vec![name.to_string()])
+        Some((name, value))
     }
 
     fn refocus(&mut self, python: &Python) {

@@ -21,6 +21,8 @@ pub struct Evidence {
     pub key: Option<String>,
     /// The name of a variable, in memory or on disk, that is worth comparing across the nodes.
     pub variable: Option<String>,
+    /// The name of a variable of that node which holds a wrong value.
+    pub suspect: Option<String>,
     /// The view that shows it; none for the step's own.
     pub view: Option<StageView>,
     /// What the stage should highlight, such as "value 17".
@@ -50,6 +52,7 @@ impl Evidence {
             message: clue.message.map(|id| names.message(id)),
             key: clue.key.clone(),
             variable: clue.variable.map(str::to_owned),
+            suspect: clue.suspect.clone(),
             view: clue.view.or(clue.node.map(|_| StageView::Cluster)),
             marks: clue.marks.clone(),
         }

@@ -195,8 +195,10 @@ pub fn omitted(call: &Call) -> u64 {
 
 /// What one pass of a call did.
 pub fn notes(history: &History, index: usize, pass: &Pass) -> Vec<Note> {
-    let events = pass.events.iter();
-    let mut notes: Vec<_> = events
+    // In `self.logs.setdefault(key, []).append(item)`, only the change is worth a note.
+    let has_assigned = (pass.events.iter()).any(|event| matches!(event, EventKind::Assign { .. }));
+    let mut notes: Vec<_> = (pass.events.iter())
+        .filter(|event| !(has_assigned && matches!(event, EventKind::Unchanged { .. })))
         .filter_map(|event| note(history, index, event))
         .collect();
     if notes.len() > NOTES_MAX {
@@ -225,6 +227,9 @@ fn note(history: &History, index: usize, event: &EventKind) -> Option<Note> {
             }
         }
         EventKind::Assign { target, value } => Note::new(Value, format!("{target} = {value}")),
+        EventKind::Unchanged { target, value } => {
+            Note::new(Value, format!("{target} is still {value}"))
+        }
         EventKind::Return(value) => Note::new(Value, format!("returned {value}")),
         EventKind::Suspend => match *history.continuations(index) {
             [later] if history.has_one_wait(index) => Note {

@@ -55,6 +55,8 @@ pub struct Row {
     pub value: String,
     /// Whether the selected call changed it.
     pub is_changed: bool,
+    /// Whether a failed test accuses its value.
+    pub is_suspect: bool,
     /// How it did, which leads to the change before that.
     pub difference: Option<Link>,
     /// The call and the line that last changed it.
@@ -158,6 +160,12 @@ impl Debugger {
         }
     }
 
+    fn is_suspect(&self, path: &[String]) -> bool {
+        let node = self.selected.map(|index| self.history.node(index));
+        let is_same_node = self.inspected.is_none() || self.inspected.as_deref() == node;
+        is_same_node && self.suspect.as_slice() == path
+    }
+
     /// None for a timer of the system's own.
     fn timer(&self, node: &str, timer: &TimerReport) -> Option<Row> {
         let (_, name) = timer.fields.iter().find(|(field, _)| &**field == "name")?;
@@ -244,6 +252,7 @@ impl Tree<'_> {
             is_open,
             value: preview(value, is_open == Some(true)),
             is_changed,
+            is_suspect: self.has_origins && self.debugger.is_suspect(path),
             difference: old.filter(|_| is_changed).map(|old| difference(old, value)),
             origin: self
                 .has_origins

@@ -256,6 +256,13 @@ pub enum EventKind {
         /// Its new value.
         value: Text,
     },
+    /// A method that can change a container left it as it was, as when a set has the item already.
+    Unchanged {
+        /// The container, written like an assignment's target.
+        target: Text,
+        /// Its value.
+        value: Text,
+    },
     /// A `return` or a `yield` gave this value.
     Return(Text),
     /// The function began to wait, and goes on in a later call.

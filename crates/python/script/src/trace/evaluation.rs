@@ -191,6 +191,11 @@ impl Tracer {
                         .note_mutation(&object, &before, *resizes, place, vm)
                     {
                         self.assigned(place, target.into(), &object, vm);
+                    } else if matches!(&*object.class().name(), "set" | "list" | "dict") {
+                        // Other classes may change in ways that their contents do not show.
+                        let (target, value) = (target.into(), repr::short(&object, vm));
+                        self.call
+                            .push(place, EventKind::Unchanged { target, value });
                     }
                     self.release_object(object);
                 }

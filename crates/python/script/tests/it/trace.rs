@@ -138,6 +138,7 @@ fn story(call: &Call) -> Vec<String> {
             EventKind::Resume { locals, .. } => format!("resume({locals})"),
             EventKind::Condition { operands, holds } => format!("{operands}: {holds}"),
             EventKind::Assign { target, value } => format!("{target} = {value}"),
+            EventKind::Unchanged { target, value } => format!("{target} is still {value}"),
             EventKind::Return(value) => format!("return {value}"),
             EventKind::Catch(error) => format!("catch {error}"),
             EventKind::Effect(index) => format!("{:?}", call.effects[*index].kind),

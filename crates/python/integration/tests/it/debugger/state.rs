@@ -55,6 +55,7 @@ fn evidence_can_open_on_one_variable_across_nodes() {
         message: None,
         key: None,
         variable: Some("log".to_owned()),
+        suspect: None,
     });
     assert_eq!(learner.call().node, "n3");
     let rows = &learner.view.comparison.as_ref().unwrap().rows;

@@ -306,9 +306,10 @@ def eventually(
     longer than `within` seconds. A `recurring` one returns a count that must
     keep changing. `survives` lists the faults that it should recover from."""
 
-def checker(function: Any = ..., /) -> Any:
+def checker(function: Any = ..., /, watches: str = "") -> Any:
     """Decorates a function of the `Cluster` that judges a test's run once it
-    has ended. It also receives the requirement's `value`, if there is one."""
+    has ended. It also receives the requirement's `value`, if there is one.
+    `watches` names the variables whose `changes` it needs."""
 
 class Violation(AssertionError):  # noqa: N818
     """Raised by a checker to say what went wrong, when and where."""
@@ -319,6 +320,7 @@ class Violation(AssertionError):  # noqa: N818
         at: float | None = None,
         node: str | None = None,
         request: Event | None = None,
+        cause: Event | None = None,
     ) -> None: ...
 
 def metric(function: Any = ..., /, unit: str = "") -> Any:
@@ -410,6 +412,11 @@ class Cluster:
 
     def faults(self) -> list[Event]:
         """Every real crash, restart, pause and resumption of a node."""
+
+    def changes(
+        self, variable: str, by: type | str | None = None
+    ) -> list[Event]:
+        """Each new `value` of a watched attribute or disk key."""
 
     def happened_before(self, first: Event, second: Event) -> bool:
         """Whether `first` precedes `second` on one node or through a chain of

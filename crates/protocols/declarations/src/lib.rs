@@ -242,7 +242,8 @@ impl<'a> Reader<'a> {
             self.checks.liveness.push(name.clone());
         }
         if let Some(call) = Call::among(&function.decorator_list, "checker") {
-            call.bind([])?;
+            let [watches] = call.bind(["watches"])?;
+            watches.map(Literal::text).transpose()?;
             if self.has_check(&name) {
                 return Err(repeated());
             }

@@ -79,7 +79,7 @@ fn a_mistake_is_reported_where_it_is_made() {
         ("value: int", "value: set", "value: set", "str, int"),
         ("crash offset", "fire", "\"fire\"", "not a fault type"),
         ("def writes", "def messages_sent", "messages_sent", "taken"),
-        ("@metric", "@checker(7)", "7", "takes no arguments"),
+        ("@metric", "@checker(7)", "7", "write a string"),
         ("\"\"\"Nothing is lost.\"\"\"", "pass", "safe", "docstring"),
         ("1500ms crash", "crash", "\"crash S1\"", "a time and"),
         ("class Server(Node):", "class Server(Node)", "\n", "Syntax"),

@@ -5,6 +5,7 @@
 //! `maelstrom` and `stdio` are [profiles](Profile) of it. Each keeps what its fingerprints and
 //! verdicts depend on, such as the order of random draws and what counts as a pass.
 
+pub mod accused;
 pub mod calls;
 pub mod client;
 pub mod faults;

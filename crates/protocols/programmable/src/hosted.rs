@@ -6,6 +6,7 @@
 
 mod blame;
 mod catalogue;
+mod cause;
 mod charts;
 mod commands;
 mod item;

@@ -17,6 +17,7 @@ mod profile;
 pub mod raft_checkers;
 mod replicas;
 mod roles;
+mod variables;
 mod verdict;
 mod wording;
 

@@ -58,9 +58,22 @@ pub fn value(datum: &Datum, realm: &Realm, vm: &VirtualMachine) -> PyResult {
 fn dict(entries: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult<PyDictRef> {
     let dict = vm.ctx.new_dict();
     for (key, held) in entries {
-        dict.set_item(&*value(key, realm, vm)?, value(held, realm, vm)?, vm)?;
+        let key = match key {
+            Datum::List(parts) => vm.new_pyobj(joined(parts)),
+            other => value(other, realm, vm)?,
+        };
+        dict.set_item(&*key, value(held, realm, vm)?, vm)?;
     }
     Ok(dict)
+}
+
+/// A tuple key as a text, which is how a protocol's invariants receive it: `n2, 7`.
+fn joined(parts: &[Datum]) -> String {
+    let parts = parts.iter().map(|part| match part {
+        Datum::Text(text) => text.clone(),
+        other => other.to_string(),
+    });
+    parts.collect::<Vec<_>>().join(", ")
 }
 
 fn kept(name: &'static str, first: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult {
@@ -210,13 +223,9 @@ impl Conversion<'_> {
                 continue;
             }
             let key = match self.convert(&key, depth + 1) {
-                Datum::List(parts) if is_display => {
-                    let parts = parts.iter().map(|part| match part {
-                        Datum::Text(text) => text.clone(),
-                        other => other.to_string(),
-                    });
-                    Datum::Text(parts.collect::<Vec<_>>().join(", "))
-                }
+                // A key of the state itself becomes the name of a metric.
+                Datum::List(parts) if is_display && depth == 0 => Datum::Text(joined(&parts)),
+                tuple @ Datum::List(_) if is_display => tuple,
                 Datum::List(_) | Datum::Record(_) | Datum::Dict(_) | Datum::Other(_) => {
                     return Datum::Other("a dict with keys that are not strings or numbers".into());
                 }

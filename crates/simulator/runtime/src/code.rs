@@ -159,13 +159,28 @@ impl fmt::Display for Datum {
             Self::Dict(entries) => {
                 f.write_str("{")?;
                 for (index, (key, value)) in entries.iter().enumerate() {
-                    write!(f, "{}{key}: {value}", if index > 0 { ", " } else { "" })?;
+                    f.write_str(if index > 0 { ", " } else { "" })?;
+                    write_key(key, f)?;
+                    write!(f, ": {value}")?;
                 }
                 f.write_str("}")
             }
             other => f.write_str(&other.describe()),
         }
     }
+}
+
+/// A list cannot be a key, so one in that place was a tuple.
+fn write_key(key: &Datum, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let Datum::List(parts) = key else {
+        return write!(f, "{key}");
+    };
+    f.write_str("(")?;
+    for (index, part) in parts.iter().enumerate() {
+        f.write_str(if index > 0 { ", " } else { "" })?;
+        write_key(part, f)?;
+    }
+    f.write_str(if parts.len() == 1 { ",)" } else { ")" })
 }
 
 /// The digits of a big-endian number above zero, by long division.

@@ -12,13 +12,19 @@ fn refers_to(entry: &Entry, name: &str, request: &Request) -> bool {
     field(entry, name).and_then(|id| id.parse().ok()) == request.body.number("msg_id")
 }
 
-/// The call that received a request, at the last node that the client tried.
+/// Whether an entry delivers a request, or a copy of it, to the last node that the client tried.
+pub fn delivers(entry: &Entry, request: &Request) -> bool {
+    matches!(entry.kind, Kind::Delivered { from, .. } if from == request.client)
+        && entry.node == Some(request.node)
+        && refers_to(entry, "msg_id", request)
+}
+
+/// The call that received a request.
 fn receipt(lab: &Lab, request: &Request) -> Option<Call> {
-    Call::of(lab.entries(0, usize::MAX).find(|entry| {
-        matches!(entry.kind, Kind::Delivered { from, .. } if from == request.client)
-            && entry.node == Some(request.node)
-            && refers_to(entry, "msg_id", request)
-    })?)
+    Call::of(
+        lab.entries(0, usize::MAX)
+            .find(|entry| delivers(entry, request))?,
+    )
 }
 
 /// The call that answered a request. A node may have rejected it before, so the response that

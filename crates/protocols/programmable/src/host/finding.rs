@@ -1,6 +1,7 @@
 //! What a checker finds, and the verdict on a run.
 
 use std::borrow::Cow;
+use std::fmt::Display;
 use std::rc::Rc;
 
 use faultline_runtime::Scene;
@@ -9,6 +10,7 @@ use faultline_sim::{FaultKind, Monitor, NodeId, Span, Time};
 use faultline_view::Label;
 
 use super::Profile;
+use super::accused::Accused;
 use super::history::History;
 use super::settings::Settings;
 use super::workload::guarantee;
@@ -40,6 +42,7 @@ pub struct Finding {
     /// The one of them that is blamed, and its node.
     pub blamed: Option<usize>,
     pub node: NodeId,
+    pub accused: Accused,
     /// The invented value or the exceeded bound, for a profile that has its own wording.
     pub figure: i64,
     pub at: Option<Time>,
@@ -63,10 +66,18 @@ impl Finding {
             requests,
             blamed,
             node: blamed.map_or(NodeId(0), |place| history[place].node),
+            accused: Accused::default(),
             figure: 0,
             at,
             line: blamed.and_then(|place| history[place].replied.as_ref()?.1.1),
         }
+    }
+
+    /// Limits the quotations of its requests to one key, and keeps these values in them.
+    pub fn accusing(mut self, key: String, values: &[&dyn Display]) -> Self {
+        self.accused.keys.push(key);
+        (self.accused.values).extend(values.iter().map(|value| value.to_string()));
+        self
     }
 
     pub fn sentence(&self) -> String {

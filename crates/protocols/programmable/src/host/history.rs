@@ -7,7 +7,8 @@ use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 use faultline_view::Label;
 
-use super::message::{Body, abridged, entries, items, plain};
+use super::accused::Accused;
+use super::message::{Body, abridged, displayed, entries, items, plain};
 use super::settings::Settings;
 use super::workload::kafka::log_words;
 
@@ -87,30 +88,45 @@ impl Request {
         })
     }
 
+    /// The operations that are worth quoting. A final read has too many keys to quote them all.
+    pub fn quoted_operations(&self, accused: &Accused) -> Vec<(&str, i64, &Datum)> {
+        let operations = self.operations();
+        operations
+            .filter(|(_, key, _)| !self.is_final || accused.concerns(&format!("k{key}")))
+            .collect()
+    }
+
     /// One of a transaction's operations in words.
     pub fn operation_words(
         &self,
         (function, key, value): (&str, i64, &Datum),
         settings: &Settings,
+        accused: &Accused,
     ) -> String {
         match function {
             "w" => format!("write k{key}={value}"),
             "append" => format!("append {value} to k{key}"),
-            _ if self.is_ok() => format!("read k{key}={}", value_words(value, 4, settings)),
+            _ if self.is_ok() => {
+                format!("read k{key}={}", value_words(value, 4, settings, accused))
+            }
             _ => format!("read k{key}"),
         }
     }
 
     /// What was asked, in a few words.
-    pub fn words(&self, settings: &Settings) -> String {
+    pub fn words(&self, settings: &Settings, accused: &Accused) -> String {
         let field = |name| self.body.get(name).map(plain).unwrap_or_default();
-        let offsets = |word| keyed(self.body.get("offsets"), &|at| format!("{word} {at}"));
+        let offsets = |word| {
+            keyed(self.body.get("offsets"), accused, &|at| {
+                format!("{word} {at}")
+            })
+        };
         match self.body.kind() {
             "txn" => {
-                let words = self
-                    .operations()
-                    .map(|one| self.operation_words(one, settings));
-                shortened(&words.take(8).collect::<Vec<_>>().join(", "), 100)
+                let operations = self.quoted_operations(accused).into_iter().take(8);
+                let words =
+                    operations.map(|operation| self.operation_words(operation, settings, accused));
+                cut(&words.collect::<Vec<_>>().join(", "), 100, accused)
             }
             "send" => {
                 let key = self.body.get("key").map(log_words).unwrap_or_default();
@@ -133,7 +149,7 @@ impl Request {
     }
 
     /// What came of it, in a few words.
-    pub fn outcome_words(&self, settings: &Settings) -> String {
+    pub fn outcome_words(&self, settings: &Settings, accused: &Accused) -> String {
         let body = match &self.outcome {
             Outcome::Pending => return "waiting".into(),
             Outcome::TimedOut => return "timed out".into(),
@@ -146,16 +162,32 @@ impl Request {
         let words = match body.payload() {
             None | Some(("txn", _)) => "ok".into(),
             Some(("offset", offset)) => format!("offset {offset}"),
-            Some(("offsets", offsets)) => keyed(Some(offsets), &|at| format!("at {at}")),
-            Some(("msgs", logs)) => keyed(Some(logs), &|pairs| {
+            Some(("offsets", offsets)) => keyed(Some(offsets), accused, &|at| format!("at {at}")),
+            Some(("msgs", _)) if !accused.is_empty() => match self.polled(accused) {
+                [] => "nothing".into(),
+                pairs => accused.pairs(pairs, 2),
+            },
+            Some(("msgs", logs)) => keyed(Some(logs), accused, &|pairs| {
                 let pairs = items(Some(pairs)).iter();
                 let messages = pairs.filter_map(|pair| items(Some(pair)).last().cloned());
                 abridged(&Datum::List(messages.collect()), 4)
             }),
-            Some((_, value)) => value_words(value, 5, settings),
+            Some((_, value)) => value_words(value, 5, settings, accused),
         };
-        shortened(&words, 48)
+        cut(&words, 48, accused)
     }
+
+    /// The `[offset, message]` pairs that a poll returned for the accused log.
+    pub fn polled(&self, accused: &Accused) -> &[Datum] {
+        let mut logs = entries(self.result("msgs")).iter();
+        let log = logs.find(|(key, _)| accused.concerns(&log_words(key)));
+        items(log.map(|(_, pairs)| pairs))
+    }
+}
+
+/// A quotation for a finding is abridged already, so only a huge value makes it too long.
+fn cut(words: &str, chars: usize, accused: &Accused) -> String {
+    shortened(words, if accused.is_empty() { chars } else { 400 })
 }
 
 /// The requests with their places.
@@ -168,20 +200,29 @@ pub fn final_reads(history: &History) -> impl Iterator<Item = (usize, &Request)>
     numbered(history).filter(|(_, request)| request.is_final && request.is_ok())
 }
 
-/// What a response holds, with at most so many items of a list.
-fn value_words(value: &Datum, most: usize, settings: &Settings) -> String {
-    match settings.is_external && !matches!(value, Datum::List(_)) {
-        true => settings.excerpt(value),
-        false => abridged(value, most),
+/// A value in a response. Of a long list, only `most` items and the accused ones are kept.
+fn value_words(value: &Datum, most: usize, settings: &Settings, accused: &Accused) -> String {
+    match value {
+        Datum::List(elements) => accused.list(elements, most),
+        _ if settings.is_external => settings.excerpt(value),
+        // The text "7" must not pass for the number.
+        _ => displayed(value),
     }
 }
 
-/// A dictionary as "k1 at 2, k2 at 0".
-fn keyed(dict: Option<&Datum>, words: &dyn Fn(&Datum) -> String) -> String {
-    let entry = |(key, value): &(Datum, Datum)| format!("{} {}", log_words(key), words(value));
-    match entries(dict) {
-        [] => "nothing".into(),
-        all => all.iter().map(entry).collect::<Vec<_>>().join(", "),
+/// A dictionary as "k1 at 2, k2 at 0", or only its accused keys.
+fn keyed(dict: Option<&Datum>, accused: &Accused, words: &dyn Fn(&Datum) -> String) -> String {
+    let entries = entries(dict)
+        .iter()
+        .map(|(key, value)| (log_words(key), value));
+    let quoted: Vec<_> = entries
+        .filter(|(key, _)| accused.concerns(key))
+        .map(|(key, value)| format!("{key} {}", words(value)))
+        .collect();
+    if quoted.is_empty() {
+        "nothing".into()
+    } else {
+        quoted.join(", ")
     }
 }
 
@@ -191,7 +232,7 @@ pub fn transaction_name(place: usize) -> String {
 }
 
 /// A request and its outcome on one line.
-pub fn describe(history: &History, place: usize, settings: &Settings) -> String {
+pub fn describe(history: &History, place: usize, settings: &Settings, accused: &Accused) -> String {
     let request = &history[place];
     let name = match settings.workload.is_transactional() {
         true => transaction_name(place) + ", ",
@@ -202,8 +243,8 @@ pub fn describe(history: &History, place: usize, settings: &Settings) -> String 
         settings.name(request.client),
         settings.name(request.node),
         seconds(request.start),
-        request.words(settings),
-        request.outcome_words(settings)
+        request.words(settings, accused),
+        request.outcome_words(settings, accused)
     )
 }
 

@@ -148,15 +148,59 @@ pub(crate) fn brief(value: &Datum) -> String {
     shortened(&plain(value), 24)
 }
 
-/// A value with at most so many items of a list, the last ones.
+/// A key or an item on the stage. A text has quotation marks only where it would otherwise read as
+/// something else, and a list can only have been a tuple.
+pub(crate) fn unambiguous(value: &Datum) -> String {
+    match value {
+        Datum::Text(text) if !reads_as_value(text) && !text.contains([',', ':']) => text.clone(),
+        Datum::List(parts) => {
+            let written: Vec<_> = parts.iter().map(unambiguous).collect();
+            let end = if parts.len() == 1 { ",)" } else { ")" };
+            format!("({}{end}", written.join(", "))
+        }
+        other => other.to_string(),
+    }
+}
+
+/// A variable's whole value on the stage, where commas and colons cannot mislead.
+pub(crate) fn displayed(value: &Datum) -> String {
+    match value {
+        Datum::Text(text) if !reads_as_value(text) => text.clone(),
+        other => other.to_string(),
+    }
+}
+
+fn reads_as_value(text: &str) -> bool {
+    matches!(text, "" | "None" | "True" | "False")
+        || text.starts_with(['(', '[', '{', '"', ' '])
+        || text.ends_with(' ')
+        || text.parse::<f64>().is_ok()
+}
+
+/// A value with only the last items of a long list.
 pub(crate) fn abridged(value: &Datum, most: usize) -> String {
     match value {
-        Datum::List(all) if all.len() > most => {
-            let tail = Datum::List(all[all.len() - most..].to_vec()).to_string();
-            format!("[…, {}", &tail[1..])
-        }
+        Datum::List(all) => format!("[{}]", selection(all, most, &|_| false)),
         other => plain(other),
     }
+}
+
+/// The items that must be kept, and the last of the others up to `most` in all, with an ellipsis
+/// for each gap.
+pub(crate) fn selection(all: &[Datum], most: usize, must_keep: &dyn Fn(usize) -> bool) -> String {
+    let mut is_kept: Vec<bool> = (0..all.len()).map(must_keep).collect();
+    let room = most.saturating_sub(is_kept.iter().filter(|is_kept| **is_kept).count());
+    let others = is_kept.iter_mut().rev().filter(|is_kept| !**is_kept);
+    others.take(room).for_each(|is_kept| *is_kept = true);
+    let mut parts = Vec::new();
+    for (index, item) in all.iter().enumerate() {
+        if is_kept[index] {
+            parts.push(item.to_string());
+        } else if index == 0 || is_kept[index - 1] {
+            parts.push("…".into());
+        }
+    }
+    parts.join(", ")
 }
 
 pub(crate) const fn int(value: &Datum) -> Option<i64> {

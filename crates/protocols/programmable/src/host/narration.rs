@@ -52,8 +52,11 @@ pub fn text(judge: &Judge, verdict: &Verdict, now: Time) -> String {
     };
     let reason = verdict.reason(&judge.settings, now);
     let mut text = format!("{}\n{word}: {reason}\n", log(judge));
-    for place in verdict.finding().iter().flat_map(|one| &one.requests) {
-        text += &format!("  {}\n", describe(&judge.history, *place, &judge.settings));
+    if let Some(finding) = verdict.finding() {
+        for place in &finding.requests {
+            let line = describe(&judge.history, *place, &judge.settings, &finding.accused);
+            text += &format!("  {line}\n");
+        }
     }
     text
 }

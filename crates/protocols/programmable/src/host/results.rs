@@ -8,6 +8,7 @@ use faultline_view::picture::*;
 use faultline_view::{Tone, Topology, View};
 
 use super::Profile;
+use super::accused::Accused;
 use super::finding::Verdict;
 use super::history::{Outcome, Request, transaction_name};
 use super::judge::Judge;
@@ -57,13 +58,21 @@ fn requests(judge: &Judge, verdict: &Verdict) -> Option<Block> {
     let settings = &judge.settings;
     let count = judge.history.len();
     match verdict.finding() {
-        Some(finding) if !finding.requests.is_empty() => {
-            Some(table(judge, "The requests that show it", &finding.requests))
-        }
+        Some(finding) if !finding.requests.is_empty() => Some(table(
+            judge,
+            "The requests that show it",
+            &finding.requests,
+            &finding.accused,
+        )),
         // What transactions read matters more than their latency, until some fail.
         _ if settings.workload.is_transactional() && count > 0 && judge.failed == 0 => {
             let latest: Vec<usize> = (count.saturating_sub(ROWS)..count).collect();
-            Some(table(judge, "Latest transactions", &latest))
+            Some(table(
+                judge,
+                "Latest transactions",
+                &latest,
+                &Accused::default(),
+            ))
         }
         _ => None,
     }
@@ -116,7 +125,7 @@ fn with_cost(shown: Chart, judge: &Judge) -> Block {
 }
 
 /// As many of the last requests as fit.
-fn table(judge: &Judge, heading: &str, places: &[usize]) -> Block {
+fn table(judge: &Judge, heading: &str, places: &[usize], accused: &Accused) -> Block {
     let variants = [ROWS, 4, 3, 2, 1].into_iter().flat_map(|rows| {
         let shown = &places[places.len().saturating_sub(rows)..];
         // The smallest tables must also fit where two operations are too wide.
@@ -124,7 +133,7 @@ fn table(judge: &Judge, heading: &str, places: &[usize]) -> Block {
         let rows = grid(
             shown
                 .iter()
-                .map(|place| request_row(judge, *place, per_line)),
+                .map(|place| request_row(judge, *place, per_line, accused)),
         )
         .gap(0.5);
         [
@@ -135,7 +144,7 @@ fn table(judge: &Judge, heading: &str, places: &[usize]) -> Block {
     either(variants)
 }
 
-fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
+fn request_row(judge: &Judge, place: usize, per_line: usize, accused: &Accused) -> [Block; 4] {
     let request = &judge.history[place];
     let is_txn = request.body.kind() == "txn";
     let name = match is_txn {
@@ -145,15 +154,15 @@ fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
     let node = judge.settings.name(request.node);
     let arrow = if is_txn { "" } else { "→\u{a0}" };
     let words = request
-        .outcome_words(&judge.settings)
+        .outcome_words(&judge.settings, accused)
         .replace("error ", "error\u{a0}");
     let outcome = text(format!("{arrow}{words}"));
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
         match is_txn {
-            true => operations(request, per_line, &judge.settings),
-            false => text(request.words(&judge.settings)),
+            true => operations(request, per_line, &judge.settings, accused),
+            false => text(request.words(&judge.settings, accused)),
         },
         match request.outcome {
             Outcome::Pending => outcome.quiet(),
@@ -165,11 +174,11 @@ fn request_row(judge: &Judge, place: usize, per_line: usize) -> [Block; 4] {
 
 /// A transaction's operations in the colours of their keys: reads outlined, and writes filled.
 /// If they do not fit on one line, each line has `per_line` of them.
-fn operations(request: &Request, per_line: usize, settings: &Settings) -> Block {
+fn operations(request: &Request, per_line: usize, settings: &Settings, accused: &Accused) -> Block {
     let operation = |one: (&str, i64, _)| {
         let block = text(
             request
-                .operation_words(one, settings)
+                .operation_words(one, settings, accused)
                 .replace(' ', "\u{a0}"),
         );
         let tone = Tone::Series((one.1 - 1) as u8 % 2);
@@ -179,8 +188,10 @@ fn operations(request: &Request, per_line: usize, settings: &Settings) -> Block 
         }
     };
     // Only a final read is longer.
-    let more = request.operations().nth(4).map(|_| text("…"));
-    let blocks = request.operations().take(4).map(operation);
+    let quoted = request.quoted_operations(accused);
+    let is_abridged = request.operations().count() > quoted.len().min(4);
+    let more = is_abridged.then(|| text("…"));
+    let blocks = quoted.into_iter().take(4).map(operation);
     let mut blocks = blocks.chain(more).peekable();
     let mut lines = Vec::new();
     while blocks.peek().is_some() {

@@ -6,7 +6,7 @@ use faultline_runtime::text::listed;
 use super::Profile;
 use super::finding::{Category, Finding};
 use super::history::{History, Outcome};
-use super::message::{Body, int, items};
+use super::message::{Body, entries, int, items};
 use super::settings::Settings;
 use super::workload::{Workload, transactions};
 
@@ -106,7 +106,16 @@ fn validate<P: Profile>(
         if !test(value, settings) {
             return Err(match name {
                 _ if P::IS_STRICT => {
-                    format!("{name} must be {expected}, not {}", settings.excerpt(value))
+                    let quoted = settings.excerpt(value);
+                    match offender(value, &|part| test(part, settings)) {
+                        Some(part) if quoted.ends_with('…') => {
+                            format!(
+                                "{name} must be {expected}, but has {}",
+                                settings.excerpt(&part)
+                            )
+                        }
+                        _ => format!("{name} must be {expected}, not {quoted}"),
+                    }
                 }
                 "messages" => format!("the messages of read_ok are a list, not {value}"),
                 _ => not_a_number(value),
@@ -124,6 +133,21 @@ fn validate<P: Profile>(
     }
     has_only(field.map(|field| field.name), response, settings)?;
     transactions::validate(request, response, settings)
+}
+
+/// The first entry that makes a dictionary invalid, with only the item of its list that does so.
+fn offender(value: &Datum, is_valid: &dyn Fn(&Datum) -> bool) -> Option<Datum> {
+    let parts = entries(Some(value)).iter().flat_map(|(key, held)| {
+        let alone = items(Some(held))
+            .iter()
+            .map(|item| Datum::List(vec![item.clone()]));
+        let parts = alone.chain([held.clone()]);
+        parts.map(|part| Datum::Dict(vec![(key.clone(), part)]))
+    });
+    let is_dict_expected = is_valid(&Datum::Dict(Vec::new()));
+    parts
+        .filter(|_| is_dict_expected)
+        .find(|part| !is_valid(part))
 }
 
 /// Apart from its own field, a response may have only `in_reply_to` and a numeric `msg_id`.

@@ -132,7 +132,9 @@ impl Ledger {
 /// Whether any response so far is wrong, whatever happens next.
 pub fn safety(history: &History, settings: &Settings, kernel: &Kernel) -> Safety {
     let found = match settings.workload {
-        Workload::Kafka => kafka::check(history, settings).err(),
+        Workload::Kafka => kafka::check(history, settings)
+            .err()
+            .map(|finding| *finding),
         Workload::LinKv => return register::check_recorded(history, settings, kernel),
         workload if workload.is_transactional() => {
             return transactions::check(history, settings, transactions::explain);

@@ -7,6 +7,7 @@ use faultline_runtime::Lab;
 use faultline_sim::{Entry, EntryId, Kind, NodeId, Time};
 
 use super::Hosted;
+use super::cause::Cause;
 use crate::sentences::{quoted, seconds};
 
 /// Whether a learner's program may replace a node's class.
@@ -65,6 +66,22 @@ pub fn at_trigger(breach: Breach, lab: &Lab, trigger: &Entry) -> Breach {
         run.name(*to),
         seconds(call.at)
     ))
+}
+
+/// Points at the call that a violation names as its cause.
+pub fn at_cause(mut breach: Breach, lab: &Lab, cause: &Cause) -> Breach {
+    breach = match trigger(lab, cause.at, Some(cause.node)) {
+        Some(trigger) => at_trigger(breach, lab, trigger),
+        None => breach.in_call(Call {
+            at: cause.at,
+            node: cause.node,
+            message: None,
+        }),
+    };
+    match &cause.variable {
+        Some(variable) => breach.suspecting(variable),
+        None => breach,
+    }
 }
 
 /// Points at the call that received what one node sent to another at a time.

@@ -7,6 +7,7 @@ use faultline_runtime::commands::Names;
 use faultline_runtime::{Lab, PropertyState};
 use faultline_sim::{Span, Time};
 
+use super::cause::Cause;
 use super::liveness::Liveness;
 use super::observer::Observer;
 use super::widgets::Fields;
@@ -74,6 +75,9 @@ impl<'a> Judge<'a> {
     /// Blames the step that violated an invariant.
     fn violated(&self, invariant: &str, at: Time) -> Breach {
         let why = self.observer.violation(invariant).unwrap_or_default();
+        if let Some(cause) = self.observer.cause_of(invariant) {
+            return blame::at_cause(dated(why, at), self.lab, cause);
+        }
         let next = self.observer.entry_after(invariant);
         let trigger = Call::triggers(self.lab, at)
             .take_while(|entry| Some(entry.id) < next)
@@ -110,9 +114,11 @@ impl<'a> Judge<'a> {
             format!(", after a wait of {waited}")
         };
         let found = format!("{reason} The deadline passed at {deadline}{start}.");
-        Err(Breach::new(found)
-            .at(overdue.deadline)
-            .on_node(overdue.node))
+        let breach = Breach::new(found).at(overdue.deadline);
+        Err(match overdue.cause {
+            Some(cause) => blame::at_cause(breach, self.lab, cause),
+            None => breach.on_node(overdue.node),
+        })
     }
 
     fn ask_checker(&mut self, name: &str, limit: Option<f64>) -> Result<(), Breach> {
@@ -132,6 +138,9 @@ impl<'a> Judge<'a> {
                     [1, 4].map(|index| Some(end.min(Time::ZERO + span(answer.number(index)?))));
                 let [node, sender] = [2, 3].map(|index| setup.find(answer.text(index)));
                 let breach = dated(answer.text(0), at.unwrap_or(end));
+                if let Some(cause) = Cause::read(answer.list(5), setup) {
+                    return Err(blame::at_cause(breach, self.lab, &cause));
+                }
                 if let (Some(sender), Some(node), Some(sent)) = (sender, node, sent) {
                     return Err(blame::at_receipt(breach, self.lab, [sender, node], sent));
                 }

@@ -6,6 +6,8 @@ use faultline_runtime::protocol::Invariant;
 use faultline_sim::property::LivenessState;
 use faultline_sim::{NodeId, Span, Time};
 
+use super::cause::Cause;
+
 #[derive(Clone)]
 pub struct Liveness {
     /// Its name, sentence and faults, which it declares as an invariant does.
@@ -22,6 +24,7 @@ struct State {
     since: Time,
     reason: Rc<str>,
     node: Option<NodeId>,
+    cause: Option<Cause>,
 }
 
 /// A deadline that has passed.
@@ -33,6 +36,7 @@ pub struct Overdue<'a> {
     pub reason: &'a str,
     /// The node that was being waited for, if the property names one.
     pub node: Option<NodeId>,
+    pub cause: Option<&'a Cause>,
 }
 
 impl Liveness {
@@ -50,7 +54,14 @@ impl Liveness {
             .map_or(LivenessState::Idle, |state| state.goal)
     }
 
-    pub fn note(&mut self, at: Time, goal: LivenessState, reason: &str, node: Option<NodeId>) {
+    pub fn note(
+        &mut self,
+        at: Time,
+        goal: LivenessState,
+        reason: &str,
+        node: Option<NodeId>,
+        cause: Option<Cause>,
+    ) {
         let unchanged = self.states.last().filter(|state| state.goal == goal);
         let state = State {
             at,
@@ -58,6 +69,7 @@ impl Liveness {
             since: unchanged.map_or(at, |state| state.since),
             reason: reason.into(),
             node,
+            cause,
         };
         Rc::make_mut(&mut self.states).push(state);
     }
@@ -74,6 +86,7 @@ impl Liveness {
                 deadline,
                 reason: &state.reason,
                 node: state.node,
+                cause: state.cause.as_ref(),
             })
         })
     }
@@ -119,7 +132,7 @@ mod tests {
         ] {
             let mut property = Liveness::new(Box::leak(Box::default()), Span::from_secs(10));
             for &(second, goal, reason) in states {
-                property.note(Time::from_secs(second), goal, reason, None);
+                property.note(Time::from_secs(second), goal, reason, None, None);
             }
             let [from, end] = [last_fault, 30].map(Time::from_secs);
             let found = property.overdue(from, end, property.within);

@@ -11,6 +11,7 @@ use faultline_runtime::{MetricValue, Metrics};
 use faultline_sim::property::LivenessState;
 use faultline_sim::{EntryId, NodeId, Span, Status, Time, World};
 
+use super::cause::Cause;
 use super::charts::Charts;
 use super::liveness::Liveness;
 use super::process::{Line, Machine, Setup};
@@ -46,8 +47,8 @@ pub struct Observer {
     pub journal: Journal,
     /// Each violated invariant's name, and what happened.
     violations: Vec<(String, String)>,
-    /// For each of those, the trace's next entry when it was found.
-    found_before: Vec<EntryId>,
+    /// For each of those, the trace's next entry when it was found, and any cause that it names.
+    origins: Vec<(EntryId, Option<Cause>)>,
     turn: Turn,
     seen: Vec<Seen>,
     /// How many lost messages it has been told of.
@@ -71,7 +72,7 @@ impl Observer {
             has_narration: false,
             journal: Journal::default(),
             violations: Vec::new(),
-            found_before: Vec::new(),
+            origins: Vec::new(),
             turn: Turn {
                 node: ProtocolRun::OBSERVER,
                 life: Time::ZERO,
@@ -103,11 +104,17 @@ impl Observer {
 
     /// The first entry of the trace after the step that violated an invariant.
     pub fn entry_after(&self, invariant: &str) -> Option<EntryId> {
-        let index = self
-            .violations
-            .iter()
-            .position(|(name, _)| name == invariant)?;
-        Some(self.found_before[index])
+        self.origin(invariant).map(|(entry, _)| *entry)
+    }
+
+    pub fn cause_of(&self, invariant: &str) -> Option<&Cause> {
+        self.origin(invariant)?.1.as_ref()
+    }
+
+    fn origin(&self, invariant: &str) -> Option<&(EntryId, Option<Cause>)> {
+        let mut violations = self.violations.iter();
+        self.origins
+            .get(violations.position(|(name, _)| name == invariant)?)
     }
 
     /// The invariant that was violated first, and what happened.
@@ -224,12 +231,15 @@ impl Observer {
             }
         }
         if let Datum::Dict(violations) = violations {
-            for (name, why) in &violations {
+            for (name, violation) in &violations {
+                let violation = Fields::of(violation);
                 let words = plain(name).replace('_', " ");
                 self.journal
                     .tell(now, format!("The invariant “{words}” is violated."));
-                self.violations.push((plain(name), plain(why)));
-                self.found_before.push(world.next_entry());
+                self.violations
+                    .push((plain(name), violation.text(0).to_owned()));
+                let cause = Cause::read(violation.list(4), world.config());
+                self.origins.push((world.next_entry(), cause));
             }
         }
         for change in Fields::of(&progress).each() {
@@ -244,6 +254,7 @@ impl Observer {
                     goal,
                     change.text(2),
                     world.config().find(change.text(3)),
+                    Cause::read(change.list(6), world.config()),
                 );
             }
         }

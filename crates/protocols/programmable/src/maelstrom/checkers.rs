@@ -1,5 +1,8 @@
 //! What a test suite can ask of a run with Maelstrom's workloads.
 
+mod quotes;
+mod repeats;
+
 use std::collections::BTreeMap;
 
 use faultline_evidence::{Breach, checkers};
@@ -10,10 +13,11 @@ use faultline_sim::{NodeId, Span, Time};
 use super::Maelstrom;
 use crate::host::calls::at_request;
 use crate::host::finding::{Category, Finding, OUT_OF_BUDGET, Safety};
-use crate::host::history::{History, Request, describe, seconds, transaction_name};
+use crate::host::history::{History, Request, seconds, transaction_name};
 use crate::host::message::items;
 use crate::host::settings::Settings;
 use crate::host::workload::kafka::{log_words, offset_of};
+use crate::host::workload::transactions;
 use crate::host::{schema, workload};
 
 checkers![
@@ -82,23 +86,7 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
     let Some(finding) = rule(history, settings) else {
         return Ok(());
     };
-    let mut found = finding.sentence();
-    for place in finding.requests.iter().take(4) {
-        let request = &history[*place];
-        // A final transaction reads too many keys to quote.
-        let line = match request.is_optional() {
-            true => format!(
-                "{}, {} to {} at {}: the final read of every key ({})",
-                transaction_name(*place),
-                settings.name(request.client),
-                settings.name(request.node),
-                seconds(request.start),
-                request.outcome_words(settings)
-            ),
-            false => describe(history, *place, settings),
-        };
-        found += &format!(" {line}.");
-    }
+    let found = finding.sentence() + &quotes::requests(&finding, history, settings);
     let breach = Breach {
         at: finding.at,
         ..Breach::new(found).on_line(finding.line)
@@ -118,10 +106,19 @@ fn report(lab: &Lab, rule: impl FnOnce(&History, &Settings) -> Option<Finding>) 
 
 fn correct_responses(lab: &Lab) -> Checked {
     let run = lab.scene::<Maelstrom>();
-    match workload::safety(&run.system.judge.history, run.config(), run) {
+    let (history, settings) = (&run.system.judge.history, run.config());
+    let safety = if settings.workload.is_transactional() {
+        transactions::check(history, settings, quotes::with_values)
+    } else {
+        workload::safety(history, settings, run)
+    };
+    match safety {
         Safety::Kept => Ok(()),
         Safety::Undecided => Err(Breach::undecided(OUT_OF_BUDGET)),
-        Safety::Violated(finding) => report(lab, |_, _| Some(finding)),
+        Safety::Violated(finding) => match repeats::explain(lab, &finding) {
+            Some(breach) => Err(breach),
+            None => report(lab, |_, _| Some(finding)),
+        },
     }
 }
 
@@ -225,14 +222,28 @@ fn keeps_commits(history: &History, settings: &Settings) -> Option<Finding> {
             let offsets = commits
                 .filter_map(|(at, one)| Some((offset_of(one.body.get("offsets"), key)?, at)));
             let (highest, commit) = offsets.max()?;
-            let listed = match offset_of(list.result("offsets"), key) {
-                Some(offset) if offset >= highest => return None,
-                Some(offset) => format!("offset {offset}"),
-                None => "no offset".into(),
-            };
-            let (node, key) = (settings.name(list.node), log_words(key));
-            let text = format!("{node} listed {listed} for {key} after {highest} was committed");
-            Some(Finding::new("Lost commit", text, history, &[commit, place]))
+            let listed = offset_of(list.result("offsets"), key);
+            if listed >= Some(highest) {
+                return None;
+            }
+            let (node, log) = (settings.name(list.node), log_words(key));
+            let offset = listed.map_or("no offset".into(), |offset| format!("offset {offset}"));
+            let mut text =
+                format!("{node} listed {offset} for {log} after {highest} was committed");
+            let mut requests = vec![commit, place];
+            // A commit of the listed offset that was answered in between has moved it back.
+            let answered = |request: &Request| request.replied.as_ref().map(|(at, _)| *at);
+            let lower = history.iter().position(|request| {
+                request.body.kind() == "commit_offsets"
+                    && listed.is_some()
+                    && offset_of(request.body.get("offsets"), key) == listed
+                    && (answered(&history[commit])..answered(list)).contains(&answered(request))
+            });
+            if let Some(lower) = lower {
+                text += &format!(", and a commit of the lower {offset} came in between");
+                requests.push(lower);
+            }
+            Some(Finding::new("Lost commit", text, history, &requests).accusing(log, &[]))
         })
     })
 }
@@ -267,7 +278,8 @@ fn own_writes(history: &History, _: &Settings) -> Option<Finding> {
                     let name = transaction_name(place);
                     let text =
                         format!("{name} read k{key}={value} after {by} had written {written}");
-                    return Some(Finding::new("Stale read", text, history, &[writer, place]));
+                    let finding = Finding::new("Stale read", text, history, &[writer, place]);
+                    return Some(finding.accusing(format!("k{key}"), &[written, value]));
                 }
             }
             session.seen.push(value);

@@ -12,7 +12,7 @@ use faultline_view::mechanism::{ClusterLayout, Diagram, Mechanism, Pen};
 use faultline_view::{Label, NodeKind, Tone, Topology, TopologyNode};
 
 use super::Maelstrom;
-use crate::host::message::{abridged, plain, readable};
+use crate::host::message::{abridged, displayed, readable, unambiguous};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::{Cables, Role};
 use crate::host::stage::{self, style};
@@ -43,7 +43,13 @@ impl Holder {
     fn add(&mut self, name: &str, value: &Datum) {
         self.count += 1;
         if self.values.len() < VALUES_MAX {
-            let wording = |items| shortened(&format!("{name} = {}", abridged(value, items)), 80);
+            let wording = |items| {
+                let value = match value {
+                    Datum::List(_) => abridged(value, items),
+                    _ => displayed(value),
+                };
+                shortened(&format!("{name} = {value}"), 80)
+            };
             self.values.push([10, 5, 2].map(wording));
         }
     }
@@ -53,7 +59,7 @@ impl Holder {
         match value {
             Datum::Dict(entries) if !entries.is_empty() => {
                 for (key, value) in entries {
-                    self.add(&format!("{name}[{}]", plain(key)), value);
+                    self.add(&format!("{name}[{}]", unambiguous(key)), value);
                 }
             }
             _ => self.add(name, value),
@@ -80,7 +86,7 @@ fn holder(run: &Scene<Maelstrom>, id: NodeId) -> Option<Holder> {
                 false => Rc::clone(&server.handlers.state),
             };
             for (name, value) in disk.entries.iter().chain(memory.iter()) {
-                holder.unfold(&plain(name), &readable(value));
+                holder.unfold(&displayed(name), &readable(value));
             }
         }
         Node::Service(service) if run.system.judge.used[*service as usize] => {

@@ -162,11 +162,24 @@ fn no_mistake(lab: &Lab, judge: &Judge, category: Category) -> Checked {
         Outcome::Ok(response) if settings.workload != Workload::LinKv => response.1,
         _ => None,
     };
-    Err(at_request(
-        Breach::new(found).at(at).on_line(line),
-        lab,
-        request,
-    ))
+    let is_incorrect = category == Category::Incorrect;
+    if is_incorrect
+        && settings.workload == Workload::UniqueIds
+        && let Some(other) = finding.requests.iter().find(|other| **other != place)
+        && let Some((first, _)) = judge.history[*other].replied
+    {
+        found += &format!(
+            " The other response with that ID was sent at {}.",
+            seconds(first)
+        );
+    }
+    let breach = at_request(Breach::new(found).at(at).on_line(line), lab, request);
+    Err(match settings.workload {
+        Workload::GCounter if is_incorrect => {
+            counter::at_excess(breach, lab, request.responder, at)
+        }
+        _ => breach,
+    })
 }
 
 fn valid_responses(lab: &Lab) -> Checked {

@@ -67,7 +67,10 @@ fn collect(value: &Datum, is_inside: bool, known: &mut BTreeSet<i64>) {
 
 fn collect_entries(entries: &Entries, known: &mut BTreeSet<i64>) {
     for (key, value) in entries {
-        collect(key, true, known);
+        // The numbers in a tuple such as ("n2", 7) are usually message IDs.
+        if !matches!(key, Datum::List(_)) {
+            collect(key, true, known);
+        }
         collect(value, false, known);
     }
 }

@@ -118,9 +118,14 @@ impl Wording {
             Workload::Echo => {
                 let sent = request.body.get("echo").map(plain).unwrap_or_default();
                 let returned = result("echo");
+                // None or a list must not look like a string.
+                let value = request
+                    .result("echo")
+                    .map(ToString::to_string)
+                    .unwrap_or_default();
                 Self::new(
                     format!("{node} was told {sent:?} and said {returned:?}"),
-                    format!("Wrong echo: {node} received {sent:?} but returned {returned:?}."),
+                    format!("Wrong echo: {node} received {sent:?} but returned {value}."),
                 )
             }
             Workload::UniqueIds => {

@@ -6,6 +6,7 @@ use faultline_sim::Span;
 use super::system::Stdio;
 use super::verdict::{UNAVAILABLE, is_available, never_served};
 use super::{Finding, Request, Results, Status, Validity, json};
+use crate::host::accused::Accused;
 use crate::host::finding::{self, Category, Verdict};
 use crate::host::history::{self, History, Outcome};
 use crate::host::message::{int, items};
@@ -51,7 +52,7 @@ fn request(request: &history::Request, settings: &Settings) -> Request {
         client: request.client,
         node: request.node,
         kind: request.body.kind().into(),
-        label: request.words(settings),
+        label: request.words(settings, &Accused::default()),
         body: json::object(&request.body.0).to_string(),
         response: response.map(|body| json::object(&body.0).to_string()),
         start: request.start,

@@ -182,6 +182,8 @@ class Cluster(_Queries):
         self._changed: set[object] = set()
         # The events and commands since the observer last looked.
         self._fresh: list[Event] = []
+        # For each variable that a checker watches, its latest value by node.
+        self._watched: dict[str, dict[str, object]] = {}
 
     @property
     def now(self) -> float:
@@ -205,6 +207,11 @@ class Cluster(_Queries):
 
     def count(self, *kinds: str, by: Origin = None) -> int:
         return len(self._select(kinds or (_ALWAYS,), "node", self._names(by)))
+
+    def changes(self, variable: str, by: Origin = None) -> list[Event]:
+        if variable not in self._watched:
+            raise ValueError(f"no @checker has watches={variable!r}")
+        return self._list((("change", variable),), by, None, None)
 
     def happened_before(self, first: Event, second: Event) -> bool:
         for event in self._history[len(self._clocks) : second.index + 1]:
@@ -341,6 +348,19 @@ class Cluster(_Queries):
         node._cluster, node._status = self, status
         self._changed.add(("node", name))
         self._lives[name] = life
+        if self._watched and status != "down":
+            self._file_changes(name, {**disk, **state})
+
+    def _file_changes(self, node: str, values: dict[str, Any]) -> None:
+        for variable, latest in self._watched.items():
+            value = values.get(variable)
+            if value != latest.get(node):
+                latest[node] = value
+                event = Event()
+                event.__dict__ = {"value": value, "_variable": variable}
+                event.index, event.time = len(self._history), self._now
+                event.node, event.kind = node, "change"
+                self._file(("change", variable), event)
 
 
 class Watched:
@@ -384,6 +404,9 @@ class Observer:
             if isinstance(role, tuple) and value not in seen:
                 seen.append(value)
                 self.roles[role[0]][name] = Watched(value)
+        for checker in self.roles["checker"].values():
+            for variable in checker.function.faultline_role[1].split():
+                self.cluster._watched[variable] = {}
         self.progress: dict[str, object] = {}
         # What has changed since the last sample.
         self.unsampled: set[object] = set()
@@ -450,7 +473,7 @@ class Observer:
                 if one.update(self.cluster):
                     _require(one.value, "invariant", name)
             except AssertionError as error:
-                found[name] = _reason(error, one.function)
+                found[name] = [_reason(error, one.function), *_clue(error)]
                 # A violation is final, so there is no need to look again.
                 del invariants[name]
         return found or None

@@ -113,8 +113,8 @@ def eventually(
     return _marker("eventually", "", (survives, within, recurring))
 
 
-def checker(function: Any = "", /) -> Any:
-    return _marker("checker", function, "")
+def checker(function: Any = "", /, watches: str = "") -> Any:
+    return _marker("checker", function, watches)
 
 
 class Violation(AssertionError):  # noqa: N818
@@ -124,17 +124,23 @@ class Violation(AssertionError):  # noqa: N818
         at: float | None = None,
         node: str | None = None,
         request: Any = None,
+        cause: Any = None,
     ) -> None:
         super().__init__(text)
         if node is not None and not any(node in v for v in CLASSES.values()):
             raise ValueError(f"node= takes a node's name, not {node!r}")
         self.at = at
-        # The node to look at, then the sender and the time of its request.
-        self._clue: list[object] = [node]
+        # The node to look at, the sender and time of its request, and a cause.
+        self._clue: list[object] = [node, None, None, None]
         if request is not None:
             if getattr(request, "kind", None) != "send":
                 raise TypeError("request= takes an event from cluster.sent()")
-            self._clue = [request.dest, request.src, request.time]
+            self._clue[:3] = request.dest, request.src, request.time
+        if cause is not None:
+            if not hasattr(cause, "kind"):
+                raise TypeError("cause= takes an event from the cluster")
+            variable = getattr(cause, "_variable", None)
+            self._clue[3] = [cause.node, cause.time, variable]
 
 
 def metric(function: Any = "", /, unit: str = "") -> Any:

@@ -2,6 +2,8 @@
 //!
 //! As in Maelstrom, a message need only be unique within its log.
 
+use std::fmt::Display;
+
 use faultline_derive::Choice;
 use faultline_runtime::code::{Datum, Entries};
 
@@ -146,7 +148,7 @@ pub fn records(request: &Request) -> Vec<Record<'_>> {
     records
 }
 
-pub fn check(history: &History, settings: &Settings) -> Result<(), Finding> {
+pub fn check(history: &History, settings: &Settings) -> Result<(), Box<Finding>> {
     let logs = assemble(history, settings)?;
     ordered_sends(history, settings)?;
     for (place, _) in numbered(history) {
@@ -160,7 +162,7 @@ pub fn check(history: &History, settings: &Settings) -> Result<(), Finding> {
 }
 
 /// For each log and offset, its message and the first request that says so.
-fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
+fn assemble(history: &History, settings: &Settings) -> Result<Index, Box<Finding>> {
     let (mut sends, mut logs, mut offsets) = (Index::new(), Index::new(), Index::new());
     for (place, request) in numbered(history) {
         if let (Some(key), Some(message)) = (request.body.get("key"), request.body.number("msg")) {
@@ -170,7 +172,10 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
     for (place, request) in numbered(history) {
         for record in records(request) {
             let Record { key, offset, .. } = record;
-            let fail = |name, text, other| Err(Finding::new(name, text, history, &[other, place]));
+            let fail = |name, text, other| {
+                let finding = Finding::new(name, text, history, &[other, place]);
+                Box::new(finding.accusing(log_words(key), &[record.message]))
+            };
             let sent =
                 int(record.message).and_then(|it| Some((it, sends.get(&(it, hash(key)))?.1)));
             let Some((message, send)) = sent else {
@@ -180,19 +185,21 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
                 );
                 let key = log_words(key);
                 let text = format!("{node} returned {message}, which nobody had sent to {key}");
-                return fail("Invented message", text, place);
+                return Err(fail("Invented message", text, place));
             };
             if history[send].is_rejected() {
                 let node = settings.name(request.node);
                 let text = format!("{node} returned message {message}, whose send was rejected");
-                return fail("Aborted read", text, send);
+                return Err(fail("Aborted read", text, send));
             }
             let (other, first) = *logs.entry((hash(key), offset)).or_insert((message, place));
             if other != message {
                 let key = log_words(key);
                 let text =
                     format!("messages {other} and {message} both have offset {offset} in {key}");
-                return fail("Offset conflict", text, first);
+                let mut finding = fail("Offset conflict", text, first);
+                finding.accused.values.push(other.to_string());
+                return Err(finding);
             }
             let (other, first) = *offsets
                 .entry((message, hash(key)))
@@ -200,14 +207,14 @@ fn assemble(history: &History, settings: &Settings) -> Result<Index, Finding> {
             if other != offset {
                 let key = log_words(key);
                 let text = format!("message {message} is at offsets {other} and {offset} in {key}");
-                return fail("Duplicate", text, first);
+                return Err(fail("Duplicate", text, first));
             }
         }
     }
     Ok(logs)
 }
 
-fn ordered_sends(history: &History, settings: &Settings) -> Result<(), Finding> {
+fn ordered_sends(history: &History, settings: &Settings) -> Result<(), Box<Finding>> {
     let mut latest = Index::new();
     for (place, request) in numbered(history) {
         if let (Some(key), Some(offset)) = (request.body.get("key"), request.result("offset"))
@@ -218,12 +225,8 @@ fn ordered_sends(history: &History, settings: &Settings) -> Result<(), Finding> 
         {
             let (client, key) = (settings.name(request.client), log_words(key));
             let text = format!("{client}'s sends to {key} got offset {before} and then {offset}");
-            return Err(Finding::new(
-                "Out of order",
-                text,
-                history,
-                &[earlier, place],
-            ));
+            let finding = Finding::new("Out of order", text, history, &[earlier, place]);
+            return Err(Box::new(finding));
         }
     }
     Ok(())
@@ -240,41 +243,48 @@ fn contiguous(
     place: usize,
     logs: &Index,
     settings: &Settings,
-) -> Result<(), Finding> {
+) -> Result<(), Box<Finding>> {
     let poll = &history[place];
     for (key, pairs) in entries(poll.result("msgs")) {
         let from = offset_of(poll.body.get("offsets"), key).unwrap_or(0);
-        let fail = |name, what: String, other| {
+        let fail = |name, what: String, other, messages: &[&dyn Display]| {
             let (node, key) = (settings.name(poll.node), log_words(key));
             let text = format!("{node}'s poll of {key} from offset {from} {what}");
-            Err(Finding::new(name, text, history, &[other, place]))
+            let finding = Finding::new(name, text, history, &[other, place]);
+            Err(Box::new(finding.accusing(key, messages)))
         };
-        let pairs = items(Some(pairs)).iter();
-        let offsets = pairs.filter_map(|pair| int(items(Some(pair)).first()?));
+        let pairs = items(Some(pairs)).iter().map(|pair| items(Some(pair)));
+        let returned = pairs.filter_map(|pair| Some((int(pair.first()?)?, pair.last()?)));
         let mut before = None;
-        for offset in offsets.clone() {
-            match before.replace(offset) {
+        for (offset, message) in returned.clone() {
+            match before.replace((offset, message)) {
                 None if offset < from => {
-                    return fail("Out of order", format!("began at {offset}"), place);
+                    return fail(
+                        "Out of order",
+                        format!("began at {offset}"),
+                        place,
+                        &[message],
+                    );
                 }
-                Some(before) if offset <= before => {
+                Some((before, earlier)) if offset <= before => {
                     let what = format!("returned offset {offset} after {before}");
-                    return fail("Out of order", what, place);
+                    return fail("Out of order", what, place, &[earlier, message]);
                 }
                 _ => {}
             }
         }
         // Maelstrom lets a new consumer begin anywhere, as after a log has been trimmed.
-        let trimmed = offsets
-            .clone()
-            .next()
+        let trimmed = (returned.clone().next())
+            .map(|(offset, _)| offset)
             .filter(|_| settings.is_external && from == 0);
         let known = logs.range((hash(key), trimmed.unwrap_or(from))..);
-        for (offset, ((_, skipped), (message, source))) in offsets.zip(known) {
+        let mut previous = &Datum::None;
+        for ((offset, next), ((_, skipped), (message, source))) in returned.zip(known) {
             if *skipped != offset {
                 let what = format!("skipped message {message} at offset {skipped}");
-                return fail("Skipped message", what, *source);
+                return fail("Skipped message", what, *source, &[previous, message, next]);
             }
+            previous = next;
         }
     }
     Ok(())
@@ -282,7 +292,7 @@ fn contiguous(
 
 /// A consumer that resumed beyond what was processed would miss messages. Maelstrom lets it resume
 /// just after the committed offset.
-fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(), Finding> {
+fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(), Box<Finding>> {
     for (place, list) in numbered(history) {
         for (key, offset) in entries(list.result("offsets")) {
             let offset = int(offset).unwrap_or(0);
@@ -298,7 +308,8 @@ fn committed(history: &History, logs: &Index, settings: &Settings) -> Result<(),
                 let (node, key) = (settings.name(list.node), log_words(key));
                 let text =
                     format!("{node} listed offset {offset} for {key}, which nobody had reached");
-                return Err(Finding::new("Invented commit", text, history, &[place]));
+                let finding = Finding::new("Invented commit", text, history, &[place]);
+                return Err(Box::new(finding.accusing(key, &[])));
             }
         }
     }
@@ -333,6 +344,7 @@ pub fn unseen(history: &History, settings: &Settings) -> Option<Finding> {
                     settings.name(node)
                 );
                 Finding::new("Lost write", text, history, &[place, first.0])
+                    .accusing(log_words(key), &[&message])
             })
         })
     })

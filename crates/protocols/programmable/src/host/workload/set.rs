@@ -4,6 +4,7 @@ use faultline_runtime::code::Datum;
 use faultline_sim::{Span, Time};
 
 use super::{Index, Workload};
+use crate::host::accused::Accused;
 use crate::host::finding::Finding;
 use crate::host::history::{History, Request, final_reads, numbered};
 use crate::host::message::{Body, int, items};
@@ -65,6 +66,10 @@ impl Offered {
         let text = format!("{node} returned {}, {why}", settings.excerpt(value));
         Some(Finding {
             figure: int(value).unwrap_or(0),
+            accused: Accused {
+                keys: Vec::new(),
+                values: vec![value.to_string()],
+            },
             ..Finding::new("Invented value", text, history, &[place])
         })
     }

@@ -8,9 +8,10 @@ use faultline_isolation::{
 use faultline_runtime::code::Datum;
 
 use super::{Index, Workload};
+use crate::host::accused::Accused;
 use crate::host::finding::{Finding, Safety};
 use crate::host::history::{History, Request, final_reads, numbered, transaction_name};
-use crate::host::message::{Body, abridged, int, items};
+use crate::host::message::{Body, int, items, plain};
 use crate::host::schema::Field;
 use crate::host::settings::Settings;
 
@@ -249,7 +250,7 @@ pub fn check(
 pub fn explain(violation: &Violation, history: &History) -> Finding {
     let anomaly = &violation.anomaly;
     let (transactions, places) = (violation.transactions, violation.places);
-    let involved = match anomaly {
+    let involved: Vec<usize> = match anomaly {
         Anomaly::Cycle(cycle) => cycle.iter().map(|one| one.first).collect(),
         Anomaly::Read { reader, key, .. } => {
             let mut involved = vec![*reader];
@@ -274,7 +275,41 @@ pub fn explain(violation: &Violation, history: &History) -> Finding {
         true => "Serializable, but not in real-time order".into(),
         false => title(anomaly),
     };
-    Finding::new(&title, text, history, &requests)
+    Finding {
+        accused: accused(anomaly, &involved, transactions),
+        ..Finding::new(&title, text, history, &requests)
+    }
+}
+
+/// The anomaly's keys, the values that the involved transactions wrote to them, and any element of
+/// a faulty read that may be the reason.
+fn accused(anomaly: &Anomaly, involved: &[usize], transactions: &[Transaction]) -> Accused {
+    let keys: Vec<String> = match anomaly {
+        Anomaly::Cycle(cycle) => cycle.iter().filter_map(|edge| edge.key.clone()).collect(),
+        Anomaly::Read { key, .. } => vec![key.clone()],
+    };
+    let mut values = Vec::new();
+    let operations = involved
+        .iter()
+        .flat_map(|index| &transactions[*index].operations);
+    for Operation { key, action } in operations.filter(|operation| keys.contains(&operation.key)) {
+        match (action, anomaly) {
+            (Action::Write(value) | Action::Append(value), _) => values.push(value.clone()),
+            (Action::Read(Some(found)), Anomaly::Read { fault, .. }) => {
+                let is_suspect = |value: &&String| match fault {
+                    ReadFault::Unwritten => writer(transactions, key, value).is_none(),
+                    ReadFault::Aborted => writer(transactions, key, value)
+                        .is_some_and(|index| transactions[index].outcome == Outcome::Aborted),
+                    ReadFault::Intermediate | ReadFault::Future => false,
+                    // The order of the whole list is in question.
+                    ReadFault::OtherOrder | ReadFault::Torn | ReadFault::Internal => true,
+                };
+                values.extend(found.iter().filter(is_suspect).cloned());
+            }
+            _ => {}
+        }
+    }
+    Accused { keys, values }
 }
 
 /// A lost update between two transactions is easier to follow as one event than as a cycle.
@@ -419,11 +454,16 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
     for (place, other) in final_reads(history) {
         for ((_, key, theirs), ours) in other.operations().zip(&held) {
             if theirs != *ours && !(is_empty(theirs) && is_empty(ours)) {
-                let (ours, theirs) = (abridged(ours, 4), abridged(theirs, 4));
+                let accused = first_difference(key, ours, theirs);
+                let [ours, theirs] = [*ours, theirs].map(|value| match value {
+                    Datum::List(elements) => accused.list(elements, 4),
+                    other => plain(other),
+                });
                 let other = settings.name(other.node);
                 let text =
                     format!("{node} ends with k{key}={ours} and {other} with k{key}={theirs}");
-                return Some(Finding::new("Divergence", text, history, &[first, place]));
+                let finding = Finding::new("Divergence", text, history, &[first, place]);
+                return Some(Finding { accused, ..finding });
             }
         }
     }
@@ -440,8 +480,24 @@ pub fn divergence(history: &History, settings: &Settings) -> Option<Finding> {
         })?;
         let name = transaction_name(place);
         let text = format!("{name}'s acknowledged write of {value} to k{key} is gone at the end");
-        Some(Finding::new("Lost write", text, history, &[place, first]))
+        let finding = Finding::new("Lost write", text, history, &[place, first]);
+        Some(finding.accusing(format!("k{key}"), &[value]))
     })
+}
+
+/// A key, with the elements at which its two lists part.
+fn first_difference(key: i64, ours: &Datum, theirs: &Datum) -> Accused {
+    let lists = [ours, theirs].map(|list| items(Some(list)));
+    let common = lists[0]
+        .iter()
+        .zip(lists[1])
+        .take_while(|(ours, theirs)| ours == theirs)
+        .count();
+    let elements = lists.iter().filter_map(|list| list.get(common));
+    Accused {
+        keys: vec![format!("k{key}")],
+        values: elements.map(Datum::to_string).collect(),
+    }
 }
 
 #[cfg(test)]
@@ -450,6 +506,15 @@ mod tests {
     use faultline_isolation::DependencyKind::{ReadWrite, WriteRead, WriteWrite};
 
     use super::*;
+
+    #[test]
+    fn lists_that_end_alike_are_quoted_where_they_differ() {
+        let [ours, theirs] = [[1, 2, 3, 4, 5, 6, 7], [1, 3, 2, 4, 5, 6, 7]]
+            .map(|list| Datum::List(list.map(Datum::Int).into()));
+        let accused = first_difference(1, &ours, &theirs);
+        assert_eq!(accused.list(items(Some(&ours)), 4), "[…, 2, 3, …, 6, 7]");
+        assert_eq!(accused.list(items(Some(&theirs)), 4), "[…, 3, 2, …, 6, 7]");
+    }
 
     #[test]
     fn only_a_lost_update_of_two_transactions_is_told_as_one_event() {

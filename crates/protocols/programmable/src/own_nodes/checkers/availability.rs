@@ -38,7 +38,13 @@ pub fn responds(lab: &Lab, limit: f64) -> Checked {
         });
         let (outcome, shown) = match (response, unmatched) {
             (Some(error), _) if in_time.is_some() => (
-                format!("and replied with an error at {}.", seconds(error.sent.at)),
+                format!(
+                    "and replied with an error{} at {}.",
+                    error
+                        .field("code")
+                        .map_or(String::new(), |code| format!(" (code {code})")),
+                    seconds(error.sent.at)
+                ),
                 response,
             ),
             (Some(one), _) => (

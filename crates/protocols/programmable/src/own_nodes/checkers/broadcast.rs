@@ -1,5 +1,7 @@
 //! Whether, and how quickly, broadcast values reach every node.
 
+use std::collections::BTreeSet;
+
 use faultline_evidence::{Breach, Call};
 use faultline_runtime::Lab;
 use faultline_runtime::text::listed;
@@ -7,6 +9,7 @@ use faultline_sim::{NodeId, Span};
 
 use super::super::OwnNodes;
 use super::super::replicas::Broadcast;
+use super::super::variables::{Change, numbers, variables};
 use super::Checked;
 use super::trace::{Message, Trace};
 use crate::sentences::seconds;
@@ -23,14 +26,14 @@ pub fn converges(lab: &Lab) -> Checked {
     let run = lab.scene::<OwnNodes>();
     match run.system.replicas.first_missing(run.config()) {
         Some((sent, lacking)) => {
-            Err(explain(&Trace::of(lab)?, sent, &lacking).marking(mark(sent.value)))
+            Err(explain(lab, &Trace::of(lab)?, sent, &lacking).marking(mark(sent.value)))
         }
         None => Ok(()),
     }
 }
 
 /// Follows a value to the point where it was lost.
-fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
+fn explain(lab: &Lab, trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
     let (run, value) = (trace.run, sent.value);
     let is_attempt = |one: &&Message| lacking.contains(&one.to) && one.mentions(value);
     let attempts: Vec<_> = trace.messages.iter().filter(is_attempt).collect();
@@ -46,10 +49,12 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
                 "{name} received {value} at {received}, but no longer had it after its crash at {}.",
                 seconds(crash)
             )).at(crash).in_call(call),
-            None => Breach::new(format!(
-                "{name} received {value} at {received}, but its final read does not include it."
-            ))
-            .in_call(call),
+            None => {
+                let found = format!(
+                    "{name} received {value} at {received}, but its final read does not include it."
+                );
+                at_removal(Breach::new(found).in_call(call), lab, trace, node, value)
+            }
         };
     }
     let names = match lacking.len() {
@@ -91,6 +96,36 @@ fn explain(trace: &Trace, sent: &Broadcast, lacking: &[NodeId]) -> Breach {
         .at(sent.received)
         .on_node(sent.origin),
     }
+}
+
+/// Points at the call that removed a value from the variable which a node's final read returned.
+fn at_removal(breach: Breach, lab: &Lab, trace: &Trace, node: NodeId, value: i64) -> Breach {
+    let mut responses = trace.messages.iter().rev();
+    let Some(read) =
+        responses.find(|response| response.from == node && trace.is_client(response.to))
+    else {
+        return breach;
+    };
+    let mut replay = lab.clone();
+    replay.seek(read.sent.at, u64::MAX);
+    let returned = read.numbers();
+    let store = variables(replay.scene(), node)
+        .into_iter()
+        .find(|(_, held)| !returned.is_empty() && BTreeSet::from_iter(numbers(held)) == returned);
+    let Some((store, _)) = store else {
+        return breach;
+    };
+    let is_removal = |change: &Change| {
+        change.node == node
+            && numbers(&change.before).contains(&value)
+            && !numbers(&change.after).contains(&value)
+    };
+    let Some(change) = store.changes(lab, read.sent.at).find(is_removal) else {
+        return breach;
+    };
+    let (at, name) = (seconds(change.at), store.name());
+    let sentence = format!("At {at}, it removed {value} from its variable {name}.");
+    store.blame(breach.at(read.sent.at), &change, &sentence)
 }
 
 pub fn median_latency(lab: &Lab, limit: f64) -> Checked {

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_sim::{Fault, Span, Time};
+use faultline_runtime::code::Datum;
+use faultline_sim::{Fault, NodeId, Span, Time};
 
 use super::super::OwnNodes;
+use super::super::variables::{Change, Variable, numbers, variables};
 use super::Checked;
 use super::trace::{Exchange, Message, Trace};
 use crate::sentences::seconds;
@@ -23,9 +25,105 @@ fn read<'a>(exchange: &Exchange<'a>) -> Option<(&'a Message, i64)> {
     Some((response, response.number("value")?))
 }
 
-fn wrong_read(found: String, response: &Message) -> Checked {
+fn wrong_read(found: String, response: &Message) -> Breach {
     let violation = Breach::new(found).in_call(response.sending());
-    Err(violation.on_line(response.line()))
+    violation.on_line(response.line())
+}
+
+fn total(value: &Datum) -> i64 {
+    numbers(value).into_iter().fold(0, i64::saturating_add)
+}
+
+/// The variable in which a program counts: its numbers have added up to every read of a node so far.
+fn tally(lab: &Lab, trace: &Trace, node: NodeId, until: Time) -> Option<Variable> {
+    let exchanges = trace.exchanges();
+    let mut reads: Vec<_> = exchanges.iter().filter_map(read).collect();
+    reads.retain(|(response, _)| response.from == node && response.sent.at <= until);
+    reads.sort_by_key(|(response, _)| response.sent);
+    let (mut replay, mut candidates) = (lab.clone(), None::<Vec<Variable>>);
+    for (response, count) in &reads {
+        replay.seek(response.sent.at, u64::MAX);
+        let matching = variables(replay.scene(), node)
+            .into_iter()
+            .filter(|(variable, value)| {
+                total(value) == *count
+                    && candidates
+                        .as_ref()
+                        .is_none_or(|known| known.contains(variable))
+            });
+        candidates = Some(matching.map(|(variable, _)| variable).collect());
+    }
+    // Any empty variable adds up to 0.
+    let has_counted = reads.iter().any(|(_, count)| *count > 0);
+    candidates.filter(|_| has_counted)?.into_iter().next()
+}
+
+/// Points a read that is too low at the first call that lowered its node's count. A node may forget
+/// others' additions in a crash, so a restart is blamed only for forgetting its `own`.
+fn at_decrease(
+    breach: Breach,
+    lab: &Lab,
+    trace: &Trace,
+    read: &Message,
+    own: Option<i64>,
+) -> Breach {
+    let Some(tally) = tally(lab, trace, read.from, read.sent.at) else {
+        return breach;
+    };
+    let is_decrease = |change: &Change| {
+        let after = total(&change.after);
+        change.node == read.from
+            && after < total(&change.before)
+            && (!change.is_restart || own.is_some_and(|own| after < own))
+    };
+    let Some(change) = tally.changes(lab, read.sent.at).find(is_decrease) else {
+        return breach;
+    };
+    tally.blame(
+        breach,
+        &change,
+        &format!("{}.", described(trace, &tally, &change)),
+    )
+}
+
+/// Points a read that is too high at the first call that raised any node's count beyond what
+/// clients had added.
+pub fn at_excess(breach: Breach, lab: &Lab, node: NodeId, until: Time) -> Breach {
+    let Ok(trace) = Trace::of(lab) else {
+        return breach;
+    };
+    let Some(tally) = tally(lab, &trace, node, until) else {
+        return breach;
+    };
+    let added = |at: Time| -> i64 {
+        let requests = trace.run.system.judge.history.iter();
+        let begun = requests.take_while(|request| request.start <= at);
+        begun
+            .filter_map(|request| request.body.number("delta"))
+            .sum()
+    };
+    let is_excess = |change: &Change| total(&change.after) > added(change.at);
+    let Some(change) = tally.changes(lab, until).find(is_excess) else {
+        return breach;
+    };
+    let sentence = format!(
+        "{}, although clients had added only {}.",
+        described(&trace, &tally, &change),
+        added(change.at)
+    );
+    tally.blame(breach, &change, &sentence)
+}
+
+/// "At 2.5 s, the total in n1's variable counts went from 9 to 7".
+fn described(trace: &Trace, tally: &Variable, change: &Change) -> String {
+    format!(
+        "At {}, the total in {}'s variable {} went from {} to {}",
+        seconds(change.at),
+        trace.run.name(change.node),
+        tally.name(),
+        total(&change.before),
+        total(&change.after)
+    )
 }
 
 /// The first of these additions that a node acknowledged without storing it or passing it on.
@@ -114,7 +212,8 @@ pub fn own_additions(lab: &Lab) -> Checked {
             if let Some(crash) = trace.interruption(node, Time::ZERO, response.sent.at) {
                 found += &format!(" It had crashed at {}.", seconds(crash));
             }
-            return wrong_read(found, response);
+            let breach = wrong_read(found, response);
+            return Err(at_decrease(breach, lab, &trace, response, Some(own)));
         }
     }
     Ok(())
@@ -141,7 +240,8 @@ pub fn monotonic_reads(lab: &Lab) -> Checked {
                 seconds(before.at),
                 seconds(now)
             );
-            return wrong_read(found, response);
+            let breach = wrong_read(found, response);
+            return Err(at_decrease(breach, lab, &trace, response, None));
         }
     }
     Ok(())
@@ -187,5 +287,9 @@ pub fn converges(lab: &Lab) -> Checked {
             }
         }
     }
-    Err(Breach::new(found).at(read_at).on_node(node))
+    let breach = Breach::new(found).at(read_at).on_node(node);
+    Err(match response {
+        Some(response) => at_decrease(breach, lab, &trace, response, None),
+        None => breach,
+    })
 }

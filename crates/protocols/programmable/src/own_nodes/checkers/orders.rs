@@ -8,7 +8,7 @@ use faultline_sim::{NodeId, Span, Time};
 
 use super::Checked;
 use super::trace::{Message, Trace, span};
-use crate::sentences::seconds;
+use crate::sentences::{quoted, seconds};
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(3);
@@ -58,7 +58,10 @@ pub fn uses_gateways(lab: &Lab) -> Checked {
     let at = seconds(direct.sent.at);
     blame(
         direct,
-        format!("At {at}, n1 sent a message directly to n4."),
+        format!(
+            "At {at}, n1 sent {} directly to n4.",
+            quoted(&direct.kind())
+        ),
     )
 }
 

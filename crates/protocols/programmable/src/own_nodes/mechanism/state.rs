@@ -8,7 +8,7 @@ use faultline_sim::NodeId;
 use super::super::OwnNodes;
 use super::payload;
 use crate::caption::seconds;
-use crate::host::message::{Body, plain, readable};
+use crate::host::message::{Body, displayed, readable, unambiguous};
 use crate::host::process::{Node, Timer};
 use crate::host::settings::Cables;
 use crate::host::workload::{Workload, register};
@@ -95,7 +95,7 @@ fn add(fields: &mut Vec<Field>, run: &Scene<OwnNodes>, id: NodeId, source: Sourc
     for (key, value) in own.iter().take(FIELDS_MAX) {
         let name = match (key, run.config().workload) {
             (Datum::Int(key @ 0..=1), Workload::LinKv) => register::letter(*key).into(),
-            _ => shortened(&plain(key), 14),
+            _ => shortened(&displayed(key), 14),
         };
         let is_it = |field: &Field| field.source == source && field.name == name;
         let place = fields.iter().position(is_it).unwrap_or(fields.len());
@@ -118,17 +118,19 @@ fn wordings(value: &Datum) -> [String; 2] {
         Datum::List(items) => (
             pluralise(items.len(), "item"),
             (items.len() <= ITEMS_MAX && items.iter().all(is_flat))
-                .then(|| items.iter().map(plain).collect()),
+                .then(|| items.iter().map(unambiguous).collect()),
         ),
         Datum::Dict(entries) => {
-            let entry = |(key, value): &(Datum, Datum)| format!("{}: {}", plain(key), plain(value));
+            let entry = |(key, value): &(Datum, Datum)| {
+                format!("{}: {}", unambiguous(key), unambiguous(value))
+            };
             let is_short = entries.len() <= ITEMS_MAX && entries.iter().all(|one| is_flat(&one.1));
             let mut items: Option<Vec<_>> = is_short.then(|| entries.iter().map(entry).collect());
             // In one order on every node, so that they can be compared.
             items.iter_mut().for_each(|items| items.sort());
             (pluralise(entries.len(), "key"), items)
         }
-        other => return [40, 10].map(|chars| shortened(&plain(other), chars)),
+        other => return [40, 10].map(|chars| shortened(&displayed(other), chars)),
     };
     let full = match (value, items) {
         (_, None) => count.clone(),
@@ -169,4 +171,29 @@ pub fn describe(fields: &[Field], node: usize) -> Option<String> {
     });
     let said = listed(said, "and");
     (!said.is_empty()).then(|| format!("Node n{} {said}.", node + 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn text(text: &str) -> Datum {
+        Datum::Text(text.into())
+    }
+
+    #[test]
+    fn values_that_differ_in_python_differ_on_the_stage() {
+        let pair = Datum::List(vec![text("n2"), Datum::Int(7)]);
+        let keys = [Datum::Int(1), text("1"), pair, text("n2, 7"), Datum::None];
+        let dict = Datum::Dict(keys.map(|key| (key, text("sent"))).into());
+        assert_eq!(
+            wordings(&dict)[0],
+            r#"{"1": sent, "n2, 7": sent, (n2, 7): sent, 1: sent, None: sent}"#
+        );
+        assert!(dict.to_string().contains(r#", ("n2", 7): "sent", "#));
+        let list = Datum::List(vec![text("n1"), text("None"), text(""), text("2.5")]);
+        assert_eq!(wordings(&list)[0], r#"[n1, "None", "", "2.5"]"#);
+        assert_eq!(wordings(&text("7"))[0], r#""7""#);
+        assert_eq!(wordings(&text("n1: ready"))[0], "n1: ready");
+    }
 }

@@ -4,50 +4,87 @@ use std::collections::BTreeMap;
 
 use faultline_evidence::Breach;
 use faultline_runtime::Lab;
-use faultline_runtime::text::listed;
-use faultline_sim::NodeId;
+use faultline_runtime::code::Datum;
+use faultline_runtime::text::{listed, shortened};
+use faultline_sim::{NodeId, Time};
 
+use super::super::variables::variables;
 use super::history::{Attributes, History, LEADER, Moment, TERM};
 use super::period::working_periods;
 use super::{is_majority, name, names, seconds};
+use crate::host::message::plain;
 
 pub fn is_safe(lab: &Lab, _: f64) -> Result<(), Breach> {
     let mut leaders = BTreeMap::new();
     for moment in &History::or_undecided(lab, Attributes::Election)?.0 {
         let (node, term, old) = (name(moment.node), moment.after().term, moment.before.term);
-        let fail = |found: String| Err(moment.breach(found).comparing(TERM));
         let when = seconds(moment.at);
         if term < old {
             let cause = match moment.after().life == moment.before.life {
                 true => "",
                 false => ", when it restarted",
             };
-            return fail(format!(
-                "{node} went back from term {old} to term {term} at {when}{cause}."
-            ));
+            let found =
+                format!("{node} went back from term {old} to term {term} at {when}{cause}.");
+            return Err(moment.breach(found).comparing(TERM));
         }
         if !moment.leads(moment.node) {
             continue;
         }
         let (first, since) = *leaders.entry(term).or_insert((moment.node, moment.at));
         if first != moment.node {
-            return fail(format!(
+            let found = format!(
                 "Term {term} has two leaders: {} from {}, and {node} from {when}.",
                 name(first),
                 seconds(since)
-            ));
+            );
+            // A node that both have counted may have voted twice.
+            let breach = with_votes(moment.breach(found).comparing(TERM), lab, first, since);
+            return Err(with_votes(breach, lab, moment.node, moment.at));
         }
         let reached = moment.nodes().filter(|id| moment.of(*id).term >= term);
         let reached: Vec<_> = reached.collect();
         if !is_majority(reached.len(), moment.states.len()) {
-            return fail(format!(
+            let found = format!(
                 "{node} became the leader of term {term} at {when} without a majority's votes: \
-                 only {} can have voted in that term. Does each voter count once?",
+                 only {} can have voted in that term.",
                 names(&reached)
+            );
+            let breach = moment.breach(found).comparing(TERM);
+            return Err(with_votes(breach, lab, moment.node, moment.at).and(
+                "Are the votes cleared for each election? Does it need more than half of the \
+                 nodes, each counted once and only for the current term?",
             ));
         }
     }
     Ok(())
+}
+
+/// Quotes and shows the votes that a new leader has counted. The task does not prescribe that
+/// variable, so it is recognised by its name.
+fn with_votes(breach: Breach, lab: &Lab, leader: NodeId, elected: Time) -> Breach {
+    let mut replay = lab.clone();
+    replay.seek(elected, u64::MAX);
+    let held = variables(replay.scene(), leader);
+    let votes = held.iter().find_map(|(variable, value)| {
+        let variable = variable.name();
+        let is_tally = match value {
+            Datum::List(_) | Datum::Dict(_) => variable.contains("vote") && variable != "voted_for",
+            Datum::Int(_) => variable.contains("votes") || variable.contains("vote_count"),
+            _ => false,
+        };
+        is_tally.then_some((variable, value))
+    });
+    let Some((variable, value)) = votes else {
+        return breach;
+    };
+    let value = match value {
+        Datum::List(voters) if !voters.is_empty() => listed(voters.iter().map(plain), "and"),
+        other => other.to_string(),
+    };
+    let (node, value) = (name(leader), shortened(&value, 120));
+    let sentence = format!("{node}'s variable {variable} held {value}.");
+    breach.and(&sentence).suspecting(&variable)
 }
 
 pub fn has_leader(lab: &Lab, limit: f64) -> Result<(), Breach> {
@@ -100,9 +137,10 @@ pub fn is_stable(lab: &Lab, _: f64) -> Result<(), Breach> {
         if let Some((leader, term)) = agreed.filter(|(_, term)| moment.after().term > *term) {
             let found = format!(
                 "All nodes followed {} in term {term} and nothing had failed, but {} started \
-                 another election at {}.",
+                 another election, for term {}, at {}.",
                 name(leader),
                 name(moment.node),
+                moment.after().term,
                 seconds(moment.at)
             );
             return Err(moment.breach(found).comparing(TERM));

@@ -4,11 +4,13 @@ use std::rc::Rc;
 
 use faultline_evidence::Breach;
 use faultline_runtime::code::{Datum, Entries};
+use faultline_runtime::text::shortened;
 use faultline_runtime::{Lab, Scene};
 use faultline_sim::{NodeId, Time};
 
 use super::super::OwnNodes;
 use super::name;
+use crate::host::message::readable;
 use crate::host::process::Node;
 
 /// The attributes that the task prescribes.
@@ -203,6 +205,9 @@ fn entry(content: &Datum) -> Result<Entry, String> {
             term,
             content: content.clone(),
         }),
-        _ => Err("a log entry is not of the form [term, command]".into()),
+        _ => Err(format!(
+            "a log entry is not of the form [term, command], but {}",
+            shortened(&readable(content).to_string(), 60)
+        )),
     }
 }

@@ -4,11 +4,16 @@ use std::collections::BTreeMap;
 
 use faultline_evidence::Breach;
 use faultline_runtime::Lab;
+use faultline_runtime::text::shortened;
 use faultline_sim::{NodeId, Time};
 
 use super::history::{Attributes, Entry, History, LOG, Moment};
 use super::period::working_periods;
 use super::{is_majority, name, names, seconds};
+use crate::host::message::readable;
+
+/// The length at which a quoted entry is cut short.
+const ENTRY_CHARS: usize = 80;
 
 pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
     let history = History::or_undecided(lab, Attributes::Log)?;
@@ -22,7 +27,7 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
             if first != entry || before != previous {
                 let difference = match first == entry {
                     true => format!("after an entry of term {previous} instead of term {before}"),
-                    false => "with a different command".into(),
+                    false => format!("with a different command: {}", contrast(entry, first)),
                 };
                 let found = format!(
                     "{} stored entry {index} of term {term}. At {}, {} has it {difference}.",
@@ -36,6 +41,23 @@ pub fn logs_match(lab: &Lab, _: f64) -> Result<(), Breach> {
         }
     }
     Ok(())
+}
+
+/// "[2, "a"] instead of [1, "b"]". Long entries are quoted from just before they differ.
+fn contrast(found: &Entry, expected: &Entry) -> String {
+    let texts = [found, expected].map(|entry| readable(&entry.content).to_string());
+    let pairs = texts[0].chars().zip(texts[1].chars());
+    let common = pairs
+        .take_while(|(found, expected)| found == expected)
+        .count();
+    let [found, expected] = texts.map(|text| {
+        if common < ENTRY_CHARS / 2 {
+            return shortened(&text, ENTRY_CHARS);
+        }
+        let rest: String = text.chars().skip(common - ENTRY_CHARS / 4).collect();
+        format!("…{}", shortened(&rest, ENTRY_CHARS))
+    });
+    format!("{found} instead of {expected}")
 }
 
 /// An entry, and who first regarded it as committed.
@@ -90,9 +112,10 @@ fn threat(moment: &Moment, place: usize, commit: &Commit) -> Option<String> {
     let (node, when) = (|| name(moment.node), || seconds(moment.at));
     if place < moment.after().committed && !has(&moment.node) {
         return Some(format!(
-            "at {} {} has a different entry committed there",
+            "at {} {} has a different entry committed there: {}",
             when(),
-            node()
+            node(),
+            contrast(&moment.after().log[place], commit.entry)
         ));
     }
     let is_later_leader = |id: &NodeId| moment.leads(*id) && moment.of(*id).term > commit.term;
@@ -159,4 +182,27 @@ pub fn commits_advance(lab: &Lab, limit: f64) -> Result<(), Breach> {
         }
     }
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use faultline_runtime::code::Datum;
+
+    use super::*;
+
+    #[test]
+    fn entries_are_quoted_where_they_differ() {
+        let entry = |command: String| Entry {
+            term: 1,
+            content: Datum::List(vec![Datum::Int(1), Datum::Text(command)]),
+        };
+        let quoted =
+            |start: &str| contrast(&entry(format!("{start}x=3")), &entry(format!("{start}x=4")));
+        assert_eq!(quoted(""), r#"[1, "x=3"] instead of [1, "x=4"]"#);
+        let long = quoted(&"a".repeat(200));
+        assert!(
+            long.contains("x=3") && long.contains("x=4") && long.len() < 100,
+            "{long}"
+        );
+    }
 }

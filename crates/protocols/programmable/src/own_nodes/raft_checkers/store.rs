@@ -91,6 +91,13 @@ fn described(lab: &Lab, operation: &Operation) -> String {
     let key = letter(operation.key.parse().unwrap_or(0));
     match &operation.action {
         Action::Write { value: Some(value) } => format!("{client}'s write of {key} = {value}"),
+        Action::Cas {
+            expected: Some(from),
+            new: Some(to),
+            ..
+        } => {
+            format!("{client}'s compare-and-set of {key} from {from} to {to}")
+        }
         _ => format!("{client}'s compare-and-set of {key}"),
     }
 }

@@ -1,0 +1,79 @@
+//! The keys and values that a finding accuses, which no quotation of its requests may leave out.
+
+use faultline_runtime::code::Datum;
+
+use super::message::{items, selection};
+
+/// Both are written as in a sentence. The default accuses nothing in particular.
+#[derive(Clone, Debug, Default)]
+pub struct Accused {
+    /// Logs, or keys of transactions.
+    pub keys: Vec<String>,
+    /// Messages in those logs, or elements of lists and sets.
+    pub values: Vec<String>,
+}
+
+impl Accused {
+    pub const fn is_empty(&self) -> bool {
+        self.keys.is_empty() && self.values.is_empty()
+    }
+
+    /// Whether a quotation that has no room for every key should have this one.
+    pub fn concerns(&self, key: &str) -> bool {
+        self.keys.is_empty() || self.keys.iter().any(|accused| accused == key)
+    }
+
+    /// A list with its accused elements, and with the last others up to `most` in all.
+    pub fn list(&self, elements: &[Datum], most: usize) -> String {
+        let written: Vec<_> = elements.iter().map(Datum::to_string).collect();
+        format!("[{}]", self.select(elements, &written, most))
+    }
+
+    /// The same for a poll's `[offset, message]` pairs, without brackets around them all.
+    pub fn pairs(&self, pairs: &[Datum], most: usize) -> String {
+        let message = |pair| items(Some(pair)).last().map(Datum::to_string);
+        let written: Vec<_> = pairs
+            .iter()
+            .map(|pair| message(pair).unwrap_or_default())
+            .collect();
+        self.select(pairs, &written, most)
+    }
+
+    /// Two occurrences of a value are enough to show a duplicate.
+    fn select(&self, all: &[Datum], written: &[String], most: usize) -> String {
+        let mut kept = Vec::new();
+        for value in &self.values {
+            kept.extend(
+                (0..all.len())
+                    .filter(|index| written[*index] == *value)
+                    .take(2),
+            );
+        }
+        selection(all, most, &|index| kept.contains(&index))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn quoted(elements: &[i64], accused: &[i64]) -> String {
+        let accused = Accused {
+            keys: Vec::new(),
+            values: accused.iter().map(i64::to_string).collect(),
+        };
+        let elements: Vec<_> = elements.iter().copied().map(Datum::Int).collect();
+        accused.list(&elements, 3)
+    }
+
+    #[test]
+    fn an_abridged_list_keeps_every_accused_value() {
+        let log = [1, 2, 3, 4, 5, 6, 7];
+        assert_eq!(quoted(&log, &[]), "[…, 5, 6, 7]");
+        assert_eq!(quoted(&log, &[1]), "[1, …, 6, 7]");
+        assert_eq!(quoted(&log, &[2, 4]), "[…, 2, …, 4, …, 7]");
+        assert_eq!(quoted(&log, &[1, 2, 3, 5]), "[1, 2, 3, …, 5, …]");
+        assert_eq!(quoted(&[8; 9], &[8]), "[8, 8, …, 8]");
+        assert_eq!(quoted(&[], &[8]), "[]");
+    }
+}

@@ -1,0 +1,108 @@
+//! The values behind a finding, for a failed test. The stage has room only for the finding itself.
+
+use faultline_isolation::{Action, Anomaly, Dependency, DependencyKind, Transaction};
+
+use crate::host::accused::Accused;
+use crate::host::finding::Finding;
+use crate::host::history::{History, Request, describe, seconds, transaction_name};
+use crate::host::message::entries;
+use crate::host::settings::Settings;
+use crate::host::workload::kafka::log_words;
+use crate::host::workload::transactions::{self, Violation};
+
+/// Of a finding with more requests, only the first ones and the blamed one are quoted.
+const QUOTED_MAX: usize = 4;
+/// The pairs of a poll that are quoted, unless more are accused.
+const PAIRS_MAX: usize = 3;
+
+/// A sentence for each of a finding's requests, with a space before each.
+pub fn requests(finding: &Finding, history: &History, settings: &Settings) -> String {
+    let mut sentences = String::new();
+    for (index, place) in finding.requests.iter().enumerate() {
+        if index < QUOTED_MAX || finding.blamed == Some(*place) {
+            let quote = request(history, *place, settings, &finding.accused);
+            sentences.extend([" ", &quote, "."]);
+        }
+    }
+    sentences
+}
+
+fn request(history: &History, place: usize, settings: &Settings, accused: &Accused) -> String {
+    let request = &history[place];
+    let (client, node) = (settings.name(request.client), settings.name(request.node));
+    let heading = format!("{client} to {node} at {}", seconds(request.start));
+    if let Some(poll) = poll(request, accused) {
+        format!("{heading}: {poll}")
+    } else if request.is_optional() && (accused.keys.is_empty() || !request.is_ok()) {
+        let (name, outcome) = (
+            transaction_name(place),
+            request.outcome_words(settings, accused),
+        );
+        format!("{name}, {heading}: the final read of every key ({outcome})")
+    } else {
+        describe(history, place, settings, accused)
+    }
+}
+
+/// A successful poll of the accused log.
+fn poll(request: &Request, accused: &Accused) -> Option<String> {
+    let log = accused
+        .keys
+        .first()
+        .filter(|_| request.result("msgs").is_some())?;
+    let mut offsets = entries(request.body.get("offsets")).iter();
+    let (_, from) = offsets.find(|(key, _)| log_words(key) == *log)?;
+    let returned = match request.polled(accused) {
+        [] => "nothing".to_owned(),
+        pairs => format!("{} as [offset, message]", accused.pairs(pairs, PAIRS_MAX)),
+    };
+    Some(format!(
+        "a poll of {log} from offset {from} returned {returned}"
+    ))
+}
+
+/// An anomaly in which each step of a cycle names the values that were written.
+pub fn with_values(violation: &Violation, history: &History) -> Finding {
+    let mut finding = transactions::explain(violation, history);
+    if let Anomaly::Cycle(cycle) = &violation.anomaly {
+        let edges = cycle.iter().zip(cycle.iter().cycle().skip(1));
+        let steps = edges.map(|(edge, next)| step(violation, edge, next.first));
+        if let Some(steps) = steps.collect::<Option<Vec<_>>>() {
+            finding.text = faultline_runtime::text::listed(steps, "and");
+        }
+    }
+    finding
+}
+
+fn step(violation: &Violation, edge: &Dependency, next: usize) -> Option<String> {
+    let key = edge.key.as_deref().unwrap_or_default();
+    let [first, second] = [edge.first, next].map(|index| transaction_name(violation.places[index]));
+    let [earlier, later] =
+        [edge.first, next].map(|index| written(&violation.transactions[index], key));
+    Some(match edge.kind {
+        DependencyKind::WriteWrite => {
+            format!(
+                "{second} wrote {} to {key} after {first} wrote {}",
+                later?, earlier?
+            )
+        }
+        DependencyKind::WriteRead => {
+            format!("{second} read {first}'s write of {} to {key}", earlier?)
+        }
+        DependencyKind::ReadWrite => {
+            format!("{first} missed {second}'s write of {} to {key}", later?)
+        }
+        DependencyKind::Time => format!("{second} began after {first} completed"),
+    })
+}
+
+/// The last value that a transaction wrote to a key.
+fn written<'a>(transaction: &'a Transaction, key: &str) -> Option<&'a str> {
+    let mut operations = transaction.operations.iter().rev();
+    operations.find_map(|operation| match &operation.action {
+        Action::Write(value) | Action::Append(value) if operation.key == key => {
+            Some(value.as_str())
+        }
+        _ => None,
+    })
+}

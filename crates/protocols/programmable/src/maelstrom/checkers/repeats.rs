@@ -1,0 +1,167 @@
+//! Finding a transaction that a node ran again after a service had stored its writes.
+//!
+//! Clients see only the resulting anomaly, often a cycle. The node's requests to the service show
+//! its cause.
+
+use std::collections::BTreeSet;
+
+use faultline_evidence::{Breach, Call};
+use faultline_runtime::Lab;
+use faultline_runtime::checker::field;
+use faultline_runtime::code::Datum;
+use faultline_sim::{Entry, EntryId, Kind, Time};
+
+use super::super::Maelstrom;
+use super::quotes;
+use crate::host::calls::delivers;
+use crate::host::finding::Finding;
+use crate::host::history::{History, Request, numbered, seconds, transaction_name};
+use crate::host::message::items;
+use crate::host::settings::Role;
+
+/// A compare-and-set that put one of a transaction's writes into a service.
+struct Store<'a> {
+    /// The service's `cas_ok`.
+    reply: &'a Entry,
+    key: i64,
+    value: &'a Datum,
+}
+
+/// Words an anomaly by its cause, if a transaction was applied twice before it.
+pub fn explain(lab: &Lab, finding: &Finding) -> Option<Breach> {
+    let run = lab.scene::<Maelstrom>();
+    let (history, settings) = (&run.system.judge.history, run.config());
+    // A repeated write can also upset the order of transactions that it is not among.
+    let writers = numbered(history).filter(|(_, request)| {
+        let mut operations = request.operations();
+        operations.any(|(function, key, _)| {
+            function != "r" && finding.accused.keys.contains(&format!("k{key}"))
+        })
+    });
+    let involved = finding.requests.iter().copied();
+    let mut suspects = involved.chain(writers.map(|(place, _)| place));
+    suspects.find_map(|place| {
+        let (request, name) = (&history[place], transaction_name(place));
+        let effects = effects(lab, request);
+        let stores = stores(lab, request, &effects);
+        let (first, others) = stores.split_first()?;
+        let again = retry(&effects, first.reply)?;
+        if finding.at.is_some_and(|at| at < again.time) {
+            return None;
+        }
+        let is_same = |store: &&Store| (store.key, store.value) == (first.key, first.value);
+        let sequel = match others.iter().find(is_same) {
+            Some(second) => format!("stored it again at {}", seconds(second.reply.time)),
+            None => later_read(lab, history, request, first.reply.time)?,
+        };
+        let node = settings.name(request.node);
+        let service = settings.name(first.reply.node?);
+        let found = format!(
+            "{name} was applied twice: {service} stored its write of {} to k{} at {}. Without \
+             {service}'s reply, {node} ran it again at {}, and {sequel}. {}{}",
+            first.value,
+            first.key,
+            seconds(first.reply.time),
+            seconds(again.time),
+            finding.sentence(),
+            quotes::requests(finding, history, settings)
+        );
+        let breach = Breach {
+            at: finding.at,
+            ..Breach::new(found)
+        };
+        let line = again.payload.as_ref()?.source_line();
+        Some(breach.in_call(Call::of(again)?).on_line(line))
+    })
+}
+
+/// The node's next request to a service after a reply that it has not received, if that repeats its
+/// first. A node that has the reply, or asks for something else, is only going on with its work.
+fn retry<'a>(effects: &[&'a Entry], reply: &Entry) -> Option<&'a Entry> {
+    let mut requests = (effects.iter().copied())
+        .filter(|entry| matches!(entry.kind, Kind::Sent { to, .. } if Some(to) == reply.node));
+    let first = requests.next()?;
+    let next = requests.find(|request| request.id > reply.id)?;
+    let has_received = effects.iter().any(|entry| {
+        matches!(entry.kind, Kind::Delivered { .. })
+            && entry.cause == Some(reply.id)
+            && entry.id < next.id
+    });
+    let subject =
+        |request: &Entry| Some((request.payload.as_ref()?.label(), field(request, "key")));
+    (!has_received && subject(first) == subject(next)).then_some(next)
+}
+
+/// The entries of the trace that a request led to, in order.
+fn effects<'a>(lab: &'a Lab, request: &Request) -> Vec<&'a Entry> {
+    let mut causes = BTreeSet::new();
+    let entries = lab.entries(0, usize::MAX).filter(|entry| {
+        // The client's next request follows from this one's response, but is no part of it.
+        let is_effect = entry.node != Some(request.client)
+            && entry.cause.is_some_and(|cause| causes.contains(&cause));
+        (is_effect || delivers(entry, request)) && causes.insert(entry.id)
+    });
+    entries.collect()
+}
+
+fn stores<'a>(lab: &Lab, request: &'a Request, effects: &[&'a Entry]) -> Vec<Store<'a>> {
+    let settings = lab.scene::<Maelstrom>().config();
+    let effect = |id: EntryId| effects.iter().find(|entry| entry.id == id);
+    let mut stores = Vec::new();
+    for &reply in effects {
+        if matches!(reply.kind, Kind::Sent { .. })
+            && reply
+                .node
+                .is_some_and(|node| matches!(settings.role(node), Role::Service(_)))
+            && reply
+                .payload
+                .as_ref()
+                .is_some_and(|payload| payload.label() == "cas_ok")
+            && let Some(cas) = reply.cause.and_then(effect)
+        {
+            let writes = request
+                .operations()
+                .filter(|(function, ..)| *function != "r");
+            let added = writes
+                .filter(|(.., value)| mentions(cas, "to", value) > mentions(cas, "from", value));
+            stores.extend(added.map(|(_, key, value)| Store { reply, key, value }));
+        }
+    }
+    stores
+}
+
+/// Counts a value in a field of a message. Programs encode their data in any way, but no two
+/// writes have the same value.
+fn mentions(entry: &Entry, name: &str, value: &Datum) -> usize {
+    let (text, value) = (field(entry, name).unwrap_or_default(), value.to_string());
+    let words = text.split(|letter: char| !letter.is_alphanumeric());
+    words.filter(|word| *word == value).count()
+}
+
+/// A clause about a value in the response that did not exist until the transaction was `stored`.
+fn later_read(lab: &Lab, history: &History, request: &Request, stored: Time) -> Option<String> {
+    let operations: Vec<_> = request.operations().collect();
+    let mut reads = operations
+        .iter()
+        .enumerate()
+        .filter(|(_, (function, ..))| *function == "r");
+    reads.find_map(|(index, (_, key, read))| {
+        let value = items(Some(read)).last().unwrap_or(read);
+        let is_its_write = |(function, written_key, written): (&str, i64, &Datum)| {
+            function != "r" && (written_key, written) == (*key, value)
+        };
+        if operations[index..].iter().copied().any(is_its_write) {
+            return Some(format!("read back its own write of {value} to k{key}"));
+        }
+        let place = history
+            .iter()
+            .position(|other| other.operations().any(is_its_write))?;
+        let writer = &history[place];
+        let at = stores(lab, writer, &effects(lab, writer))
+            .first()?
+            .reply
+            .time;
+        let name = transaction_name(place);
+        (at > stored).then(|| format!("read k{key}={value}, which {name} had written in between"))
+    })
+}

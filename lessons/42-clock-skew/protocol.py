@@ -242,6 +242,13 @@ def ntp_bound(cluster: Cluster) -> None:
         assert excess < 1e-6, f"{e.node}'s error is over half the round trip."
 
 
+def stamped(write: object) -> str:
+    match write:
+        case [float() | int() as ts, x]:
+            return f"x = {x} (timestamp {ts:.2f} s)"
+    return "nothing" if write is None else repr(write)
+
+
 @eventually(within=12, survives="latency crash pause partition loss")
 def replicas_converge(cluster: Cluster) -> None:
     """Once writes stop, both replicas hold the one with the top timestamp."""
@@ -250,10 +257,11 @@ def replicas_converge(cluster: Cluster) -> None:
         return  # Each write restarts the deadline.
     if last := top_write(cluster):
         for node in cluster.running(Replica):
-            if node.disk.get("x") != [last.ts, last.x]:
+            if (held := node.disk.get("x")) != [last.ts, last.x]:
                 raise Violation(
-                    f"{node.id} does not hold x = {last.x}, "
-                    f"which {last.node} acknowledged at {last.time:.1f} s.",
+                    f"{node.id} holds {stamped(held)} instead of "
+                    f"{stamped([last.ts, last.x])}, which {last.node} "
+                    f"acknowledged at {last.time:.1f} s.",
                     node=node.id,
                 )
 

@@ -468,20 +468,36 @@ def genuine_posts(cluster: Cluster) -> None:
         )
 
 
-@checker
+def difference(chat: object, deliveries: list[Event]) -> str | None:
+    """Where a chat first differs from a node's deliveries."""
+    shown = [post["text"] for post in chat] if isinstance(chat, list) else []
+    delivered = [e.text for e in deliveries]
+    for place, texts in enumerate(zip_longest(shown, delivered), 1):
+        has, due = (f"“{text}”" if text else "nothing" for text in texts)
+        if has != due:
+            return f"{has} in position {place}, where it delivered {due}"
+    return None
+
+
+@checker(watches="chat")
 def chats_kept(cluster: Cluster) -> None:
     """A node's chat lists exactly the posts that it has delivered."""
     for node in cluster.running(Member):
-        delivered = [e.text for e in cluster.events("deliver", by=node.id)]
-        shown = [post["text"] for post in node.chat]
-        for place, texts in enumerate(zip_longest(shown, delivered), 1):
-            has, due = (f"“{text}”" if text else "nothing" for text in texts)
-            if has != due:
-                raise Violation(
-                    f"At {cluster.now:.1f} s, {node.id}'s chat has {has} in "
-                    f"position {place}, where it delivered {due}.",
-                    node=node.id,
-                )
+        deliveries = cluster.events("deliver", by=node.id)
+        if not (why := difference(node.chat, deliveries)):
+            continue
+        # Look for the first change of the chat, or delivery, that split them.
+        changes = cluster.changes("chat", by=node.id)
+        cause = None
+        for e in sorted(changes + deliveries, key=lambda event: event.time):
+            chats = [[], *(new.value for new in changes if new.time <= e.time)]
+            made = [post for post in deliveries if post.time <= e.time]
+            if first := difference(chats[-1], made):
+                cause, why = e, first
+                break
+        at = cause.time if cause else cluster.now
+        text = f"At {at:.1f} s, {node.id}'s chat has {why}."
+        raise Violation(text, node=node.id, cause=cause)
 
 
 @checker

@@ -184,13 +184,20 @@ def removal(cluster: Cluster, report: Event, item: str) -> str:
     return "it has seen nobody add"
 
 
+def contents(items: list[str]) -> str:
+    return f"[{', '.join(map(str, items))}]"
+
+
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
 def convergence(cluster: Cluster) -> None:
     """Replicas that have received the same edits have the same cart."""
     known = views(cluster)
     for a, b in combinations(known, 2):
         agree = a.items == b.items or known[a].last != known[b].last
-        assert agree, f"{a.node} and {b.node} differ after the same edits."
+        assert agree, (
+            f"After the same edits, {a.node} has {contents(a.items)} "
+            f"but {b.node} has {contents(b.items)}."
+        )
 
 
 @invariant(survives="crash partition pause loss latency duplicate slow clock")
@@ -221,7 +228,10 @@ def carts_agree(cluster: Cluster) -> None:
     held = {cart.node: cart.items for cart in views(cluster)}
     for a, b in combinations(up, 2):
         agree = held.get(a, []) == held.get(b, [])
-        assert agree, f"{a} and {b} still have different carts."
+        assert agree, (
+            f"{a} still has {contents(held.get(a, []))} "
+            f"while {b} has {contents(held.get(b, []))}."
+        )
 
 
 @metric
@@ -419,17 +429,30 @@ def edits_spread(cluster: Cluster, limit: float) -> None:
                 )
 
 
+def largest(fields: dict) -> str:
+    """A sentence about the field that takes the most room."""
+    name = max(fields, key=lambda name: len(str(fields[name])))
+    value = fields[name]
+    if len(fields) == 1 and isinstance(value, dict) and value:
+        return largest(value)
+    text = f"The largest part is {name!r}, with {len(str(value))}"
+    if isinstance(value, (list, dict)):
+        return f"{text} in {len(value)} items."
+    return f"{text}."
+
+
 @checker
 def small_state(cluster: Cluster, limit: float) -> None:
     """Messages and disks stay small, however many edits there were."""
     envelope = {"index", "time", "node", "kind", "type", "src", "dest"}
     for msg in cluster.sent():
         fields = vars(msg)
-        size = sum(len(str(fields[name])) for name in set(fields) - envelope)
+        state = {name: fields[name] for name in fields if name not in envelope}
+        size = sum(len(str(value)) for value in state.values())
         if size > limit:
             raise Violation(
                 f"At {msg.time:.1f} s, {msg.src} sent {msg.dest} a {msg.type} "
-                f"message with {size} characters of state.",
+                f"message with {size} characters of state. {largest(state)}",
                 at=msg.time,
                 node=msg.src,
             )
@@ -438,6 +461,6 @@ def small_state(cluster: Cluster, limit: float) -> None:
         if size > limit:
             raise Violation(
                 f"At {cluster.now:.1f} s, {node.id}'s disk holds "
-                f"{size} characters.",
+                f"{size} characters. {largest(node.disk)}",
                 node=node.id,
             )

@@ -358,26 +358,52 @@ def checked_at(cluster: Cluster, write: Event) -> float:
     return due - CHECK_TO_WRITE
 
 
-@checker
+def overestimate(
+    cluster: Cluster, client: str, since: float, until: float
+) -> tuple[Event | None, str]:
+    """The first time that a client set its expiry too late, and a sentence."""
+    for change in cluster.changes("expiry", by=client):
+        at, expiry = change.time, change.value
+        if not since <= at <= until or not isinstance(expiry, (int, float)):
+            continue
+        granted = grants(cluster, client, at)
+        end = granted[-1].time + LEASE if granted else 0
+        if expiry > max(end, at) + ROUNDING:
+            truth = "Lock had granted it no lease"
+            if granted:
+                truth = (
+                    f"the lease that Lock granted at {granted[-1].time:.3f} s "
+                    f"ends at {end:.3f} s"
+                )
+            text = f"At {at:.3f} s, {client} set self.expiry to {expiry:.3f} s"
+            return change, f"{text}, but {truth}."
+    return None, ""
+
+
+@checker(watches="expiry")
 def writes_under_lease(cluster: Cluster) -> None:
     """A client writes only if it still had its lease when the job ended."""
     for e in cluster.sent("write", by=Client):
         token = getattr(e, "token", None)
         granted = with_token(grants(cluster, e.node, e.time), token)
         released = with_token(cluster.sent("release", by=e.node), token)
+        cause, mistake = None, ""
         if not granted:
             why = "Lock had not granted it that lease"
         elif released and released[0].index < e.index:
             why = f"it had released that lease at {released[0].time:.1f} s"
         elif (end := granted[-1].time + LEASE) < checked_at(cluster, e):
             why = f"its lease had expired by {end:.1f} s"
+            since = granted[0].time
+            cause, mistake = overestimate(cluster, e.node, since, e.time)
         else:
             continue
         what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
-        raise Violation(f"{what}, but {why}.", at=e.time, node=e.node)
+        text = f"{what}, but {why}. {mistake}".strip()
+        raise Violation(text, at=e.time, node=e.node, cause=cause)
 
 
-@checker
+@checker(watches="expiry")
 def cautious_expiry(cluster: Cluster) -> None:
     """A client's expiry is not later than its lease's end at Lock."""
     for node in cluster.running(Client):
@@ -385,20 +411,13 @@ def cautious_expiry(cluster: Cluster) -> None:
         expiry = getattr(node, "expiry", None)
         if not granted or not isinstance(expiry, (int, float)):
             continue
-        last = granted[-1]
         # An expiry in the past may only mean that the client has given up.
-        if expiry > max(last.time + LEASE, cluster.now) + ROUNDING:
-            read = [
-                e.time for e in cluster.received("grant") if e.cause is last
-            ]
-            at = read[0] if read else cluster.now
+        if expiry > max(granted[-1].time + LEASE, cluster.now) + ROUNDING:
+            cause, mistake = overestimate(cluster, node.id, 0, cluster.now)
             raise Violation(
-                f"Lock last granted {node.id}'s lease at {last.time:.3f} s, so "
-                f"it expires at {last.time + LEASE:.3f} s, but {node.id} set "
-                f"self.expiry to {expiry:.3f} s by {at:.3f} s. Does it count "
-                "from when it asked, and only after a grant?",
-                at=at,
-                node=node.id,
+                f"{mistake} Does it count from when it asked, and only after "
+                "a grant?",
+                cause=cause,
             )
 
 
@@ -416,12 +435,24 @@ def whole_jobs(cluster: Cluster) -> None:
             took := e.time - CHECK_TO_WRITE - reads[0].time
         ) < WORK - ROUNDING:
             why = f"after only {max(took, 0):.2f} s of a job of {WORK:g} s"
-        elif getattr(e, "file", None) != [*reads[0].file, entry]:
-            why = f"but it was not the file that it had read plus {entry}"
+        elif (file := getattr(e, "file", None)) != [*reads[0].file, entry]:
+            why = (
+                f"but its file was {file}, not the {reads[0].file} that it "
+                f"had read plus {entry}"
+            )
         else:
             continue
         what = f"{e.node} sent a write with token {token} at {e.time:.1f} s"
         raise Violation(f"{what}, {why}.", at=e.time, node=e.node)
+
+
+def belief(cluster: Cluster, client: str, at: float) -> str:
+    """A sentence about a client's expiry at a time, after a space."""
+    changes = [e for e in cluster.changes("expiry", by=client) if e.time <= at]
+    if not changes or not isinstance(changes[-1].value, (int, float)):
+        return ""
+    expiry, since = changes[-1].value, changes[-1].time
+    return f" Its self.expiry had been {expiry:.1f} s since {since:.1f} s."
 
 
 def require_writes(cluster: Cluster, within: float, since: float) -> None:
@@ -448,18 +479,19 @@ def require_writes(cluster: Cluster, within: float, since: float) -> None:
         else:
             text = (
                 f"At {end:.1f} s, {client} gave up {job}, although its lease "
-                "was still running at Lock. Was self.expiry extended in time?"
+                f"was still running at Lock.{belief(cluster, client, end)} "
+                "Was self.expiry extended in time?"
             )
         raise Violation(text, at=end, node=client)
 
 
-@checker
+@checker(watches="expiry")
 def jobs_finish(cluster: Cluster, within: float) -> None:
     """Every job ends with a write."""
     require_writes(cluster, within, since=0)
 
 
-@checker
+@checker(watches="expiry")
 def later_jobs_finish(cluster: Cluster, within: float) -> None:
     """Every job that begins 2 s after the last repair ends with a write."""
     require_writes(cluster, within, since=cluster.last_fault + 2)

@@ -493,9 +493,10 @@ def moments(cluster: Cluster, start: Event, report: Event) -> list[Ledger]:
     states = [Ledger(cluster, bank, end) for end in [*ends, report.index]]
     if found := [one for one in states if one.balance == report.balance]:
         return found
+    had = ", ".join(map(str, dict.fromkeys(state.balance for state in states)))
     raise Violation(
         f"{bank} reported a balance of {report.balance} for audit "
-        f"{start.audit}, but never had that balance during the audit.",
+        f"{start.audit}, but during the audit it only ever had {had}.",
         at=report.time,
         node=bank,
     )
@@ -511,8 +512,8 @@ def mismatches(
             said = own[dest].channels.get(src, 0)
             if true < 0:
                 why = (
-                    f"{dest}'s balance includes coins that {src} paid after "
-                    "recording its own"
+                    f"{dest}'s balance of {own[dest].balance} includes "
+                    f"{-true} coins that {src} paid after recording its own"
                 )
                 found.append((own[dest], why))
             elif said != true:
@@ -553,7 +554,11 @@ def one_report_each(cluster: Cluster) -> None:
         if not is_report(e):
             why = (
                 "needs whole numbers for its audit and balance, and channels "
-                "such as {'B': 10, 'C': 0}"
+                "such as {'B': 10, 'C': 0}, but has "
+            )
+            why += ", ".join(
+                f"{name}={getattr(e, name, None)!r}"
+                for name in ("audit", "balance", "channels")
             )
         elif e.audit not in starts or e.index < starts[e.audit]:
             why = f"is for audit {e.audit}, which had not begun"
@@ -592,12 +597,13 @@ def business_as_usual(cluster: Cluster) -> None:
         if payment in made:
             made.remove(payment)
         elif e.amount <= Ledger(cluster, e.node, e.index).balance:
-            text = f"{e.node} did not pay {e.to} when told to"
+            text = f"{e.node} did not pay {e.to} {e.amount} coins when told to"
             raise Violation(
                 f"{text}, at {e.time:.1f} s.", at=e.time, node=e.node
             )
-    for time, src, dest, _ in made:
-        raise Violation(f"Nobody told {src} to pay {dest}.", at=time, node=src)
+    for time, src, dest, amount in made:
+        text = f"Nobody told {src} to pay {dest} {amount} coins."
+        raise Violation(text, at=time, node=src)
 
 
 @checker

@@ -393,12 +393,17 @@ def finishes_in_time(cluster: Cluster, lengths: float) -> None:
     """The workers publish the output within so many task lengths."""
     for msg in cluster.received(by=FileSystem):
         if msg.src not in Worker.names:
-            raise Violation("Only workers may use Output.", at=msg.time)
+            text = f"{msg.src} sent Output a {msg.type} message"
+            raise Violation(f"{text}, but only workers may.", at=msg.time)
     deadline = lengths * WORK
     if not 0 < job_time(cluster) <= deadline:
+        published = cluster.events("published", by=FileSystem)
+        done = {e.task for e in published if e.time <= deadline}
+        missing = " or ".join(task for task in REDUCES if task not in done)
+        detail = f" There was no output from {missing}." if missing else ""
         raise Violation(
             f"The job was unfinished at {deadline:g} s, although an average "
-            f"task takes only {WORK:g} s.",
+            f"task takes only {WORK:g} s.{detail}",
             at=deadline,
         )
 

@@ -365,11 +365,42 @@ def charged_once(cluster: Cluster) -> None:
     assert not orders, f"Order {orders[0]} was charged twice."
 
 
+def cancellations(cluster: Cluster, order: int) -> list[Event]:
+    commands = cluster.commands("cancel")
+    return [e for e in commands if getattr(e, "order", 1) == order]
+
+
+def first_refund(cluster: Cluster, order: int) -> Event | None:
+    """The cancellation that published a refund, or else the refund itself."""
+    for e in cluster.sent("refund", by=Orders):
+        if getattr(e, "order", 0) == order:
+            for cancel in cancellations(cluster, order):
+                if abs(cancel.time + Orders.delay - e.time) < 1e-6:
+                    return cancel
+            return e
+    return None
+
+
+def last_decision(cluster: Cluster, order: int) -> tuple[Event | None, str]:
+    """When Orders last had to act on a cancellation, and a sentence."""
+    asked = cancellations(cluster, order)
+    if not asked:
+        return None, ""
+    text = f" The customer cancelled it at {asked[0].time:.1f} s"
+    for e in cluster.received("refused", by=Orders):
+        if getattr(e, "order", 0) == order:
+            return e, f"{text}, and Stock's refusal arrived at {e.time:.1f} s."
+    return asked[0], f"{text}."
+
+
 @invariant(survives="crash pause partition loss duplicate latency")
 def paid_for(cluster: Cluster) -> None:
     """An order that ships has been charged, and is never refunded."""
-    orders = accounts(cluster).unpaid
-    assert not orders, f"Order {orders[0]} has shipped for free."
+    for order in accounts(cluster).unpaid:
+        text = f"Order {order} has shipped for free."
+        if refund := first_refund(cluster, order):
+            text += f" Orders issued a refund at {refund.time:.1f} s."
+        raise Violation(text, cause=refund)
 
 
 @eventually(
@@ -387,9 +418,11 @@ def settled(cluster: Cluster) -> None:
     has_shipped = (latest.node, latest.kind) == ("Stock", "shipped")
     if has_shipped and latest.order < oldest.order:
         return
-    raise AssertionError(
+    cause, cancellation = last_decision(cluster, oldest.order)
+    raise Violation(
         f"Order {oldest.order} was charged at {oldest.time:.1f} s, but has "
-        "been neither shipped nor refunded."
+        f"been neither shipped nor refunded.{cancellation}",
+        cause=cause,
     )
 
 
@@ -424,14 +457,14 @@ def repeats_ignored(cluster: Cluster) -> int:
 @checker
 def cancelled_in_time(cluster: Cluster) -> None:
     """No order that the customer has cancelled is shipped."""
-    asked = {e.order: e.time for e in cluster.commands("cancel")}
+    asked = {e.order: e for e in cluster.commands("cancel")}
     for e in cluster.events("shipped", by=Stock):
         if e.order in asked:
             raise Violation(
                 f"Order {e.order} shipped at {e.time:.1f} s, although the "
-                f"customer had cancelled it at {asked[e.order]:.1f} s.",
+                f"customer had cancelled it at {asked[e.order].time:.1f} s.",
                 at=e.time,
-                node=e.node,
+                cause=asked[e.order],
             )
 
 

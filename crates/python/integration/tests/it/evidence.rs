@@ -1,5 +1,6 @@
 //! Where *Show me* opens a failure, and judging its case again.
 
+mod causes;
 mod retest;
 mod sweep;
 

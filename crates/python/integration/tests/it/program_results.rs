@@ -224,3 +224,32 @@ fn the_charts_of_workloads_agree_with_the_metrics() {
         assert_eq!(answered.last().unwrap().1, 40.0);
     }
 }
+
+#[test]
+fn numbers_in_a_tuple_key_are_not_taken_for_broadcast_values() {
+    let unheard = |kept: &str| {
+        let code = format!(
+            "from faultline import Node
+class Silent(Node):
+    def on_start(self): self.kept = {{{kept}: 'sent' for number in range(1000)}}
+    def on_broadcast(self, msg): self.reply(msg)
+    def on_read(self, msg): self.reply(msg, messages=[])"
+        );
+        let run = Run {
+            params: vec![("workload".into(), "broadcast".into())],
+            code,
+            ..Run::of_system("lab", 1)
+        };
+        faultline_systems::testing::number(&play(run, &[], "2s"), "unheard")
+    };
+    assert!(unheard("('n2', number)") > unheard("number"));
+}
+
+#[test]
+fn the_outbox_can_cancel_its_default_order() {
+    let course = course();
+    let run = course.lesson("57-outbox").unwrap().opening.clone();
+    let commands = [("100ms", "place Orders book"), ("200ms", "cancel Orders")];
+    let lab = play(run, &commands, "10s");
+    assert_eq!(lab.now(), faultline_sim::Time::from_secs(10));
+}

@@ -69,13 +69,14 @@ resultsStyle.replaceSync(`
 
   .open { margin-block: 0.15em; padding-block: 0.1em 0.5em; border-radius: 10px; }
   .stale .open { --tone: var(--muted); }
-  .explanation { grid-column: 1 / -1; display: flex; align-items: start; justify-content: space-between; gap: 0.4em 1em; }
-  .explanation > div { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0.15em; min-width: 0; overflow-wrap: anywhere; }
+  .explanation { grid-column: 1 / -1; display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: start; gap: 0.15em 1em; }
+  .explanation > div { display: contents; overflow-wrap: anywhere; }
+  .explanation > div > :not(.found) { grid-column: 1 / -1; }
   .found { font-size: 1.04em; white-space: pre-wrap; }
   .found b { color: var(--tone); }
   .schedule { font-size: 0.92em; }
   .source { padding: 0 0.3em; border-radius: 4px; background: var(--mark); color: #14171c; white-space: nowrap; }
-  .show { flex: none; width: calc(5 * var(--pitch) - 0.6em); margin-top: 0.2em; padding: 0; }
+  .show { grid-area: 1 / 2; flex: none; width: calc(5 * var(--pitch) - 0.6em); margin-top: 0.2em; padding: 0; }
   .frames li { display: flex; align-items: baseline; gap: 0.8em; white-space: nowrap; }
   .frames code { overflow: hidden; text-overflow: ellipsis; }
 
@@ -91,7 +92,7 @@ resultsStyle.replaceSync(`
     .line .marks { grid-area: 1 / 3 / 3; font-size: var(--marks-size, 1em); }
     .head .kinds { display: var(--detail-display, flex); }
     .seeds { display: none; }
-    .explanation { flex-direction: column; align-items: stretch; gap: 0.3em; }
+    .explanation { display: flex; flex-direction: column; align-items: stretch; gap: 0.3em; }
     .explanation > div { display: var(--detail-display, contents); }
     .found { order: -2; }
     .show { order: var(--show-order, -1); width: auto; min-height: var(--show-height, 2.6em); }

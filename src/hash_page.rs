@@ -1,6 +1,7 @@
 //! The hash playground, a part of the program that loads on demand. Its logic is in
 //! `faultline-hashes`.
 
+mod columns;
 mod controls;
 mod own_keys;
 mod pictures;

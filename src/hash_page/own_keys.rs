@@ -2,26 +2,28 @@
 
 use std::rc::Rc;
 
-use faultline_hashes::key_file::{self, BYTES_MAX, KEYS_MAX, KeyFile};
-use faultline_systems::text::grouped;
+use faultline_hashes::key_file::{self, BYTES_MAX, KEYS_MAX, KeyFile, KeyFileError, Table};
+use faultline_systems::text::{counted, grouped};
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use js_sys::{Reflect, Uint8Array};
+use js_sys::{JsString, Reflect, Uint8Array};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DataTransfer, File, HtmlDialogElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
+use super::columns::ColumnChoice;
 use super::screen::{Msg, Screen};
 use crate::app::dom;
-use crate::app::el::{button_of, el};
+use crate::app::el::{button_of, el, refused};
 
 pub const DIALOG: &str = "hash-keys-dialog";
+const TEXT_AREA: &str = "hash-keys-text";
 /// Browsers take seconds to lay out a much longer text area, so more than this bypasses it.
 const EDITABLE_BYTES: usize = 30_000;
 /// Dropped files that the editor or another page opens.
 const NOT_KEYS: [&str; 5] = [".py", ".json", ".toml", ".wasm", ".faultline"];
 
-type OnKeys = Callback<Result<KeyFile, String>>;
+type OnKeys = Callback<Msg>;
 
 /// Takes a file that is dropped anywhere for keys, before the editor or the site can claim it.
 pub fn listen_for_drops(on_keys: OnKeys) -> EventListener {
@@ -52,11 +54,14 @@ pub fn close_dialog() {
 
 fn open(file: File, on_keys: OnKeys) {
     spawn_local(async move {
-        let keys = match contents(&file).await {
-            Some(bytes) => key_file::read(&bytes).map_err(|error| error.to_string()),
+        let text = match contents(&file).await {
+            Some(bytes) => key_file::text_of(&bytes).map_err(|error| error.to_string()),
             None => Err("the browser could not read it".to_owned()),
         };
-        on_keys.emit(keys.map_err(|cause| format!("Could not use {}: {cause}.", file.name())));
+        on_keys.emit(match text {
+            Ok(text) => read(&text, &file.name()),
+            Err(cause) => Msg::Keys(Err(format!("Could not use {}: {cause}.", file.name()))),
+        });
     });
 }
 
@@ -66,8 +71,32 @@ async fn contents(file: &File) -> Option<Vec<u8>> {
     Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
 }
 
-fn parse(text: &str) -> Result<KeyFile, String> {
-    key_file::parse(text).map_err(|error| format!("Could not use these keys: {error}."))
+/// `source` names the text in a refusal.
+fn read(text: &str, source: &str) -> Msg {
+    if text.len() > BYTES_MAX {
+        return outcome(Err(KeyFileError::TooLarge), source);
+    }
+    let table = Table::new(text);
+    if table.has_several_columns() {
+        Msg::AskForColumn(Some(Rc::new(table)))
+    } else {
+        outcome(table.whole_lines(), source)
+    }
+}
+
+fn outcome(keys: Result<KeyFile, KeyFileError>, source: &str) -> Msg {
+    Msg::Keys(keys.map_err(|error| format!("Could not use {source}: {error}.")))
+}
+
+/// The text area's contents, with the paste in place of its selection.
+fn with_typed_keys(pasted: &str) -> Option<String> {
+    let area = dom::document().get_element_by_id(TEXT_AREA)?;
+    let area: HtmlTextAreaElement = area.unchecked_into();
+    // The selection is counted in UTF-16.
+    let typed = JsString::from(area.value());
+    let before = String::from(typed.slice(0, area.selection_start().ok()??));
+    let after = String::from(typed.slice(area.selection_end().ok()??, typed.length()));
+    Some(key_file::with_paste(&before, pasted, &after))
 }
 
 fn pasted_text(event: &Event) -> Option<String> {
@@ -81,6 +110,7 @@ fn pasted_text(event: &Event) -> Option<String> {
 #[derive(PartialEq, Properties)]
 struct Props {
     keys: Option<Rc<[String]>>,
+    table: Option<Rc<Table>>,
     refusal: Option<String>,
     on_keys: OnKeys,
 }
@@ -101,14 +131,27 @@ fn KeysForm(props: &Props) -> Html {
                     pasted_text(event).filter(|pasted| pasted.len() > EDITABLE_BYTES)
                 {
                     event.prevent_default();
-                    on_keys.emit(parse(&pasted));
+                    let text = with_typed_keys(&pasted).unwrap_or(pasted);
+                    on_keys.emit(read(&text, "these keys"));
                 }
             });
         || drop(listener)
     });
+    use_effect_with(props.table.is_none(), |is_typing| {
+        if *is_typing {
+            dom::focus(TEXT_AREA);
+        }
+    });
+    let unshown = (props.keys.as_ref())
+        .filter(|_| text.is_empty())
+        .map(|keys| {
+            let keys = counted(keys.len() as u64, "key", "keys");
+            format!("These will replace your {keys}.")
+        });
     let typed = text.setter();
     let area = el("textarea")
-        .id("hash-keys-text")
+        .id(TEXT_AREA)
+        .set_some("placeholder", unshown)
         .class("field")
         .set("rows", "9")
         .set("wrap", "off")
@@ -131,22 +174,28 @@ fn KeysForm(props: &Props) -> Html {
         }));
     let submit = button_of("btn primary", "Use these keys")
         .id("hash-keys-use")
-        .on_click(props.on_keys.reform(move |_| parse(&text)));
+        .on_click(props.on_keys.reform(move |_| read(&text, "these keys")));
     let about = format!(
-        "Paste up to {} keys, one to a line, or drop a file anywhere on the page. A column from \
-         a spreadsheet works too.",
+        "Paste up to {} keys, one to a line, or drop a file anywhere on the page. A spreadsheet \
+         saved as CSV works too.",
         grouped(KEYS_MAX as u64)
     );
+    let refusal = (props.refusal.clone()).map(|refusal| refused(refusal.into()));
+    if let Some(table) = props.table.clone() {
+        let on_keys = props.on_keys.reform(|keys| outcome(keys, "these keys"));
+        let on_back = props.on_keys.reform(|()| Msg::AskForColumn(None));
+        return el("div")
+            .class("hash-form")
+            .key("columns")
+            .child(el("div").child_some(refusal))
+            .child(html! { <ColumnChoice {table} {on_keys} {on_back} /> })
+            .into();
+    }
     el("div")
         .class("hash-form")
-        .child(el("label").set("for", "hash-keys-text").text(about))
+        .child(el("label").set("for", TEXT_AREA).text(about))
         .child(area)
-        .child_some(
-            props
-                .refusal
-                .clone()
-                .map(|refusal| crate::app::el::refused(refusal.into())),
-        )
+        .child_some(refusal)
         .child(
             el("div")
                 .class("row")
@@ -164,6 +213,8 @@ fn KeysForm(props: &Props) -> Html {
 impl Screen {
     pub(super) fn keys_form(&self) -> Html {
         let refusal = self.keys_note.clone().and_then(Result::err);
-        html! { <KeysForm keys={self.own_keys.clone()} {refusal} on_keys={self.link.callback(Msg::Keys)} /> }
+        let (keys, table) = (self.own_keys.clone(), self.table.clone());
+        let on_keys = self.link.callback(|message: Msg| message);
+        html! { <KeysForm {keys} {table} {refusal} {on_keys} /> }
     }
 }

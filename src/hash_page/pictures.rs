@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_hashes::{Figure, Lookup, Playground, Prefix, Tab};
+use faultline_hashes::{Figure, Lookup, PREFIXES_MAX, Playground, Prefix, Tab};
 use faultline_systems::sharding::quality::{
     Avalanche, CollidingKeys, Collisions, Rebalance, short_hex,
 };
@@ -137,6 +137,11 @@ fn lookup(lookup: Lookup, is_traced: bool) -> El {
             .child(el("td").child(bits))
             .child(el("td").text(prefix.hex))
     };
+    let caption = if lookup.has_more {
+        format!("Each row hashes one more of the key's first {PREFIXES_MAX} characters.")
+    } else {
+        "Each row hashes one more character of the key.".to_owned()
+    };
     let decimal = lookup.decimal.map(|number| format!(" = {number}"));
     let owners = lookup
         .owners
@@ -153,7 +158,7 @@ fn lookup(lookup: Lookup, is_traced: bool) -> El {
         .child(
             el("table")
                 .class("hash-prefixes")
-                .child(el("caption").text("Each row hashes one more character of the key."))
+                .child(el("caption").text(caption))
                 .child(el("tbody").children(lookup.prefixes.into_iter().map(row))),
         )
 }

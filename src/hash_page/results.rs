@@ -1,7 +1,8 @@
 //! The two hashes side by side, the scoreboard and the sentence.
 
-use faultline_hashes::{Action, Figure, KEY_CHARS_MAX, Results, SCORE_COLUMNS, Tab};
-use faultline_systems::text::capitalised;
+use faultline_hashes::key_file::KEY_CHARS_MAX;
+use faultline_hashes::{Action, Figure, Results, SCORE_COLUMNS, Tab};
+use faultline_systems::text::{capitalised, grouped};
 use faultline_view::theme::Theme;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -14,8 +15,7 @@ use crate::lesson_page::control::select;
 const ABOUT_SPREAD: &str = "The hash places the keys (dots), and the arcs of each node (server).";
 const ABOUT_COLLISIONS: &str =
     "Keys collide when they have the same hash. They then share a node, however many you add.";
-const ABOUT_AVALANCHE: &str =
-    "Flip one bit of a random key (row). A bit of the hash (column) flips ";
+const ABOUT_AVALANCHE: &str = "Flip one bit of a key (row). A bit of the hash (column) flips ";
 
 impl Screen {
     pub(super) fn results(&self, theme: &'static Theme) -> El {
@@ -98,7 +98,6 @@ impl Screen {
                 let field = el("input")
                     .id("hash-key")
                     .class("field")
-                    .set("maxlength", KEY_CHARS_MAX.to_string())
                     .set("autocomplete", "off")
                     .set("autocapitalize", "off")
                     .set("spellcheck", "false")
@@ -108,7 +107,15 @@ impl Screen {
                             event.target_unchecked_into::<HtmlInputElement>().value(),
                         ))
                     }));
+                let is_full = self.playground.setup().key.chars().count() == KEY_CHARS_MAX;
+                let limit = is_full.then(|| {
+                    let most = grouped(KEY_CHARS_MAX as u64);
+                    (el("span").set("role", "status")).text(format!(
+                        " A key has at most {most} characters; any more are left out."
+                    ))
+                });
                 line.child(el("label").text("Key ").child(field))
+                    .child_some(limit)
             }
         }
     }

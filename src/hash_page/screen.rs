@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use faultline_hashes::key_file::KeyFile;
+use faultline_hashes::key_file::{KeyFile, Table};
 use faultline_hashes::{Action, Keys, Playground, Tab};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
@@ -47,6 +47,8 @@ pub enum Msg {
     StartFrom(String),
     /// Keys have been pasted or dropped, or refused for this reason.
     Keys(Result<KeyFile, String>),
+    /// Asks which column of a table holds the keys, or stops asking.
+    AskForColumn(Option<Rc<Table>>),
     Open(Option<Modal>),
     ToggleHint,
     /// Turns presenter mode on or off; `true` if that was asked with a letter key.
@@ -65,6 +67,8 @@ pub struct Screen {
     pub own_keys: Option<Rc<[String]>>,
     /// What reading the learner's keys changed about them, or why they were refused.
     pub keys_note: Option<Result<String, String>>,
+    /// The table whose column of keys the learner has yet to choose.
+    pub table: Option<Rc<Table>>,
     pub shows_hint: bool,
     /// The next slice of work, if there may be more.
     pub work: Option<Timeout>,
@@ -92,6 +96,7 @@ impl Component for Screen {
             link: link.clone(),
             own_keys: opening.own_keys,
             keys_note: None,
+            table: None,
             shows_hint: false,
             work: None,
             awaits_success: false,
@@ -99,7 +104,7 @@ impl Component for Screen {
             address_bar: AddressBar::new(),
             address_timer: None,
             _listeners: [
-                own_keys::listen_for_drops(link.callback(Msg::Keys)),
+                own_keys::listen_for_drops(link.callback(|message: Msg| message)),
                 top::listen_for_keys(link.clone()),
             ],
         };
@@ -129,8 +134,17 @@ impl Component for Screen {
                 self.keys_note = Some(Ok(file.notes.join(" ")));
                 own_keys::close_dialog();
             }
-            Msg::Keys(Err(refusal)) => self.keys_note = Some(Err(refusal)),
+            Msg::Keys(Err(refusal)) => {
+                self.keys_note = Some(Err(refusal));
+                dom::show_soon("#refused");
+            }
+            Msg::AskForColumn(table) => {
+                self.keys_note.take_if(|note| note.is_err());
+                self.table = table;
+                self.modal = Some(Modal::Keys);
+            }
             Msg::Open(modal) => {
+                self.table = None;
                 self.keys_note.take_if(|note| note.is_err());
                 self.modal = modal;
             }

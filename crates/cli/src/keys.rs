@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::path::PathBuf;
 
 use faultline_course::{Panes, Run};
-use faultline_hashes::key_file::{self, BYTES_MAX, KeyFile};
+use faultline_hashes::key_file::{self, BYTES_MAX, KeyFile, KeyFileError, Table};
 use faultline_sim::Span;
 use faultline_systems::sharding::{INFO, RENDEZVOUS_MAX, own_keys};
 use faultline_systems::text::grouped;
@@ -23,6 +23,9 @@ pub struct KeysFile {
     /// input.
     #[arg(long, value_name = "FILE")]
     keys: Option<PathBuf>,
+    /// The column of --keys that holds the keys: its heading, or its number from 1.
+    #[arg(long, value_name = "COLUMN", requires = "keys")]
+    key_column: Option<String>,
 }
 
 impl KeysFile {
@@ -53,6 +56,33 @@ impl KeysFile {
         Ok(())
     }
 
+    /// Without `--key-column`, each line of a table is one key, as a composite key would be.
+    fn read(
+        &self,
+        bytes: &[u8],
+        refused: &dyn Fn(&dyn Display) -> Failure,
+    ) -> Result<KeyFile, Failure> {
+        let table = Table::new(&key_file::text_of(bytes).map_err(|why| refused(&why))?);
+        if let Some(name) = &self.key_column {
+            return table.keys_named(name).map_err(|why| refused(&why));
+        }
+        let choice = table.has_several_columns().then(|| {
+            let columns = table.columns_in_words();
+            format!("has the columns {columns}; use --key-column to say which holds the keys")
+        });
+        match (table.whole_lines(), choice) {
+            (Ok(mut file), choice) => {
+                file.notes
+                    .extend(choice.map(|choice| format!("The file {choice}.")));
+                Ok(file)
+            }
+            (Err(KeyFileError::Columns(_) | KeyFileError::TooLong(_)), Some(choice)) => {
+                Err(refused(&format!("the file {choice}")))
+            }
+            (Err(why), _) => Err(refused(&why)),
+        }
+    }
+
     /// Gives the run these keys and, if it `may_extend`, enough time to move them all.
     pub fn apply(&self, run: &mut Run, may_extend: bool) -> Result<(), Failure> {
         let Some(path) = &self.keys else {
@@ -68,7 +98,7 @@ impl KeysFile {
             return Err(refused(&why));
         }
         let bytes = input::bytes(path, "a file of keys", BYTES_MAX).map_err(|why| refused(&why))?;
-        let KeyFile { keys, notes } = key_file::read(&bytes).map_err(|why| refused(&why))?;
+        let KeyFile { keys, notes } = self.read(&bytes, &refused)?;
         for note in notes {
             say(&format!("note: {note}"));
         }

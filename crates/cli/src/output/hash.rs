@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use faultline_course::{RecordingPane, RecordingRequest, Session};
+use faultline_systems::sharding::quality::Probes;
 use faultline_systems::sharding::verdicts::{Finding, Trial};
 
 use crate::failure::{Failure, one_line};
@@ -13,10 +14,11 @@ pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), 
     let Some(trial) = Trial::of(session.lab(pane)) else {
         return Ok(());
     };
+    let probes = trial.probes();
     let avalanche = if trial.has_program() {
-        avalanche_of_program(session)?
+        avalanche_of_program(session, &probes)?
     } else {
-        trial.avalanche()
+        trial.avalanche(&probes)
     };
     writeln!(out)?;
     for (test, Finding { is_good, text }) in [
@@ -38,7 +40,7 @@ pub fn write(session: &Session, pane: usize, out: &mut dyn Write) -> Result<(), 
 }
 
 /// The grid has a run of its own, because a program that suits the real keys may fail on the grid's.
-fn avalanche_of_program(session: &Session) -> Result<Finding, Failure> {
+fn avalanche_of_program(session: &Session, probes: &Probes) -> Result<Finding, Failure> {
     let params = [("keys", "1"), ("strategy", "modulo")];
     let request = RecordingRequest {
         system: session.system().name.to_owned(),
@@ -54,14 +56,14 @@ fn avalanche_of_program(session: &Session) -> Result<Finding, Failure> {
         protocol: String::new(),
     };
     let judged = program::start(&request, program::UNNAMED, |lab| {
-        Trial::of(lab).map(|trial| trial.avalanche())
+        Trial::of(lab).map(|trial| trial.avalanche(probes))
     });
     let text = match judged {
         Ok(Some(finding)) => return Ok(finding),
         Ok(None) => "The program defines no hash function.".to_owned(),
-        Err(Failure::Refused(why)) => {
-            one_line(&format!("The program fails on short random keys: {why}"))
-        }
+        Err(Failure::Refused(why)) => one_line(&format!(
+            "The program did not get through the keys with flipped bits: {why}"
+        )),
         Err(failure) => return Err(failure),
     };
     Ok(Finding {

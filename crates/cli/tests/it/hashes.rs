@@ -138,6 +138,42 @@ fn own_keys_are_hashed_and_logged_by_name() {
 }
 
 #[test]
+fn a_table_of_keys_offers_its_columns() {
+    let here = Scratch::new("key-columns");
+    here.write("people.csv", "id,email\n1,a@x\n2,b@x\n3,a@x\n");
+    here.write("people.tsv", "id\temail\n1\ta@x\n");
+    let offer = "1 (“id”) and 2 (“email”); use --key-column";
+    for (arguments, keys, words) in [
+        ("people.csv", Some(4), offer),
+        ("people.csv --key-column email", Some(2), "column “email”"),
+        ("people.csv --key-column 1", Some(3), "column “id”"),
+        ("people.csv --key-column name", None, "no column “name”"),
+        ("people.tsv", None, offer),
+        ("people.tsv --key-column email", Some(1), "column “email”"),
+    ] {
+        let run = here.call(&format!("run sharding --format json --keys {arguments}"));
+        assert!(run.err.contains(words), "{arguments}: {}", run.err);
+        match keys {
+            Some(count) => assert_eq!(run.json()["metrics"]["keys_total"], count),
+            None => assert_eq!(run.code, 2),
+        }
+    }
+}
+
+#[test]
+fn avalanche_is_judged_on_keys_like_those_of_the_file() {
+    let here = Scratch::new("ignored-tail");
+    here.write("keys.txt", "ada@example.org\ngrace@example.org\n");
+    here.write(
+        "hash.py",
+        "import hashlib\ndef hash(key): return int(hashlib.md5(key[:8].encode()).hexdigest(), 16)",
+    );
+    let run = here.call("run sharding --keys keys.txt --code hash.py");
+    let verdict = "poor. With your hash, characters after the 8th are ignored";
+    assert!(run.out.contains(verdict), "{}", run.out);
+}
+
+#[test]
 fn what_would_be_another_run_is_refused() {
     let here = Scratch::new("refused-keys");
     here.write("keys.txt", "a\nb\n");

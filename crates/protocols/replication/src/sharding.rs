@@ -265,7 +265,7 @@ impl System for Sharding {
         /// over the nodes.
         "chi_square" = unevenness(run);
 
-        /// With a uniform hash, chi_square stays below this in 19 of 20 runs.
+        /// With a uniform hash, chi_square stays below this in 19 of 20 runs, except on a ring.
         "chi_square_limit" = chi_square_limit(run.system.nodes().members.len());
 
         /// Share of the hash's bits that flip with the lowest bit of a character; 0.5 is ideal.

@@ -1,11 +1,15 @@
 //! Reads a list of keys, one to a line, as editors and spreadsheets save it. Whatever is changed or
 //! doubtful gets a note.
 
+mod table;
+
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use faultline_input::text::{TextError, decode, normalize};
 use faultline_systems::text::{excerpt, grouped};
+
+pub use table::{Column, Table};
 
 /// The most keys in a list, not counting repeats.
 pub const KEYS_MAX: usize = 100_000;
@@ -69,13 +73,38 @@ pub enum KeyFileError {
     /// This line has a character that a terminal would act on.
     #[error("line {0} has the control character U+{code:04X}; remove it", code = u32::from(*.1))]
     Control(usize, char),
+    /// A cell in the column of keys has a line break or a tab, as named.
+    #[error("the key on line {0} has a {1} in it; remove that, or choose another column")]
+    InCell(usize, &'static str),
+    /// The rows of a table cannot be told apart after this line.
+    #[error("line {0} has an unclosed quotation mark; close it or remove it")]
+    Unclosed(usize),
+    /// The column with this number, from 1.
+    #[error("column {0} has no keys; choose another")]
+    EmptyColumn(usize),
+    /// No column has this number or heading.
+    #[error("there is no column “{name}”; the columns are {columns}")]
+    NoSuchColumn {
+        /// As it was given.
+        name: String,
+        /// See [`Table::columns_in_words`].
+        columns: String,
+    },
+    /// Several columns have this heading.
+    #[error("several columns are headed “{name}”, so give a number; the columns are {columns}")]
+    RepeatedHeading {
+        /// As it was given.
+        name: String,
+        /// See [`Table::columns_in_words`].
+        columns: String,
+    },
 }
 
-/// Reads a file in UTF-8 or UTF-16.
+/// Decodes a file in UTF-8 or UTF-16.
 ///
 /// # Errors
-/// The file is not text, or [`parse`] refuses it.
-pub fn read(bytes: &[u8]) -> Result<KeyFile, KeyFileError> {
+/// The file is too large, or not text.
+pub fn text_of(bytes: &[u8]) -> Result<String, KeyFileError> {
     if bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"\xD0\xCF\x11\xE0") {
         return Err(KeyFileError::Workbook);
     }
@@ -84,13 +113,13 @@ pub fn read(bytes: &[u8]) -> Result<KeyFile, KeyFileError> {
     }
     let is_marked = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
     match decode(bytes) {
-        Ok(text) if !text.contains('\0') => parse(&text),
+        Ok(text) if !text.contains('\0') => Ok(text),
         Err(error) if is_marked || !bytes.contains(&0) => Err(error.into()),
         _ => Err(KeyFileError::Binary),
     }
 }
 
-/// Reads pasted text.
+/// Reads each line as one key.
 ///
 /// # Errors
 /// It has no keys or too many, or a line that cannot be a key.
@@ -103,34 +132,22 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
         .into_iter()
         .find(|(separator, _)| has_empty_column(&text, *separator));
     let is_padding = |character| padding.is_some_and(|(separator, _)| separator == character);
-    let (mut keys, mut seen) = (Vec::new(), BTreeSet::new());
-    let (mut repeated, mut trimmed, mut quoted, mut unclosed) = (0, 0, 0, None);
+    let mut collector = Collector::default();
+    let (mut quoted, mut unclosed) = (0, None);
     for (number, line) in (1..).zip(text.lines()) {
         let cell = trim(trim(line).trim_matches(is_padding));
         let key = unquote(cell).map_or(Cow::Borrowed(cell), Cow::Owned);
         if key.trim().is_empty() || is_markup(line) {
             continue;
         }
-        check(&key, number)?;
-        trimmed += u64::from(line.trim() != line);
+        collector.add(&key, number)?;
+        collector.trimmed += u64::from(line.trim() != line);
         quoted += u64::from(key != cell);
         if cell.starts_with('"') && cell.matches('"').count() % 2 == 1 {
             unclosed.get_or_insert(number);
         }
-        if !seen.insert(key.clone()) {
-            repeated += 1;
-        } else if keys.len() == KEYS_MAX {
-            return Err(KeyFileError::TooMany(number));
-        } else {
-            keys.push(key.into_owned());
-        }
     }
-    let first = keys.first().ok_or(KeyFileError::Empty)?;
     let notes = [
-        counted(repeated, "repeated key was", "repeated keys were")
-            .map(|keys| format!("{keys} counted once.")),
-        counted(trimmed, "key", "keys")
-            .map(|keys| format!("White space around {keys} was removed.")),
         counted(quoted, "key", "keys")
             .map(|keys| format!("Quotation marks around {keys} were removed.")),
         padding.map(|(_, name)| format!("The {name} of empty columns were removed.")),
@@ -143,11 +160,54 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
                 excerpt(line)
             )
         }),
-        heading_note(first),
+        collector.keys.first().and_then(|first| heading_note(first)),
         columns_note(&text),
     ];
-    let notes = notes.into_iter().flatten().collect();
-    Ok(KeyFile { keys, notes })
+    collector.finish(notes).ok_or(KeyFileError::Empty)
+}
+
+/// The different keys so far.
+#[derive(Default)]
+struct Collector {
+    keys: Vec<String>,
+    seen: BTreeSet<String>,
+    repeated: u64,
+    trimmed: u64,
+}
+
+impl Collector {
+    fn add(&mut self, key: &str, line: usize) -> Result<(), KeyFileError> {
+        check(key, line)?;
+        if !self.seen.insert(key.to_owned()) {
+            self.repeated += 1;
+        } else if self.keys.len() == KEYS_MAX {
+            return Err(KeyFileError::TooMany(line));
+        } else {
+            self.keys.push(key.to_owned());
+        }
+        Ok(())
+    }
+
+    /// None without a key.
+    fn finish(self, notes: impl IntoIterator<Item = Option<String>>) -> Option<KeyFile> {
+        let own_notes = [
+            counted(self.repeated, "repeated key was", "repeated keys were")
+                .map(|keys| format!("{keys} counted once.")),
+            counted(self.trimmed, "key", "keys")
+                .map(|keys| format!("White space around {keys} was removed.")),
+        ];
+        (!self.keys.is_empty()).then(|| KeyFile {
+            keys: self.keys,
+            notes: own_notes.into_iter().chain(notes).flatten().collect(),
+        })
+    }
+}
+
+/// Puts a paste on lines of its own, between the text that was `before` and `after` the cursor.
+pub fn with_paste(before: &str, pasted: &str, after: &str) -> String {
+    let parts = [before, pasted, after].map(|part| part.trim_end_matches(['\r', '\n']));
+    let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    parts.join("\n")
 }
 
 /// Files that have been concatenated have byte-order marks in the middle.
@@ -198,25 +258,25 @@ fn counted(count: u64, singular: &str, plural: &str) -> Option<String> {
     (count > 0).then(|| format!("{} {noun}", grouped(count)))
 }
 
+fn is_heading(cell: &str) -> bool {
+    let word = cell.to_ascii_lowercase();
+    HEADINGS.contains(&word.strip_suffix('s').unwrap_or(&word))
+}
+
 fn heading_note(first: &str) -> Option<String> {
-    let word = first.to_ascii_lowercase();
-    let singular = word.strip_suffix('s').unwrap_or(&word);
-    HEADINGS.contains(&singular).then(|| {
+    is_heading(first).then(|| {
         let first = excerpt(first);
         format!("The first line, “{first}”, was counted as a key; delete it if it is a heading.")
     })
 }
 
-/// A table and a list of composite keys look alike, so the lines stay whole.
+/// A table and a list of composite keys look alike.
 fn columns_note(text: &str) -> Option<String> {
     let (_, name) = SEPARATORS.into_iter().find(|(separator, _)| {
         let mut rows = filled_lines(text).map(|line| line.trim_matches(*separator));
         rows.all(|row| row.contains(*separator) && unquote(row).is_none())
     })?;
-    Some(format!(
-        "Each whole line is one key, including its {name}; for a single column, save only that \
-         column."
-    ))
+    Some(format!("Each whole line is one key, including its {name}."))
 }
 
 #[cfg(test)]

@@ -13,9 +13,9 @@ mod setup;
 
 pub use keys::{Keys, PRESET_COUNTS, Preset};
 pub use link::{HashLinkError, Linked};
-pub use playground::{Action, Figure, Lookup, Playground, Prefix, SCORE_COLUMNS};
+pub use playground::{Action, Figure, Lookup, PREFIXES_MAX, Playground, Prefix, SCORE_COLUMNS};
 pub use results::Results;
-pub use setup::{Function, KEY_CHARS_MAX, Setup, Tab};
+pub use setup::{Function, Setup, Tab};
 
 /// Where the playground is on the site.
 pub const ADDRESS: &str = "#/hash";

@@ -10,8 +10,8 @@ use faultline_systems::sharding::known::KnownHash;
 use faultline_systems::sharding::quality::NodeChange;
 use serde::{Deserialize, Serialize};
 
-use crate::key_file::KEYS_MAX;
-use crate::{ADDRESS, Function, KEY_CHARS_MAX, Keys, PRESET_COUNTS, Preset, Setup, Tab};
+use crate::key_file::{KEY_CHARS_MAX, KEYS_MAX};
+use crate::{ADDRESS, Function, Keys, PRESET_COUNTS, Preset, Setup, Tab};
 
 const VERSION: u64 = 8;
 const QUERY: &str = "hashes=";
@@ -213,7 +213,8 @@ impl KeysV8 {
             }
             Self::Own(keys) => {
                 let distinct = keys.iter().collect::<BTreeSet<_>>().len();
-                (distinct == keys.len() && (1..=KEYS_MAX).contains(&distinct))
+                let fit = keys.iter().all(|key| key.chars().count() <= KEY_CHARS_MAX);
+                (fit && distinct == keys.len() && (1..=KEYS_MAX).contains(&distinct))
                     .then(|| Keys::Own(keys.into()))
             }
             Self::LeftOut(_) => Some(Keys::default()),

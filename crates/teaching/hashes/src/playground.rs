@@ -7,12 +7,13 @@ mod work;
 use std::rc::Rc;
 
 use faultline_systems::sharding::known::KnownHash;
-use faultline_systems::sharding::quality::{Avalanche, NodeChange};
+use faultline_systems::sharding::quality::{NodeChange, Probes};
 
+use crate::key_file::KEY_CHARS_MAX;
 use crate::results::{Input, Inputs, Results};
-use crate::{Function, KEY_CHARS_MAX, Keys, Setup, Tab};
+use crate::{Function, Keys, Setup, Tab};
 
-pub use one_key::{Lookup, Prefix};
+pub use one_key::{Lookup, PREFIXES_MAX, Prefix};
 pub use words::{Figure, SCORE_COLUMNS};
 
 /// Well-known hashes fill the scoreboard to so many rows, in this order.
@@ -45,6 +46,7 @@ pub enum Action {
 pub struct Playground {
     setup: Setup,
     inputs: Inputs,
+    probes: Probes,
     /// The learner's hash, the other side and then the benchmarks.
     rows: Vec<Results>,
     /// The programs that have hashed keys without an error, oldest first.
@@ -56,8 +58,10 @@ pub struct Playground {
 impl Playground {
     /// Opens it, with the programs of earlier visits, oldest first.
     pub fn new(setup: Setup, versions: Vec<Rc<str>>) -> Self {
+        let probes = Probes::like(&setup.keys.list());
         let mut playground = Self {
-            inputs: Input::ALL.map(|input| texts(&setup, input)),
+            inputs: Input::ALL.map(|input| texts(&setup, &probes, input)),
+            probes,
             setup,
             rows: Vec::new(),
             versions,
@@ -129,6 +133,8 @@ impl Playground {
                 self.setup.keys = keys;
                 self.is_stopped = false;
                 self.refresh(Input::Keys);
+                self.probes = Probes::like(self.keys());
+                self.refresh(Input::Probes);
                 self.apply(Action::LookUp(self.keys()[self.keys().len() - 1].clone()));
             }
             Action::SetNodes(count) => {
@@ -151,7 +157,7 @@ impl Playground {
     }
 
     fn refresh(&mut self, input: Input) {
-        self.inputs[input as usize] = texts(&self.setup, input);
+        self.inputs[input as usize] = texts(&self.setup, &self.probes, input);
         for row in &mut self.rows {
             row.forget(input);
         }
@@ -185,16 +191,17 @@ impl Playground {
     }
 }
 
-fn texts(setup: &Setup, input: Input) -> Rc<[String]> {
+fn texts(setup: &Setup, probes: &Probes, input: Input) -> Rc<[String]> {
     let key = &setup.key;
     match input {
         Input::Keys => setup.keys.list(),
         Input::Labels => setup.change.labels().into(),
-        Input::Probes => Avalanche::probes().into(),
+        Input::Probes => Rc::clone(probes.texts()),
         Input::Key => [key.clone()].into(),
         Input::Prefixes => key
             .char_indices()
             .skip(1)
+            .take(PREFIXES_MAX)
             .map(|(end, _)| key[..end].to_owned())
             .collect(),
     }

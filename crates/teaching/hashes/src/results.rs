@@ -5,11 +5,14 @@ use std::rc::Rc;
 use faultline_run::ProgramError;
 use faultline_systems::sharding::hashing::Hash;
 use faultline_systems::sharding::known::KnownHash;
-use faultline_systems::sharding::quality::{Avalanche, Collisions, NodeChange, Rebalance};
+use faultline_systems::sharding::quality::{
+    Avalanche, Collisions, NodeChange, Probes, Range, Rebalance,
+};
 
 use crate::{Function, Tab};
 
-/// It places the nodes' points for a program that accepts only keys, such as `int(key)`.
+/// It places the nodes' points for a program that accepts only keys, such as `int(key)`. Its
+/// hashes are scaled to the range of the program's, or one node would own all the keys.
 pub(crate) const LABEL_FALLBACK: KnownHash = KnownHash::Murmur3;
 
 /// A list of texts that every function hashes.
@@ -94,7 +97,7 @@ impl Results {
                 (!rebalance.is_good() || rebalance.ring.is_conclusive())
                     .then(|| rebalance.is_good())
             }
-            Tab::Collisions => self.collisions.as_ref().map(Collisions::is_good),
+            Tab::Collisions => self.collisions.as_ref()?.passes(),
             Tab::Avalanche => self.avalanche.as_deref().map(Avalanche::is_good),
             Tab::OneKey => None,
         }
@@ -150,8 +153,8 @@ impl Results {
     }
 
     /// Runs one test whose hashes have arrived, and says whether there was one.
-    pub(crate) fn judge(&mut self, inputs: &Inputs, change: NodeChange) -> bool {
-        let [keys, labels, probes] =
+    pub(crate) fn judge(&mut self, inputs: &Inputs, probes: &Probes, change: NodeChange) -> bool {
+        let [keys, labels, probed] =
             [Input::Keys, Input::Labels, Input::Probes].map(|input| self.complete(input, inputs));
         if let (None, Some(keys)) = (&self.collisions, keys) {
             self.collisions = Some(Collisions::new(&inputs[Input::Keys as usize], keys));
@@ -160,11 +163,12 @@ impl Results {
         } else if let (None, Some(keys), Some(_)) =
             (&self.rebalance, keys, self.error_on(Input::Labels))
         {
-            let labels = inputs[Input::Labels as usize].iter();
-            let labels: Vec<Hash> = labels.map(|label| LABEL_FALLBACK.hash(label)).collect();
+            let (from, to) = (Range::of_bits(32), Range::of(keys.iter().copied()));
+            let place = |label: &String| to.at(from.turn(LABEL_FALLBACK.hash(label)));
+            let labels: Vec<Hash> = inputs[Input::Labels as usize].iter().map(place).collect();
             self.rebalance = Some(Rc::new(Rebalance::new(keys, &labels, change)));
-        } else if let (None, Some(probes)) = (&self.avalanche, probes) {
-            self.avalanche = Some(Rc::new(Avalanche::new(probes)));
+        } else if let (None, Some(hashes)) = (&self.avalanche, probed) {
+            self.avalanche = Some(Rc::new(Avalanche::new(probes, hashes)));
         } else {
             return false;
         }

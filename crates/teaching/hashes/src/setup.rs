@@ -7,9 +7,6 @@ use faultline_systems::sharding::quality::NodeChange;
 
 use crate::Keys;
 
-/// The longest key that *One key* takes, in characters.
-pub const KEY_CHARS_MAX: usize = 200;
-
 /// A hash function.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub enum Function {

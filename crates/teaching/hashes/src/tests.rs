@@ -3,6 +3,7 @@ use std::collections::BTreeSet;
 use faultline_curriculum::hash_batch::{HashBatch, HashedBatch};
 use faultline_run::ProgramError;
 use faultline_systems::sharding::known::KnownHash;
+use faultline_systems::sharding::quality::{NodeChange, Rebalance};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -10,11 +11,15 @@ use super::*;
 
 mod private_keys;
 
-/// Stands in for Python: a program is the name of a well-known hash, `sum`, or else `int(key)`.
+/// Stands in for Python: a program is a well-known hash's name, `sum`, `first 8`, or else `int(key)`.
 fn engine(batch: &HashBatch) -> HashedBatch {
     let hash = |key: &String| match KnownHash::from_name(&batch.code) {
         Some(hash) => Some(hash.hash(key).0),
         None if batch.code == "sum" => Some([0, 0, 0, key.bytes().map(u64::from).sum()]),
+        None if batch.code == "first 8" => {
+            let start: String = key.chars().take(8).collect();
+            Some(KnownHash::Murmur3.hash(&start).0)
+        }
         None => Some([0, 0, 0, key.parse().ok()?]),
     };
     let hashes: Option<Vec<_>> = batch.keys.iter().map(hash).collect();
@@ -157,6 +162,68 @@ fn one_key_has_its_hash_and_nodes() {
 }
 
 #[test]
+fn one_key_hashes_all_of_the_longest_key() {
+    let key = "é".repeat(key_file::KEY_CHARS_MAX);
+    let playground = after([run("md5"), Action::SetKeys(Keys::Own([key.clone()].into()))]);
+    let lookup = playground.lookup(&playground.rows()[0]).unwrap();
+    assert!(KnownHash::Md5.hash(&key).hex().ends_with(&lookup.hex[2..]));
+    assert_eq!(
+        (lookup.prefixes.len(), lookup.has_more),
+        (PREFIXES_MAX, true)
+    );
+    let address = playground.setup().to_address(true).unwrap();
+    assert_eq!(
+        Linked::from_address(&address).unwrap().unwrap().setup.key,
+        key
+    );
+}
+
+#[test]
+fn avalanche_follows_the_keys() {
+    let mut playground = after([run("first 8"), Action::Show(Tab::Avalanche)]);
+    assert!(sentence(&playground).starts_with("On 7-character keys like these"));
+    playground.apply(preset(Preset::Emails));
+    settle(&mut playground);
+    assert!(sentence(&playground).contains("characters after the 8th are ignored"));
+    assert_eq!(playground.rows()[0].passes(Tab::Avalanche), Some(false));
+}
+
+/// The numbers of nodes at which a hash fails the spread.
+fn uneven_at(hash: KnownHash, keys: &[String]) -> Vec<u32> {
+    let all = |texts: &[String]| -> Vec<_> { texts.iter().map(|text| hash.hash(text)).collect() };
+    let change = |after| NodeChange { before: 1, after };
+    let (keys, labels) = (all(keys), all(&change(NodeChange::NODES_MAX).labels()));
+    let fails = |nodes: &u32| !Rebalance::new(&keys, &labels, change(*nodes)).is_good();
+    (2..=NodeChange::NODES_MAX).filter(fails).collect()
+}
+
+#[test]
+fn good_hashes_rarely_fail_the_spread_on_the_presets() {
+    use KnownHash::{Md5, Murmur3, Sha256, Xxhash32};
+
+    let sets = PRESET_COUNTS.map(|count| Preset::ALL.map(|preset| (preset, count)));
+    let mut failures = Vec::new();
+    for (preset, count) in &sets.as_flattened()[..faultline_testing::seeds(1, 18).count()] {
+        let keys = Keys::Preset(*preset, *count).list();
+        for hash in [Murmur3, Xxhash32, Md5, Sha256] {
+            let nodes = uneven_at(hash, &keys).into_iter();
+            failures.extend(nodes.map(|nodes| (hash, preset, count, nodes)));
+        }
+    }
+    println!("{failures:?}");
+    // Chance gives about two failures in all 1,800 settings.
+    assert!(failures.len() <= 5, "{failures:?}");
+    assert!(!uneven_at(KnownHash::Fnv1a, &Keys::default().list()).is_empty());
+}
+
+#[test]
+fn borrowed_points_span_the_programs_own_range() {
+    let playground = after([preset(Preset::Multiples), run("int")]);
+    let ring = &playground.rows()[0].rebalance.as_ref().unwrap().ring;
+    assert!(ring.is_good(), "{ring:?}");
+}
+
+#[test]
 fn a_stopped_run_goes_on_where_it_was() {
     let mut playground = after([Action::SetKeys(Keys::Preset(Preset::Numbered, 10_000))]);
     playground.apply(run("crc32"));
@@ -240,6 +307,7 @@ fn bad_links_are_refused() {
     for keys in [
         Keys::Own([].into()),
         Keys::Own(vec!["a".to_owned(); 2].into()),
+        Keys::Own(["a".repeat(key_file::KEY_CHARS_MAX + 1)].into()),
         Keys::Preset(Preset::Ids, u32::MAX),
     ] {
         let address = Setup {

@@ -74,9 +74,38 @@ async fn two_hashes_are_compared_on_dropped_keys_and_their_link_reopens() -> Res
         assert_sound(page, ".hash-results", false, "on a phone").await?;
         page.assert_accessible().await?;
 
+        a_column_is_chosen_and_a_paste_keeps_typed_keys(page).await?;
         keys_are_left_out_on_request(page).await
     })
     .await
+}
+
+async fn a_column_is_chosen_and_a_paste_keeps_typed_keys(page: &Page) -> Result<()> {
+    drop_file(page, "people.csv", "id,email\n1,ada@x\n2,alan@x\n").await?;
+    page.wait_for_text("#hash-columns", "Which column").await?;
+    page.assert_accessible().await?;
+    page.click(".hash-column + .hash-column").await?;
+    page.wait_for_text(".hash-sample", "ada@x, alan@x").await?;
+    page.until("!document.querySelector('dialog')").await?;
+
+    page.resize(390, 420).await?;
+    page.click("#hash-own-keys").await?;
+    page.until(
+        "document.getElementById('hash-keys-use')?.getBoundingClientRect().bottom
+            < document.querySelector('dialog')?.getBoundingClientRect().bottom",
+    )
+    .await?;
+    page.run(
+        "const area = document.getElementById('hash-keys-text'), clipboardData = new DataTransfer();
+        area.setSelectionRange(area.value.length, area.value.length);
+        clipboardData.setData('text/plain', 'a-long-paste\\n'.repeat(3000));
+        area.dispatchEvent(
+            new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));",
+    )
+    .await?;
+    page.wait_for_text(".hash-sample", "ada@x, alan@x, a-long-paste")
+        .await?;
+    page.resize(390, 750).await
 }
 
 async fn keys_are_left_out_on_request(page: &Page) -> Result<()> {

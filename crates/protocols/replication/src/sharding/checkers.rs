@@ -10,7 +10,7 @@ use faultline_sim::Time;
 
 use super::hasher::Hasher;
 use super::placement::{KeyId, Keyspace};
-use super::quality::{Collisions, short_hex};
+use super::quality::{Collisions, Probes, short_hex};
 use super::{Sharding, loads, max_over_mean};
 
 checkers![
@@ -52,6 +52,10 @@ const SWAP_DISTANCES: [usize; 2] = [1, 8];
 const WIDTH_MIN_BITS: u32 = 24;
 /// How precisely 64 keys measure the average share of flipped bits, in percentage points.
 const AVERAGE_POINTS: f64 = 2.0;
+/// For a grade, a pair of bits is biased if its flip rate is further than this from chance.
+const GRADED_BIAS: f64 = 0.125;
+/// The share of such pairs that sampling error explains.
+const BIASED_BY_CHANCE: f64 = 0.003;
 
 /// The run's keys, if the program's `hash` places them.
 fn keyspace(lab: &Lab) -> Result<&Keyspace, Breach> {
@@ -198,14 +202,27 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
     )))
 }
 
+/// Grades on fixed keys, so that a change to the playground's statistics changes no grade.
 fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
-    let grid = keyspace(lab)?.hasher.avalanche_grid();
-    // A wide hash can be weak on the grid's short keys, and still mix the run's own keys well.
-    let mixes_stored_keys = avalanche(lab, AVERAGE_POINTS).is_ok();
-    if grid.is_good() || grid.biased_share() * 100.0 <= percent || mixes_stored_keys {
+    let keyspace = keyspace(lab)?;
+    // A wide hash can be weak on short keys, and still mix the run's own keys well.
+    if avalanche(lab, AVERAGE_POINTS).is_ok() {
         return Ok(());
     }
-    Err(in_results(grid.verdict("your hash").to_string()))
+    let grid = |probes: Probes| keyspace.hasher.avalanche_grid(&probes);
+    let share = grid(Probes::short()).share_beyond(GRADED_BIAS);
+    if share <= BIASED_BY_CHANCE || share * 100.0 <= percent {
+        return Ok(());
+    }
+    let pictured = grid(Probes::like(keyspace.names()));
+    Err(in_results(if pictured.is_good() {
+        format!(
+            "On random keys of four characters, {:.0}% of the pairs of bits are biased.",
+            share * 100.0
+        )
+    } else {
+        pictured.verdict("your hash").to_string()
+    }))
 }
 
 fn even_load(lab: &Lab, limit: f64) -> Result<(), Breach> {

@@ -11,7 +11,7 @@ use faultline_view::{Tone, Topology, View};
 
 use super::placement::Keyspace;
 use super::process::Pictured;
-use super::quality::Collisions;
+use super::quality::{Collisions, Probes};
 
 /// The headline, results and mechanism that the parameter `picture` asks for, if it asks for any.
 pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
@@ -35,7 +35,7 @@ pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
             )
         }
         Pictured::Avalanche => {
-            let grid = keys.hasher.avalanche_grid();
+            let grid = keys.hasher.avalanche_grid(&Probes::like(keys.names()));
             let headline = figure(grid.percent_biased()).tone(tone(grid.is_good()));
             let legend = text("■\u{a0}flips too rarely  ")
                 .tone(Tone::Series(0))

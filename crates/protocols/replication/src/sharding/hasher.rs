@@ -6,7 +6,7 @@ use super::hashing::Hash;
 use super::known::KnownHash;
 use super::on_demand;
 use super::process::HashBy;
-use super::quality::Avalanche;
+use super::quality::{Avalanche, Probes};
 use faultline_runtime::code::{Datum, Program};
 use faultline_runtime::text::listed;
 
@@ -59,8 +59,8 @@ impl Hasher {
         }
     }
 
-    pub fn avalanche_grid(&self) -> Avalanche {
-        Avalanche::new(&self.hash_all(&Avalanche::probes()).0)
+    pub fn avalanche_grid(&self, probes: &Probes) -> Avalanche {
+        Avalanche::new(probes, &self.hash_all(probes.texts()).0)
     }
 
     /// The hash of each text, and the steps that a program took for all of them.

@@ -236,7 +236,11 @@ impl Moment<'_> {
 
     /// How good the learner's hash is, beside an even one.
     fn hash_quality(&self) -> Panel {
-        let limit = chi_square_limit(self.nodes.members.len());
+        let mut limit = chi_square_limit(self.nodes.members.len());
+        // The random lengths of a ring's arcs add to the variance.
+        if let points @ 1.. = self.nodes.placer.points().len() {
+            limit *= 1.0 + f64::from(self.keys.count() - 1) / (points + 1) as f64;
+        }
         let rows = [
             [
                 "Chi-square: how uneven the load is",

@@ -5,8 +5,12 @@
 //! sets of keys. Each has its picture, and a [`Verdict`] that claims only what was measured.
 
 mod avalanche;
+mod chance;
 mod collisions;
 mod grid;
+mod hints;
+mod ignored;
+mod probes;
 mod range;
 mod rebalance;
 mod rebalance_picture;
@@ -15,10 +19,21 @@ mod verdict;
 
 pub use avalanche::Avalanche;
 pub use collisions::{CollidingKeys, Collisions};
+pub use probes::Probes;
 pub use range::{Range, short_hex};
 pub use rebalance::{NodeChange, Rebalance};
 pub use spread::Spread;
 pub use verdict::Verdict;
+
+/// How often a random function may fail each test.
+const FALSE_ALARMS: f64 = 0.001;
+/// A failure is borderline if it would pass with the false alarms cut to this share.
+const BORDERLINE: f64 = 0.01;
+
+/// Whether at least a tenth of some hashes repeat another.
+fn are_few(distinct: usize, total: usize) -> bool {
+    distinct * 10 <= total * 9
+}
 
 #[cfg(test)]
 mod tests;

@@ -6,7 +6,7 @@ use super::Sharding;
 use super::hasher::Hasher;
 use super::hashing::Strategy;
 use super::placement::{EQUAL_WEIGHTS, StoreId};
-use super::quality::{Collisions, Spread};
+use super::quality::{Collisions, Probes, Spread};
 
 /// What one test found.
 pub struct Finding {
@@ -78,20 +78,21 @@ impl<'a> Trial<'a> {
             verdict = verdict.and(&format!("For example, {first:?} and {second:?} collide."));
         }
         Finding {
-            is_good: Some(collisions.is_good()),
+            is_good: collisions.passes(),
             text: verdict.to_string(),
         }
     }
 
-    /// Judges the avalanche grid. It hashes keys of its own, so a program must be running in an
-    /// engine rather than from a tape.
-    pub fn avalanche(&self) -> Finding {
-        let grid = self
-            .lab
-            .scene::<Sharding>()
-            .config()
-            .hasher
-            .avalanche_grid();
+    /// The texts for [`Self::avalanche`] that resemble the run's keys.
+    pub fn probes(&self) -> Probes {
+        Probes::like(self.lab.scene::<Sharding>().config().names())
+    }
+
+    /// Judges the avalanche grid. The probes are not among the run's keys, so a program must be
+    /// running in an engine rather than from a tape.
+    pub fn avalanche(&self, probes: &Probes) -> Finding {
+        let hasher = &self.lab.scene::<Sharding>().config().hasher;
+        let grid = hasher.avalanche_grid(probes);
         Finding {
             is_good: Some(grid.is_good()),
             text: grid.verdict(self.name).to_string(),

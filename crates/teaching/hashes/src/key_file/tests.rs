@@ -4,6 +4,10 @@ use proptest::test_runner::RngSeed;
 
 use super::*;
 
+fn read(bytes: &[u8]) -> Result<KeyFile, KeyFileError> {
+    parse(&text_of(bytes)?)
+}
+
 fn utf16(text: &str, unit: fn(u16) -> [u8; 2]) -> Vec<u8> {
     let marked = format!("\u{feff}{text}");
     marked.encode_utf16().flat_map(unit).collect()
@@ -85,6 +89,98 @@ fn the_limit_counts_different_keys() {
     );
 }
 
+#[test]
+fn a_column_is_found_in_every_dialect() {
+    for text in [
+        "id,email\n1,a@x\n2,b@x",
+        "\u{feff}id;email\r\n1,5;a@x\r\n2,5;b@x\r\n",
+        "id\temail\n1, 2\ta@x\n3, 4\tb@x",
+        "sep=;\nid;Email\n\n1;a@x\n;\n2;b@x",
+        "Members,,\n,,\nid,email,\n1,a@x,\n2,b@x,",
+        "Members\nid,email\n1,a@x\n2,b@x",
+        "\"id\", email\n\"1,\n\"\"\", \"a@x\"\n2, b@x",
+        ",email\n0,a@x\n1,\n2,b@x\n3,a@x",
+        "id,email\n1,a@x\n\u{feff}id,email\n2,b@x",
+    ] {
+        let table = Table::new(text);
+        assert!(table.has_several_columns(), "{text}");
+        for name in ["email", "2"] {
+            let keys = table.keys_named(name).map(|file| file.keys);
+            assert_eq!(keys.unwrap(), ["a@x", "b@x"], "{text}");
+        }
+    }
+}
+
+#[test]
+fn a_list_is_no_table() {
+    for text in [
+        "a\nb",
+        "a,\nb,",
+        "a\n\tb\nc",
+        "a, b\nc\nd",
+        "\"a,b\"\n\"c,d\"",
+        "a,b",
+        "",
+    ] {
+        assert!(!Table::new(text).has_several_columns(), "{text}");
+    }
+    let keys = Table::new("email\na, b\nc\nd")
+        .keys_named("email")
+        .unwrap()
+        .keys;
+    assert_eq!(keys, ["a, b", "c", "d"]);
+}
+
+#[test]
+fn a_table_says_which_rows_it_used() {
+    let table = Table::new("1,ada\n2,\n3,grace,hopper");
+    let file = table.keys_named("2").unwrap();
+    assert_eq!(file.keys, ["ada", "grace"]);
+    let notes = file.notes.join(" ");
+    for words in [
+        "from the first line",
+        "1 row has nothing",
+        "Line 3 has more cells",
+    ] {
+        assert!(notes.contains(words), "{notes}");
+    }
+    let [first, second, ..] = &table.columns(true)[..] else {
+        panic!("too few columns");
+    };
+    assert_eq!((&*first.name, &*second.name), ("1", "ada"));
+    assert_eq!(first.examples, ["2", "3"]);
+    let beneath_keys = Table::new(&with_paste("a\nb", "id\tto\n1\tc", ""));
+    let notes = beneath_keys.keys(0, true).unwrap().notes.join(" ");
+    assert!(notes.contains("leaves out 2 lines above"), "{notes}");
+}
+
+#[test]
+fn a_column_that_cannot_be_read_is_refused() {
+    for (text, name, cause) in [
+        (
+            "id,to\n1,a",
+            "from",
+            "the columns are 1 (“id”) and 2 (“to”)",
+        ),
+        ("id,to\n1,a", "3", "there is no column “3”"),
+        ("id,ID\n1,a", "id", "several columns are headed “id”"),
+        ("id,to\n1,\n2,", "to", "column 2 has no keys"),
+        ("id,to\n0,z\n\n1,\"a\n2,b", "id", "line 4 has an unclosed"),
+        ("id,to\n1,\"a\nb\"", "to", "on line 2 has a line break"),
+        ("id,to\n1,a\tb", "to", "on line 2 has a tab"),
+        ("", "id", "there are no keys"),
+    ] {
+        let error = Table::new(text).keys_named(name).unwrap_err().to_string();
+        assert!(error.contains(cause), "{error}");
+    }
+}
+
+#[test]
+fn a_paste_keeps_the_keys_around_it() {
+    let keys = parse(&with_paste("a\nb", "c\r\nd", "e\n")).unwrap().keys;
+    assert_eq!(keys, ["a", "b", "c", "d", "e"]);
+}
+
 proptest! {
     #![proptest_config(ProptestConfig {
         cases: faultline_testing::seeds(200, 20_000).count() as u32,
@@ -119,5 +215,40 @@ proptest! {
             _ => text.into_bytes(),
         };
         prop_assert_eq!(read(&bytes).map(|file| file.keys), Ok(keys));
+    }
+
+    #[test]
+    fn a_table_gives_back_its_column(
+        rows in prop::collection::vec(("[a ,;\"\n]{0,4}", "[k鍵🔑][0 ,;\"]{0,3}k"), 1..20),
+        separator in select(&[",", ";", "\t"][..]),
+        newline in select(&["\n", "\r\n", "\r"][..]),
+    ) {
+        let cell = |text: &str| {
+            if text.contains(['"', '\n']) || text.contains(separator) {
+                format!("\"{}\"", text.replace('"', "\"\""))
+            } else {
+                text.to_owned()
+            }
+        };
+        let (mut keys, mut text) = (Vec::new(), format!("note{separator}key{newline}"));
+        for (note, key) in rows {
+            text += &format!("{}{separator}{}{newline}", cell(&note), cell(&key));
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+        prop_assert_eq!(Table::new(&text).keys_named("key").map(|file| file.keys), Ok(keys));
+    }
+
+    #[test]
+    fn any_text_is_read_as_a_table_or_refused(text in "[aé1 ,;\t\"\r\n\u{feff}]{0,30}") {
+        let table = Table::new(&text);
+        for has_headings in [false, true] {
+            for column in table.columns(has_headings) {
+                if let Ok(file) = table.keys(column.index, has_headings) {
+                    prop_assert!(file.keys.iter().all(|key| check(key, 1).is_ok()));
+                }
+            }
+        }
     }
 }

@@ -6,6 +6,8 @@ use faultline_systems::text::shortened;
 use super::Playground;
 use crate::results::{Input, Results};
 
+/// A longer key has rows for only its first characters.
+pub const PREFIXES_MAX: usize = 200;
 /// The most bits that are drawn. A wider hash shows its top ones, which place it on the ring.
 const BITS_MAX: u32 = 64;
 /// Enough for those bits, after "0x".
@@ -22,6 +24,8 @@ pub struct Lookup {
     pub owners: Option<[String; 2]>,
     /// The hash of its first character, its first two, and so on. Empty if the function refuses one.
     pub prefixes: Vec<Prefix>,
+    /// Whether the key goes on after the last of those.
+    pub has_more: bool,
 }
 
 /// The hash of the key up to one of its characters.
@@ -69,7 +73,10 @@ impl Playground {
                 .rebalance
                 .as_ref()
                 .map(|rebalance| rebalance.owners(hash)),
-            prefixes: self.setup.key.chars().zip(hashes).map(prefix).collect(),
+            has_more: hashes.len() > PREFIXES_MAX,
+            prefixes: (self.setup.key.chars().zip(hashes).take(PREFIXES_MAX))
+                .map(prefix)
+                .collect(),
         })
     }
 }

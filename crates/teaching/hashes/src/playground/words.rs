@@ -130,9 +130,13 @@ impl Playground {
             row.collisions
                 .as_ref()
                 .map(|collisions| figure(grouped(collisions.count as u64), collisions.is_good())),
-            row.avalanche
-                .as_ref()
-                .map(|avalanche| figure(avalanche.percent_biased(), avalanche.is_good())),
+            row.avalanche.as_ref().map(|avalanche| {
+                let mut figure = figure(avalanche.percent_biased(), avalanche.is_good());
+                if avalanche.ignores_input() && avalanche.biased_share() == 0.0 {
+                    figure.remark = "misses changes".to_owned();
+                }
+                figure
+            }),
         ]
     }
 
@@ -144,8 +148,8 @@ impl Playground {
         let tab = self.setup.tab;
         match row.error(tab) {
             Some(error) if tab == Tab::Avalanche => Some(format!(
-                "This test hashes random keys of four characters, which the program does not \
-                 accept. {}",
+                "This test flips bits in your keys, and the program does not accept one of the \
+                 results. {}",
                 located(error)
             )),
             Some(error) => Some(located(error)),
@@ -165,7 +169,7 @@ impl Playground {
         let fallback = row.error_on(Input::Labels).map(|error| {
             format!(
                 "A ring also hashes labels such as \"{}\" to place its nodes. Your hash fails on \
-                 one at line {}, so {} places the nodes instead.",
+                 one at line {}, so {} places the nodes instead, within your hash's range.",
                 self.inputs[Input::Labels as usize][0],
                 error.line,
                 LABEL_FALLBACK.title()
@@ -186,7 +190,9 @@ impl Playground {
                 row.collisions.as_ref()?,
                 row.avalanche.as_deref(),
             ),
-            Tab::Collisions => row.collisions.as_ref()?.verdict(YOURS),
+            Tab::Collisions => {
+                (row.collisions.as_ref()?.verdict(YOURS)).noting_ignored(row.avalanche.as_deref())
+            }
             Tab::Avalanche => row.avalanche.as_ref()?.verdict(YOURS),
             Tab::OneKey => {
                 let [ring, modulo] = self.lookup(row)?.owners?;
@@ -226,6 +232,9 @@ impl Playground {
                 "But it does worse than chance under {}.",
                 listed(failed, "and")
             ));
+        }
+        if self.rows[0].error(Tab::Avalanche).is_some() {
+            return Some("Its avalanche could not be tested.".to_owned());
         }
         let peer = match self.setup.other {
             Function::Known(hash) if passes_all(&self.rows[1]) => {

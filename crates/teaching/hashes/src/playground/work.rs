@@ -29,7 +29,7 @@ impl Playground {
         if self
             .rows
             .iter_mut()
-            .any(|row| row.judge(&self.inputs, self.setup.change))
+            .any(|row| row.judge(&self.inputs, &self.probes, self.setup.change))
         {
             if self.rows[0].collisions.is_some() {
                 self.note_version(&self.rows[0].function.clone());

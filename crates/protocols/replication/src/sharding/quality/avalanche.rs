@@ -1,74 +1,131 @@
 //! The strict avalanche criterion (Webster and Tavares 1986): flipping any bit of the key should
 //! flip each bit of the hash half of the time.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops;
 
-use super::Range;
+use super::chance::{binomial_limits, poisson_limit};
+use super::ignored::Ignored;
+use super::probes::{CHARACTER_BITS, Character, SAMPLES_MAX, flipped, flips_of};
+use super::{BORDERLINE, FALSE_ALARMS, Probes, Range, are_few};
 use crate::sharding::hashing::Hash;
 
-pub(super) const CHARACTERS: usize = 4;
-/// Flipping the eighth bit would make a character that UTF-8 writes as two bytes.
-pub(super) const CHARACTER_BITS: usize = 7;
-const KEY_BITS: usize = CHARACTERS * CHARACTER_BITS;
-const SAMPLES: usize = 256;
-/// A flip rate that is further than this from chance is biased. It is four standard deviations.
-pub(super) const BIAS_MAX: f64 = 0.125;
-/// The share of biased pairs that sampling error explains.
-const BIASED_BY_CHANCE: f64 = 0.003;
+/// How often a random function may leave more hashes unchanged than we allow.
+const UNCHANGED_FALSE_ALARMS: f64 = FALSE_ALARMS / 10.0;
+/// A bit of the key that has no effect this often is being dropped, as by `key.lower()`.
+const RECURRING_FLIPS: usize = 8;
+/// With a smaller share of biased pairs, naming the worst says more than naming a region.
+const FEW_PAIRS: f64 = 0.02;
 
-/// How often each bit of the hash flips with each bit of a short random key.
+/// How often each bit of the hash flips with each bit of some keys.
+///
+/// Each pair of bits has an exact binomial test, and the pairs share the false alarms equally, so
+/// one biased pair is enough to fail.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Avalanche {
-    /// For each bit of the key, the flips of each bit of the hash. Both start at the lowest bit.
-    flips: Vec<Vec<u16>>,
+    pub(super) characters: Vec<Character>,
+    pub(super) is_padded: bool,
+    /// For each bit of those characters, the flips of each bit of the hash, from the lowest.
+    flips: Vec<Vec<u32>>,
     /// A random function's flip rate for each bit of the hash.
     ideal: Vec<f64>,
+    /// By the number of samples, the fewest and the most flips of each bit that chance explains.
+    limits: BTreeMap<usize, Vec<[u32; 2]>>,
+    biased_share: f64,
+    pub(super) ignored: Option<Ignored>,
+    /// Whether many probes repeat another's hash, which no mixing at the end could repair.
+    pub(super) has_collisions: bool,
+    pub(super) range: Range,
 }
 
-/// Where the bias lies. Characters are counted from 0.
+/// Where the bias lies.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Weakness {
-    IgnoresCharacters,
-    IgnoresCharacter(usize),
-    /// So many of the top bits never change.
+    /// This many of the top bits never change.
     UnusedBits(usize),
     /// Every pair flips either always or never.
     Linear,
+    /// The character at this position, counted from 0.
     Character(usize),
     LowBits,
     TopBits,
-    Scattered,
+    /// No region stands out, and this is the worst pair.
+    Pair {
+        row: usize,
+        bit: usize,
+    },
 }
 
 impl Avalanche {
-    /// The keys to hash: each sample, followed by itself with each of its bits flipped.
-    pub fn probes() -> Vec<String> {
-        let key = |bits: u64| -> String {
-            let character = |index| char::from((bits >> (index * CHARACTER_BITS)) as u8 & 0x7F);
-            (0..CHARACTERS).map(character).collect()
-        };
-        let with_flips = |sample: usize| {
-            let bits = Hash::of(&sample.to_string()).0[0];
-            std::iter::once(bits).chain((0..KEY_BITS).map(move |bit| bits ^ (1 << bit)))
-        };
-        (0..SAMPLES).flat_map(with_flips).map(key).collect()
-    }
-
-    /// Counts the flips among the hashes of the [probes](Self::probes).
-    pub fn new(hashes: &[Hash]) -> Self {
-        let range = Range::of(hashes.iter().copied()).standard();
-        let mut flips = vec![vec![0; range.bits() as usize]; KEY_BITS];
-        for sample in hashes.chunks(KEY_BITS + 1) {
-            for (row, flipped) in flips.iter_mut().zip(&sample[1..]) {
-                for (bit, count) in row.iter_mut().enumerate() {
-                    *count += u16::from(sample[0].differs_in(*flipped, bit));
+    /// Counts the flips, given the hash of each of the probes' [texts](Probes::texts).
+    pub fn new(probes: &Probes, hashes: &[Hash]) -> Self {
+        let (characters, texts) = (&probes.characters, probes.texts());
+        let range = Range::of(hashes.iter().copied());
+        let bits = range.standard().bits();
+        let mut flips = vec![vec![0; bits as usize]; characters.len() * CHARACTER_BITS];
+        // The samples and the first one's flips are certain to be different texts.
+        let (mut distinct, mut unchanged, mut next) = (Vec::new(), Vec::new(), 0);
+        for sample in 0..SAMPLES_MAX {
+            let original = next;
+            distinct.push(original);
+            for flip in flips_of(characters, sample) {
+                next += 1;
+                distinct.extend((sample == 0).then_some(next));
+                for (bit, count) in flips[flip.row].iter_mut().enumerate() {
+                    *count += u32::from(hashes[original].differs_in(hashes[next], bit));
+                }
+                if hashes[original] == hashes[next] {
+                    unchanged.push((original, flip));
                 }
             }
+            next += 1;
         }
-        let ideal = (0..range.bits())
-            .map(|bit| range.chance_of_flip(bit))
-            .collect();
-        Self { flips, ideal }
+        let by_chance = poisson_limit(
+            next as f64 / range.standard().size(),
+            UNCHANGED_FALSE_ALARMS,
+        );
+        let ignored_flip = unchanged.get(by_chance).and_then(|(original, flip)| {
+            let from = texts[*original].chars().nth(flip.position)?;
+            Some(Ignored::Flip {
+                position: flip.position,
+                from,
+                to: flipped(from, flip.mask),
+                recurs: (unchanged.iter().filter(|(_, other)| other.row == flip.row)).count()
+                    >= RECURRING_FLIPS,
+            })
+        });
+        // A narrow hash often stays the same by chance, so only a rule for several keys counts.
+        let is_rule = |ignored: &Ignored| ignored.is_rule() && probes.scanned.len() > 2;
+        let ignored = (Ignored::find(&probes.scanned, &hashes[next..]).or(ignored_flip))
+            .filter(|ignored| is_rule(ignored) || range.narrow_limit().is_none());
+        let different: BTreeSet<Hash> = distinct.iter().map(|index| hashes[*index]).collect();
+        let ideal = (0..bits).map(|bit| range.standard().chance_of_flip(bit));
+        let mut grid = Self {
+            characters: characters.clone(),
+            is_padded: probes.is_padded,
+            flips,
+            ideal: ideal.collect(),
+            limits: BTreeMap::new(),
+            biased_share: 0.0,
+            ignored,
+            has_collisions: are_few(different.len(), distinct.len()),
+            range,
+        };
+        for Character { samples, .. } in characters {
+            if !grid.limits.contains_key(samples) {
+                let limits =
+                    (0..grid.bits()).map(|bit| grid.limits_of(*samples, bit, FALSE_ALARMS));
+                let limits = limits.collect();
+                grid.limits.insert(*samples, limits);
+            }
+        }
+        grid.biased_share = grid.biased_among(0..characters.len(), 0..grid.bits());
+        grid
+    }
+
+    fn limits_of(&self, samples: usize, bit: usize, false_alarms: f64) -> [u32; 2] {
+        let tail = false_alarms / (2 * self.flips.len() * self.bits()) as f64;
+        binomial_limits(samples as u32, self.ideal[bit], tail)
     }
 
     /// How many bits of the hash are judged.
@@ -76,87 +133,141 @@ impl Avalanche {
         self.ideal.len()
     }
 
+    /// How many characters the grid's keys have.
+    pub(super) fn key_length(&self) -> usize {
+        self.characters.last().map_or(0, |last| last.position + 1)
+    }
+
     /// The share of all pairs of a key's bit and a hash's bit that are biased.
     pub fn biased_share(&self) -> f64 {
-        self.biased_among(0..CHARACTERS, 0..self.bits())
+        self.biased_share
     }
 
-    /// Whether no more pairs are biased than chance explains.
+    /// The share of pairs whose flip rate is further than `distance` from that of chance.
+    pub(crate) fn share_beyond(&self, distance: f64) -> f64 {
+        self.mean(0..self.characters.len(), 0..self.bits(), |row, bit| {
+            f64::from(self.bias(row, bit).abs() > distance)
+        })
+    }
+
+    /// Whether some part of a key has no effect on its hash.
+    pub fn ignores_input(&self) -> bool {
+        self.ignored.is_some()
+    }
+
+    /// Whether no pair is biased, and nothing is ignored.
     pub fn is_good(&self) -> bool {
-        self.biased_share() <= BIASED_BY_CHANCE
+        self.biased_share == 0.0 && !self.ignores_input()
     }
 
-    /// How much more often than by chance a bit of the hash flips with a bit of the key.
-    pub(super) fn bias(&self, key_bit: usize, hash_bit: usize) -> f64 {
-        f64::from(self.flips[key_bit][hash_bit]) / SAMPLES as f64 - self.ideal[hash_bit]
+    fn samples(&self, row: usize) -> usize {
+        self.characters[row / CHARACTER_BITS].samples
     }
 
+    /// How often a bit of the hash flips with a row's bit of the key.
+    pub(super) fn rate(&self, row: usize, bit: usize) -> f64 {
+        f64::from(self.flips[row][bit]) / self.samples(row) as f64
+    }
+
+    /// How much more often that is than by chance.
+    pub(super) fn bias(&self, row: usize, bit: usize) -> f64 {
+        self.rate(row, bit) - self.ideal[bit]
+    }
+
+    pub(super) fn is_biased(&self, row: usize, bit: usize) -> bool {
+        let [least, most] = self.limits[&self.samples(row)][bit];
+        !(least..=most).contains(&self.flips[row][bit])
+    }
+
+    /// `characters` are indexes among those of the grid.
     pub(super) fn biased_among(
         &self,
         characters: ops::Range<usize>,
         bits: ops::Range<usize>,
     ) -> f64 {
-        self.mean(characters, bits, |bias| f64::from(bias.abs() > BIAS_MAX))
+        self.mean(characters, bits, |row, bit| self.is_biased(row, bit).into())
     }
 
     fn mean(
         &self,
         characters: ops::Range<usize>,
         bits: ops::Range<usize>,
-        of: fn(f64) -> f64,
+        of: impl Fn(usize, usize) -> f64,
     ) -> f64 {
-        let rows = characters.start * CHARACTER_BITS..characters.end * CHARACTER_BITS;
-        let count = rows.len() * bits.len();
-        let cells = rows.flat_map(|row| bits.clone().map(move |bit| of(self.bias(row, bit))));
-        cells.sum::<f64>() / count as f64
+        let count = characters.len() * CHARACTER_BITS * bits.len();
+        let values = pairs(characters, bits).map(|(row, bit)| of(row, bit));
+        values.sum::<f64>() / count as f64
+    }
+
+    fn biased_pairs(&self) -> impl Iterator<Item = (usize, usize)> {
+        let pairs = pairs(0..self.characters.len(), 0..self.bits());
+        pairs.filter(|(row, bit)| self.is_biased(*row, *bit))
+    }
+
+    /// Whether it fails by a single pair, and so narrowly that bad luck is a fair suspicion.
+    pub(super) fn is_borderline(&self) -> bool {
+        let mut biased = self.biased_pairs();
+        let (Some((row, bit)), None) = (biased.next(), biased.next()) else {
+            return false;
+        };
+        let [least, most] = self.limits_of(self.samples(row), bit, FALSE_ALARMS * BORDERLINE);
+        (least..=most).contains(&self.flips[row][bit])
     }
 
     /// Whether the last character has little say in the bits that place a key on a ring.
     pub(super) fn last_character_misses_top_bits(&self) -> bool {
-        let top = self.bits() - 4..self.bits();
-        self.mean(CHARACTERS - 1..CHARACTERS, top, |bias| bias) < -0.2
+        let (last, top) = (self.characters.len() - 1, self.bits() - 4..self.bits());
+        self.range.narrow_limit().is_none()
+            && self.mean(last..last + 1, top, |row, bit| self.bias(row, bit)) < -0.2
     }
 
     pub(super) fn weakness(&self) -> Option<Weakness> {
-        if self.is_good() {
-            return None;
-        }
-        let is_ignored = |rows: &[Vec<u16>]| rows.iter().flatten().all(|flips| *flips == 0);
+        let size = |(row, bit): &(usize, usize)| self.bias(*row, *bit).abs();
+        let (row, bit) =
+            (self.biased_pairs()).max_by(|left, right| size(left).total_cmp(&size(right)))?;
         let is_unused = |bit: &usize| self.flips.iter().all(|row| row[*bit] == 0);
         let unused = (0..self.bits()).rev().take_while(is_unused).count();
-        let is_certain = |flips: &u16| [0, SAMPLES].contains(&usize::from(*flips));
-        Some(if is_ignored(&self.flips) {
-            Weakness::IgnoresCharacters
-        } else if let Some(character) = self.flips.chunks(CHARACTER_BITS).position(is_ignored) {
-            Weakness::IgnoresCharacter(character)
-        } else if unused >= 4 {
+        let is_certain = |(row, bit)| [0.0, 1.0].contains(&self.rate(row, bit));
+        Some(if unused >= 4 {
             Weakness::UnusedBits(unused)
-        } else if self.flips.iter().flatten().all(is_certain) {
+        } else if pairs(0..self.characters.len(), 0..self.bits()).all(is_certain) {
             Weakness::Linear
         } else {
-            self.worst_quarter()
+            let region = self
+                .worst_region()
+                .filter(|_| self.biased_share >= FEW_PAIRS);
+            region.unwrap_or(Weakness::Pair { row, bit })
         })
     }
 
-    /// The quarter of the grid with the most bias, if it stands out from the whole.
-    fn worst_quarter(&self) -> Weakness {
-        let bits = self.bits();
-        let rows = (0..CHARACTERS).map(|index| {
-            (
-                Weakness::Character(index),
-                self.biased_among(index..index + 1, 0..bits),
-            )
+    /// The character or the outer quarter of the hash with the most bias, if it stands out.
+    fn worst_region(&self) -> Option<Weakness> {
+        let (count, bits) = (self.characters.len(), self.bits());
+        let strength = |characters, bits| {
+            self.mean(characters, bits, |row, bit| {
+                f64::from(self.is_biased(row, bit)) * self.bias(row, bit).abs()
+            })
+        };
+        let rows = (self.characters.iter().enumerate()).map(|(index, character)| {
+            let weakness = Weakness::Character(character.position);
+            (weakness, strength(index..index + 1, 0..bits))
         });
         let columns = [
             (Weakness::LowBits, 0..bits / 4),
             (Weakness::TopBits, bits - bits / 4..bits),
         ]
-        .map(|(weakness, bits)| (weakness, self.biased_among(0..CHARACTERS, bits)));
-        let worst = rows
-            .chain(columns)
-            .max_by(|left, right| left.1.total_cmp(&right.1));
-        worst
-            .filter(|(_, share)| *share >= 1.5 * self.biased_share())
-            .map_or(Weakness::Scattered, |(weakness, _)| weakness)
+        .map(|(weakness, bits)| (weakness, strength(0..count, bits)));
+        let regions = rows.chain(columns);
+        let (weakness, worst) = regions.max_by(|left, right| left.1.total_cmp(&right.1))?;
+        (worst >= 1.5 * strength(0..count, 0..bits)).then_some(weakness)
     }
+}
+
+/// Each row of some characters, with each of some bits of the hash.
+fn pairs(
+    characters: ops::Range<usize>,
+    bits: ops::Range<usize>,
+) -> impl Iterator<Item = (usize, usize)> {
+    let rows = characters.start * CHARACTER_BITS..characters.end * CHARACTER_BITS;
+    rows.flat_map(move |row| bits.clone().map(move |bit| (row, bit)))
 }

@@ -6,11 +6,10 @@ use faultline_runtime::text::{grouped, shortened};
 use faultline_view::Tone;
 use faultline_view::picture::{Block, column, text};
 
-use super::{Range, short_hex};
+use super::chance::poisson_limit;
+use super::{FALSE_ALARMS, Range, short_hex};
 use crate::sharding::hashing::Hash;
 
-/// How often a random function may exceed the limit.
-const FALSE_ALARMS: f64 = 0.001;
 const GROUPS_LISTED: usize = 50;
 const KEYS_LISTED: usize = 4;
 const GROUPS_DRAWN: usize = 4;
@@ -42,16 +41,9 @@ pub struct Collisions {
     pub shared_hashes: usize,
     /// The largest groups, the largest first.
     pub groups: Vec<CollidingKeys>,
+    /// Whether the keys of every group differ only in the order of their characters.
+    pub(super) are_anagrams: bool,
     pub(super) range: Range,
-}
-
-/// What the colliding keys have in common.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Pattern {
-    Anagrams,
-    /// The hashes go no higher than this.
-    NarrowRange(u64),
-    Unknown,
 }
 
 impl Collisions {
@@ -72,6 +64,13 @@ impl Collisions {
                     .map(|(_, index)| keys[*index].clone())
                     .collect(),
             });
+        let characters = |(_, index): &(Hash, usize)| {
+            let mut characters: Vec<char> = keys[*index].chars().collect();
+            characters.sort_unstable();
+            characters
+        };
+        let mut neighbours = groups.iter().flat_map(|group| group.windows(2));
+        let are_anagrams = neighbours.all(|pair| characters(&pair[0]) == characters(&pair[1]));
         let (range, total) = (Range::of(hashes.iter().copied()), keys.len());
         let pairs = total as f64 * (total as f64 - 1.0) / 2.0;
         let expected = pairs / range.standard().size();
@@ -79,9 +78,10 @@ impl Collisions {
             total,
             count: groups.iter().map(|group| group.len() - 1).sum(),
             expected,
-            limit: poisson_limit(expected),
+            limit: poisson_limit(expected, FALSE_ALARMS),
             shared_hashes: groups.len(),
             groups: listed.collect(),
+            are_anagrams,
             range,
         }
     }
@@ -91,25 +91,9 @@ impl Collisions {
         self.count <= self.limit
     }
 
-    pub(super) fn pattern(&self) -> Pattern {
-        let sorted = |key: &String| {
-            let mut characters: Vec<char> = key.chars().collect();
-            characters.sort_unstable();
-            characters
-        };
-        let are_anagrams = |group: &CollidingKeys| {
-            group
-                .keys
-                .iter()
-                .all(|key| sorted(key) == sorted(&group.keys[0]))
-        };
-        if self.groups.iter().all(are_anagrams) {
-            Pattern::Anagrams
-        } else {
-            self.range
-                .narrow_limit()
-                .map_or(Pattern::Unknown, Pattern::NarrowRange)
-        }
+    /// Whether they pass; none for a single key, which cannot collide.
+    pub fn passes(&self) -> Option<bool> {
+        (self.total > 1).then(|| self.is_good())
     }
 
     /// The count, above the largest groups.
@@ -133,17 +117,4 @@ impl Collisions {
         let lines = self.groups.iter().take(GROUPS_DRAWN).map(line);
         column([head].into_iter().chain(lines)).gap(0.25)
     }
-}
-
-/// The count that a Poisson variable with this mean hardly ever exceeds.
-fn poisson_limit(mean: f64) -> usize {
-    // As a logarithm, because the first terms of a large mean would underflow.
-    let mut log_term = -mean;
-    let (mut count, mut cumulative) = (0, libm::exp(log_term));
-    while cumulative < 1.0 - FALSE_ALARMS {
-        count += 1;
-        log_term += libm::log(mean / count as f64);
-        cumulative += libm::exp(log_term);
-    }
-    count
 }

@@ -50,6 +50,21 @@ impl Range {
         (to_float(hash) / self.size).min(1.0 - f64::from(f32::EPSILON))
     }
 
+    /// The hash at a fraction of a turn in [0, 1).
+    pub fn at(self, turn: f64) -> Hash {
+        let mut rest = turn * self.size;
+        Hash([192, 128, 64, 0].map(|shift| {
+            let word = libm::floor(rest / power_of_two(shift));
+            rest -= word * power_of_two(shift);
+            word as u64
+        }))
+    }
+
+    /// Whether some hashes would not survive a mask of 32 bits.
+    pub(super) fn is_wide(self) -> bool {
+        self.bits() > ORDINARY_BITS
+    }
+
     /// The largest hash, if the range is too small to be of use.
     pub(super) fn narrow_limit(self) -> Option<u64> {
         (self.bits() < BITS_MIN).then_some(self.largest.0[3])

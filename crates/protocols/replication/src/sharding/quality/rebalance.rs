@@ -10,6 +10,8 @@ use crate::sharding::placement::{STORES_MAX, StoreId};
 const VIRTUAL_NODES: u32 = 100;
 /// The ring is cut into so many equal arcs to look for clumps of keys.
 const ARCS: usize = 16;
+/// The nodes' shares of the ring are measured with this many evenly spaced keys.
+const EVEN_KEYS: u32 = 10_000;
 
 /// The number of nodes before and after some join or leave. They are named A, B and so on.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -56,6 +58,9 @@ pub struct Rebalance {
     pub moved_with_modulo: usize,
     /// Whether the keys crowd into some parts of the ring.
     pub(super) has_clumps: bool,
+    /// Whether the nodes' shares of the ring are less equal than chance explains.
+    pub(super) has_unequal_arcs: bool,
+    pub(super) range: Range,
     pub(super) drawing: Ring,
     placer: Placer,
 }
@@ -86,12 +91,19 @@ impl Rebalance {
         for hash in keys {
             arcs[(range.turn(*hash) * ARCS as f64) as usize].1 += 1;
         }
+        let mut shares = vec![(String::new(), 0); change.after as usize];
+        for index in 0..EVEN_KEYS {
+            let hash = range.at(f64::from(index) / f64::from(EVEN_KEYS));
+            shares[after.owner(hash) as usize].1 += 1;
+        }
         Self {
             ring,
             modulo,
             moved_on_ring,
             moved_with_modulo,
             has_clumps: !Spread::new(arcs, None).is_good(),
+            has_unequal_arcs: !Spread::new(shares, Some(VIRTUAL_NODES)).is_good(),
+            range,
             drawing: Ring::at_rest(&after, keys, &|hash| range.turn(hash) as f32),
             placer: after,
         }
@@ -104,6 +116,13 @@ impl Rebalance {
             hash.modulo(self.modulo.loads.len() as u32),
         ]
         .map(NodeChange::letter)
+    }
+
+    /// How many different hashes the nodes' points have, and how many points there are.
+    pub(super) fn distinct_points(&self) -> (usize, usize) {
+        let points = self.placer.points();
+        let distinct = points.chunk_by(|left, right| left.hash == right.hash);
+        (distinct.count(), points.len())
     }
 
     /// Whether both spreads are.

@@ -1,7 +1,10 @@
 //! How evenly the keys lie on the nodes.
 
-/// How many standard deviations a node's load may be from its fair share.
-const DEVIATIONS: f64 = 3.7;
+use super::chance::Loads;
+use super::{BORDERLINE, FALSE_ALARMS};
+
+/// The playground judges a ring and modulo hashing as one test.
+pub(super) const SPREAD_FALSE_ALARMS: f64 = FALSE_ALARMS / 2.0;
 
 /// The keys on each node, beside what chance allows.
 #[derive(Clone, Debug, PartialEq)]
@@ -12,27 +15,26 @@ pub struct Spread {
     pub fair: f64,
     /// The fewest and the most keys that a random function would give a node.
     pub by_chance: [u32; 2],
+    is_good: bool,
+    /// Whether it fails so narrowly that bad luck is a fair suspicion.
+    pub(super) is_borderline: bool,
 }
 
 impl Spread {
     /// Judges at least one node, all of equal weight. On a ring, give each node's number of virtual
     /// nodes, whose random positions add to the variation.
     pub fn new(loads: Vec<(String, u32)>, virtual_nodes: Option<u32>) -> Self {
-        let keys: f64 = loads.iter().map(|(_, load)| f64::from(*load)).sum();
-        let nodes = loads.len() as f64;
-        let fair = keys / nodes;
-        // A load is binomial with modulo hashing, and beta-binomial on a ring.
-        let ring = virtual_nodes.map_or(0.0, |points| {
-            (keys - 1.0) / (nodes * f64::from(points) + 1.0)
-        });
-        let margin = DEVIATIONS * libm::sqrt(fair * (1.0 - 1.0 / nodes) * (1.0 + ring));
-        // Small loads have a long upper tail, for which the square-root transform allows.
-        let skew = margin * margin / (4.0 * fair);
-        let by_chance = [libm::ceil(fair - margin), (fair + margin + skew).min(keys)];
+        let counts: Vec<u32> = loads.iter().map(|(_, load)| *load).collect();
+        let (keys, nodes) = (counts.iter().sum(), counts.len() as u32);
+        let chance = |false_alarms| Loads::new(keys, nodes, virtual_nodes, false_alarms);
+        let usual = chance(SPREAD_FALSE_ALARMS);
+        let is_good = usual.explain(&counts);
         Self {
             loads,
-            fair,
-            by_chance: by_chance.map(|load| load as u32),
+            fair: f64::from(keys) / f64::from(nodes),
+            by_chance: usual.limits,
+            is_good,
+            is_borderline: !is_good && chance(SPREAD_FALSE_ALARMS * BORDERLINE).explain(&counts),
         }
     }
 
@@ -63,9 +65,14 @@ impl Spread {
         self.fullest().1 > self.by_chance[1]
     }
 
-    /// Whether every load is one that chance could give.
+    /// Whether a node has fewer keys than chance explains.
+    pub fn is_underloaded(&self) -> bool {
+        self.emptiest().1 < self.by_chance[0]
+    }
+
+    /// Whether chance explains each load, and all of them together.
     pub fn is_good(&self) -> bool {
-        !self.is_overloaded() && self.emptiest().1 >= self.by_chance[0]
+        self.is_good
     }
 
     /// Whether there are enough keys for an uneven spread to stand out from chance.

@@ -1,6 +1,7 @@
 use std::rc::Rc;
 
 use faultline_view::display::{DisplayList, Size};
+use faultline_view::mechanism::Mechanism;
 use faultline_view::picture::Picture;
 use faultline_view::{View, legibility, mechanism, paint};
 
@@ -8,6 +9,9 @@ use super::avalanche::Weakness;
 use super::*;
 use crate::sharding::hashing::Hash;
 use crate::sharding::known::KnownHash::{self, *};
+
+mod calibration;
+mod weak_hashes;
 
 const JOIN: NodeChange = NodeChange {
     before: 3,
@@ -30,6 +34,27 @@ fn sum(key: &str) -> u64 {
     key.bytes().map(u64::from).sum()
 }
 
+fn grid(hash: &dyn Fn(&str) -> u64, keys: &[String]) -> Avalanche {
+    let probes = Probes::like(keys);
+    Avalanche::new(&probes, &all(hash, probes.texts()))
+}
+
+/// Keys of 36 characters, shaped like UUIDs.
+fn uuids(count: usize) -> Vec<String> {
+    let uuid = |number: usize| {
+        let hex = Hash::of(&number.to_string()).hex();
+        [0..8, 8..12, 12..16, 16..20, 20..32]
+            .map(|part| &hex[part])
+            .join("-")
+    };
+    (0..count).map(uuid).collect()
+}
+
+fn spread_of(loads: &[u32], virtual_nodes: Option<u32>) -> Spread {
+    let named = (0..).map(NodeChange::letter).zip(loads.iter().copied());
+    Spread::new(named.collect(), virtual_nodes)
+}
+
 fn judge(
     hash: &dyn Fn(&str) -> u64,
     keys: &[String],
@@ -39,7 +64,7 @@ fn judge(
     (
         Rebalance::new(&hashes, &all(hash, &change.labels()), change),
         Collisions::new(keys, &hashes),
-        Avalanche::new(&all(hash, &Avalanche::probes())),
+        grid(hash, keys),
     )
 }
 
@@ -101,23 +126,169 @@ fn the_ring_is_fitted_to_the_range() {
 #[test]
 fn the_grid_shows_where_a_hash_is_weak() {
     let murmur = known(Murmur3);
-    let weakness =
-        |hash: &dyn Fn(&str) -> u64| Avalanche::new(&all(hash, &Avalanche::probes())).weakness();
-    assert_eq!(
-        weakness(&|key| key.len() as u64),
-        Some(Weakness::IgnoresCharacters)
-    );
-    assert_eq!(
-        weakness(&|key| murmur(&key[1..])),
-        Some(Weakness::IgnoresCharacter(0))
-    );
+    let weakness = |hash: &dyn Fn(&str) -> u64| grid(hash, &numbered(1_000)).weakness();
     assert_eq!(
         weakness(&|key| murmur(key) & 0xFFFF),
         Some(Weakness::UnusedBits(16))
     );
     assert_eq!(weakness(&|key| murmur(key) & !1), Some(Weakness::LowBits));
     assert_eq!(weakness(&known(Crc32)), Some(Weakness::Linear));
-    assert_eq!(weakness(&known(Fnv1a)), Some(Weakness::Character(3)));
+    assert_eq!(weakness(&known(Fnv1a)), Some(Weakness::Character(6)));
+}
+
+#[test]
+fn ignored_characters_are_named_and_never_blamed_on_mixing() {
+    let emails: Vec<String> = (0..500)
+        .map(|id| format!("user{}@example.org", id * id))
+        .collect();
+    let names = ["Zoë", "王伟 Wang", "Renée", "Li 李娜", "Ann"].map(String::from);
+    let mut mostly_short = numbered(1_000);
+    mostly_short.push("x".repeat(100));
+    let long: Vec<String> = uuids(20).iter().map(|key| key.repeat(8)).collect();
+    let (uuids, numbered) = (uuids(100), numbered(1_000));
+    type Keeps = fn(usize, usize, char) -> bool;
+    let cases: [(&[String], Keeps, &str); 12] = [
+        (&uuids, |at, _, _| at < 8, "characters after the 8th are"),
+        (&emails, |at, _, _| at < 12, "characters after the 12th are"),
+        (&mostly_short, |at, _, _| at < 32, "after the 32nd are"),
+        (&long, |at, _, _| at != 200, "character 201 is ignored"),
+        (&numbered, |_, _, _| false, "a character changes nothing"),
+        (&numbered, |at, _, _| at > 0, "the first character is"),
+        (&numbered, |at, _, _| at > 3, "the first 4 characters are"),
+        (
+            &emails,
+            |at, length, _| at + 1 < length,
+            "the last character is",
+        ),
+        (
+            &emails,
+            |at, length, _| at + 5 >= length,
+            "all but the last 5",
+        ),
+        (&uuids, |at, _, _| at % 2 == 0, "2, 4, 6, 8 and 14 more are"),
+        (
+            &emails,
+            |at, length, _| at < length / 4 * 4,
+            "character 17 of \"user",
+        ),
+        (
+            &names,
+            |_, _, letter| letter.is_ascii(),
+            "outside ASCII are",
+        ),
+    ];
+    for (keys, keeps, words) in cases {
+        let hash = |key: &str| {
+            let (letters, length) = (key.chars().enumerate(), key.chars().count());
+            let kept = letters.filter(|(at, letter)| keeps(*at, length, *letter));
+            known(Murmur3)(&kept.map(|(_, letter)| letter).collect::<String>())
+        };
+        let (placed, collisions, avalanche) = judge(&hash, keys, JOIN);
+        let verdict = avalanche.verdict("it");
+        assert!(!avalanche.is_good(), "{words}");
+        assert!(verdict.to_string().contains(words), "{words}: {verdict}");
+        for verdict in [
+            verdict,
+            placed.verdict("it", &collisions, Some(&avalanche)),
+            collisions.verdict("it").noting_ignored(Some(&avalanche)),
+        ] {
+            let is_apt = (verdict.hint).is_none_or(|hint| hint == hints::READ_EVERY_CHARACTER);
+            assert!(is_apt, "{verdict}");
+        }
+    }
+    let lower_case = grid(&|key| known(Murmur3)(&key.to_lowercase()), &numbered);
+    let verdict = lower_case.verdict("it").to_string();
+    assert!(verdict.contains("character 1 from 'k' to 'K'"), "{verdict}");
+    assert_eq!(
+        lower_case.verdict("it").hint,
+        Some(hints::READ_EVERY_CHARACTER)
+    );
+    // It reads everything, but has only 1,024 different results.
+    let coarse = grid(
+        &|key| (known(Murmur3)(key) & 0x3FF) * 0x0040_1005,
+        &numbered,
+    );
+    assert!(coarse.verdict("it").hint.unwrap().contains("equal hashes"));
+    let low_bytes = |key: &str| {
+        let letters = key.chars().map(|letter| char::from(letter as u8));
+        known(Murmur3)(&letters.collect::<String>())
+    };
+    let chinese = ["王伟明华", "李娜静勇"].map(String::from);
+    assert!(grid(&low_bytes, &chinese).ignores_input());
+}
+
+#[test]
+fn labels_that_collide_are_not_blamed_on_mixing() {
+    // It reads all of each key, but not all of a label such as "Node A-10".
+    let hash = |key: &str| known(Murmur3)(&key[..key.len().min(7)]);
+    let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
+    let verdict = placed.verdict("it", &collisions, Some(&avalanche));
+    let words = "The virtual nodes have only 4 different hashes.";
+    assert!(verdict.to_string().ends_with(words), "{verdict}");
+    assert!(verdict.hint.unwrap().contains("whole key"));
+
+    // Enough labels differ here for an even spread.
+    let hash = |key: &str| known(Murmur3)(&key.replace("-9", "-8").replace("-7", "-6"));
+    let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
+    let verdict = placed.verdict("it", &collisions, Some(&avalanche));
+    let words = "the 400 virtual nodes' labels only 312 different hashes";
+    assert!(verdict.to_string().contains(words), "{verdict}");
+}
+
+#[test]
+fn one_stuck_pair_of_bits_fails() {
+    // Bit 9 of the hash depends on everything but bit 2 of character 5.
+    let hash = |key: &str| {
+        let mut bytes = key.as_bytes().to_vec();
+        bytes[4] &= !4;
+        let other = known(Xxhash32)(str::from_utf8(&bytes).unwrap());
+        known(Murmur3)(key) & !(1 << 9) | other & 1 << 9
+    };
+    for keys in [numbered(1_000), uuids(100)] {
+        let verdict = grid(&hash, &keys).verdict("it").to_string();
+        let words = "<0.1% of the pairs of bits are biased, and bit 2 of character 5 flips bit 9 \
+                     of the hash 0% of the time.";
+        assert!(verdict.ends_with(words), "{verdict}");
+    }
+}
+
+#[test]
+fn the_nodes_are_judged_together() {
+    let uneven = spread_of(&[300, 300, 200, 200], None);
+    assert!(!uneven.is_overloaded() && !uneven.is_underloaded() && !uneven.is_good());
+    let verdict = uneven.verdict("With modulo", "it").to_string();
+    assert!(verdict.contains("from 200 to 300 keys each"), "{verdict}");
+    assert!(!verdict.contains("unlucky"), "{verdict}");
+    // A ring's arcs vary by chance too.
+    assert!(spread_of(&[300, 300, 200, 200], Some(100)).is_good());
+    assert!(!spread_of(&[350, 350, 150, 150], Some(100)).is_good());
+    let narrowly = spread_of(&[286, 286, 214, 214], None).verdict("With modulo", "it");
+    assert!(narrowly.to_string().contains("unlucky"), "{narrowly}");
+
+    let mut ten_keys = [0; 26];
+    ten_keys[..3].copy_from_slice(&[4, 3, 3]);
+    assert!(!spread_of(&ten_keys, None).is_good());
+    assert!(!spread_of(&[3, 0, 0, 0], None).is_conclusive());
+}
+
+#[test]
+fn a_pass_says_what_was_tested() {
+    let long: Vec<String> = uuids(3).iter().map(|key| key.repeat(3)).collect();
+    for (keys, words) in [
+        (numbered(1_000), "On 7-character keys like these"),
+        (
+            vec!["a".to_owned(), String::new()],
+            "padded to 4 characters",
+        ),
+        (vec!["王伟明华".to_owned()], "On 4-character keys"),
+        (long, "in the 30 characters sampled"),
+    ] {
+        let avalanche = grid(&known(Murmur3), &keys);
+        let verdict = avalanche.verdict("it").to_string();
+        assert!(avalanche.is_good() && verdict.contains(words), "{verdict}");
+    }
+    let key = numbered(1);
+    assert_eq!(Collisions::new(&key, &all(&sum, &key)).passes(), None);
 }
 
 #[test]
@@ -162,6 +333,8 @@ fn mixed(mut h: u64, lines: &[&str]) -> u64 {
     for line in lines {
         if let Some(bits) = line.strip_prefix("h ^= h >> ") {
             h ^= h >> bits.parse::<u32>().unwrap();
+        } else if let Some(prime) = line.strip_prefix("h %= 0x") {
+            h %= u64::from_str_radix(prime, 16).unwrap();
         } else {
             let factor = &line.strip_prefix("h = (h * 0x").expect(line)[..8];
             h = h.wrapping_mul(u64::from_str_radix(factor, 16).unwrap()) & 0xFFFF_FFFF;
@@ -172,10 +345,19 @@ fn mixed(mut h: u64, lines: &[&str]) -> u64 {
 
 #[test]
 fn following_the_hints_repairs_weak_hashes() {
-    for start in [Djb2, Fnv1a, Crc32] {
+    let (djb2, fnv, crc) = (known(Djb2), known(Fnv1a), known(Crc32));
+    let starts: [&dyn Fn(&str) -> u64; 5] = [
+        &djb2,
+        &fnv,
+        &crc,
+        &|key| fnv(key) ^ fnv(key) >> 16,
+        // A mask of 32 bits would leave nothing of this one.
+        &|key| fnv(key) << 32,
+    ];
+    for (start, unmixed) in starts.into_iter().enumerate() {
         let mut lines = Vec::new();
         loop {
-            let hash = |key: &str| mixed(known(start)(key), &lines);
+            let hash = |key: &str| mixed(unmixed(key), &lines);
             let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
             let spread = placed.verdict("it", &collisions, Some(&avalanche));
             let Some(hint) = spread.hint.or(avalanche.verdict("it").hint) else {
@@ -191,24 +373,25 @@ fn following_the_hints_repairs_weak_hashes() {
 #[test]
 fn the_pictures_are_legible() {
     let mut list = DisplayList::new();
-    for (after, keys) in [(1, 1), (4, 1_000), (7, 20_000), (26, 1_000)] {
-        let (placed, collisions, avalanche) =
-            judge(&sum, &numbered(keys), NodeChange { before: 3, after });
-        let view = View {
-            mechanism: Rc::new(placed).picture(),
-            ..View::default()
-        };
+    let numbered =
+        [(1, 1), (4, 1_000), (7, 20_000), (26, 1_000)].map(|(after, keys)| (after, numbered(keys)));
+    for (after, keys) in numbered.into_iter().chain([(4, uuids(50))]) {
+        let (placed, collisions, avalanche) = judge(&sum, &keys, NodeChange { before: 3, after });
+        let views =
+            [Rc::new(placed).picture(), Mechanism::new(avalanche.clone())].map(|mechanism| View {
+                mechanism,
+                ..View::default()
+            });
         for size in [
             Size::new(290.0, 170.0),
             Size::new(420.0, 230.0),
             Size::new(700.0, 500.0),
         ] {
-            mechanism::paint(&view, size, &mechanism::Focus::default(), &mut list);
-            assert_eq!(
-                legibility::faults(&list, size),
-                [""; 0],
-                "{after} nodes in {size:?}"
-            );
+            for view in &views {
+                mechanism::paint(view, size, &mechanism::Focus::default(), &mut list);
+                let faults = legibility::faults(&list, size);
+                assert_eq!(faults, [""; 0], "{after} nodes in {size:?}");
+            }
             for block in [collisions.picture(), avalanche.picture()] {
                 paint::paint(&Picture::new(block).into(), size, &mut list);
                 assert_eq!(legibility::faults(&list, size), [""; 0], "{size:?}");

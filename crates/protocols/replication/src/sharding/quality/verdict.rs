@@ -3,23 +3,19 @@
 
 use std::fmt;
 
-use faultline_runtime::text::{counted, grouped};
+use faultline_runtime::text::{capitalised, counted, excerpt, grouped, listed};
 
-use super::avalanche::{CHARACTERS, Weakness};
-use super::collisions::Pattern;
-use super::{Avalanche, Collisions, Rebalance, Spread};
+use super::avalanche::Weakness;
+use super::hints::{self, MIX_AGAIN, MIX_DOWNWARDS, MIX_UPWARDS};
+use super::ignored::Ignored;
+use super::probes::CHARACTER_BITS;
+use super::{Avalanche, Collisions, Rebalance, Spread, are_few};
 
-const USE_EVERY_CHARACTER: &str = "Loop over the whole key, and multiply by a large odd number \
-    after each character: `h = ((h ^ ord(char)) * 0x01000193) & 0xFFFFFFFF`. The XOR (^) mixes \
-    the character in, and the mask (&) keeps 32 bits.";
-const USE_32_BITS: &str = "Use all 32 bits: drop any small modulus or mask, and multiply after \
-    each character, as in `h = ((h ^ ord(char)) * 0x01000193) & 0xFFFFFFFF`.";
-const MIX_UPWARDS: &str = "Multiplying by a large odd number carries low bits up to the top. Try \
-    `h = (h * 0x85EBCA6B) & 0xFFFFFFFF` just before you return.";
-const MIX_DOWNWARDS: &str = "Multiplying only carries bits upwards. Fold the top half into the \
-    bottom half with `h ^= h >> 16` just before you return.";
-const MIX_AGAIN: &str = "Add a round of mixing just before you return: `h ^= h >> 15` shifts the \
-    top bits down and mixes them in, and then `h = (h * 0xC2B2AE35) & 0xFFFFFFFF` carries bits up.";
+const UNLUCKY_SPREAD: &str =
+    "A good hash is occasionally this unlucky, so try another number of nodes too.";
+const UNLUCKY_KEYS: &str = "A good hash is occasionally this unlucky, so try other keys too.";
+/// Ignored characters beyond this many are only counted.
+const POSITIONS_LISTED: usize = 4;
 
 /// What a test found, in a sentence or two.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -50,6 +46,23 @@ impl Verdict {
         self
     }
 
+    /// If it reports a failure, names the characters that the hash ignores. They must be repaired
+    /// first, so their hint replaces any other.
+    #[must_use]
+    pub fn noting_ignored(self, avalanche: Option<&Avalanche>) -> Self {
+        let ignored = avalanche.and_then(|avalanche| avalanche.ignored.as_ref());
+        match ignored.filter(|_| self.hint.is_some()) {
+            Some(ignored) => self
+                .and(&format!("{}.", capitalised(&ignored.in_words())))
+                .hinting(hints::for_ignored(ignored)),
+            None => self,
+        }
+    }
+
+    fn and_if(self, applies: bool, sentence: &str) -> Self {
+        if applies { self.and(sentence) } else { self }
+    }
+
     fn hinting(self, hint: &'static str) -> Self {
         Self {
             hint: Some(hint),
@@ -68,11 +81,26 @@ fn keys(count: u32) -> String {
     counted(count.into(), "key", "keys")
 }
 
+/// As in "41%". Only none and all are given as 0% and 100%.
+pub(super) fn percent(share: f64) -> String {
+    match share * 100.0 {
+        0.0 => "0%".to_owned(),
+        ..0.1 => "<0.1%".to_owned(),
+        percent @ ..1.0 => format!("{percent:.1}%"),
+        99.0..100.0 => "99%".to_owned(),
+        percent => format!("{percent:.0}%"),
+    }
+}
+
 impl Spread {
     /// `strategy` begins the sentence, as in "On a ring".
     pub fn verdict(&self, strategy: &str, hash: &str) -> Verdict {
+        (self.finding(strategy, hash)).and_if(self.is_borderline, UNLUCKY_SPREAD)
+    }
+
+    fn finding(&self, strategy: &str, hash: &str) -> Verdict {
         let gives = format!("{strategy}, {hash} gives ");
-        let (node, load) = self.fullest();
+        let ((fullest, most), (emptiest, least)) = (self.fullest(), self.emptiest());
         if self.loads.len() == 1 {
             Verdict::new("With ", "only one node", ", there is no spread to judge.")
         } else if !self.is_conclusive() {
@@ -96,23 +124,28 @@ impl Spread {
                 "as evenly as chance would",
                 ".",
             )
-        } else if load == self.total() {
-            Verdict::new(gives, format!("node {node} all {}", keys(load)), ".")
+        } else if most == self.total() {
+            Verdict::new(gives, format!("node {fullest} all {}", keys(most)), ".")
         } else if self.is_overloaded() {
             let times = format!(", {:.2} times its fair share.", self.max_over_mean());
-            Verdict::new(gives, format!("node {node} {}", keys(load)), times)
-        } else {
-            let (node, load) = self.emptiest();
-            let amount = if load == 0 {
+            Verdict::new(gives, format!("node {fullest} {}", keys(most)), times)
+        } else if self.is_underloaded() {
+            let amount = if least == 0 {
                 "no keys".to_owned()
             } else {
-                format!("only {}", keys(load))
+                format!("only {}", keys(least))
             };
-            let least = format!(
+            let limit = format!(
                 ", where chance would give it at least {}.",
                 grouped(self.by_chance[0].into())
             );
-            Verdict::new(gives, format!("node {node} {amount}"), least)
+            Verdict::new(gives, format!("node {emptiest} {amount}"), limit)
+        } else {
+            Verdict::new(
+                format!("{gives}the nodes "),
+                format!("from {} to {} each", grouped(least.into()), keys(most)),
+                ". Taken together, their loads are more uneven than chance explains.",
+            )
         }
     }
 }
@@ -126,51 +159,93 @@ impl Rebalance {
         avalanche: Option<&Avalanche>,
     ) -> Verdict {
         if self.is_good() {
-            return self.ring.verdict("On a ring and with modulo", hash);
+            // The labels are often longer than the keys, so they can expose a hash that stops early.
+            let (distinct, points) = self.distinct_points();
+            let warning = format!(
+                "But it gives the {} virtual nodes' labels only {}, so try longer keys.",
+                grouped(points as u64),
+                counted(distinct as u64, "hash", "different hashes")
+            );
+            let is_suspect = are_few(distinct, points) && self.range.narrow_limit().is_none();
+            let verdict = self.ring.verdict("On a ring and with modulo", hash);
+            return verdict.and_if(is_suspect, &warning);
         }
-        let verdict = if self.ring.is_good() {
-            self.modulo.verdict("With modulo", hash)
+        let mut verdict = if self.ring.is_good() {
+            self.modulo.finding("With modulo", hash)
         } else {
-            self.ring.verdict("On a ring", hash)
+            self.ring.finding("On a ring", hash)
         };
-        let distinct = collisions.total - collisions.count;
-        if distinct * 2 <= collisions.total {
-            let cause = match distinct {
-                1 => "Every key has the same hash.".to_owned(),
-                _ => format!(
-                    "The keys have only {} different hashes.",
-                    grouped(distinct as u64)
-                ),
-            };
-            return verdict.and(&cause).hinting(USE_EVERY_CHARACTER);
-        }
+        let hint = if let Some(cause) = self.equal_hashes(collisions) {
+            verdict = verdict.and(&cause);
+            hints::for_collisions(self.range)
+        } else {
+            let (cause, mixing) = self.poor_mixing(avalanche);
+            verdict = cause
+                .iter()
+                .fold(verdict, |verdict, cause| verdict.and(cause));
+            if collisions.is_good() {
+                hints::for_mixing(self.range, mixing)
+            } else {
+                hints::for_collisions(self.range)
+            }
+        };
+        let is_excused = |spread: &Spread| spread.is_good() || spread.is_borderline;
+        let is_borderline = is_excused(&self.ring)
+            && is_excused(&self.modulo)
+            && collisions.is_good()
+            && avalanche.is_some_and(Avalanche::is_good);
+        (verdict.and_if(is_borderline, UNLUCKY_SPREAD))
+            .hinting(hint)
+            .noting_ignored(avalanche)
+    }
+
+    /// A sentence, if many of the keys or of the ring's points repeat another's hash.
+    fn equal_hashes(&self, collisions: &Collisions) -> Option<String> {
+        let (distinct_points, points) = self.distinct_points();
+        let (what, distinct) = match collisions.total - collisions.count {
+            distinct if are_few(distinct, collisions.total) => ("key", distinct),
+            _ if !self.ring.is_good() && are_few(distinct_points, points) => {
+                ("virtual node", distinct_points)
+            }
+            _ => return None,
+        };
+        Some(if distinct == 1 {
+            format!("Every {what} has the same hash.")
+        } else {
+            let distinct = grouped(distinct as u64);
+            format!("The {what}s have only {distinct} different hashes.")
+        })
+    }
+
+    /// Sentences on how different hashes come to be spread unevenly, and the mixing that helps.
+    fn poor_mixing(&self, avalanche: Option<&Avalanche>) -> (Vec<String>, &'static str) {
         if self.ring.is_good() {
             let nodes = self.modulo.loads.len();
             let cause = format!(
                 "Divided by {nodes}, the hashes leave some remainders more often than others."
             );
-            return verdict.and(&cause).hinting(MIX_DOWNWARDS);
+            return (vec![cause], MIX_DOWNWARDS);
         }
-        let what = if self.has_clumps {
-            "The keys land in clumps"
+        let (reason, hint) = if avalanche.is_some_and(Avalanche::last_character_misses_top_bits) {
+            let reason = ": a last character hardly changes the top bits, which set the position";
+            (reason, MIX_UPWARDS)
         } else {
-            "The nodes' points divide the ring unequally"
+            ("", MIX_AGAIN)
         };
-        let verdict = if avalanche.is_some_and(Avalanche::last_character_misses_top_bits) {
-            let cause = format!(
-                "{what}: a last character hardly changes the top bits, which set the position."
-            );
-            verdict.and(&cause).hinting(MIX_UPWARDS)
-        } else {
-            verdict.and(&format!("{what}.")).hinting(MIX_AGAIN)
-        };
+        let mut sentences = Vec::new();
+        if self.has_clumps {
+            sentences.push(format!("The keys land in clumps{reason}."));
+        } else if self.has_unequal_arcs {
+            sentences.push(format!(
+                "The nodes' points divide the ring unequally{reason}."
+            ));
+        }
         if !self.modulo.is_good() {
-            verdict.and(&self.modulo.verdict("With modulo", "it").to_string())
+            sentences.push(self.modulo.finding("With modulo", "it").to_string());
         } else if self.modulo.is_conclusive() {
-            verdict.and("With modulo, the spread is even.")
-        } else {
-            verdict
+            sentences.push("With modulo, the spread is within chance.".to_owned());
         }
+        (sentences, hint)
     }
 }
 
@@ -190,6 +265,13 @@ impl Collisions {
 
     /// Their number beside chance, and what the colliding keys have in common.
     pub fn verdict(&self, hash: &str) -> Verdict {
+        if self.passes().is_none() {
+            return Verdict::new(
+                "With ",
+                "only one key",
+                ", there is nothing to collide with.",
+            );
+        }
         let before = format!("On {}, {hash} has ", keys(self.total as u32));
         if self.count == 0 {
             return Verdict::new(
@@ -198,67 +280,105 @@ impl Collisions {
                 ": every key has a hash of its own.",
             );
         }
-        let chance = format!(
-            ", where a random function with {} bits would have {}.",
-            self.range.standard().bits(),
-            self.chance_in_words()
-        );
-        let verdict = Verdict::new(before, self.count_in_words(), chance);
+        let narrow_limit = self.range.narrow_limit();
+        let peer = narrow_limit.map_or("the same range", |_| "32 bits");
+        let usual = match self.limit {
+            0 => "any".to_owned(),
+            limit => format!("more than {}", grouped(limit as u64)),
+        };
+        let chance = format!(", where a random function with {peer} rarely has {usual}.");
+        let mut verdict = Verdict::new(before, self.count_in_words(), chance);
         if self.is_good() {
-            return verdict.and("That is no fault of the hash.");
+            return verdict.and("Chance alone could explain that.");
         }
-        let verdict = verdict.hinting(USE_EVERY_CHARACTER);
-        match self.pattern() {
-            Pattern::Anagrams => verdict.and(
-                "The keys that are listed together differ only in the order of their characters.",
-            ),
-            Pattern::NarrowRange(largest) => verdict
-                .and(&format!(
-                    "None of its results is above {}.",
-                    grouped(largest)
-                ))
-                .hinting(USE_32_BITS),
-            Pattern::Unknown => verdict,
+        verdict = verdict.and_if(
+            self.are_anagrams,
+            "The keys that collide differ only in the order of their characters.",
+        );
+        if let Some(largest) = narrow_limit {
+            verdict = verdict.and(&format!("No key's hash is above {}.", grouped(largest)));
         }
+        verdict.hinting(hints::for_collisions(self.range))
     }
 }
 
 impl Avalanche {
-    /// The share of biased pairs, as in "41%". A bias that counts never rounds to nothing.
+    /// The share of biased pairs, as in "41%".
     pub fn percent_biased(&self) -> String {
-        let percent = self.biased_share() * 100.0;
-        let decimals = usize::from(!self.is_good() && percent < 1.0);
-        format!("{percent:.decimals$}%")
+        percent(self.biased_share())
     }
 
-    /// Where the bias lies, if there is any.
+    /// The characters that are ignored, or else where the bias lies, if there is any.
     pub fn verdict(&self, hash: &str) -> Verdict {
+        if let Some(ignored) = &self.ignored {
+            let scope = if ignored.is_rule() {
+                " in keys like these."
+            } else {
+                "."
+            };
+            return Verdict::new(format!("With {hash}, "), ignored.in_words(), scope)
+                .hinting(hints::for_ignored(ignored));
+        }
         let Some(weakness) = self.weakness() else {
-            let before = format!("With {hash}, every bit of the key flips every bit of the hash ");
-            return Verdict::new(before, "about as often as chance would", ".");
+            return self.pass(hash);
         };
-        let (finding, hint) = match weakness {
-            Weakness::IgnoresCharacters => (
-                "changing a character changes nothing".to_owned(),
-                USE_EVERY_CHARACTER,
-            ),
-            Weakness::IgnoresCharacter(index) => (
-                format!("{} is ignored", character(index)),
-                USE_EVERY_CHARACTER,
-            ),
+        let (finding, mixing) = self.describe_weakness(weakness);
+        let hint = if self.has_collisions {
+            hints::for_collisions(self.range)
+        } else {
+            hints::for_mixing(self.range, mixing)
+        };
+        let before = format!(
+            "With {hash}, {} of the pairs of bits are biased, and ",
+            self.percent_biased()
+        );
+        Verdict::new(before, finding, ".")
+            .and_if(self.has_collisions, "Many of the tested keys collide.")
+            .and_if(self.is_borderline(), UNLUCKY_KEYS)
+            .hinting(hint)
+    }
+
+    fn pass(&self, hash: &str) -> Verdict {
+        let (length, tested) = (self.key_length(), self.characters.len());
+        let before = if self.is_padded {
+            format!("On keys like these, padded to {length} characters, {hash} ")
+        } else {
+            format!(
+                "On {}-character keys like these, {hash} ",
+                grouped(length as u64)
+            )
+        };
+        let after = if tested < length {
+            format!(" in the {tested} characters sampled.")
+        } else {
+            ".".to_owned()
+        };
+        Verdict::new(
+            before,
+            "ignores no character and shows no biased pair of bits",
+            after,
+        )
+    }
+
+    fn describe_weakness(&self, weakness: Weakness) -> (String, &'static str) {
+        let character = |position: usize| {
+            if position + 1 == self.key_length() {
+                "the last character".to_owned()
+            } else {
+                format!("character {}", position + 1)
+            }
+        };
+        match weakness {
             Weakness::UnusedBits(bits) => (
-                format!(
-                    "the top {bits} of {} bits never change for short keys",
-                    self.bits()
-                ),
+                format!("the top {bits} of {} bits never change", self.bits()),
                 MIX_UPWARDS,
             ),
             Weakness::Linear => (
                 "each bit of the key always flips the same bits of the hash".to_owned(),
                 MIX_UPWARDS,
             ),
-            Weakness::Character(index) => (
-                format!("{} is the least well mixed in", character(index)),
+            Weakness::Character(position) => (
+                format!("{} is the least well mixed in", character(position)),
                 MIX_AGAIN,
             ),
             Weakness::LowBits => (
@@ -269,23 +389,68 @@ impl Avalanche {
                 "the top bits are the least well mixed".to_owned(),
                 MIX_AGAIN,
             ),
-            Weakness::Scattered => (
-                "the bias is spread over the whole grid".to_owned(),
+            Weakness::Pair { row, bit } => (
+                format!(
+                    "bit {} of {} flips bit {bit} of the hash {} of the time",
+                    row % CHARACTER_BITS,
+                    character(self.characters[row / CHARACTER_BITS].position),
+                    percent(self.rate(row, bit))
+                ),
                 MIX_AGAIN,
             ),
-        };
-        let before = format!(
-            "With {hash}, {} of the pairs of bits are biased, and ",
-            self.percent_biased()
-        );
-        Verdict::new(before, finding, ".").hinting(hint)
+        }
     }
 }
 
-fn character(index: usize) -> String {
-    if index + 1 == CHARACTERS {
-        "the last character".to_owned()
-    } else {
-        format!("character {}", index + 1)
+impl Ignored {
+    fn in_words(&self) -> String {
+        let subject = match self {
+            Self::Everything => return "changing a character changes nothing".to_owned(),
+            Self::Flip {
+                position, from, to, ..
+            } => {
+                return format!(
+                    "changing character {} from {from:?} to {to:?} can leave the hash unchanged",
+                    position + 1
+                );
+            }
+            Self::Example { key, position } => {
+                return format!(
+                    "character {} of {:?} is ignored",
+                    position + 1,
+                    excerpt(key)
+                );
+            }
+            Self::First(1) => return "the first character is ignored".to_owned(),
+            Self::Last(1) => return "the last character is ignored".to_owned(),
+            Self::Positions(positions) if positions.len() == 1 => {
+                return format!("character {} is ignored", positions[0] + 1);
+            }
+            Self::First(count) => format!("the first {count} characters"),
+            Self::Last(count) => format!("the last {count} characters"),
+            Self::AllButFirst(count) => format!("characters after the {}", ordinal(*count)),
+            Self::AllButLast(1) => "all characters but the last".to_owned(),
+            Self::AllButLast(count) => format!("all but the last {count} characters"),
+            Self::NonAscii => "characters outside ASCII".to_owned(),
+            Self::Positions(positions) => {
+                let numbers = positions.iter().map(|position| (position + 1).to_string());
+                let more = positions.len().saturating_sub(POSITIONS_LISTED);
+                let more = (more > 0).then(|| format!("{more} more"));
+                let numbers = numbers.take(POSITIONS_LISTED).chain(more);
+                format!("characters {}", listed(numbers, "and"))
+            }
+        };
+        format!("{subject} are ignored")
     }
+}
+
+fn ordinal(number: usize) -> String {
+    let suffix = match (number % 100, number % 10) {
+        (11..=13, _) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        (_, 3) => "rd",
+        _ => "th",
+    };
+    format!("{number}{suffix}")
 }

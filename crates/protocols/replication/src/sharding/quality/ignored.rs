@@ -1,0 +1,120 @@
+//! The parts of a key that have no effect on its hash.
+
+use std::collections::BTreeSet;
+
+use super::probes::{ABOVE_A_BYTE, flipped, scan_masks};
+use crate::sharding::hashing::Hash;
+
+/// Positions are counted from 0.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Ignored {
+    Everything,
+    First(usize),
+    Last(usize),
+    AllButFirst(usize),
+    AllButLast(usize),
+    NonAscii,
+    Positions(Vec<usize>),
+    /// A character of one key, where no rule fits all keys.
+    Example {
+        key: String,
+        position: usize,
+    },
+    /// A flip of one bit, in a character that otherwise counts.
+    Flip {
+        position: usize,
+        from: char,
+        to: char,
+        /// Whether that bit has no effect in other keys too. If not, it may be a mere collision.
+        recurs: bool,
+    },
+}
+
+/// A character of a scanned key.
+struct Place<'a> {
+    key: &'a [char],
+    position: usize,
+    is_ignored: bool,
+    /// Whether a bit above its lowest byte has no effect; none if it has only one byte.
+    is_truncated: Option<bool>,
+}
+
+impl Place<'_> {
+    fn characters_after(&self) -> usize {
+        self.key.len() - 1 - self.position
+    }
+}
+
+impl Ignored {
+    /// Finds the simplest rule that fits every character, given the hashes of the scan.
+    pub fn find(keys: &[Vec<char>], mut hashes: &[Hash]) -> Option<Self> {
+        let mut places = Vec::new();
+        for key in keys {
+            let original = hashes.split_off_first()?;
+            for (position, character) in key.iter().enumerate() {
+                let masks = scan_masks(*character);
+                let changed = hashes.split_off(..masks.len())?;
+                let high = masks.iter().position(|mask| *mask == ABOVE_A_BYTE);
+                places.push(Place {
+                    key,
+                    position,
+                    is_ignored: changed.iter().all(|hash| hash == original),
+                    is_truncated: high.map(|index| changed[index] == *original),
+                });
+            }
+        }
+        let ignored = || places.iter().filter(|place| place.is_ignored);
+        let positions: BTreeSet<usize> = ignored().map(|place| place.position).collect();
+        let from_end: BTreeSet<usize> = ignored().map(Place::characters_after).collect();
+        let Some(example) = ignored().next() else {
+            return Self::truncated(&places);
+        };
+        let rules = [
+            Self::Everything,
+            Self::Last(1),
+            Self::AllButFirst(*positions.first()?),
+            Self::First(positions.last()? + 1),
+            Self::AllButLast(*from_end.first()?),
+            Self::Last(from_end.last()? + 1),
+            Self::NonAscii,
+            Self::Positions(positions.into_iter().collect()),
+        ];
+        let fits =
+            |rule: &Self| (places.iter()).all(|place| rule.covers(place) == place.is_ignored);
+        Some(rules.into_iter().find(fits).unwrap_or(Self::Example {
+            key: example.key.iter().collect(),
+            position: example.position,
+        }))
+    }
+
+    /// Finds a hash that keeps one byte of every wide character, as `ord(char) & 0xFF` does.
+    fn truncated(places: &[Place]) -> Option<Self> {
+        let mut wide = places.iter().filter(|place| place.is_truncated.is_some());
+        let are_all = wide.clone().all(|place| place.is_truncated == Some(true));
+        let Place { key, position, .. } = *wide.next().filter(|_| are_all)?;
+        Some(Self::Flip {
+            position,
+            from: key[position],
+            to: flipped(key[position], ABOVE_A_BYTE),
+            recurs: true,
+        })
+    }
+
+    fn covers(&self, place: &Place) -> bool {
+        match self {
+            Self::Everything => true,
+            Self::First(count) => place.position < *count,
+            Self::Last(count) => place.characters_after() < *count,
+            Self::AllButFirst(count) => place.position >= *count,
+            Self::AllButLast(count) => place.characters_after() >= *count,
+            Self::NonAscii => !place.key[place.position].is_ascii(),
+            Self::Positions(positions) => positions.binary_search(&place.position).is_ok(),
+            Self::Example { .. } | Self::Flip { .. } => false,
+        }
+    }
+
+    /// Whether it holds for every key that was scanned.
+    pub fn is_rule(&self) -> bool {
+        !matches!(self, Self::Example { .. } | Self::Flip { .. })
+    }
+}

@@ -1,0 +1,204 @@
+//! The texts that the avalanche test hashes.
+//!
+//! The grid needs many samples for each bit, so it uses keys of one length, and only some of the
+//! characters of very long ones. A cheaper scan changes every character in keys of many lengths.
+
+use std::collections::BTreeSet;
+use std::iter;
+use std::rc::Rc;
+
+use faultline_sim::{Purpose, Stream};
+
+use crate::sharding::hashing::Hash;
+
+/// The low bits of a character's code. Flipping one keeps a character's length in UTF-8.
+pub(super) const CHARACTER_BITS: usize = 7;
+pub(super) const ABOVE_A_BYTE: u32 = 0x100;
+/// Shorter keys have too few variations to sample.
+const LENGTH_MIN: usize = 4;
+const PADDING: char = '0';
+pub(super) const SAMPLES_MAX: usize = 256;
+const SAMPLES_MIN: usize = 64;
+/// The characters to hash for the grid, and for the scan. A million take Python about a second.
+const GRID_BUDGET: usize = 1_700_000;
+const SCAN_BUDGET: usize = 300_000;
+/// A call of a program costs about as much as this many characters.
+const CALL_COST: usize = 16;
+/// Keys to scan besides one of each length, so that a rule rests on several.
+const FURTHER_SCANS: usize = 8;
+
+/// A character whose bits are flipped for the grid.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Character {
+    /// Counted from 0.
+    pub position: usize,
+    /// In how many keys.
+    pub samples: usize,
+}
+
+/// Some keys, each followed by slightly changed copies.
+pub struct Probes {
+    texts: Rc<[String]>,
+    /// The grid's characters, in order. The last of them ends the key.
+    pub(super) characters: Vec<Character>,
+    pub(super) is_padded: bool,
+    /// The keys that the scan changes, the shortest first.
+    pub(super) scanned: Vec<Vec<char>>,
+}
+
+impl Probes {
+    /// Probes that resemble these keys, of which there is at least one.
+    pub fn like(keys: &[String]) -> Self {
+        let mut random = Stream::derive(0, Purpose::Workload, 0);
+        let measured = keys.iter().map(|key| (key.chars().count(), key.as_str()));
+        let mut keys: Vec<(usize, &str)> = measured.collect();
+        random.shuffle(&mut keys);
+        let mut lengths: Vec<usize> = keys.iter().map(|(length, _)| *length).collect();
+        // Nine in ten keys fit this length, and a few outliers do not set it.
+        let length = *lengths.select_nth_unstable(keys.len() * 9 / 10).1;
+        let models = keys.iter().filter(|(own, _)| *own == length);
+        let padded = |(_, key): &(usize, &str)| {
+            let characters = key.chars().chain(iter::repeat(PADDING));
+            characters.take(length.max(LENGTH_MIN)).collect()
+        };
+        let models: Vec<Vec<char>> = models.take(4 * SAMPLES_MAX).map(padded).collect();
+        let (mut scanned, is_padded) = (keys_to_scan(&keys), length < LENGTH_MIN);
+        scanned.extend(is_padded.then(|| models[0].clone()));
+        scanned.sort_by_key(Vec::len);
+        Self::new(&samples(&models, &mut random), is_padded, scanned)
+    }
+
+    /// Random keys of four ASCII characters. Grades depend on them, so they must not change.
+    pub(crate) fn short() -> Self {
+        let key = |sample: usize| {
+            let bits = Hash::of(&sample.to_string()).0[0];
+            let character = |index| char::from((bits >> (index * CHARACTER_BITS)) as u8 & 0x7F);
+            (0..4).map(character).collect()
+        };
+        let samples: Vec<Vec<char>> = (0..SAMPLES_MAX).map(key).collect();
+        Self::new(&samples, false, Vec::new())
+    }
+
+    fn new(samples: &[Vec<char>], is_padded: bool, scanned: Vec<Vec<char>>) -> Self {
+        let characters = grid_characters(samples[0].len());
+        let mut texts = Vec::new();
+        for (sample, key) in samples.iter().enumerate() {
+            texts.push(key.iter().collect());
+            let flips = flips_of(&characters, sample);
+            texts.extend(flips.map(|flip| changed(key, flip.position, flip.mask)));
+        }
+        for key in &scanned {
+            texts.push(key.iter().collect());
+            for (position, character) in key.iter().enumerate() {
+                let masks = scan_masks(*character).iter();
+                texts.extend(masks.map(|mask| changed(key, position, *mask)));
+            }
+        }
+        Self {
+            texts: texts.into(),
+            characters,
+            is_padded,
+            scanned,
+        }
+    }
+
+    /// Everything to hash: the grid's samples with their flips, and then the scan.
+    pub fn texts(&self) -> &Rc<[String]> {
+        &self.texts
+    }
+}
+
+/// One flipped bit of a sample.
+pub(super) struct Flip {
+    pub row: usize,
+    pub position: usize,
+    pub mask: u32,
+}
+
+/// The flips that follow a sample among the texts.
+pub(super) fn flips_of(characters: &[Character], sample: usize) -> impl Iterator<Item = Flip> {
+    let numbered = characters.iter().enumerate();
+    let sampled = numbered.filter(move |(_, character)| sample < character.samples);
+    sampled.flat_map(|(index, character)| {
+        (0..CHARACTER_BITS).map(move |bit| Flip {
+            row: index * CHARACTER_BITS + bit,
+            position: character.position,
+            mask: 1 << bit,
+        })
+    })
+}
+
+/// The scan's changes to a character. They cover the grid's bits, and one above a byte if it is wide.
+pub(super) fn scan_masks(character: char) -> &'static [u32] {
+    if u32::from(character) > 0xFF {
+        &[0x01, 0x7E, ABOVE_A_BYTE]
+    } else {
+        &[0x01, 0x7E]
+    }
+}
+
+/// The masks in use never lead into the block of surrogates, which is aligned to 0x800.
+pub(super) fn flipped(character: char, mask: u32) -> char {
+    char::from_u32(u32::from(character) ^ mask).unwrap_or(char::REPLACEMENT_CHARACTER)
+}
+
+fn changed(key: &[char], position: usize, mask: u32) -> String {
+    let (before, after) = (&key[..position], &key[position + 1..]);
+    let character = flipped(key[position], mask);
+    before.iter().chain([&character]).chain(after).collect()
+}
+
+/// The models themselves, and then scrambled copies if there are too few.
+///
+/// All samples have the same parity, so none is another with a bit flipped. Otherwise one pair of
+/// keys could count twice, and the flips would vary more than independent trials do.
+fn samples(models: &[Vec<char>], random: &mut Stream) -> Vec<Vec<char>> {
+    let parity = |key: &[char]| {
+        let ones = key
+            .iter()
+            .map(|character| u32::from(*character).count_ones());
+        ones.sum::<u32>() % 2
+    };
+    let scrambled = models.iter().cycle().map(|model| -> Vec<char> {
+        let scramble = |character: &char| flipped(*character, random.index(16) as u32);
+        model.iter().map(scramble).collect()
+    });
+    let (wanted, mut seen) = (parity(&models[0]), BTreeSet::new());
+    (models.iter().cloned().chain(scrambled))
+        .filter(|key| parity(key) == wanted && seen.insert(key.clone()))
+        .take(SAMPLES_MAX)
+        .collect()
+}
+
+/// Longer keys get fewer samples, and then only evenly spaced characters. The last character keeps
+/// all its samples, because most hashes mix it least.
+fn grid_characters(length: usize) -> Vec<Character> {
+    let affordable = GRID_BUDGET / (CHARACTER_BITS * (length + CALL_COST));
+    let samples = (affordable / length).clamp(SAMPLES_MIN, SAMPLES_MAX);
+    let last = (affordable / samples).clamp(LENGTH_MIN, length) - 1;
+    let character = |index: usize| Character {
+        position: index * (length - 1) / last,
+        samples: if index == last { SAMPLES_MAX } else { samples },
+    };
+    (0..=last).map(character).collect()
+}
+
+/// The longest key, one that is not ASCII, and as many other lengths as the budget allows.
+fn keys_to_scan(keys: &[(usize, &str)]) -> Vec<Vec<char>> {
+    let longest = keys.iter().max_by_key(|(length, _)| *length);
+    let foreign = keys.iter().filter(|(_, key)| !key.is_ascii());
+    let foreign = foreign.min_by_key(|(length, _)| *length);
+    let (mut lengths, mut cost) = (BTreeSet::new(), 0);
+    let mut optional: Vec<_> = keys
+        .iter()
+        .filter(|(length, _)| lengths.insert(*length))
+        .collect();
+    optional.sort_unstable();
+    optional.extend(keys.iter().rev().take(FURTHER_SCANS));
+    let affordable = optional.into_iter().take_while(|(length, _)| {
+        cost += 2 * length * (length + CALL_COST);
+        cost <= SCAN_BUDGET
+    });
+    let chosen: BTreeSet<_> = affordable.chain(longest).chain(foreign).collect();
+    (chosen.iter().map(|(_, key)| key.chars().collect())).collect()
+}

@@ -1,6 +1,7 @@
 //! A hash being built: the variable that its function's loop works on, after each pass.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use faultline_script::trace::{EventKind, File};
@@ -135,9 +136,9 @@ fn writes<'a>(passes: &[Pass<'a>]) -> Vec<Write<'a>> {
     all
 }
 
-/// The header and body of the first loop that builds on a variable from before it, and that
-/// variable. One that is returned is preferred, and then the one that grows largest, which rules
-/// out an index.
+/// The header and body of a loop that builds on a variable from before it, and that variable. The
+/// first loop with a returned variable is preferred, and then the variable that grows largest,
+/// which rules out an index.
 fn accumulator<'a>(
     source: &[&str],
     passes: &[Pass],
@@ -149,7 +150,11 @@ fn accumulator<'a>(
             .filter_map(|line| line.trim().strip_prefix("return"));
         returns.any(|line| has_word(line, variable))
     };
-    passes.iter().enumerate().find_map(|(index, pass)| {
+    // By a header's second pass, the loop's own temporaries would seem to be from before it.
+    let mut seen = BTreeSet::new();
+    let numbered = passes.iter().enumerate();
+    let first_passes = numbered.filter(|(_, pass)| seen.insert(pass.place.line));
+    let loops = first_passes.filter_map(|(index, pass)| {
         let body = loop_body(source, pass.place.line)?;
         let is_older = |variable| {
             writes
@@ -160,8 +165,12 @@ fn accumulator<'a>(
             .iter()
             .filter(|write| body.contains(&write.line) && is_older(write.target))
             .max_by_key(|write| (is_returned(write.target), write.value.len()))?;
-        Some((pass.place.line, body, best.target))
-    })
+        Some((pass.place.line, body, best))
+    });
+    let (header, body, best) = loops.min_by_key(|(.., best)| {
+        (!is_returned(best.target)).then_some(Reverse(best.value.len()))
+    })?;
+    Some((header, body, best.target))
 }
 
 fn loop_body(source: &[&str], header: u32) -> Option<Range<u32>> {

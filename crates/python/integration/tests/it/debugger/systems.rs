@@ -66,3 +66,22 @@ fn one_key_shows_the_hash_after_each_character() {
     assert_eq!(built(wide, "a")[1], "\"a\" 97");
     assert!(built(" return sum(key.encode())", "ab").is_empty());
 }
+
+#[test]
+fn one_key_does_not_mistake_a_temporary_for_the_hash() {
+    let second_loop = " h = 0\n for x in codes:\n  h = h * 31 + x\n return h";
+    for first_loop in [
+        " codes = []\n for c in key:\n  n = ord(c)\n  codes.append(n)\n",
+        " codes = []\n n = 0\n for c in key:\n  n = ord(c)\n  codes.append(n)\n",
+        " codes = []\n for c in key:\n  n = 0\n  for _ in range(1):\n   n += ord(c)\n  codes.append(n)\n",
+    ] {
+        let rows = built(&format!("{first_loop}{second_loop}"), "ab");
+        assert_eq!(rows[1..], ["\"a\" 97", "\"b\" 3105", "result 3105"]);
+    }
+    let after_an_index = " i = h = 0\n while i < len(key):\n  i += 1\n for c in key:\n  h += ord(c)\n \
+                          result = h * i\n return result";
+    assert_eq!(built(after_an_index, "ab")[1..3], ["\"a\" 97", "\"b\" 195"]);
+    let no_accumulator =
+        " codes = []\n for c in key:\n  n = ord(c)\n  codes.append(n)\n return sum(codes)";
+    assert!(built(no_accumulator, "ab").is_empty());
+}

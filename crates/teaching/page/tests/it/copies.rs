@@ -141,7 +141,7 @@ fn a_playing_step_is_headed_only_by_what_is_true_of_it() {
             run = {{ seed = 18, at = '{at}', params = {{ {params} }} }}"
         )
     };
-    let seven = "nodes = 7, latency = '400ms', timeout = '2s', mode = 'push-pull'";
+    let seven = "nodes = '7', latency = '400ms', timeout = '2s', mode = 'push-pull'";
     for (step, entry, expected) in [
         (
             "middle",
@@ -165,7 +165,7 @@ fn a_playing_step_is_headed_only_by_what_is_true_of_it() {
             "id = 'growth'\nbutton = '到达其他节点'",
             "到达其他节点",
         ),
-        ("mine", &added("growth", "15s", "nodes = 1000"), NEUTRAL),
+        ("mine", &added("growth", "15s", "nodes = '1000'"), NEUTRAL),
     ] {
         let mut tab = Tab::present(&address(&gossip(&format!("[[steps]]\n{entry}")), step));
         assert_eq!(tab.send(Press::Onward).heading(), expected, "{entry}");

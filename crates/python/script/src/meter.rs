@@ -177,6 +177,11 @@ pub fn limit<T>(read: impl FnOnce(&Limits) -> T) -> T {
 
 /// Runs one call into the program, with a fresh allowance of steps.
 pub fn call<R>(vm: &VirtualMachine, run: impl FnOnce() -> R) -> Result<R, Trip> {
+    // The clock is also a host's sign of life, and a short call ends before any look at it.
+    let is_due = STATE.with_borrow(|state| state.began / STEPS_PER_LOOK < steps() / STEPS_PER_LOOK);
+    if is_due && let Some(clock) = limit(|limits| limits.clock.clone()) {
+        clock();
+    }
     let (deadline, counted, depth) = STATE.with_borrow_mut(|state| {
         let limits = &state.limits;
         let deadline = steps()

@@ -615,6 +615,29 @@ fn a_program_stops_when_its_time_is_up_and_the_next_one_runs() {
 }
 
 #[test]
+fn a_flood_of_short_calls_gives_signs_of_life() {
+    let asked = Rc::new(Cell::new(0));
+    let counted = asked.clone();
+    let limits = Limits {
+        clock: Some(Rc::new(move || {
+            counted.set(counted.get() + 1);
+            false
+        })),
+        ..Limits::default()
+    };
+    let source = Source {
+        name: "hash.py",
+        text: &body("pass"),
+    };
+    let keys: Vec<_> = (0..2_000).map(|number| number.to_string()).collect();
+    let recorded = record(source, &limits, 1, &[HASH], BUILTINS, |program| {
+        program.each("hash", &[], &keys)
+    });
+    recorded.unwrap();
+    assert!(asked.get() >= 5, "{}", asked.get());
+}
+
+#[test]
 fn what_questions_leave_behind_is_freed() {
     let text = "\
 state = {}

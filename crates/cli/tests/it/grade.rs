@@ -167,19 +167,16 @@ fn advice_for_an_error_warns_if_its_repair_fails_too() {
             .unwrap()
             .to_owned()
     };
-    for (name, warning) in [
-        ("__import__('uuid').uuid4().hex", None),
-        ("self.id", Some("The run also fails for another reason.")),
+    for (name, is_enough) in [
+        ("__import__('uuid').uuid4().hex", true),
+        ("self.id", false),
         // This counter survives until the node crashes.
-        (
-            "self.last = getattr(self, 'last', self.id) + '+'",
-            Some("Another run fails for another reason."),
-        ),
+        ("self.last = getattr(self, 'last', self.id) + '+'", false),
     ] {
         let text = found(&format!("name = {name}; self.reply(msg, id={{name}})"));
         assert!(text.contains("Remove them: write name"), "{text}");
-        assert_eq!(text.contains("another reason"), warning.is_some(), "{text}");
-        assert!(text.contains(warning.unwrap_or_default()), "{text}");
+        let warning = "That alone does not make the tests pass.";
+        assert_eq!(text.contains(warning), !is_enough, "{text}");
     }
 }
 

@@ -9,17 +9,21 @@ use faultline_run::{
 };
 use faultline_runtime::code::{CodeSpec, FunctionSpec, Program, Tape};
 use faultline_runtime::{Lab, SystemInfo};
-use faultline_sim::Time;
+use faultline_sim::{Span, Time};
 
 use crate::drive::{EVENTS_MAX, too_many_events};
+use crate::loaded::TimedAdvice;
+use crate::messages::{Advised, Clues};
 use crate::protocol::Audience;
 use crate::record::Options;
 use crate::text::Text;
 use crate::trace::{Origin, hooks};
-use crate::{CodeError, Kind, Limits, Source, Stats, cause, messages, slips, vm};
+use crate::{CodeError, Kind, Limits, Source, Stats, cause, slips, vm};
 
 /// Events of a run between two looks at whether its program has failed.
 const EVENTS_AT_ONCE: u64 = 256;
+/// How long a repaired program runs beyond the time at which the original failed.
+const TRIAL_MARGIN: Span = Span::from_secs(2);
 /// How the error begins if a program has nothing for the system to call.
 pub(crate) const NO_FUNCTIONS: &str =
     "this program defines none of the functions that the system calls";
@@ -59,6 +63,8 @@ pub(crate) struct Attempt<R> {
     pub diagnosis: Option<Diagnosis>,
     /// Why the program was running, if it failed in a call.
     pub failed_in: Option<Origin>,
+    /// The advice in the diagnosis, which has yet to be tried.
+    pub advised: Option<TimedAdvice>,
 }
 
 /// How a run advances.
@@ -124,6 +130,13 @@ impl Runner for Python<'_> {
         vm::with(|_| slips::suspects(&text))
     }
 
+    fn slip_behind(&self, recording: &RecordingRequest, steps: u64) -> Option<Slip> {
+        let (python, audience) = (self.counted(steps), Audience::Suite);
+        let attempt = python.attempt(recording, 0, audience, end(recording), Pace::Quick, |_| ());
+        let mut error = attempt.diagnosis?.error;
+        python.try_advice(recording, 0, audience, attempt.advised, &mut error)
+    }
+
     fn run(
         &self,
         recording: &RecordingRequest,
@@ -140,20 +153,8 @@ impl Runner for Python<'_> {
         steps: u64,
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), (ProgramError, ErrorCause)> {
-        // The host's clock is still asked, as a sign of life, but it cannot end the run.
-        let clock = self.limits.clock.clone().map(|clock| {
-            Rc::new(move || {
-                clock();
-                false
-            }) as _
-        });
-        let limits = Limits {
-            steps,
-            clock,
-            ..self.limits.clone()
-        };
         // Even an empty program is loaded: without one, a system would use its built-in behaviour.
-        Python { limits, ..*self }
+        self.counted(steps)
             .pane(recording, 0, Audience::Suite, None, work)
             .map_err(|diagnosis| (diagnosis.error, diagnosis.cause))?;
         Ok(())
@@ -230,6 +231,58 @@ impl Python<'_> {
         Ok(work(&mut lab))
     }
 
+    /// The engine with a limit on steps in place of the one on time.
+    fn counted(&self, steps: u64) -> Python<'_> {
+        // The host's clock is still asked, as a sign of life, but it cannot end the run.
+        let clock = self.limits.clock.clone().map(|clock| {
+            Rc::new(move || {
+                clock();
+                false
+            }) as _
+        });
+        let limits = Limits {
+            steps,
+            clock,
+            ..self.limits.clone()
+        };
+        Python { limits, ..*self }
+    }
+
+    /// Leaves an error only with advice that gets the pane past it, and returns that advice's slip.
+    pub(crate) fn try_advice(
+        &self,
+        recording: &RecordingRequest,
+        pane: usize,
+        audience: Audience,
+        advised: Option<TimedAdvice>,
+        error: &mut ProgramError,
+    ) -> Option<Slip> {
+        // A recording reports its first fault, which need not be the latest to get advice.
+        let (advised, at) =
+            advised.filter(|(advised, _)| advised.untried().message == error.message)?;
+        let until = Time::from_nanos(recording.until).max(at);
+        let stop = Some((at + TRIAL_MARGIN).min(until));
+        let python = Python {
+            progress: &|_| {},
+            limits: self.limits.clone(),
+            ..*self
+        };
+        let (tried, slip) = advised.tried(|code| {
+            let repaired = RecordingRequest {
+                code: code.to_owned(),
+                ..recording.clone()
+            };
+            let attempt = python.attempt(&repaired, pane, audience, stop, Pace::Quick, |_| ());
+            let diagnosis = attempt.diagnosis?;
+            Some((diagnosis.error, diagnosis.cause))
+        });
+        *error = ProgramError {
+            printed: std::mem::take(&mut error.printed),
+            ..tried.into()
+        };
+        slip
+    }
+
     /// Starts one pane, runs it to `stop` if there is one, and gives what `read` makes of it.
     fn pane<R>(
         &self,
@@ -240,7 +293,14 @@ impl Python<'_> {
         read: impl FnOnce(&mut Lab) -> R,
     ) -> Result<(R, Tape, Stats), Diagnosis> {
         let attempt = self.attempt(recording, pane, audience, stop, Pace::Quick, read);
-        if let Some(diagnosis) = attempt.diagnosis {
+        if let Some(mut diagnosis) = attempt.diagnosis {
+            self.try_advice(
+                recording,
+                pane,
+                audience,
+                attempt.advised,
+                &mut diagnosis.error,
+            );
             return Err(diagnosis);
         }
         let reading = attempt.reading.expect("a run without an error is read");
@@ -309,7 +369,7 @@ impl Python<'_> {
             protocol: protocol.map(|protocol| (&*protocol.source, audience)),
         };
         let (mut reading, mut missing_parameter, mut origin) = (None, None, Origin::Load(None));
-        let (result, tape, stats) = options.attempt(source, |recorder| {
+        let (result, tape, stats, mut advised) = options.attempt(source, |recorder| {
             let result = work(recorder.clone());
             (missing_parameter, origin) = (recorder.missing_parameter.get(), recorder.origin.get());
             result.map(|read| reading = Some(read))
@@ -318,7 +378,9 @@ impl Python<'_> {
         let result = result.and_then(|result| {
             result.map_err(|message| {
                 let fault = self.fault_of_all(message);
-                vm::with(|_| messages::advised(fault, None, &Text::new(source)))
+                let advice =
+                    vm::with(|_| Advised::new(fault, Clues::default(), &Text::new(source)));
+                advised.insert((advice, Time::ZERO)).0.untried()
             })
         });
         let diagnosis = result.err().map(|error| Diagnosis {
@@ -332,6 +394,7 @@ impl Python<'_> {
             stats,
             diagnosis,
             failed_in,
+            advised,
         }
     }
 }

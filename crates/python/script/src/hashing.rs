@@ -3,15 +3,17 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
+use faultline_run::ErrorCause;
 use faultline_run::slip::{Confidence, with_stop};
 use faultline_runtime::code::{CodeSpec, Datum, Program as _};
 use faultline_sim::{Purpose, Stream, Time};
 
 use crate::compile::Code;
 use crate::loaded::Names;
+use crate::messages::{Advised, Clues};
 use crate::record::Options;
 use crate::text::Text;
-use crate::{Clock, CodeError, Kind, Limits, Source, messages, slips, vm};
+use crate::{Clock, CodeError, Kind, Limits, Source, cause, slips, vm};
 
 pub(crate) const HASH: &str = "hash";
 pub(crate) const NO_HASH: &str = "this program has no function called hash";
@@ -58,6 +60,35 @@ pub struct Hashed {
     pub advice: Option<String>,
 }
 
+/// A program's fault, before its advice has been tried.
+pub(crate) struct Refusal {
+    pub fault: CodeError,
+    advised: Option<Advised>,
+    /// The index of the key that was being hashed.
+    key: Option<usize>,
+}
+
+impl Refusal {
+    fn advised(fault: CodeError, code: &Code) -> Box<Self> {
+        let advised = Advised::new(fault, Clues::default(), &code.text);
+        Box::new(Self {
+            fault: advised.untried(),
+            advised: Some(advised),
+            key: None,
+        })
+    }
+}
+
+impl From<CodeError> for Box<Refusal> {
+    fn from(fault: CodeError) -> Self {
+        Box::new(Refusal {
+            fault,
+            advised: None,
+            key: None,
+        })
+    }
+}
+
 impl HashRunner<'_> {
     /// Hashes the keys. Without any, it only loads the program.
     ///
@@ -65,17 +96,54 @@ impl HashRunner<'_> {
     /// The program's first fault, which may be that its hash is not deterministic.
     pub fn run(&self, source: Source<'_>, keys: &[String]) -> Result<Hashed, CodeError> {
         vm::exclusively(|| {
-            let mut hashed = self.load_and_hash(source, keys, Time::ZERO)?;
-            if keys.is_empty() {
-                return Ok(hashed);
+            let mut hashed = (self.hash_and_check(source, keys))
+                .map_err(|refusal| self.explain(*refusal, source, keys))?;
+            if !keys.is_empty() {
+                hashed.advice = self.advice(source, keys, &hashed.hashes);
             }
-            if let Err(mut fault) = self.check_deterministic(source, keys, &hashed.hashes) {
-                fault.printed = hashed.printed;
-                return Err(fault);
-            }
-            hashed.advice = self.advice(source, keys, &hashed.hashes);
             Ok(hashed)
         })
+    }
+
+    fn hash_and_check(&self, source: Source<'_>, keys: &[String]) -> Result<Hashed, Box<Refusal>> {
+        let hashed = self.load_and_hash(source, keys, Time::ZERO)?;
+        if !keys.is_empty()
+            && let Err(mut refusal) = self.check_deterministic(source, keys, &hashed.hashes)
+        {
+            refusal.fault.printed = hashed.printed;
+            return Err(refusal);
+        }
+        Ok(hashed)
+    }
+
+    /// The fault with its key, and only with advice that gets the program past it.
+    pub(crate) fn explain(
+        &self,
+        refusal: Refusal,
+        source: Source<'_>,
+        keys: &[String],
+    ) -> CodeError {
+        let key = refusal.key.map(|index| &keys[index]);
+        let sample: Vec<_> = (key.into_iter().chain(keys.iter().take(TRIAL_KEYS)))
+            .cloned()
+            .collect();
+        let run = |text: &str| -> Option<(_, ErrorCause)> {
+            let other = self
+                .hash_and_check(Source { text, ..source }, &sample)
+                .err()?;
+            Some((other.fault.into(), cause::latest()))
+        };
+        let fault = match refusal.advised {
+            Some(advised) => CodeError {
+                printed: refusal.fault.printed,
+                ..advised.tried(run).0
+            },
+            None => refusal.fault,
+        };
+        match key {
+            Some(key) => naming(key, fault),
+            None => fault,
+        }
     }
 
     /// The time of the start also seeds the program's random numbers.
@@ -84,7 +152,7 @@ impl HashRunner<'_> {
         source: Source<'_>,
         keys: &[String],
         start: Time,
-    ) -> Result<Hashed, CodeError> {
+    ) -> Result<Hashed, Box<Refusal>> {
         let longest = keys.iter().map(String::len).max().unwrap_or(0);
         let options = Options {
             limits: &Limits {
@@ -102,15 +170,14 @@ impl HashRunner<'_> {
         let recorder = options.begin(source)?;
         recorder.set_clock(start);
         let random = Stream::derive(options.seed, Purpose::Code, 0);
+        let mut latest = None;
         let hashes = recorder.load(random, Names::new()).and_then(|loaded| {
-            let hash = |key: &String| {
-                let value = loaded
-                    .ask_about(HASH, key)
-                    .map_err(|fault| naming(key, fault))?;
-                (self.read)(&value, &excerpt(key))
-                    .map_err(|why| naming(key, recorder.refusal(HASH, &why)))
+            let hash = |(index, key): (usize, &String)| {
+                latest = Some(index);
+                let value = loaded.ask_about(HASH, key)?;
+                (self.read)(&value, &excerpt(key)).map_err(|why| recorder.refusal(HASH, &why))
             };
-            keys.iter().map(hash).collect()
+            keys.iter().enumerate().map(hash).collect()
         });
         let (printed, _) = recorder.end();
         match hashes {
@@ -119,7 +186,11 @@ impl HashRunner<'_> {
                 printed,
                 advice: None,
             }),
-            Err(fault) => Err(CodeError { printed, ..fault }),
+            Err(fault) => Err(Box::new(Refusal {
+                fault: CodeError { printed, ..fault },
+                advised: recorder.take_advice().map(|(advised, _)| advised),
+                key: latest,
+            })),
         }
     }
 
@@ -129,12 +200,17 @@ impl HashRunner<'_> {
         source: Source<'_>,
         keys: &[String],
         hashes: &[Words],
-    ) -> Result<(), CodeError> {
+    ) -> Result<(), Box<Refusal>> {
         let sample = (0..keys.len())
             .step_by(keys.len().div_ceil(REPEATED_KEYS))
             .rev();
-        let twice = sample.clone().flat_map(|index| [&keys[index]; 2]);
-        let again = self.load_and_hash(source, &twice.cloned().collect::<Vec<_>>(), RESTART_AT)?;
+        let twice: Vec<_> = sample.clone().flat_map(|index| [index; 2]).collect();
+        let repeated: Vec<_> = twice.iter().map(|index| keys[*index].clone()).collect();
+        let again =
+            (self.load_and_hash(source, &repeated, RESTART_AT)).map_err(|mut refusal| {
+                refusal.key = refusal.key.map(|position| twice[position]);
+                refusal
+            })?;
         for (index, pair) in sample.zip(again.hashes.chunks(2)) {
             let when = if pair[0] != pair[1] {
                 "each time"
@@ -148,7 +224,7 @@ impl HashRunner<'_> {
                 format!("hash({key:?}) {VARIES} {when}, so a stored key would not be found");
             let code = Code::read(source)?;
             let fault = code.fault_at(HASH, Kind::Answer, message);
-            return Err(messages::advised(fault, None, &code.text));
+            return Err(Refusal::advised(fault, &code));
         }
         Ok(())
     }
@@ -183,21 +259,21 @@ fn distinct<T: Ord>(items: &[T]) -> usize {
     items.iter().collect::<BTreeSet<_>>().len()
 }
 
-fn require_hash(code: &Code) -> Result<(), CodeError> {
+fn require_hash(code: &Code) -> Result<(), Box<Refusal>> {
     if code.defines(HASH) {
         return Ok(());
     }
     if code.defines("get_node") {
         let message = "get_node chooses a node, but the playground needs a number for each key: \
                        write def hash(key):";
-        return Err(code.fault_at("get_node", Kind::Answer, message));
+        return Err(code.fault_at("get_node", Kind::Answer, message).into());
     }
     let fault = code.fault_at(
         HASH,
         Kind::Answer,
         format!("{NO_HASH}; write def hash(key):"),
     );
-    Err(messages::advised(fault, None, &code.text))
+    Err(Refusal::advised(fault, code))
 }
 
 /// The start of a key, with any control characters, which may be the very cause of an error.

@@ -124,7 +124,9 @@ impl Live {
             Ok(is_complete) => Ok(is_complete),
             Err(mut fault) => {
                 (fault.printed, _) = self.recorder.end();
-                Err(fault.into())
+                let (mut error, advised) = (fault.into(), self.recorder.take_advice());
+                python.try_advice(request, 0, Audience::Stage, advised, &mut error);
+                Err(error)
             }
         }
     }

@@ -16,6 +16,7 @@ use crate::compile::{Code, returns};
 use crate::drive::DrivenRun;
 use crate::error::{CodeError, Kind};
 use crate::hashing::HASH;
+use crate::messages::{Advised, Clues};
 use crate::protocol::Hosting;
 use crate::realm::Realm;
 use crate::runaway::TimerWatch;
@@ -47,9 +48,22 @@ pub struct Shared {
     pub demo_fault: OnceCell<CodeError>,
     /// Where `hash` first returned something that is no hash; none inside if it had no `return`.
     pub bad_return: OnceCell<Option<TextRange>>,
+    /// The advice for the program's latest fault.
+    pub advised: RefCell<Option<TimedAdvice>>,
 }
 
+/// The advice for a fault, with the time of that fault.
+pub type TimedAdvice = (Advised, Time);
+
 impl Shared {
+    /// Adds advice to a fault, and keeps the alternatives for a caller that can try them.
+    pub fn advise(&self, fault: CodeError, clues: Clues) -> CodeError {
+        let advised = Advised::new(fault, clues, &self.code.text);
+        let fault = advised.untried();
+        self.advised.replace(Some((advised, self.clock.get())));
+        fault
+    }
+
     /// Whether a fault in loading came from a demo that the run can do without.
     fn is_from_demo(&self, fault: &CodeError) -> bool {
         let frames = fault.traceback();
@@ -98,6 +112,7 @@ impl Loaded {
                 shared.demo_fault.get_or_init(|| fault);
                 meter::refund_since(steps);
                 cause::clear();
+                shared.advised.take();
                 attempt()
             }
             result => result,
@@ -211,7 +226,7 @@ impl Loaded {
             let message = format!("{what}: write def {usage}:");
             let fault = shared.code.fault_at(function, Kind::Answer, message);
             if function == HASH {
-                return messages::advised(fault, None, &shared.code.text);
+                return shared.advise(fault, Clues::default());
             }
             fault
         })?;
@@ -253,11 +268,8 @@ impl Loaded {
             .observe(shared.clock.get(), fired, effects);
         observed.map_err(|why| {
             cause::note(ErrorCause::Runaway);
-            messages::advised(
-                shared.code.fault_at(function, Kind::Limit, why),
-                None,
-                &shared.code.text,
-            )
+            let fault = shared.code.fault_at(function, Kind::Limit, why);
+            shared.advise(fault, Clues::default())
         })
     }
 
@@ -269,12 +281,12 @@ impl Loaded {
     ) -> Result<R, CodeError> {
         let code = &self.0.shared.code;
         vm::with(|vm| {
-            let hint = Cell::new(None);
+            let clues = Cell::new(Clues::default());
             // Describing an exception may run its `__str__`, so that is metered too.
             let explain = |error: PyBaseExceptionRef| {
                 hooks::raised(&error, vm);
-                let (mut fault, guess) = messages::exception(code, function, &error, vm);
-                hint.set(guess);
+                let (mut fault, found) = messages::exception(code, function, &error, vm);
+                clues.set(found);
                 if let Some(line) = stack::protocol_line(&error) {
                     fault.message = format!("In protocol.py, line {line}: {}", fault.message);
                 }
@@ -291,10 +303,10 @@ impl Loaded {
             meter::call(vm, || self.0.enter(vm, contained))
                 .flatten()
                 .unwrap_or_else(|trip| {
-                    hint.set(None);
+                    clues.take();
                     Err(messages::tripped(code, function, trip))
                 })
-                .map_err(|fault| messages::advised(fault, hint.take(), &code.text))
+                .map_err(|fault| self.0.shared.advise(fault, clues.take()))
         })
     }
 }

@@ -14,7 +14,8 @@ use crate::compile::{self, Code};
 use crate::drive::DrivenRun;
 use crate::error::{CodeError, Kind};
 use crate::limits::Limits;
-use crate::loaded::{Loaded, Names, Shared};
+use crate::loaded::{Loaded, Names, Shared, TimedAdvice};
+use crate::messages::{Advised, Clues};
 use crate::protocol::{Audience, Hosting};
 use crate::text::Source;
 use crate::trace::{Origin, hooks};
@@ -49,7 +50,7 @@ pub fn check(source: Source<'_>, builtins: &[Builtin]) -> Result<Vec<String>, Co
         if let Some((name, place)) = imports.find(|(name, _)| is_missing(name)) {
             let message = format!("ModuleNotFoundError: {}", import::unavailable(name));
             let fault = code.text.fault(Kind::Syntax, *place, message);
-            return Err(messages::advised(fault, None, &code.text));
+            return Err(Advised::new(fault, Clues::default(), &code.text).untried());
         }
         let mut known = vm::builtins::names();
         known.extend(
@@ -155,20 +156,20 @@ impl Options<'_> {
         source: Source<'_>,
         work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
-        let (result, tape, stats) = self.attempt(source, work);
+        let (result, tape, stats, _) = self.attempt(source, work);
         Ok((result?, tape, stats))
     }
 
-    /// Like [`run`](Self::run), but keeps the tape of a program that fails.
+    /// Like [`run`](Self::run), but keeps the tape and the advice of a program that fails.
     pub fn attempt<R>(
         &self,
         source: Source<'_>,
         work: impl FnOnce(Rc<Recorder>) -> R,
-    ) -> (Result<R, CodeError>, Tape, Stats) {
+    ) -> (Result<R, CodeError>, Tape, Stats, Option<TimedAdvice>) {
         vm::with(|_| {
             let recorder = match self.begin(source) {
                 Ok(recorder) => recorder,
-                Err(fault) => return (Err(fault), Tape::default(), Stats::default()),
+                Err(fault) => return (Err(fault), Tape::default(), Stats::default(), None),
             };
             let result = recorder.try_loading().map(|()| work(recorder.clone()));
             let steps = meter::steps();
@@ -184,7 +185,7 @@ impl Options<'_> {
                 memory_bytes,
                 printed,
             };
-            (result, recorder.tape.take(), stats)
+            (result, recorder.tape.take(), stats, recorder.take_advice())
         })
     }
 
@@ -217,6 +218,7 @@ impl Options<'_> {
                 run: RefCell::default(),
                 demo_fault: OnceCell::new(),
                 bad_return: OnceCell::new(),
+                advised: RefCell::default(),
             }),
             seed: self.seed,
             drives: self.functions.contains(&FunctionSpec::MAIN),
@@ -288,10 +290,19 @@ impl Recorder {
     pub fn refusal(&self, function: &str, what: &str) -> CodeError {
         let code = &self.shared.code;
         let fault = match self.shared.bad_return.get() {
-            Some(Some(place)) => code.text.fault(Kind::Answer, *place, what),
+            Some(Some(place)) => {
+                // The function does end with a return.
+                let (what, _) = what.split_once(messages::ADD_RETURN).unwrap_or((what, ""));
+                code.text.fault(Kind::Answer, *place, what)
+            }
             _ => code.fault_at(function, Kind::Answer, what),
         };
-        messages::advised(fault, None, &code.text)
+        self.shared.advise(fault, Clues::default())
+    }
+
+    /// The advice for the program's latest fault.
+    pub fn take_advice(&self) -> Option<TimedAdvice> {
+        self.shared.advised.take()
     }
 
     /// A program that does not load has a fault even if it is never asked.

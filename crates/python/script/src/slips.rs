@@ -3,9 +3,10 @@
 //!
 //! Nothing here runs until a program has failed, so it never changes a verdict. A finding is passed
 //! on only with evidence: either it [explains](Finding::explains) the very error that was raised,
-//! or a test suite has tried its [repair](Finding::repair). The few that have no repair to try come
-//! with a warning that they may not be the cause.
+//! or a test suite has tried its [repair](Finding::repair). An explanation needs a
+//! [fix](Finding::fix) for the engine to try, unless the error leaves no other possibility.
 
+mod awaits;
 mod callbacks;
 mod calls;
 mod collections;
@@ -18,19 +19,21 @@ mod messaging;
 mod names;
 mod operators;
 mod program;
+mod scope;
 mod state;
 mod timers;
 mod values;
 
 use faultline_run::slip::{Confidence, Slip};
-use ruff_text_size::{Ranged, TextRange};
+use ruff_text_size::{Ranged, TextRange, TextSize};
 use rustpython_compiler::Mode;
 use rustpython_compiler::ast::{Expr, ExprCall, Mod, Stmt, StmtFunctionDef};
 
 use crate::compile;
 use crate::error::CodeError;
-use crate::text::Text;
+use crate::text::{Source, Text};
 use program::Program;
+pub use scope::Scope;
 
 /// Rules compare a program's parts in pairs, so a larger one is not examined.
 const PARTS_MAX: usize = 5_000;
@@ -52,6 +55,7 @@ const RULES: &[&[Rule]] = &[
     handlers::RULES,
     hash_calls::RULES,
     callbacks::RULES,
+    awaits::RULES,
     calls::RULES,
     messaging::RULES,
     conditions::RULES,
@@ -74,7 +78,8 @@ struct Finding {
     explains_error: bool,
     /// None if only an error can confirm it.
     confidence: Option<Confidence>,
-    edit: Option<(TextRange, String)>,
+    /// The parts of the program that following the advice replaces, with their new texts.
+    edits: Vec<(TextRange, String)>,
     is_partial: bool,
     /// Edits that must not pass the tests too.
     controls: Vec<(TextRange, &'static str)>,
@@ -87,7 +92,7 @@ impl Finding {
             advice: advice.into(),
             explains_error: false,
             confidence: None,
-            edit: None,
+            edits: Vec::new(),
             is_partial: false,
             controls: Vec::new(),
         }
@@ -107,7 +112,12 @@ impl Finding {
     /// Offers it to a test suite, with the text to put in place of a part of the program.
     fn repair(mut self, confidence: Confidence, old: impl Ranged, new: impl Into<String>) -> Self {
         self.confidence = Some(confidence);
-        self.edit = Some((old.range(), new.into()));
+        self.fix(old, new)
+    }
+
+    /// Adds an edit that follows the advice, or a part of it.
+    fn fix(mut self, old: impl Ranged, new: impl Into<String>) -> Self {
+        self.edits.push((old.range(), new.into()));
         self
     }
 
@@ -124,23 +134,78 @@ impl Finding {
         self
     }
 
-    /// Offers it to a test suite without a repair, if nobody would write this on purpose.
-    fn certain_if(mut self, is_certain: bool) -> Self {
-        self.confidence = is_certain.then_some(Confidence::Certain);
-        self
-    }
-
     fn sentence(&self, text: &Text) -> String {
         let (line, _) = text.place(self.place.start());
         format!("{}{line}, {}", Slip::OPENING, self.advice)
     }
+
+    fn slip(&self, confidence: Confidence, text: &Text) -> Option<Slip> {
+        let control = |(old, new): &(TextRange, &str)| edited(text, &[(*old, (*new).to_owned())]);
+        Some(Slip {
+            confidence,
+            line: text.place(self.place.start()).0,
+            advice: self.sentence(text),
+            repaired: Some(edited(text, &self.edits)?),
+            is_partial: self.is_partial,
+            controls: self.controls.iter().filter_map(control).collect(),
+        })
+    }
+
+    /// The number that one of the program's lines has after the edits.
+    fn moved(&self, line: u32, text: &Text) -> u32 {
+        let breaks = |part: &str| part.matches('\n').count() as u32;
+        let start = text.lines(line, line);
+        let code = text.part(start);
+        let start = start.start() + TextSize::of(&code[..code.len() - code.trim_start().len()]);
+        let earlier = self.edits.iter().filter(|(old, _)| old.end() <= start);
+        earlier.fold(line, |line, (old, new)| {
+            (line + breaks(new)).saturating_sub(breaks(text.part(*old)))
+        })
+    }
 }
 
-fn findings(text: &Text, error: Option<&CodeError>) -> Vec<Finding> {
+/// The program after some edits; none if they overlap, or if it would no longer parse.
+fn edited(text: &Text, edits: &[(TextRange, String)]) -> Option<String> {
+    let mut edits: Vec<_> = edits.iter().collect();
+    edits.sort_by_key(|(old, _)| old.start());
+    let (mut code, mut done) = (String::new(), 0);
+    for (old, new) in edits {
+        code.extend([text.as_str().get(done..old.start().to_usize())?, new]);
+        done = old.end().to_usize();
+    }
+    code.push_str(text.as_str().get(done..)?);
+    let copy = Text::new(Source {
+        name: text.name(),
+        text: &code,
+    });
+    compile::parse(&copy, Mode::Exec).is_ok().then_some(code)
+}
+
+/// A slip that may have caused an error.
+pub struct Cause {
+    pub place: TextRange,
+    pub advice: String,
+    /// None if the error alone proves the advice.
+    pub repair: Option<Repair>,
+}
+
+/// A program that follows the advice for its error.
+#[derive(Debug)]
+pub struct Repair {
+    pub slip: Slip,
+    /// Its lines that were the error's and the slip's. Another error there refutes the advice.
+    pub lines: [u32; 2],
+}
+
+fn findings(
+    text: &Text,
+    error: Option<&CodeError>,
+    classes: &[(TextRange, String)],
+) -> Vec<Finding> {
     let Ok(Mod::Module(module)) = compile::parse(text, Mode::Exec) else {
         return Vec::new();
     };
-    let program = &Program::new(text, &module.body, error);
+    let program = &Program::new(text, &module.body, error, classes);
     let mut found = Vec::new();
     if program.expressions().count() > PARTS_MAX || program.statements().count() > PARTS_MAX {
         return found;
@@ -162,46 +227,47 @@ fn findings(text: &Text, error: Option<&CodeError>) -> Vec<Finding> {
             }
         }
     }
-    // A protocol has its own messages and callers, so what looks pointless may not be.
-    if program.is_protocol() {
-        found.retain(|one| one.explains_error || one.edit.is_some());
-    }
     if program.is_exhausted() {
         found.clear();
     }
     found
 }
 
-/// The place of the slip that has caused an error, and what to do about it.
-pub fn behind(error: &CodeError, text: &Text) -> Option<(TextRange, String)> {
-    let mut findings = findings(text, Some(error)).into_iter();
-    let cause = findings.find(|one| one.explains_error)?;
-    Some((cause.place, cause.sentence(text)))
+/// The slips that may have caused an error, the likeliest first. `classes` are those of the values
+/// on its lines.
+pub fn behind(
+    error: &CodeError,
+    classes: &[(TextRange, String)],
+    text: &Text,
+    most: usize,
+) -> Vec<Cause> {
+    let findings = findings(text, Some(error), classes).into_iter();
+    let causes = findings.filter(|finding| finding.explains_error).take(most);
+    let cause = |finding: Finding| {
+        let repair = if finding.edits.is_empty() {
+            None
+        } else {
+            let slip = finding.slip(Confidence::Certain, text)?;
+            let failing = error.recursive_call().unwrap_or(error.line);
+            let lines = [failing, slip.line].map(|line| finding.moved(line, text));
+            Some(Repair { slip, lines })
+        };
+        Some(Cause {
+            place: finding.place,
+            advice: finding.sentence(text),
+            repair,
+        })
+    };
+    causes.filter_map(cause).collect()
 }
 
 /// The slips that might make a program fail its tests, the likeliest first.
 pub fn suspects(text: &Text) -> Vec<Slip> {
-    let mut findings = findings(text, None);
-    findings.sort_by_key(|one| one.confidence);
-    let edited = |old: TextRange, new: &str| {
-        [
-            text.split_at(old.start()).0,
-            new,
-            text.split_at(old.end()).1,
-        ]
-        .concat()
-    };
-    let slips = findings.iter().filter_map(|finding| {
-        Some(Slip {
-            confidence: finding.confidence?,
-            line: text.place(finding.place.start()).0,
-            advice: finding.sentence(text),
-            repaired: finding.edit.as_ref().map(|(old, new)| edited(*old, new)),
-            is_partial: finding.is_partial,
-            controls: (finding.controls.iter())
-                .map(|(old, new)| edited(*old, new))
-                .collect(),
-        })
-    });
-    slips.take(SLIPS_MAX).collect()
+    let mut findings = findings(text, None, &[]);
+    findings.retain(|finding| finding.confidence.is_some());
+    findings.sort_by_key(|finding| finding.confidence);
+    let likeliest = findings.iter().take(SLIPS_MAX);
+    likeliest
+        .filter_map(|finding| finding.slip(finding.confidence?, text))
+        .collect()
 }

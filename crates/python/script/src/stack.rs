@@ -3,6 +3,7 @@
 use faultline_runtime::protocol::FILE as PROTOCOL_FILE;
 use ruff_source_file::SourceLocation;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyCode};
+use rustpython_vm::frame::FrameRef;
 use rustpython_vm::{Py, VirtualMachine};
 
 use crate::text::PROGRAM_FILE;
@@ -71,6 +72,14 @@ pub fn of_exception(exception: &PyBaseExceptionRef) -> Vec<Frame> {
     // A traceback counts bytes, two for each instruction.
     let frames = entries.filter_map(|entry| frame(&entry.frame.code, entry.lasti as usize / 2));
     frames.collect()
+}
+
+/// The last of those frames, with its variables.
+pub fn innermost(exception: &PyBaseExceptionRef) -> Option<FrameRef> {
+    let entries =
+        std::iter::successors(exception.__traceback__(), |entry| entry.next.lock().clone());
+    let written = entries.filter(|entry| entry.frame.code.source_path.as_str() == PROGRAM_FILE);
+    written.last().map(|entry| entry.frame.clone())
 }
 
 /// The line of the lesson's protocol that raised an exception, unless the program's own code did.

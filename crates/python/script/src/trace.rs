@@ -10,11 +10,11 @@
 
 mod data;
 mod evaluation;
-mod frames;
+pub(crate) mod frames;
 mod history;
 pub(crate) mod hooks;
 mod insert;
-mod objects;
+pub(crate) mod objects;
 mod open_call;
 mod probe;
 mod repr;

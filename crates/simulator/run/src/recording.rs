@@ -150,6 +150,12 @@ pub trait Runner {
         Vec::new()
     }
 
+    /// The slip that a run's error names, if it has a repair.
+    #[doc(hidden)]
+    fn slip_behind(&self, _recording: &RecordingRequest, _steps: u64) -> Option<crate::slip::Slip> {
+        None
+    }
+
     /// [`run`](Self::run), with an error's cause.
     #[doc(hidden)]
     fn run_or_diagnose(

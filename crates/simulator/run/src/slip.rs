@@ -3,7 +3,8 @@
 /// How much a program's structure says for a slip, and so how much its repair must achieve.
 #[derive(Clone, Copy, Debug, Eq, Ord, PartialEq, PartialOrd)]
 pub enum Confidence {
-    /// Nobody writes this on purpose. A repair need only change the failure.
+    /// Nobody writes this on purpose, and it has only one repair. That must change the failure, and
+    /// break no run that passes.
     Certain,
     /// The repair must make every run pass.
     Likely,

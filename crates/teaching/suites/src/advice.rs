@@ -2,7 +2,7 @@
 //!
 //! The engine suspects slips from a program's structure. Once the suite is over, each is repaired in
 //! turn and the runs are made again, so that the learner hears only of a repair that works.
-//! Advice that came with an error is tried in the same way, if the engine can make its repair.
+//! Advice that came with an error is tried likewise, and withdrawn if it breaks a run that passed.
 
 use std::collections::VecDeque;
 use std::mem;
@@ -14,43 +14,58 @@ use faultline_run::slip::{Confidence, Slip, with_stop};
 use crate::case::Case;
 use crate::judge::{Outcome, Subject};
 
-/// The runs that may be made, beyond twice as many as the suite has: once for a repair, and once for a control.
+/// The runs that may be made, beyond three times as many as the suite has: for a repair that is
+/// not enough, for one that is, and for a control.
 const EXTRA_RUNS: usize = 40;
 /// A longer program is past the first exercises, and has too many operators to try.
 const GUESSING_LINES_MAX: usize = 80;
-/// Follows advice that no run has confirmed.
-const UNTRIED: &str = "The failure may also have another cause.";
-/// Follows advice whose repair only changed the failure.
-const INSUFFICIENT: &str = "The run also fails for another reason.";
-/// Follows advice whose repair has passed the run that failed, but not every other.
-const INCOMPLETE: &str = "Another run fails for another reason.";
+/// Follows advice whose repair broke no run, but left one failing.
+const INSUFFICIENT: &str = "That alone does not make the tests pass.";
+
+/// One of the suite's runs.
+struct Planned {
+    row: usize,
+    /// Its place among the runs of its row.
+    column: usize,
+    case: Case,
+}
+
+/// A repair on its way through the runs: the one that failed, and then the suite's in turn.
+struct Trial {
+    slip: Slip,
+    /// How many of those runs are behind it.
+    done: usize,
+    is_sufficient: bool,
+    /// Whether the repair has passed them all, so that its last control is being tried.
+    is_controlling: bool,
+}
 
 /// The search for a slip, one run at a time.
 pub(crate) struct Adviser {
-    /// All the suite's runs, each with its row.
-    plan: Vec<(usize, Case)>,
+    plan: Vec<Planned>,
     is_whole_suite: bool,
     /// The first of the most serious failures, until the search is over.
     failed: Option<(usize, Case, Failure)>,
     suspects: Option<VecDeque<Slip>>,
-    /// Whether the first suspect's repair has passed, so that its last control is being tried.
-    is_controlling: bool,
-    /// How many runs that repair or control has passed.
-    passes: usize,
+    trial: Option<Trial>,
     runs: usize,
-    /// The slip to mention, with any warning that must follow its advice.
-    culprit: Option<(Slip, Option<&'static str>)>,
+    /// The best repair so far.
+    culprit: Option<Trial>,
 }
 
 impl Adviser {
     pub fn new(plan: Vec<(usize, Case)>, options: &Options) -> Self {
+        let mut planned: Vec<Planned> = Vec::new();
+        for (row, case) in plan {
+            let column = planned.iter().filter(|earlier| earlier.row == row).count();
+            planned.push(Planned { row, column, case });
+        }
         Self {
-            plan,
+            plan: planned,
             is_whole_suite: options.only.is_empty(),
             failed: None,
             suspects: None,
-            is_controlling: false,
-            passes: 0,
+            trial: None,
             runs: 0,
             culprit: None,
         }
@@ -76,165 +91,227 @@ impl Adviser {
         subject: &mut Subject,
         rows: &mut [Row],
     ) -> bool {
-        let is_advised = (self.failed.as_ref()).is_some_and(|(.., failure)| has_advice(failure));
-        let progress = if is_advised {
+        let Some((.., failure)) = &self.failed else {
+            return false;
+        };
+        let progress = if has_advice(failure) {
             self.try_given(runner, subject, rows)
         } else {
             self.try_next(runner, subject, rows)
         };
-        if progress.is_some() {
-            return true;
-        }
-        let Some((.., failed)) = self.failed.take() else {
-            return false;
-        };
-        if let Some((slip, warning)) = &self.culprit {
-            let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
-            for failure in failures.filter(|one| one.rank() == failed.rank() && !has_advice(one)) {
-                failure.found.extend([" ", &with_stop(&slip.advice)]);
-                if let Some(warning) = *warning {
-                    failure.found.extend([" ", warning]);
-                }
-                if slip.repaired.is_some() && failure.traceback.is_empty() {
-                    failure.line = Some(slip.line);
-                }
-            }
+        if progress.is_none() {
+            self.conclude(rows);
         }
         true
     }
 
-    /// Tries the advice that came with an error. If its repair fails, the advice gets a warning,
-    /// or is withdrawn if the error is still there. None when nothing is left to try.
+    fn conclude(&mut self, rows: &mut [Row]) {
+        let (Some((.., failed)), Some(trial)) = (self.failed.take(), self.culprit.take()) else {
+            return;
+        };
+        let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
+        let is_explained =
+            |failure: &Failure| trial.is_sufficient || failure.rank() == failed.rank();
+        for failure in failures.filter(|failure| is_explained(failure) && !has_advice(failure)) {
+            failure.found.extend([" ", &with_stop(&trial.slip.advice)]);
+            // The rest of a partial repair might have been enough.
+            if !trial.is_sufficient && !trial.slip.is_partial {
+                failure.found.extend([" ", INSUFFICIENT]);
+            }
+            if failure.traceback.is_empty() {
+                failure.line = Some(trial.slip.line);
+            }
+        }
+    }
+
+    /// Tries the advice that came with an error on the next run. The engine has checked that the
+    /// error itself goes. None when nothing is left to try.
     fn try_given(
         &mut self,
         runner: &dyn Runner,
         subject: &mut Subject,
         rows: &mut [Row],
     ) -> Option<()> {
-        let (.., failure) = self.failed.as_ref()?;
-        let suspects = (self.suspects).get_or_insert_with(|| runner.slips(&subject.code).into());
-        let slip = suspects
-            .iter()
-            .find(|slip| failure.found.contains(&slip.advice))?
-            .clone();
-        // A partial repair is expected to fail.
-        let code = slip.repaired.filter(|_| !slip.is_partial)?;
-        let outcome = self.rerun(runner, subject, rows, code)?;
-        let Some(other) = outcome.findings.first() else {
-            self.passes += 1;
-            return Some(());
-        };
-        let advice = format!(" {}", with_stop(&slip.advice));
-        let is_unchanged = self.passes == 0
-            && other.failure.line == failure.line
-            && other.failure.found == failure.found.replace(&advice, "");
-        let warning = if self.passes == 0 {
-            INSUFFICIENT
+        let (_, case, failure) = self.failed.as_ref()?;
+        let mut trial = self.trial.take().or_else(|| {
+            let request = case.request(&subject.suite, &subject.code);
+            let slip = runner.slip_behind(&request, subject.suite.steps)?;
+            // A partial repair is expected to fail.
+            (!slip.is_partial && failure.found.contains(&slip.advice)).then(|| Trial::new(slip))
+        })?;
+        let advice = format!(" {}", with_stop(&trial.slip.advice));
+        let has_passed = |run: &Planned| run.verdict(rows) == Some(Verdict::Passed);
+        let (planned, outcome) = self.make(&trial, runner, subject, rows)?;
+        let has_failed = !outcome.findings.is_empty();
+        let replacement = if has_failed && planned.is_some_and(has_passed) {
+            String::new()
         } else {
-            INCOMPLETE
-        };
-        let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
-        for failure in failures.filter(|failure| failure.found.contains(&slip.advice)) {
-            if is_unchanged {
-                failure.found = failure.found.replace(&advice, "");
-            } else {
-                failure.found.extend([" ", warning]);
+            trial.is_sufficient &= !has_failed;
+            if self.step(&mut trial, |run| !has_passed(run)) {
+                self.trial = Some(trial);
+                return Some(());
             }
+            (!trial.is_sufficient).then(|| format!("{advice} {INSUFFICIENT}"))?
+        };
+        for failure in rows.iter_mut().filter_map(|row| row.failure.as_mut()) {
+            failure.found = failure.found.replace(&advice, &replacement);
         }
         None
     }
 
-    /// Makes an edited program's next run: the one that failed, and then the suite's in turn.
-    fn rerun(
+    /// Makes a trial's next run, which is one of the plan's unless it is the one that failed.
+    fn make(
         &self,
+        trial: &Trial,
         runner: &dyn Runner,
         subject: &mut Subject,
         rows: &[Row],
-        code: String,
-    ) -> Option<Outcome> {
-        let (row, mut case) = match self.passes {
-            0 => (self.failed.as_ref()).map(|(row, case, _)| (*row, case.clone()))?,
-            passes => self.plan.get(passes - 1)?.clone(),
+    ) -> Option<(Option<&Planned>, Outcome)> {
+        let (row, case, _) = self.failed.as_ref()?;
+        let control = trial.slip.controls.last().filter(|_| trial.is_controlling);
+        let code = control.or(trial.slip.repaired.as_ref())?;
+        let planned = trial.done.checked_sub(1).map(|index| &self.plan[index]);
+        let outcome = match planned {
+            Some(run) => run.make(runner, subject, rows, code),
+            // The failing run has its random faults already.
+            None => run_copy(runner, subject, code, &rows[*row].id, case, None),
         };
-        // The failing run has its random faults already.
-        let attempt = (self.passes > 0 && rows[row].id == SEARCH).then_some(case.seed);
-        let own = mem::replace(&mut subject.code, code);
-        let outcome = subject.run(runner, &rows[row].id, &mut case, attempt);
-        subject.code = own;
-        Some(outcome)
+        Some((planned, outcome))
+    }
+
+    /// Moves a trial on to its next run; false if there is none. A repair that is known not to be
+    /// enough skips the runs that it cannot break.
+    fn step(&self, trial: &mut Trial, is_unbreakable: impl Fn(&Planned) -> bool) -> bool {
+        let ahead = self.plan[trial.done..].iter();
+        let skipped = ahead.take_while(|run| !trial.is_sufficient && is_unbreakable(run));
+        trial.done += 1 + skipped.count();
+        trial.done <= self.plan.len()
     }
 
     /// None when the search is over.
     fn try_next(&mut self, runner: &dyn Runner, subject: &mut Subject, rows: &[Row]) -> Option<()> {
-        let (.., failure) = self.failed.as_ref()?;
-        if self.runs == 2 * self.plan.len() + EXTRA_RUNS {
+        if self.runs == 3 * self.plan.len() + EXTRA_RUNS {
             return None;
         }
-        let suspects = self
-            .suspects
-            .get_or_insert_with(|| runner.slips(&subject.code).into());
-        let mut slip = suspects.pop_front()?;
+        self.runs += 1;
+        let mut trial = (self.trial.take()).or_else(|| self.next_suspect(runner, subject))?;
+        let (.., failure) = self.failed.as_ref()?;
+        let (planned, outcome) = self.make(&trial, runner, subject, rows)?;
+        if let Some(other) = outcome.findings.first().map(|finding| &finding.failure) {
+            if trial.is_controlling {
+                // The control has failed, as it should.
+                trial.slip.controls.pop();
+                return self.go_on_to_controls(trial);
+            }
+            let is_no_worse = trial.slip.confidence == Confidence::Certain
+                && (other.kind != Kind::Error || trial.slip.is_partial)
+                && !outcome.is_exhausted
+                && match planned {
+                    Some(run) => run.fails(runner, subject, rows),
+                    None => other.found != failure.found,
+                };
+            if !is_no_worse {
+                // A run that uses up a limit is too slow to repeat for every guess.
+                if outcome.is_exhausted && failure.kind == Kind::Error {
+                    (self.suspects.as_mut()?)
+                        .retain(|slip| slip.confidence != Confidence::Possible);
+                }
+                return Some(());
+            }
+            trial.is_sufficient = false;
+        }
+        if self.step(&mut trial, |run| run.verdict(rows) == Some(Verdict::Failed)) {
+            self.trial = Some(trial);
+        } else if !trial.is_sufficient {
+            self.culprit.get_or_insert(trial);
+        } else if !trial.is_controlling {
+            return self.go_on_to_controls(trial);
+        }
+        // Otherwise the tests pass without the suspected code, so they say nothing for its repair.
+        Some(())
+    }
+
+    /// Begins the next control of a repair that passes every run. None if there is no other.
+    fn go_on_to_controls(&mut self, trial: Trial) -> Option<()> {
+        if trial.slip.controls.is_empty() {
+            self.culprit = Some(trial);
+            return None;
+        }
+        self.trial = Some(Trial {
+            done: 0,
+            is_controlling: true,
+            ..trial
+        });
+        Some(())
+    }
+
+    fn next_suspect(&mut self, runner: &dyn Runner, subject: &Subject) -> Option<Trial> {
+        let suspects = (self.suspects).get_or_insert_with(|| runner.slips(&subject.code).into());
         let may_guess = self.is_whole_suite
             && self.culprit.is_none()
             && subject.suite.protocol.is_empty()
             && subject.code.lines().count() <= GUESSING_LINES_MAX;
-        let further_runs = match slip.confidence {
-            Confidence::Certain => 0,
-            // A repair can pass one run by breaking another.
-            Confidence::Likely => self.plan.len(),
-            Confidence::Possible => may_guess.then_some(self.plan.len())?,
-        };
-        let control = slip.controls.last().filter(|_| self.is_controlling);
-        let Some(code) = control.or(slip.repaired.as_ref()).cloned() else {
-            // Had it caused an error, the engine would have said so.
-            if failure.kind != Kind::Error {
-                self.culprit.get_or_insert((slip, Some(UNTRIED)));
-            }
-            return Some(());
-        };
-        let outcome = self.rerun(runner, subject, rows, code)?;
-        let suspects = self.suspects.as_mut()?;
-        self.runs += 1;
-        match outcome.findings.first() {
-            None if self.passes < further_runs => {
-                self.passes += 1;
-                suspects.push_front(slip);
-            }
-            // The tests pass without the suspected code, so they say nothing for its repair.
-            None if self.is_controlling => (self.passes, self.is_controlling) = (0, false),
-            Some(other) if !self.is_controlling => {
-                self.passes = 0;
-                if slip.confidence == Confidence::Certain
-                    && outcome.has_started
-                    && other.failure.found != failure.found
-                {
-                    let warning = (!slip.is_partial).then_some(INSUFFICIENT);
-                    self.culprit.get_or_insert((slip, warning));
-                }
-            }
-            // The repair has passed every run, or a control has failed one, as it should.
-            _ => {
-                if self.is_controlling {
-                    slip.controls.pop();
-                }
-                if slip.controls.is_empty() {
-                    self.culprit = Some((slip, None));
-                    return None;
-                }
-                (self.passes, self.is_controlling) = (0, true);
-                suspects.push_front(slip);
-                // A control may well run away, which says nothing against this guess.
-                return Some(());
-            }
-        }
-        // A run that uses up a limit is too slow to repeat for every guess.
-        if outcome.is_exhausted && failure.kind == Kind::Error {
-            suspects.retain(|one| one.confidence != Confidence::Possible);
-        }
-        Some(())
+        let slip = suspects.pop_front()?;
+        (may_guess || slip.confidence != Confidence::Possible).then(|| Trial::new(slip))
     }
 }
 
+impl Trial {
+    fn new(slip: Slip) -> Self {
+        Self {
+            slip,
+            done: 0,
+            is_sufficient: true,
+            is_controlling: false,
+        }
+    }
+}
+
+impl Planned {
+    /// The verdict on the learner's own program, unless the suite ended before this run.
+    fn verdict(&self, rows: &[Row]) -> Option<Verdict> {
+        rows[self.row].runs.get(self.column).copied()
+    }
+
+    /// Whether the learner's own program fails it.
+    fn fails(&self, runner: &dyn Runner, subject: &mut Subject, rows: &[Row]) -> bool {
+        match self.verdict(rows) {
+            Some(verdict) => verdict != Verdict::Passed,
+            None => {
+                let own = subject.code.clone();
+                !self.make(runner, subject, rows, &own).findings.is_empty()
+            }
+        }
+    }
+
+    fn make(
+        &self,
+        runner: &dyn Runner,
+        subject: &mut Subject,
+        rows: &[Row],
+        code: &str,
+    ) -> Outcome {
+        let scenario = &rows[self.row].id;
+        let attempt = (scenario == SEARCH).then_some(self.case.seed);
+        run_copy(runner, subject, code, scenario, &self.case, attempt)
+    }
+}
+
+/// Makes a run with another program in place of the learner's.
+fn run_copy(
+    runner: &dyn Runner,
+    subject: &mut Subject,
+    code: &str,
+    scenario: &str,
+    case: &Case,
+    attempt: Option<u64>,
+) -> Outcome {
+    let own = mem::replace(&mut subject.code, code.to_owned());
+    let outcome = subject.run(runner, scenario, &mut case.clone(), attempt);
+    subject.code = own;
+    outcome
+}
+
 fn has_advice(failure: &Failure) -> bool {
-    failure.found.contains(Slip::OPENING)
+    failure.kind == Kind::Error && failure.found.contains(Slip::OPENING)
 }

@@ -90,6 +90,7 @@ impl Subject {
                     names = lab.node_names();
                     return;
                 }
+                runaway.take_if(|runaway| matches!(runaway, runaway::Runaway::Flood));
             }
             let events = EVENTS_MAX.saturating_sub(lab.events());
             is_finished = lab.seek(until, events).reached;
@@ -187,10 +188,14 @@ impl Subject {
             case.request(&self.suite, &self.code),
             Time::from_nanos(case.until),
         );
-        // The error itself is known already.
-        let _ = runner.run(&request, self.suite.steps, &mut |lab| {
+        let done = runner.run(&request, self.suite.steps, &mut |lab| {
             breach = occasion::locate(breach.clone(), error, lab, until, EVENTS_MAX);
         });
+        // Only this request has the run's random faults, without which advice is not really tried.
+        if let Some(again) = done.err().filter(|again| again.line == error.line) {
+            let [old, new] = [error, &again].map(|error| with_stop(&error.message));
+            breach.found = breach.found.replacen(&old, &new, 1);
+        }
         breach
     }
 

@@ -17,11 +17,19 @@ const EVENTS_PER_LOOK: u64 = 256;
 const CROWD: usize = 100;
 /// Nor are fewer copies of each message than this, on average.
 const COPIES_MIN: usize = 3;
+/// Events after a message storm, beyond which a run is too slow to finish. A silenced node goes on
+/// retrying.
+const FLOOD_EVENTS: u64 = 20_000;
 
 /// What a node has too many of.
 pub(crate) enum Runaway {
-    Timers { node: String, running: usize },
+    Timers {
+        node: String,
+        running: usize,
+    },
     Messages,
+    /// Messages that do not multiply, but never let up.
+    Flood,
 }
 
 impl fmt::Display for Runaway {
@@ -37,6 +45,9 @@ impl fmt::Display for Runaway {
             Self::Messages => {
                 f.write_str("Your messages are multiplying: each one that arrives leads to more.")
             }
+            Self::Flood => f.write_str(
+                "With this flood of messages the run took too long, so it was stopped early.",
+            ),
         }
     }
 }
@@ -57,7 +68,11 @@ pub(crate) fn watch(lab: &mut Lab, until: Time, events_max: u64) -> Option<Runaw
             return None;
         }
     }
-    diagnose(lab)
+    let runaway = diagnose(lab);
+    if runaway.is_some() || lab.has_program_ended() {
+        return runaway;
+    }
+    (!lab.seek(until, FLOOD_EVENTS).reached).then_some(Runaway::Flood)
 }
 
 /// Looks at what the busiest node did in the last second in which anything was sent.

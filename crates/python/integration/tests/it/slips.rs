@@ -1,13 +1,18 @@
 //! What a beginner is told about a slip in one of the first exercises.
 
+use std::fs;
+
 use faultline_course::suite::{Options, Report, Role, Suite, Testing, Verdict};
 use faultline_course::{Course, Engine as _};
+use faultline_script::{HashRunner, Source};
+use faultline_systems::sharding;
 use faultline_tapes::engine;
 
 use crate::shipped::course;
 
 /// The table begins with the slips that are always tried.
-const QUICK_SLIPS: u64 = 36;
+const QUICK_SLIPS: u64 = 47;
+const LOOK_ALIKES: &str = include_str!("look_alikes.txt");
 
 fn exercise(course: &Course, slug: &str) -> (Suite, String) {
     let lesson = course.lesson(slug).unwrap();
@@ -32,32 +37,53 @@ fn unescaped(text: &str) -> String {
     })
 }
 
-#[test]
-fn a_slip_gets_its_fix() {
-    let course = course();
-    let rows: Vec<_> = include_str!("slips.txt")
-        .lines()
-        .filter(|row| !row.starts_with('#'))
-        .collect();
-    let count = faultline_testing::seeds(QUICK_SLIPS, rows.len() as u64).count();
+fn rows(table: &str) -> impl Iterator<Item = &str> {
+    (table.lines()).filter(|row| !row.is_empty() && !row.starts_with('#'))
+}
+
+/// The failure of a lesson's solution after some edits, each a text and its replacement.
+fn failure(course: &Course, slug: &str, edits: &[String]) -> Option<String> {
+    let (suite, mut code) = exercise(course, slug);
+    for edit in edits.chunks(2) {
+        assert!(code.contains(&edit[0]), "{slug} lacks {:?}", edit[0]);
+        code = code.replacen(&edit[0], &edit[1], 1);
+    }
     let options = Options {
         fail_fast: true,
         ..Options::default()
     };
+    let report = test(suite, &code, &options);
+    report.worst().map(|(_, failure)| failure.found.clone())
+}
+
+/// The error or the advice that the hash playground shows.
+fn in_playground(text: &str) -> String {
+    let runner = HashRunner {
+        spec: sharding::INFO.code.as_ref().unwrap(),
+        read: sharding::returned::words,
+        clock: None,
+    };
+    let keys: Vec<_> = (0..30).map(|number| format!("key_{number}")).collect();
+    let name = "hash.py";
+    match runner.run(Source { name, text }, &keys) {
+        Ok(hashed) => hashed.advice.unwrap_or_default(),
+        Err(fault) => fault.message,
+    }
+}
+
+#[test]
+fn a_slip_gets_its_fix() {
+    let course = course();
+    let rows: Vec<_> = rows(include_str!("slips.txt")).collect();
+    let count = faultline_testing::seeds(QUICK_SLIPS, rows.len() as u64).count();
     let mut misses = Vec::new();
     for row in &rows[..count] {
         let cells: Vec<_> = row.split(" ; ").map(unescaped).collect();
         let [slug, edits @ .., expected] = &cells[..] else {
             panic!("{row}")
         };
-        let (suite, mut code) = exercise(&course, slug);
-        for edit in edits.chunks(2) {
-            assert!(code.contains(&edit[0]), "{row}");
-            code = code.replacen(&edit[0], &edit[1], 1);
-        }
-        let report = test(suite, &code, &options);
-        let found = report.worst().map(|(_, failure)| &failure.found);
-        let is_right = found.is_some_and(|found| match expected.as_str() {
+        let found = failure(&course, slug, edits);
+        let is_right = found.as_ref().is_some_and(|found| match expected.as_str() {
             "nothing" => !found.contains("On line"),
             _ => found.contains(expected),
         });
@@ -66,6 +92,53 @@ fn a_slip_gets_its_fix() {
         }
     }
     assert!(misses.is_empty(), "{}", misses.join("\n"));
+}
+
+#[test]
+fn a_look_alike_does_not_get_the_advice_for_the_slip() {
+    let (course, mut misses) = (course(), Vec::new());
+    for row in rows(LOOK_ALIKES) {
+        let cells: Vec<_> = row.split(" ; ").map(unescaped).collect();
+        let [_, slug, edits @ .., wrong] = &cells[..] else {
+            panic!("{row}")
+        };
+        let said = match slug.as_str() {
+            "playground" => Some(in_playground(&edits[0])),
+            _ => failure(&course, slug, edits),
+        };
+        if said.as_ref().is_none_or(|said| said.contains(wrong)) {
+            misses.push(format!("{row}\n    {said:?}"));
+        }
+    }
+    assert!(misses.is_empty(), "{}", misses.join("\n"));
+}
+
+#[test]
+fn every_rule_has_a_look_alike() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../script/src/slips");
+    let mut rules = Vec::new();
+    for file in fs::read_dir(folder).unwrap() {
+        let source = fs::read_to_string(file.unwrap().path()).unwrap();
+        let entries = source.split("Rule::").skip(1);
+        rules.extend(entries.filter_map(|entry| Some(entry.split(['(', ')']).nth(1)?.to_owned())));
+    }
+    assert!(
+        rules.iter().any(|rule| rule == "forgotten_await"),
+        "{rules:?}"
+    );
+    rules.retain(|rule| !rows(LOOK_ALIKES).any(|row| row.split(" ; ").next() == Some(rule)));
+    assert!(rules.is_empty(), "{rules:?}");
+}
+
+#[test]
+fn a_flood_of_retries_is_named_and_ends_the_suite() {
+    let (suite, solution) = exercise(&course(), "34-cut-cable");
+    let code = solution.replace("timeout=1.5", "timeout=0.01");
+    let mut testing = Testing::new(suite, &code, &Options::default()).unwrap();
+    let report = testing.decide(&engine());
+    assert_eq!(report.rows.iter().flat_map(|row| &row.runs).count(), 1);
+    let (_, failure) = report.worst().unwrap();
+    assert!(failure.found.contains("flood of messages"), "{failure:?}");
 }
 
 /// Such advice would reach anyone who made a different mistake in one of these programs.

@@ -1,13 +1,17 @@
 //! Exceptions and exceeded limits, as errors at a place in the program.
 
 use ruff_text_size::TextRange;
+use rustpython_compiler::Mode;
+use rustpython_compiler::ast::Mod;
 use rustpython_vm::builtins::{PyBaseExceptionRef, PyStr};
 use rustpython_vm::{AsObject as _, VirtualMachine};
 
-use super::{A_RECORD, NAMES_MAX, advised, nearest};
-use crate::compile::Code;
+use super::values::Values;
+use super::{A_RECORD, Advised, Clues, NAMES_MAX, nearest};
+use crate::compile::{self, Code};
 use crate::error::{Call, CodeError, Kind};
 use crate::meter::Trip;
+use crate::slips::Scope;
 use crate::stack::{self, Frame};
 use crate::text::span;
 use crate::vm::builtins;
@@ -20,7 +24,8 @@ const NAME_CHARS_MAX: usize = 40;
 /// Calls kept at each end of a long traceback.
 const CALLS_AT_EACH_END: usize = 5;
 
-/// Advice for an exception whose message contains all of these `|`-separated parts.
+/// Advice for an exception whose message contains all of these `|`-separated parts. No run tries it,
+/// so it must hold for every program that can raise that exception.
 const HINTS: &[(&str, &str)] = &[
     (
         "'await' expression",
@@ -34,7 +39,7 @@ const HINTS: &[(&str, &str)] = &[
     ("can only concatenate str|int", JOIN_OR_ADD),
     (
         "unsupported operand|for +|'set'",
-        "To put a value in a set, write .add(x)",
+        "Sets have no +: .add(x) puts one value in a set, and | joins two sets",
     ),
     ("unsupported operand|for ^|'float'", WHOLE_NUMBERS),
     ("unsupported operand|for &|'float'", WHOLE_NUMBERS),
@@ -45,33 +50,21 @@ const HINTS: &[(&str, &str)] = &[
     ),
     (
         "'float' object cannot be interpreted as an integer",
-        "Write int(x), or divide with //",
+        WHOLE_NUMBERS,
     ),
-    (
-        "indices must be integers|float",
-        "Write int(x), or divide with //",
-    ),
+    ("indices must be integers|float", WHOLE_NUMBERS),
     (
         "unsupported operand|'c_",
         "To calculate with a ctypes integer, take its .value",
     ),
     (
         "error: unpack requires a buffer",
-        "If the last block is too short, pad it with .ljust(size, b\"\\0\")",
+        "Slice a longer block to that size, or pad a shorter one with .ljust(size, b\"\\0\")",
     ),
     ("must be encoded", "Write text.encode()"),
     (
         "bytes-like object is required, not 'str'",
         "Write text.encode()",
-    ),
-    ("ZeroDivisionError", "Check first with if n != 0:"),
-    (
-        "IndexError|list index out of range",
-        "The first element is [0] and the last is [len(x) - 1]",
-    ),
-    (
-        "KeyError",
-        "Nothing has been stored under that key. Store a first value, or write table.get(key, default)",
     ),
     (
         "changed size during iteration",
@@ -81,7 +74,10 @@ const HINTS: &[(&str, &str)] = &[
         "unhashable type",
         "Dict keys and set items must be immutable, such as strings, numbers or tuples",
     ),
-    ("ValueError|empty|arg", "Check first with if items:"),
+    (
+        "iterable argument is empty",
+        "If there may be no items, pass default= with the result for that case",
+    ),
     (
         "'str'|does not support item assignment",
         "Strings are immutable: build a new one",
@@ -100,20 +96,22 @@ const HINTS: &[(&str, &str)] = &[
         "'list' object has no attribute 'popleft'",
         "Write .pop(0), or use a collections.deque",
     ),
-    ("has no attribute 'has_key'", "Write key in table"),
-    ("has no attribute 'contains'", "Write item in items"),
-    ("has no attribute 'len'", "Write len(x)"),
-    ("has no attribute 'charCodeAt'", "Write ord(char)"),
+    (
+        "'dict' object has no attribute 'has_key'",
+        "Write key in table",
+    ),
     ("'list' object has no attribute 'push'", "Write .append(x)"),
     ("'list' object has no attribute 'add'", "Write .append(x)"),
     ("'set' object has no attribute 'append'", "Write .add(x)"),
-    ("has no attribute 'length'", "Write len(x)"),
-    ("cannot contain a set", "Send sorted(items) instead"),
+    (
+        "'str' object has no attribute 'charCodeAt'",
+        "Write ord(text[i])",
+    ),
+    ("cannot contain a set", "Send a list instead"),
 ];
 
-const JOIN_OR_ADD: &str = "Write str(number) to join them, or int(text) to add them";
-const WHOLE_NUMBERS: &str =
-    "This works on the bits of whole numbers, and / never gives one: divide with //";
+const JOIN_OR_ADD: &str = "To join them, write str(number); to add them, both must be numbers";
+const WHOLE_NUMBERS: &str = "int(x) makes a whole number, and // divides without a fraction";
 /// What `faultline.py` has added already, if a `Node` sent a set.
 const SETS_ADVICE: &str = "sorted() turns a set into a list";
 const UNKNOWN_NAME: &str = "Check its spelling, or define it before this line";
@@ -159,13 +157,13 @@ fn unawaited_call(source: &str, name: &str) -> Option<TextRange> {
     Some(span(at, name.len()))
 }
 
-/// The error for an exception that `function` did not catch, and a hint that goes by its message.
+/// The error for an exception that `function` did not catch, and the clues to its cause.
 pub fn exception(
     code: &Code,
     function: &str,
     exception: &PyBaseExceptionRef,
     vm: &VirtualMachine,
-) -> (CodeError, Option<String>) {
+) -> (CodeError, Clues) {
     let frames = stack::of_exception(exception);
     let class = exception.class().name().to_string();
     let text = exception
@@ -200,10 +198,21 @@ pub fn exception(
     let listed = HINTS
         .iter()
         .find(|(parts, _)| parts.split('|').all(|part| message.contains(part)));
+    let tree = compile::parse(&code.text, Mode::Exec);
+    let values = match (&tree, place, stack::innermost(exception)) {
+        (Ok(Mod::Module(module)), Some(place), Some(frame)) => {
+            Some(Values::new(&code.text, &module.body, place, frame, vm))
+        }
+        _ => None,
+    };
+    let variable = variable_in(&text).zip(place);
     let hint = match class.as_str() {
         _ if is_own || text.contains(SETS_ADVICE) => None,
-        "NameError" => variable_in(&text).map(|name| name_hint(name, code)),
-        "UnboundLocalError" => variable_in(&text).map(|name| unbound_hint(name, code)),
+        "NameError" => variable.map(|(name, place)| name_hint(name, place, code)),
+        "UnboundLocalError" => variable.map(|(name, place)| unbound_hint(name, place, code)),
+        "IndexError" => values.as_ref().and_then(Values::index_hint),
+        "KeyError" => values.as_ref().and_then(Values::key_hint),
+        "ZeroDivisionError" => values.as_ref().and_then(Values::divisor_hint),
         "AttributeError" | "TypeError" | "ValueError" if await_hint(&text, code).is_some() => {
             await_hint(&text, code).map(str::to_owned)
         }
@@ -224,10 +233,11 @@ pub fn exception(
             .take_while(|letter| letter.is_alphanumeric() || *letter == '_');
         error.end_column += 1 + name.count() as u32;
     }
-    (error, hint)
+    let classes = values.as_ref().map(Values::classes).unwrap_or_default();
+    (error, Clues { hint, classes })
 }
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|letter: char| !letter.is_alphanumeric() && letter != '_')
 }
 
@@ -271,17 +281,28 @@ pub fn undefined(name: &str, place: TextRange, code: &Code) -> CodeError {
     let shown: String = name.chars().take(MESSAGE_CHARS_MAX).collect();
     let message = format!("NameError: name '{shown}' is not defined");
     let fault = code.text.fault(Kind::Syntax, place, message);
-    advised(fault, Some(name_hint(name, code)), &code.text)
+    let clues = Clues {
+        hint: Some(name_hint(name, place, code)),
+        ..Clues::default()
+    };
+    Advised::new(fault, clues, &code.text).untried()
 }
 
-fn name_hint(name: &str, code: &Code) -> String {
-    let builtins = builtins::names();
-    let known = code.names.bound.iter().chain(&builtins).map(String::as_str);
+fn name_hint(name: &str, place: TextRange, code: &Code) -> String {
+    let (builtins, scope) = (builtins::names(), Scope::at(place, &code.text));
+    let rest = code.text.split_at(place.end()).1;
+    // `node.id` wants an object, and `totals` hardly the function `locals`.
+    let visible = (code.names.bound.iter())
+        .filter(|known| code.defines(known) || scope.has(known))
+        .filter(|known| *known != "Node" || !rest.starts_with('.'));
+    let fitting = (builtins.iter())
+        .filter(|builtin| rest.starts_with('(') || builtin.starts_with(char::is_uppercase));
+    let known = visible.chain(fitting).map(String::as_str);
     if name.chars().count() > NAME_CHARS_MAX {
         UNKNOWN_NAME.to_owned()
     } else if name == "Math" && code.text.as_str().contains("Math.imul") {
         "For JavaScript's Math.imul(a, b), write (a * b & 0xFFFFFFFF)".to_owned()
-    } else if is_available(name) {
+    } else if is_available(name) && code.text.as_str().contains(&format!("{name}.")) {
         format!("Write import {name} at the top")
     } else if let Some(module) = module_of(name) {
         format!("Write from {module} import {name} at the top")
@@ -309,7 +330,11 @@ fn module_of(name: &str) -> Option<&'static str> {
     }
 }
 
-fn unbound_hint(name: &str, code: &Code) -> String {
+fn unbound_hint(name: &str, place: TextRange, code: &Code) -> String {
+    let scope = Scope::at(place, &code.text);
+    if scope.is_enclosing(name) {
+        return format!("To change the outer variable, write nonlocal {name} first");
+    }
     if code.defines(name) {
         return format!("To change the outer variable, write global {name} first");
     }
@@ -318,7 +343,7 @@ fn unbound_hint(name: &str, code: &Code) -> String {
         .names
         .bound
         .iter()
-        .filter(|_| code.names.reads(name) == 0);
+        .filter(|other| code.names.reads(name) == 0 && scope.has(other));
     match nearest(name, others.map(String::as_str)) {
         Some(near) => format!("Did you mean {near}?"),
         None => format!("Give {name} a first value before this line, outside any loop or if"),
@@ -336,8 +361,15 @@ fn attribute_hint(
     }
     let name = exception.as_object().get_attr("name", vm).ok()?;
     let name = name.downcast_ref::<PyStr>()?.to_str()?;
+    let class = object.class().name().to_string();
+    let is_collection = matches!(&*class, "deque" | "dict" | "list" | "set" | "str" | "tuple");
+    match name {
+        "len" | "length" | "size" if is_collection => return Some("Write len(x)".to_owned()),
+        "contains" if is_collection => return Some("Write item in items".to_owned()),
+        _ => {}
+    }
     // Nobody is looking for a number's methods.
-    let is_number = matches!(&*object.class().name(), "bool" | "float" | "int");
+    let is_number = matches!(&*class, "bool" | "float" | "int");
     let attributes = vm.dir(Some(object)).ok()?.borrow_vec().to_vec();
     let attributes = attributes
         .iter()

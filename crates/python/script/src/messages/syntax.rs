@@ -3,36 +3,48 @@
 use ruff_text_size::TextRange;
 use rustpython_compiler::ast::token::TokenKind;
 use rustpython_compiler::codegen::error::CodegenError;
-use rustpython_compiler::parser::{LexicalErrorType, ParseError, ParseErrorType};
+use rustpython_compiler::parser::{self, LexicalErrorType, ParseError, ParseErrorType};
 use rustpython_compiler::{CompileError, ParseError as Located};
 
 use super::foreign;
 use crate::error::{CodeError, Kind};
 use crate::text::{Text, span};
 
-/// Advice for a line with an error that contains this text.
-const HABITS: [(&str, &str); 9] = [
-    ("=<", "Python has no =<: write <="),
+/// Habits from other languages, each with a replacement that must parse, and the advice.
+const HABITS: [(&str, &str, &str); 10] = [
+    ("=<", "<=", "Python has no =<: write <="),
     (
         ">>>",
+        "% 1 >>",
         "Python has no >>>: for x >>> n, write (x & 0xFFFFFFFF) >> n",
     ),
-    ("else if ", "write elif instead of else if"),
-    ("&&", "Python has no &&: write and"),
-    ("||", "Python has no ||: write or"),
-    ("++", "Python has no ++: write x += 1"),
-    ("===", "Python has no ===: write =="),
+    ("else if ", "elif ", "write elif instead of else if"),
+    ("&&", " and ", "Python has no &&: write and"),
+    ("||", " or ", "Python has no ||: write or"),
+    ("++", " += 1", "Python has no ++: write x += 1"),
+    ("===", "==", "Python has no ===: write =="),
+    ("!==", "!=", "Python has no !==: write !="),
     (
         "=>",
+        ">=",
         "Python has no =>: write >= to compare, or lambda x: for a function",
     ),
-    ("<>", "Python has no <>: write !="),
+    ("<>", "!=", "Python has no <>: write !="),
 ];
+const KEYWORDS: &str = "and as assert async await break class continue def del elif else except \
+    finally for from global if import in is lambda nonlocal not or pass raise return try while with yield";
 
 /// The error for text that the parser refused.
 pub fn parse_error(text: &Text, error: &ParseError) -> CodeError {
     if let Some((place, advice)) = foreign::recognise(text) {
         return text.fault(Kind::Syntax, place, format!("SyntaxError: {advice}"));
+    }
+    if let Some(advice) = mixed_indentation(text, error) {
+        return text.fault(
+            Kind::Syntax,
+            error.location,
+            format!("SyntaxError: {advice}"),
+        );
     }
     let mut place = error.location;
     let converted = CompileError::from_ruff_parse_error(error.clone(), &text.file());
@@ -59,9 +71,11 @@ pub fn compile_error(text: &Text, error: &CodegenError) -> CodeError {
         .map(|at| text.range(at, at))
         .unwrap_or_default();
     let mut message = format!("SyntaxError: {}", plain(&error.error.to_string()));
-    if message.ends_with("'await' outside async function") {
+    let (before, _) = text.split_at(place.start());
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    if message.ends_with("'await' outside async function") && !line.contains("lambda") {
         message += ": write async def instead of def";
-    } else if message.ends_with("'return' outside function") {
+    } else if message.ends_with("'return' outside function") && before.contains("def ") {
         message += ": indent it, so that it is inside the def";
     }
     text.fault(Kind::Syntax, place, message)
@@ -72,6 +86,65 @@ fn plain(message: &str) -> String {
     let mut letters = message.chars().filter(|letter| *letter != '`').take(200);
     let first = letters.next().map(|first| first.to_ascii_lowercase());
     first.into_iter().chain(letters).collect()
+}
+
+/// Whether an edited program parses beyond the line at which the original failed.
+fn gets_further(edited: &str, text: &Text, error: &ParseError) -> bool {
+    // Edits add no brackets to speak of, so the original's check on nesting still holds.
+    parser::parse_module(edited).err().is_none_or(|other| {
+        let before = edited.get(..other.location.start().to_usize());
+        let line = before.map_or(0, |before| before.split('\n').count());
+        line > text.place(error.location.start()).0 as usize
+    })
+}
+
+/// Advice for an indentation that only looks right, because some lines have tabs and others spaces.
+fn mixed_indentation(text: &Text, error: &ParseError) -> Option<String> {
+    let is_about_indentation = match &error.error {
+        ParseErrorType::Lexical(LexicalErrorType::IndentationError)
+        | ParseErrorType::UnexpectedIndentation => true,
+        ParseErrorType::OtherError(message) => message.contains("indented block"),
+        _ => false,
+    };
+    let margin = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
+    let lines: Vec<_> = text.as_str().split('\n').collect();
+    let own = text.place(error.location.start()).0 as usize - 1;
+    let latest_with = |blank| {
+        let has = |line: &&str| {
+            line[..margin(line)].contains(blank) && !without_strings(line).trim().is_empty()
+        };
+        lines.get(..=own)?.iter().rposition(has)
+    };
+    let (tabs, spaces) = (latest_with('\t')?, latest_with(' ')?);
+    if !is_about_indentation {
+        return None;
+    }
+    let expanded = |width: &usize| {
+        let expand = |line: &&str| {
+            let (indentation, code) = line.split_at(margin(line));
+            indentation.replace('\t', &" ".repeat(*width)) + code
+        };
+        lines.iter().map(expand).collect::<Vec<_>>().join("\n")
+    };
+    let width = [4, 8, 2]
+        .into_iter()
+        .find(|width| gets_further(&expanded(width), text, error));
+    let problem = if tabs == spaces {
+        format!("line {} is indented with both tabs and spaces", tabs + 1)
+    } else {
+        format!(
+            "line {} is indented with tabs, but line {} with spaces",
+            tabs + 1,
+            spaces + 1
+        )
+    };
+    match width {
+        Some(width) => Some(format!(
+            "{problem}: replace each tab at the start of a line with {width} spaces"
+        )),
+        None => (tabs.min(spaces) + 1 >= own)
+            .then(|| format!("{problem}: use only spaces, and align this line with its block")),
+    }
 }
 
 fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<String> {
@@ -89,7 +162,29 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
                 .to_owned(),
         );
     }
-    if let Some((_, advice)) = HABITS.iter().find(|(habit, _)| code.contains(habit)) {
+    let start = error.location.start().to_usize() - before.len();
+    let works = |new: String| {
+        let source = text.as_str();
+        let edited = [&source[..start], &new, &source[start + line.len()..]].concat();
+        gets_further(&edited, text, error)
+    };
+    let found = text.part(error.location);
+    let works_with = |new: &str| {
+        (after.strip_prefix(found)).is_some_and(|rest| works(format!("{before}{new}{rest}")))
+    };
+    // A line may have several habits, so they are tried together.
+    let habits = || HABITS.iter().filter(|(habit, ..)| code.contains(habit));
+    let is_at_error = |habit: &str| {
+        line.match_indices(habit)
+            .any(|(at, _)| (at..=at + habit.len() + 1).contains(&before.len()))
+    };
+    if let Some((.., advice)) = habits().find(|(habit, ..)| is_at_error(habit))
+        && let repaired = habits().fold(line.clone(), |line, (habit, meant, _)| {
+            line.replace(habit, meant)
+        })
+        && (works(repaired.clone())
+            || works(repaired.trim_end().trim_end_matches('{').to_owned() + ":"))
+    {
         return Some((*advice).to_owned());
     }
     // If the parser got past the //, it is a division that continues the line above.
@@ -99,10 +194,11 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
     {
         return Some("a comment begins with #, not //".to_owned());
     }
-    if let Some(advice) = foreign_statement(code.trim()) {
+    if let Some(advice) =
+        foreign_statement(code.trim(), &|old, new| works(line.replacen(old, new, 1)))
+    {
         return Some(advice);
     }
-    let found = text.part(error.location);
     let advice = match &error.error {
         ParseErrorType::Lexical(LexicalErrorType::UnrecognizedToken { tok }) => {
             *place = span(place.start().to_usize(), tok.len_utf8());
@@ -113,7 +209,7 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
         }
         ParseErrorType::Lexical(LexicalErrorType::IndentationError) => {
             "this line's indentation does not match any enclosing block: align it with its \
-             neighbours, using spaces rather than tabs"
+             neighbours"
         }
         _ if found.len() > 1
             && found.starts_with('0')
@@ -131,10 +227,10 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
         ParseErrorType::OtherError(message) if message.contains("indented block") => {
             "expected an indented block: indent these lines, or write pass for an empty block"
         }
-        _ if found == "=" && matches!(first_word, Some("if" | "elif" | "while")) => {
-            "= assigns a value: to compare, write =="
-        }
-        _ if found == "=" && first_word != Some("def") && before.contains(" if ") => {
+        _ if found == "="
+            && (matches!(first_word, Some("if" | "elif" | "while")) || before.contains(" if "))
+            && works_with("==") =>
+        {
             "= assigns a value: to compare, write =="
         }
         _ if is_misnamed_field(before, after) => {
@@ -143,11 +239,13 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
         ParseErrorType::PositionalAfterKeywordArgument => {
             "arguments without a name, such as msg, must come before those with one"
         }
-        _ if found == "!" => "! is not an operator: write not x, or != for not equal",
-        _ if matches!(found, "s" | "ms") && before.trim_end().ends_with(char::is_numeric) => {
+        _ if found == "!" && (works_with(" not ") || works_with("!=")) => {
+            "! is not an operator: write not x, or != for not equal"
+        }
+        _ if matches!(found, "s" | "ms") && ends_in_number(before.trim_end()) && works_with("") => {
             "a number takes no unit: write a time as a plain number of seconds"
         }
-        _ if is_number_suffix(before, found) => {
+        _ if is_number_suffix(before, found) && ends_in_number(before) => {
             return Some(format!(
                 "a number takes no suffix in Python: remove {found}"
             ));
@@ -158,13 +256,15 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
                 "this {found} has no matching if: put it directly after the if block, at the same indentation as the if"
             ));
         }
-        _ if matches!(found, ")" | "]" | "}") && is_unopened(&line, found) => {
+        _ if matches!(found, ")" | "]" | "}")
+            && is_unopened(text.split_at(error.location.end()).0, found) =>
+        {
             return Some(format!("this {found} has no matching opening bracket"));
         }
         _ if before.trim() == "def" => "a function needs a name: write def name(key):",
         _ if before.ends_with('.')
-            && found.chars().all(char::is_alphabetic)
-            && !found.is_empty() =>
+            && KEYWORDS.split(' ').any(|keyword| keyword == found)
+            && works_with("field") =>
         {
             return Some(format!(
                 "{found} is a keyword: to read a field of that name, write message[\"{found}\"]"
@@ -174,16 +274,23 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
             expected,
             found: token,
         } => match (expected, token) {
-            (TokenKind::Colon, TokenKind::Newline) => "a : is missing at the end of this line",
-            (TokenKind::Lpar, _) if first_word == Some("def") => {
+            (TokenKind::Colon, TokenKind::Newline) if !is_continued(text, error) => {
+                "a : is missing at the end of this line"
+            }
+            (TokenKind::Lpar, _) if first_word == Some("def") && !code.contains('(') => {
                 "a function needs parentheses after its name: write def name(key):"
             }
             (TokenKind::Else, _) => {
                 "a conditional expression needs an else: write a if condition else b"
             }
-            (TokenKind::Comma, _) => {
+            (TokenKind::Comma, _)
+                if [",", "+", ")", "]", "}"]
+                    .iter()
+                    .any(|missing| works_with(&format!("{missing} {found}")))
+                    || before.trim().is_empty() =>
+            {
                 return Some(format!(
-                    "a comma or a closing bracket is missing before {found}"
+                    "a comma, an operator or a closing bracket is missing before {found}"
                 ));
             }
             _ => return None,
@@ -201,8 +308,23 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
     Some(advice.to_owned())
 }
 
-/// Advice for a statement that begins or ends as it would in another language.
-fn foreign_statement(code: &str) -> Option<String> {
+/// Whether the line after an error's goes on with its condition.
+fn is_continued(text: &Text, error: &ParseError) -> bool {
+    let rest = text.split_at(error.location.end()).1.trim_start();
+    rest.starts_with("and ") || rest.starts_with("or ")
+}
+
+/// Whether code ends in a number, rather than in a name such as `n1`.
+fn ends_in_number(code: &str) -> bool {
+    let word = code
+        .rsplit(|letter: char| !letter.is_alphanumeric() && letter != '_')
+        .next();
+    word.is_some_and(|word| word.starts_with(char::is_numeric))
+}
+
+/// Advice for a statement that begins or ends as it would in another language. `works` says whether
+/// the line parses with one text in place of another.
+fn foreign_statement(code: &str, works: &dyn Fn(&str, &str) -> bool) -> Option<String> {
     let is_name =
         |text: &str| !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || c == '_');
     let (first, rest) = code.split_once(' ').unwrap_or((code, ""));
@@ -216,14 +338,18 @@ fn foreign_statement(code: &str) -> Option<String> {
                 )
         });
     Some(match first {
-        _ if code.ends_with("--") => "Python has no --: write x -= 1".to_owned(),
-        "Def" | "fn" | "func" | "function" if is_name_next => {
+        _ if code.ends_with("--") && works("--", " -= 1") => {
+            "Python has no --: write x -= 1".to_owned()
+        }
+        "Def" | "fn" | "func" | "function" if is_name_next && code.contains('(') => {
             format!("write def instead of {first}")
         }
-        "const" | "float" | "int" | "let" | "var" if is_name_next => {
+        "const" | "float" | "int" | "let" | "var" if is_name_next && code.contains('=') => {
             format!("Python does not declare variables: remove {first}")
         }
-        "Class" | "For" | "From" | "If" | "Import" | "Return" | "While" | "Else:" => {
+        "Class" | "For" | "From" | "If" | "Import" | "Return" | "While" | "Else:"
+            if works(first, &first.to_lowercase()) =>
+        {
             format!("keywords are in lower case: write {}", first.to_lowercase())
         }
         "elseif" | "elsif" => format!("write elif instead of {first}"),
@@ -236,7 +362,10 @@ fn foreign_statement(code: &str) -> Option<String> {
         "import" if rest.contains(" from ") => {
             "the module comes first: write from module import name".to_owned()
         }
-        _ if is_header && (code.contains("(self") || code.starts_with("on_")) => {
+        _ if is_header
+            && (code.contains("(self") || code.starts_with("on_"))
+            && works(first, &format!("def {first}")) =>
+        {
             "def is missing at the start of this line".to_owned()
         }
         _ => return None,
@@ -279,13 +408,15 @@ pub(super) fn without_strings(line: &str) -> String {
     code
 }
 
-fn is_unopened(line: &str, closing: &str) -> bool {
+/// Whether a program, up to a closing bracket, has too few opening ones.
+fn is_unopened(program: &str, closing: &str) -> bool {
+    let code: String = program.lines().map(without_strings).collect();
     let opening = match closing {
         ")" => '(',
         "]" => '[',
         _ => '{',
     };
-    line.matches(closing).count() > line.matches(opening).count()
+    code.matches(closing).count() > code.matches(opening).count()
 }
 
 /// Characters that come with text pasted from a document or a web page.

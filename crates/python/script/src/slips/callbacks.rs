@@ -49,7 +49,7 @@ fn called_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
         let advice = format!(
             "the callback {function} is called rather than passed, so it runs at once. {remedy}"
         );
-        let is_cause = program.raised_at(call, "a callback must be")
+        let is_cause = program.raised_by_exactly(call, "a callback must be")
             || program.raised("RecursionError") && program.was_calling(given);
         Some(
             Finding::at(given, advice)
@@ -99,7 +99,7 @@ fn unfit_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
         );
         return Some(
             Finding::at(call, advice)
-                .explains(program.raised_at(call, &format!("{timer}() missing"))),
+                .explains(program.raised_by_exactly(call, &format!("{timer}() missing"))),
         );
     };
     if let Some(name) = string(callback) {
@@ -109,16 +109,19 @@ fn unfit_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
             "the timer is given a string. Pass the method itself, without quotes: self.{name}"
         );
         return Some(
-            Finding::at(callback, advice).explains(program.raised_at(call, "a callback must be")),
+            Finding::at(callback, advice)
+                .explains(program.raised_by_exactly(call, "a callback must be")),
         );
     }
-    if string(seconds).is_some() && program.raised_at(call, "number of seconds") {
+    if string(seconds).is_some_and(|time| time.starts_with(char::is_numeric))
+        && program.raised_by_exactly(call, "number of seconds")
+    {
         return Some(Finding::cause(
             seconds,
             "the time is a string. Write a plain number, without quotes or a unit",
         ));
     }
-    let name = own_attribute(callback)?;
+    let name = own_attribute(callback).filter(|_| !passed.iter().any(Expr::is_starred_expr))?;
     let missing = *parameters(program.function(name)?).get(passed.len() + 1)?;
     let remedy = match name.starts_with("on_") {
         true => "Give the timer a method that takes only self".to_owned(),
@@ -129,7 +132,7 @@ fn unfit_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
     let advice = format!("the timer calls {name} without a value for {missing}. {remedy}");
     Some(
         Finding::at(callback, advice)
-            .explains(program.raised_outside(&format!(".{name}() missing"))),
+            .explains(program.raised_outside(&format!(".{name}() missing|'{missing}'"))),
     )
 }
 
@@ -145,7 +148,11 @@ fn unfit_key(program: &Program, call: &ExprCall) -> Option<Finding> {
             "the function must be passed by name: write key={}",
             program.quote(last)
         );
-        return Some(Finding::at(last, advice).explains(program.raised_at(call, "TypeError")));
+        return Some(
+            Finding::at(last, advice)
+                .explains(program.raised_at(call, "TypeError"))
+                .fix(before(last), "key="),
+        );
     };
     let key = &keyword.value;
     let unknown = program.quoted_after("NameError: name");
@@ -171,5 +178,9 @@ fn unfit_key(program: &Program, call: &ExprCall) -> Option<Finding> {
     };
     let advice =
         format!("key must be a function, which is called for each item: write key={function}");
-    Some(Finding::at(key, advice).explains(program.raised_at(key, "Error")))
+    Some(
+        Finding::at(key, advice)
+            .explains(program.raised_at(key, "Error"))
+            .fix(key, function),
+    )
 }

@@ -1,10 +1,12 @@
 //! Calls with the wrong brackets, the wrong `self` or the wrong function.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
+use ruff_text_size::{Ranged as _, TextRange};
 use rustpython_compiler::ast::{Expr, ExprCall};
 
 use super::program::{
-    NODE_METHODS, Program, after, attribute, contains, is_among, last_name, own_attribute, variable,
+    NODE_METHODS, Program, after, attribute, between, contains, is_among, last_name, own_attribute,
+    variable,
 };
 use super::{Finding, Rule};
 use crate::runaway::MULTIPLYING;
@@ -37,22 +39,37 @@ fn extra_self(program: &Program, call: &ExprCall) -> Option<Finding> {
         .filter(|one| variable(one) == Some("self"))?;
     let advice =
         format!("remove self from the arguments of self.{name}(): Python passes it for you");
-    let is_cause = program.raised_at(call, "TypeError") || program.raised_at(call, "ValueError");
-    Some(Finding::at(first, advice).explains(is_cause))
+    let is_cause = ["TypeError", "ValueError"]
+        .iter()
+        .any(|class| program.raised_by_exactly(call, class));
+    let next = call.arguments.arguments_source_order().nth(1);
+    let removed: TextRange = next.map_or(first.range(), |next| {
+        first.range().cover(between(first, next))
+    });
+    Some(
+        Finding::at(first, advice)
+            .explains(is_cause)
+            .fix(removed, ""),
+    )
 }
 
 /// `def hash` that wants Python's `hash`, or `def broadcast` that wants the node's.
 fn hidden_by_function(program: &Program, call: &ExprCall) -> Option<Finding> {
     let name = last_name(&call.func).filter(|_| program.raised("Error"))?;
     let function = program.function(name)?;
-    let is_endless =
-        contains(function, call) && program.raised("RecursionError") && program.was_calling(call);
-    if !is_endless && !program.raised_at(call, &format!("TypeError|{name}() ")) {
+    // A call on a part of the argument, or beside a base case, is recursion on purpose.
+    let is_deliberate = (program.expressions_in(&call.arguments)).any(Expr::is_slice_expr)
+        || (program.statements()).any(|branch| branch.is_if_stmt() && contains(function, branch));
+    let is_endless = contains(function, call)
+        && !is_deliberate
+        && program.raised("RecursionError")
+        && program.was_calling(call);
+    if !is_endless && !program.raised_by_exactly(call, &format!("TypeError|{name}() ")) {
         return None;
     }
     let is_own = own_attribute(&call.func).is_some();
     let advice = match variable(&call.func) {
-        Some("hash") if contains(function, call) => {
+        Some("hash") if is_endless => {
             "hash() calls itself, because your function hides Python's built-in hash. Work \
              the number out from the key's characters instead"
                 .to_owned()
@@ -68,13 +85,18 @@ fn hidden_by_function(program: &Program, call: &ExprCall) -> Option<Finding> {
             )
         }
         None if is_own && is_endless && call.arguments.is_empty() && program.is_in_node(call) => {
-            format!(
+            let advice = format!(
                 "{name} calls itself at once. To call it later, write self.after(seconds, self.{name})"
-            )
+            );
+            return Some(Finding::at(call, advice).explains(program.is_discarded(call)));
         }
         _ => return None,
     };
-    Some(Finding::cause(call, advice))
+    let finding = Finding::cause(call, advice);
+    Some(match name {
+        "hash" => finding,
+        _ => finding.fix(after(&function.name), "_renamed").partial(),
+    })
 }
 
 /// `sum = 0` before `sum(...)`, or `self.order = 1` beside `def order`.
@@ -89,7 +111,18 @@ fn hidden_by_variable(program: &Program, expression: &Expr) -> Option<Finding> {
     let target = program
         .writes(code)
         .find(|one| is_own || scope(one).is_none() || scope(one) == scope(expression))?;
-    if !program.is_called(expression) && !program.raised(failures[2])
+    let call = program.parent(expression)?.as_call_expr()?;
+    let is_culprit = if program.is_called(expression) {
+        program.raised(failures[1]) || program.raised_by_exactly(call, failures[0])
+    } else {
+        program.raised_by_exactly(call, failures[2])
+            && call
+                .arguments
+                .args
+                .first()
+                .is_some_and(|seconds| seconds != expression)
+    };
+    if !is_culprit
         || program
             .quoted_after("variable")
             .is_some_and(|other| other != name)
@@ -150,10 +183,10 @@ fn not_called(program: &Program, expression: &Expr) -> Option<Finding> {
             "type object",
         ]
         .iter()
-        .any(|one| program.raised_by(expression, one)),
+        .any(|symptom| program.raised_near(expression, symptom)),
         false => ["method'", "'function'", "contain a function"]
             .iter()
-            .any(|one| program.raised_by(expression, one)),
+            .any(|symptom| program.raised_near(expression, symptom)),
     };
     let confidence = if program.is_discarded(expression) {
         Certain
@@ -178,12 +211,18 @@ fn value_called(program: &Program, call: &ExprCall) -> Option<Finding> {
         _ if program.raised("'module'") => {
             format!("{code} is a module. Call one of its functions, as in {code}.name()")
         }
-        [] => format!("{code} is a value, not a function: remove the () after it"),
-        [key] if program.raised("dict'") || program.raised("'list'") => format!(
-            "looking up an item takes square brackets: write {code}[{}]",
-            program.quote(key)
-        ),
-        [_] if call.func.is_number_literal_expr() || call.func.is_bin_op_expr() => {
+        // Without its brackets, a call on a line of its own would do nothing.
+        [] if !program.is_discarded(call) => {
+            format!("{code} is a value, not a function: remove the () after it")
+        }
+        [key] if program.raised("dict'") || program.raised("'list'") => {
+            let meant = format!("{code}[{}]", program.quote(key));
+            let advice = format!("looking up an item takes square brackets: write {meant}");
+            return Some(Finding::cause(call, advice).fix(call, meant));
+        }
+        [_] if (call.func.is_number_literal_expr() || call.func.is_bin_op_expr())
+            && !program.raised("'str'") =>
+        {
             format!("an operator is missing after {code}. To multiply, write *")
         }
         _ => return None,
@@ -204,16 +243,20 @@ fn function_indexed(program: &Program, expression: &Expr) -> Option<Finding> {
         program.quote(&*indexed.slice)
     );
     Some(
-        Finding::at(expression, advice)
-            .explains(is_function && program.raised_at(expression, "method|not subscriptable")),
+        Finding::at(expression, advice).explains(
+            is_function && program.raised_by_exactly(expression, "method|not subscriptable"),
+        ),
     )
 }
 
 /// `self.answered()`, where that method needs the message.
 fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
-    let name = own_attribute(&call.func)
-        .filter(|name| program.raised_at(call, &format!("TypeError|.{name}() ")))?;
-    let function = program.function(name)?;
+    let name = own_attribute(&call.func)?;
+    let function = program
+        .function(name)
+        .filter(|function| function.decorator_list.is_empty())?;
+    let symptom = format!("TypeError| {}.{name}() ", program.class_of(function)?.name);
+    program.raised_by_exactly(call, &symptom).then_some(())?;
     let advice = format!(
         "the call's arguments must match those after self in def {name}{} on line {}. \
              Change one or the other",
@@ -223,27 +266,27 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
     Some(Finding::cause(call, advice))
 }
 
-/// `Node.reply(msg)`, or `Bucket().take(now)`.
+/// `Node.reply(msg)`, or `Bucket.take(now)`.
 fn called_on_class(program: &Program, call: &ExprCall) -> Option<Finding> {
     let (owner, method) = attribute(&call.func)?;
-    if let Expr::Call(new) = owner {
-        let class = variable(&new.func).filter(|name| program.has_class(name))?;
-        let advice =
-            format!("{class}() makes a new object at every call. Keep one for each user in a dict");
-        return Some(
-            Finding::at(owner, advice)
-                .certain_if(program.function_around(call)?.name.as_str() == "allow"),
-        );
-    }
     let class = variable(owner).filter(|name| *name == "Node" || program.has_class(name))?;
-    let advice = match program.is_in_node(call) {
-        true => format!("{class} is the class, not this node: write self.{method}"),
-        false => format!(
+    let is_own = (program.class_around(call))
+        .is_some_and(|own| program.is_node(own) && (class == "Node" || own.name.as_str() == class));
+    let (advice, meant) = if is_own {
+        let advice = format!("{class} is the class, not this node: write self.{method}");
+        (advice, "self".to_owned())
+    } else {
+        let advice = format!(
             "{class} is the class. Make an object with {class}(), and call {method} on that"
-        ),
+        );
+        (advice, format!("{class}()"))
     };
+    let has_self = call.arguments.args.first().and_then(variable) == Some("self");
+    let is_cause = !has_self && program.raised_by_exactly(call, &format!("{method}() missing"));
     Some(
         Finding::at(owner, advice)
-            .explains(program.raised_at(call, &format!("{method}() missing"))),
+            .explains(is_cause)
+            .fix(owner, meant)
+            .partial(),
     )
 }

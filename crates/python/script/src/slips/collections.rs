@@ -1,11 +1,12 @@
 //! Lists, sets and dicts that are mistaken for each other, or for their items.
 
-use faultline_run::slip::Confidence::{Certain, Likely};
+use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{Expr, ExprCall, Stmt};
 
 use super::program::{
-    Program, SERVER_FIELDS, assignment, attribute, is_among, last_name, string, variable,
+    IN_PLACE_METHODS, Program, SERVER_FIELDS, assignment, attribute, is_among, is_target,
+    last_name, string, variable,
 };
 use super::state::lookup;
 use super::{Finding, Rule};
@@ -25,7 +26,7 @@ pub const RULES: &[Rule] = &[
 /// `seen = seen.add(x)`, or `messages=values.sort()`.
 fn result_of_change(program: &Program, call: &ExprCall) -> Option<Finding> {
     let (owner, name) = attribute(&call.func)?;
-    if !is_among(name, "add append extend reverse shuffle sort update")
+    if !is_among(name, IN_PLACE_METHODS)
         || program.function(name).is_some()
         || program.is_discarded(call)
         || program.parent(call).is_some_and(Expr::is_lambda_expr)
@@ -49,8 +50,8 @@ fn result_of_change(program: &Program, call: &ExprCall) -> Option<Finding> {
     let advice = format!(".{name}() changes the collection in place, and returns None. {remedy}");
     Some(
         Finding::at(call, advice)
-            .explains(program.raised_by(call, "NoneType"))
-            .repair(Certain, call, repaired),
+            .explains(program.raised_near(call, "NoneType"))
+            .repair(Likely, call, repaired),
     )
 }
 
@@ -61,40 +62,68 @@ fn wrong_literal(program: &Program, statement: &Stmt) -> Option<Finding> {
         Stmt::AugAssign(it) => &it.value,
         _ => assignment(statement)?.1,
     };
-    let (advice, symptom) = match value {
+    let (advice, class, meant) = match value {
         Expr::Tuple(it) if !it.parenthesized && it.len() == 1 => {
             let finding = Finding::at(
                 it,
                 "the comma at the end makes the value a tuple: remove it",
             );
-            return Some(finding.explains(program.raised_by(it, "tuple")).repair(
-                Certain,
+            return Some(finding.explains(program.raised_near(it, "tuple")).repair(
+                Likely,
                 it,
                 format!("({})", program.source(&it.elts[0])),
             ));
         }
-        Expr::Dict(it) if it.is_empty() && program.raised("'append'") => {
-            ("{} makes a dict. For an empty list, write []", "'dict'")
+        Expr::Dict(it) if it.is_empty() && program.raised("attribute 'append'") => {
+            ("{} makes a dict. For an empty list, write []", "dict", "[]")
         }
-        Expr::Dict(it) if it.is_empty() => (
+        Expr::Dict(it) if it.is_empty() && program.raised("attribute 'add'") => (
             "{} makes a dict. For an empty set, write set()",
-            "'dict'|attribute 'add'",
+            "dict",
+            "set()",
         ),
-        Expr::Tuple(it) if it.is_empty() => (
-            "() makes a tuple, which cannot change. Write set() for a set, [] for a list \
-             or {} for a dict",
-            "'tuple'",
+        Expr::Tuple(it) if it.is_empty() && program.raised("attribute 'add'") => (
+            "() makes a tuple, which cannot change. For an empty set, write set()",
+            "tuple",
+            "set()",
         ),
-        Expr::List(it) if it.is_empty() && program.raised("'get'") => {
-            ("[] makes a list. For a dict, write {}", "'list'")
+        Expr::Tuple(it) if it.is_empty() && program.raised("attribute 'append'") => (
+            "() makes a tuple, which cannot change. For an empty list, write []",
+            "tuple",
+            "[]",
+        ),
+        Expr::List(it)
+            if it.is_empty()
+                && (program.raised("attribute 'get'") || program.raised("list indices|'str'")) =>
+        {
+            (
+                "[] makes a list, whose items have numbers. To look them up by name, use a dict: {}",
+                "list",
+                "{}",
+            )
         }
-        Expr::List(it) if it.is_empty() => (
-            "[] makes a list, whose items have numbers. To look them up by name, use a dict: {}",
-            "list indices|str",
-        ),
         _ => return None,
     };
-    Some(Finding::at(value, advice).explains(program.raised_by(value, symptom)))
+    // Any use that suits the present kind shows that it is meant.
+    let own_methods = match class {
+        "dict" => "get items keys setdefault values",
+        "list" => "append extend insert sort",
+        _ => "",
+    };
+    let is_meant =
+        program
+            .reads(program.source(assignment(statement)?.0))
+            .any(|read| match program.parent(read) {
+                Some(Expr::Subscript(_)) => class == "dict",
+                parent => (parent.and_then(attribute))
+                    .is_some_and(|(_, name)| is_among(name, own_methods)),
+            });
+    let is_cause = !is_meant && program.is_refused(value, class);
+    Some(
+        Finding::at(value, advice)
+            .explains(is_cause)
+            .fix(value, meant),
+    )
 }
 
 /// `setdefault("counts", [])`, or `defaultdict(Bucket())`.
@@ -105,7 +134,7 @@ fn wrong_default(program: &Program, call: &ExprCall) -> Option<Finding> {
                 "defaultdict needs a function that makes each new value: write defaultdict(lambda: {})",
                 program.quote(value)
             );
-            Some(Finding::at(value, advice).explains(program.raised_at(call, "callable")))
+            Some(Finding::at(value, advice).explains(program.raised_by_exactly(call, "callable")))
         }
         ("setdefault", [key, rest @ ..]) if !rest.iter().any(Expr::is_dict_expr) => {
             let arguments = format!("({}, {{}})", program.quote(key));
@@ -119,7 +148,18 @@ fn wrong_default(program: &Program, call: &ExprCall) -> Option<Finding> {
                 ".get() returns None for a missing key. Give it a default, as in .get({}, ...)",
                 program.quote(key)
             );
-            Some(Finding::at(call, advice).explains(program.raised_by(call, "NoneType")))
+            // The result could be read only if the key was there, with None as its value.
+            let stores_none = (program.assignments()).any(|(target, value)| {
+                (target.is_subscript_expr() || value.is_dict_expr() || value.is_dict_comp_expr())
+                    && program
+                        .expressions_in(value)
+                        .any(Expr::is_none_literal_expr)
+            });
+            let whole = program.expressions_in(call).next()?;
+            let is_cause = !stores_none
+                && program.class_at(call).is_none()
+                && program.is_refused(whole, "NoneType");
+            Some(Finding::at(call, advice).explains(is_cause))
         }
         _ => None,
     }
@@ -136,20 +176,26 @@ fn sum_of_keys(program: &Program, call: &ExprCall) -> Option<Finding> {
         _ => return None,
     };
     let code = program.quote(table);
-    let advice = match program.is_key(table) {
-        true => format!(
-            "sum() cannot add characters. To add their codes, write sum(ord(char) for char \
-             in {code})"
-        ),
-        false => format!(
-            "sum() is not given numbers. Of a dict it reads the keys, unless you write \
-             sum({code}.values())"
-        ),
+    let (problem, meant) = if program.is_key(table) {
+        (
+            "cannot add characters. To add their codes",
+            format!("sum(ord(char) for char in {code})"),
+        )
+    } else {
+        (
+            "reads a dict's keys. To add its values",
+            format!("sum({code}.values())"),
+        )
     };
+    let advice = format!("sum() {problem}, write {meant}");
     let is_cause = ["'int' and 'str'", "'int' and 'tuple'"]
         .iter()
         .any(|one| program.raised_by_exactly(call, one));
-    Some(Finding::at(call, advice).explains(is_cause))
+    Some(
+        Finding::at(call, advice)
+            .explains(is_cause)
+            .fix(call, meant),
+    )
 }
 
 /// `for name, count in counts:`, or `for i in len(key):`.
@@ -158,20 +204,18 @@ fn wrong_iterable(program: &Program, expression: &Expr) -> Option<Finding> {
         .loops()
         .find(|(_, items)| items.range() == expression.range())?;
     let code = program.quote(expression);
-    if program.raised_at(expression, "'int' object is not iterable") {
-        let advice = match program
-            .message_name(expression)
-            .is_some_and(|name| code.starts_with(name))
-        {
-            true => format!(
-                "{code} is one number, not a list. Use it without a loop, or have its sender \
-             send a list"
-            ),
-            false => {
-                format!("a loop cannot run over a number. To count up to it, write range({code})")
-            }
-        };
-        return Some(Finding::cause(expression, advice));
+    if program.raised_by_exactly(expression, "'int' object is not iterable") {
+        // A variable that holds a number may have been meant to hold a list.
+        if !code.starts_with("len(") && !expression.is_number_literal_expr() {
+            let advice = format!("{code} is one number, so a loop cannot run over it");
+            return Some(
+                Finding::at(expression, advice)
+                    .explains(program.class_at(expression) == Some("int")),
+            );
+        }
+        let advice =
+            format!("a loop cannot run over a number. To count up to it, write range({code})");
+        return Some(Finding::cause(expression, advice).fix(expression, format!("range({code})")));
     }
     let pair = target.as_tuple_expr().filter(|it| it.len() == 2)?;
     let table = match expression.as_call_expr() {
@@ -187,7 +231,11 @@ fn wrong_iterable(program: &Program, expression: &Expr) -> Option<Finding> {
         let advice = format!(
             "the loop gets one item at a time. To get its index too, write enumerate({code})"
         );
-        return Some(Finding::at(expression, advice).explains(is_unpacking));
+        return Some(
+            Finding::at(expression, advice)
+                .explains(is_unpacking)
+                .fix(expression, format!("enumerate({code})")),
+        );
     }
     // A key such as "n1" unpacks into two characters, so the error comes later.
     let is_split = program.raised("TypeError|'str'|'int'")
@@ -207,36 +255,51 @@ fn wrong_iterable(program: &Program, expression: &Expr) -> Option<Finding> {
 fn wrong_access(program: &Program, expression: &Expr) -> Option<Finding> {
     let (owner, name) = attribute(expression).filter(|_| program.raised_at(expression, "Error"))?;
     let code = program.quote(owner);
-    let lacks = |class: &str| program.raised(&format!("{class}' object has no attribute '{name}'"));
+    let lacks = |class: &str| {
+        let symptom = format!("{class}' object has no attribute '{name}'");
+        // The compiler records no exact place in a chain such as `self.timer.cancel`.
+        let suspects = (program.expressions()).filter(|other| {
+            attribute(other).is_some_and(|(_, field)| field == name)
+                && program.raised_at(other, &symptom)
+        });
+        suspects.count() == 1 || program.raised_by_exactly(expression, &symptom)
+    };
+    let refuses = |symptom| {
+        let call = program.parent(expression).and_then(Expr::as_call_expr);
+        call.is_some_and(|call| program.raised_by_exactly(call, symptom))
+    };
+    let class = program.class_at(owner);
+    let is_server_field = is_among(name, SERVER_FIELDS) && program.function("pick").is_some();
     let advice = match name {
-        "update" | "union" if program.raised("'int' object is not iterable") => format!(
-            ".{name}() takes a collection. To put one value in a set, write {code}.add(value)"
+        "update" if class == Some("set") && refuses("'int' object is not iterable") => format!(
+            ".update() takes a collection. To put one value in a set, write {code}.add(value)"
         ),
-        "extend" if program.raised("object is not iterable") => {
+        "extend" if class == Some("list") && refuses("'int' object is not iterable") => {
             format!(".extend() takes a collection. For one value, write {code}.append(value)")
         }
-        "add" if program.raised("unhashable type: 'list'") => format!(
-            ".add() takes one value. To add each value of a list, write {code}.update(values)"
+        "add" if refuses("unhashable type: 'list'") => format!(
+            "a set cannot hold a list. To add each of its values, write {code}.update(values); to \
+             keep them together, {code}.add(tuple(values))"
         ),
         "put" | "save" | "set" | "write" if lacks("dict") => {
             format!("{code} is a dict. To store a value, write {code}[key] = value")
         }
-        _ if lacks("dict") && !program.is_called(expression) => format!(
-            "{code} is a dict, whose entries take square brackets: write {code}[\"{name}\"]"
-        ),
-        _ if lacks("list") && is_among(name, SERVER_FIELDS) => format!(
+        _ if lacks("dict") && !program.is_called(expression) => {
+            let meant = format!("{code}[\"{name}\"]");
+            let advice =
+                format!("{code} is a dict, whose entries take square brackets: write {meant}");
+            return Some(Finding::cause(expression, advice).fix(expression, meant));
+        }
+        _ if lacks("list") && is_server_field => format!(
             "{code} is the whole list. Read .{name} of one server in it, such as the \
              variable of your loop or lambda"
         ),
-        _ if lacks("int") && is_among(name, SERVER_FIELDS) => format!(
-            "{code} is a number, not a server. Keep the server itself in it, or look an \
-             index up with workers[{code}]"
-        ),
+        _ if lacks("int") && is_server_field => format!("{code} is a number, not a server"),
         "cancel" if lacks("function") || lacks("method") => {
             format!("{code} is a method. Keep the timer that self.after returns, and cancel that")
         }
         "cancel" if lacks("NoneType") => format!(
-            "{code} is still None. Keep the timer with {code} = self.after(...), and \
+            "{code} is None here. Keep the timer with {code} = self.after(...), and \
              cancel it only if {code} is not None"
         ),
         _ => return None,
@@ -244,11 +307,10 @@ fn wrong_access(program: &Program, expression: &Expr) -> Option<Finding> {
     Some(Finding::cause(expression, advice))
 }
 
-/// `key[char]` in a loop over `key`, or `workers[worker.id]`.
+/// `key[char]` in a loop over `key`.
 fn wrong_index(program: &Program, expression: &Expr) -> Option<Finding> {
-    let indexed = expression
-        .as_subscript_expr()
-        .filter(|it| program.raised_at(it, "Error"))?;
+    let indexed = (expression.as_subscript_expr())
+        .filter(|indexed| program.raised_by_exactly(indexed, "indices must be"))?;
     let (items, index) = (
         program.quote(&*indexed.value),
         program.quote(&*indexed.slice),
@@ -256,25 +318,11 @@ fn wrong_index(program: &Program, expression: &Expr) -> Option<Finding> {
     let is_item = program
         .loops()
         .any(|(item, all)| program.source(item) == index && program.source(all) == items);
-    let advice = match program.raised("IndexError") {
-        false if program.raised("indices must be") && (is_item || program.raised("struct")) => {
-            format!(
-                "{index} is already an item, not its index: write {index} instead of {items}[{index}]"
-            )
-        }
-        true if index.ends_with(".id") => {
-            "an id is not a position in the list. Use the server itself".to_owned()
-        }
-        true if program.is_global(index) => format!(
-            "{index} has grown past the end of the list. To wrap around, write \
-             {items}[{index} % len({items})]"
-        ),
-        true if is_among(index, "0 -1") => {
-            format!("{items} is empty. Check that first, with if {items}:")
-        }
-        _ => return None,
-    };
-    Some(Finding::cause(expression, advice))
+    let advice = format!(
+        "{index} is already an item, not its index: write {index} instead of {items}[{index}]"
+    );
+    let finding = Finding::at(expression, advice).fix(expression, index);
+    Some(finding.explains(is_item || items == "workers" && program.raised("struct")))
 }
 
 /// "count" in one place and "counts" in another.
@@ -293,11 +341,21 @@ fn misspelt_key(program: &Program, expression: &Expr) -> Option<Finding> {
     let near = nearest(name, keys.iter().filter_map(|one| string(one)))?;
     let other = keys.iter().find(|one| string(one) == Some(near))?;
     let advice = format!(
-        "the key is \"{name}\", but on line {} it is \"{near}\". Use one spelling",
+        "the key is \"{name}\", but on line {} it is \"{near}\". If they are the same thing, use one spelling",
         program.line(other)
     );
-    let finding =
-        Finding::at(key, advice).explains(program.raised_at(key, &format!("KeyError: '{name}'")));
+    // Two keys of different tables, or two that are both stored, are two things.
+    let table = program.source(lookup(expression)?.0);
+    let uses = |wanted| {
+        program.expressions().filter(move |part| {
+            lookup(part).is_some_and(|(other, key)| {
+                program.source(other) == table && string(key) == Some(wanted)
+            })
+        })
+    };
+    let is_lone = uses(name).count() == 1 || uses(near).count() > 0 && uses(near).all(is_target);
+    let is_cause = is_lone && program.raised_by_access(expression, &format!("KeyError: '{name}'"));
+    let finding = Finding::at(key, advice).explains(is_cause);
     Some(finding.repair(Likely, key, program.source(other)))
 }
 

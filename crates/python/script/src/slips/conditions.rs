@@ -1,6 +1,6 @@
 //! Tests whose outcome is settled in advance, by a line that comes too soon or is missing.
 
-use faultline_run::slip::Confidence::{Certain, Likely};
+use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{CmpOp, Expr, Stmt, StmtFor, StmtIf};
 
@@ -139,11 +139,7 @@ fn changed_before_test(program: &Program, statement: &Stmt) -> Option<Finding> {
         program.quote(test),
         if is_true { "always" } else { "never" }
     );
-    // A test that is merely redundant may be there on purpose, unlike one that makes code unreachable.
-    let is_whole = is_negated || test.range() == branch.test.range();
-    let is_dead = is_true == is_negated || branch.body.last().is_some_and(Stmt::is_return_stmt);
-    let confidence = if is_whole && is_dead { Certain } else { Likely };
-    Some(Finding::at(test, advice).repair(confidence, change.range().cover(gap), moved))
+    Some(Finding::at(test, advice).repair(Likely, change.range().cover(gap), moved))
 }
 
 /// A loop that looks for the best item, but keeps only the item or only its score.

@@ -16,6 +16,7 @@ pub const RULES: &[Rule] = &[
     Rule::Statement(no_effect),
     Rule::Statement(reversed_operator),
     Rule::Statement(unreachable),
+    Rule::Statement(exit_after_try),
     Rule::Statement(indented_too_far),
     Rule::Statement(indented_too_little),
     Rule::Statement(missing_else),
@@ -29,6 +30,17 @@ fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Findi
     let is_asked = is_among(name, ASKED_FUNCTIONS) && program.class_of(function).is_none();
     let is_bare = last.as_return_stmt().is_some_and(|it| it.value.is_none());
     if function.is_async || always_leaves(&function.body) && !is_bare {
+        return None;
+    }
+    // Another return may have given the None.
+    let has_other_none = (program.statements().filter_map(Stmt::as_return_stmt))
+        .filter(|exit| contains(function, exit) && exit.range != last.range())
+        .any(|exit| {
+            exit.value
+                .as_deref()
+                .is_none_or(|value| holds_none(program, value))
+        });
+    if has_other_none {
         return None;
     }
     let has_result = program.results(function).next().is_some();
@@ -46,24 +58,63 @@ fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Findi
         ),
     };
     let is_refused = program.raised("returned None") || program.raised("must return|is None");
+    let is_returned = |call: &Expr| {
+        program.function_around(call).is_some_and(|caller| {
+            is_among(&caller.name, ASKED_FUNCTIONS)
+                && program.results(caller).all(|result| result == call)
+        })
+    };
+    let mut uses = (program.expressions()).filter(|mention| last_name(mention) == Some(name));
     let is_cause = is_asked && is_refused
-        || program
-            .expressions()
-            .filter(|one| last_name(one) == Some(name))
-            .any(|one| {
-                program.parent(one).is_some_and(|call| {
-                    // A callback's result goes nowhere, but a key function's is compared.
-                    let is_used = program.is_called(one) || program.source(call).contains("key=");
-                    is_used
-                        && !program.is_discarded(call)
-                        && (is_refused || program.raised_by(call, "NoneType"))
-                })
-            });
-    Some(
-        Finding::at(after(last), advice)
-            .explains(is_cause)
-            .certain_if(is_asked && !has_result),
-    )
+        || uses.any(|mention| match program.parent(mention) {
+            Some(call) if program.is_discarded(call) => false,
+            Some(call) if program.is_called(mention) => {
+                is_refused && is_returned(call) || program.is_refused(call, "NoneType")
+            }
+            // A callback's result goes nowhere, but a key function's is compared.
+            Some(call) => {
+                program.source(call).contains("key=")
+                    && program.raised_by_exactly(call, "not supported|NoneType")
+            }
+            None => false,
+        });
+    let finding = Finding::at(after(last), advice).explains(is_cause);
+    if is_cause || !is_asked {
+        return Some(finding);
+    }
+    // Another return suggests that None is meant, as a rejection.
+    let confidence = if has_result { Likely } else { Certain };
+    let finding = match (last.as_expr_stmt(), lone_call(last)) {
+        (_, Some(call)) if variable(&call.func) == Some("print") => {
+            finding.repair(confidence, &*call.func, "return ")
+        }
+        (Some(_), _) => finding.repair(confidence, before(last), "return "),
+        _ => {
+            let result = likely_result(program, function)?;
+            let exit = format!("{}return {result}", program.new_line(last));
+            finding.repair(confidence, after(last), exit)
+        }
+    };
+    Some(finding.partial())
+}
+
+/// The variable in which a function keeps a loop's item, or else the last one that it sets.
+fn likely_result<'a>(program: &Program<'a>, function: &StmtFunctionDef) -> Option<&'a str> {
+    let is_item = |value: &Expr| {
+        (program.loops()).any(|(item, _)| program.source(item) == program.source(value))
+    };
+    let (target, _) = (program.assignments())
+        .filter(|(target, _)| target.is_name_expr() && contains(function, target))
+        .max_by_key(|(_, value)| is_item(value))?;
+    variable(target)
+}
+
+/// Whether a value, or one that is assigned to it, could be `None`.
+fn holds_none(program: &Program, value: &Expr) -> bool {
+    program.may_be_none(value)
+        || program.assignments().any(|(target, held)| {
+            program.source(target) == program.source(value) && program.may_be_none(held)
+        })
 }
 
 fn always_leaves(block: &[Stmt]) -> bool {
@@ -74,6 +125,7 @@ fn always_leaves(block: &[Stmt]) -> bool {
                 && others.iter().all(|one| always_leaves(&one.body))
                 && others.iter().any(|one| one.test.is_none())
         }
+        Some(Stmt::While(repeated)) => repeated.test.is_literal_expr(),
         // These last few get the benefit of the doubt.
         Some(Stmt::Return(_) | Stmt::Raise(_) | Stmt::Match(_) | Stmt::Try(_) | Stmt::With(_)) => {
             true
@@ -82,7 +134,7 @@ fn always_leaves(block: &[Stmt]) -> bool {
     }
 }
 
-/// `count == 0`, `count + 1` or `sorted(workers)` on a line of its own.
+/// `count == 0`, `count + 1` or `key.encode()` on a line of its own.
 fn no_effect(program: &Program, statement: &Stmt) -> Option<Finding> {
     let value = &*statement.as_expr_stmt()?.value;
     let first = value.as_if_expr().map_or(value, |it| &*it.body);
@@ -109,17 +161,11 @@ fn no_effect(program: &Program, statement: &Stmt) -> Option<Finding> {
             );
         }
         Expr::BinOp(_) => value,
-        Expr::Call(call) => match (attribute(&call.func), variable(&call.func)) {
-            (Some((owner, "encode" | "union")), _) => owner,
-            (_, Some("max" | "min" | "sorted")) => {
-                let advice = format!(
-                    "the result of {} is thrown away. Assign it to something, or return it",
-                    program.quote(call)
-                );
-                return Some(Finding::at(call, advice).certain_if(true));
-            }
-            _ => return None,
-        },
+        Expr::Call(call) => {
+            attribute(&call.func)
+                .filter(|(_, name)| is_among(name, "encode union"))?
+                .0
+        }
         _ => return None,
     };
     while let Expr::BinOp(it) = subject {
@@ -130,7 +176,7 @@ fn no_effect(program: &Program, statement: &Stmt) -> Option<Finding> {
         "the result is thrown away. To keep it, write {target} = {}",
         program.quote(value)
     );
-    Some(Finding::at(value, advice).repair(Certain, before(statement), format!("{target} = ")))
+    Some(Finding::at(value, advice).repair(Likely, before(statement), format!("{target} = ")))
 }
 
 /// `count =+ 1`.
@@ -155,15 +201,16 @@ fn unreachable(program: &Program, statement: &Stmt) -> Option<Finding> {
     let exit = program
         .previous(statement)
         .filter(|one| one.is_return_stmt())?;
-    let advice = format!(
-        "return ends the function, so line {} never runs. Remove or move the return, \
-             or check that line's indentation",
-        program.line(statement)
-    );
+    let advice = |remedy| {
+        let line = program.line(statement);
+        format!("return ends the function, so line {line} never runs. {remedy}")
+    };
     // A spare return at the end is harmless, unless the first one is the starter's.
     Some(match statement {
         Stmt::Pass(_) => return None,
-        Stmt::Return(_) => Finding::at(exit, advice).repair(Likely, exit, "pass"),
+        Stmt::Return(_) => {
+            Finding::at(exit, advice("Remove this return")).repair(Likely, exit, "pass")
+        }
         _ => {
             let rest = program.rest_of_block(statement)?;
             let moved = format!(
@@ -172,9 +219,33 @@ fn unreachable(program: &Program, statement: &Stmt) -> Option<Finding> {
                 program.new_line(exit),
                 program.source(exit)
             );
-            Finding::at(exit, advice).repair(Certain, exit.range().cover(rest), moved)
+            Finding::at(exit, advice("Move it to the end of its block")).repair(
+                Likely,
+                exit.range().cover(rest),
+                moved,
+            )
         }
     })
+}
+
+/// The `return` of a retry loop, after the `try` rather than inside it.
+fn exit_after_try(program: &Program, statement: &Stmt) -> Option<Finding> {
+    let keyword = match statement {
+        Stmt::Break(_) => "break",
+        Stmt::Return(_) => "return",
+        _ => return None,
+    };
+    let attempt = program.previous(statement)?.as_try_stmt()?;
+    let around = program.statement_around(statement)?;
+    let last = (attempt.body.last()).filter(|_| around.is_while_stmt() || around.is_for_stmt())?;
+    let advice = format!(
+        "{keyword} also runs after the except, so the loop never tries again. Move it inside the \
+         try, after line {}",
+        program.line(after(last))
+    );
+    let moved = program.new_line(last) + program.source(statement);
+    let finding = Finding::at(statement, advice).repair(Likely, statement, "pass");
+    Some(finding.fix(after(last), moved))
 }
 
 /// The last line of a block, which belongs after it.
@@ -200,11 +271,18 @@ fn indented_too_far(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (problem, confidence) = match keyword {
         "if" => ("the statement runs in only one branch of the if", Possible),
         _ if !last.is_return_stmt() => return None,
-        _ if inner.is_some() => ("return is inside the loop, and ends it early", Likely),
-        _ => (
-            "return is inside the loop, and ends it in its first round",
-            Certain,
-        ),
+        // After a try or an if, it may belong deeper rather than further out.
+        "for"
+            if inner.is_none()
+                && !program.source(statement).contains("continue")
+                && !program.source(previous).contains('\n') =>
+        {
+            (
+                "return is inside the loop, and ends it in its first round",
+                Certain,
+            )
+        }
+        _ => ("return is inside the loop, and ends it early", Likely),
     };
     let advice = format!(
         "{problem}. Indent it only as far as the {keyword} on line {}",
@@ -255,7 +333,7 @@ fn missing_else(program: &Program, statement: &Stmt) -> Option<Finding> {
     let line = program.line(first);
     let (advice, inserted) = match statement {
         Stmt::If(_) => (
-            format!("this if also sees what the one on line {line} has just changed: write elif"),
+            format!("this if is tested even when the one on line {line} has run: write elif"),
             "el",
         ),
         Stmt::Expr(_) | Stmt::Assign(_) => (
@@ -288,7 +366,7 @@ fn reset_in_loop(program: &Program, statement: &Stmt) -> Option<Finding> {
     let advice =
         format!("{name} starts afresh in every round of the loop. Move this line above the for");
     is_read_later
-        .then(|| Finding::at(first, advice).repair(Certain, header.cover(first.range()), repaired))
+        .then(|| Finding::at(first, advice).repair(Likely, header.cover(first.range()), repaired))
 }
 
 /// A `while` whose condition nothing changes.
@@ -296,12 +374,33 @@ fn endless_loop(program: &Program, statement: &Stmt) -> Option<Finding> {
     let repeated = statement.as_while_stmt().filter(|it| {
         program.raised_at(it, "too many steps") || program.raised_at(it, "memory limit")
     })?;
-    let is_changed = |one: &Expr| {
-        program
-            .writes(program.source(one))
-            .any(|write| contains(repeated, write))
+    let is_changed = |part: &Expr| {
+        part.is_call_expr()
+            || (program.writes(program.source(part))).any(|write| contains(repeated, write))
     };
-    if program.expressions_in(&*repeated.test).any(is_changed) {
+    let is_tested = |part: &Expr| {
+        (program.expressions_in(&*repeated.test))
+            .any(|tested| program.source(tested) == program.source(part))
+    };
+    // A call may change a tested value, and any loop inside may be the endless one.
+    let has_effects = program.expressions_in(repeated).any(|part| match part {
+        Expr::Call(call) => {
+            last_name(&call.func).is_some_and(|name| program.function(name).is_some())
+                || attribute(&call.func)
+                    .is_some_and(|(owner, _)| variable(owner) != Some("self") && is_tested(owner))
+        }
+        _ => part.is_await_expr(),
+    });
+    let is_involved = (program
+        .statements()
+        .filter(|inner| contains(repeated, inner) && *inner != statement))
+    .any(|inner| {
+        matches!(
+            inner,
+            Stmt::Break(_) | Stmt::Delete(_) | Stmt::Return(_) | Stmt::While(_)
+        )
+    });
+    if has_effects || is_involved || program.expressions_in(&*repeated.test).any(is_changed) {
         return None;
     }
     let advice = match program.is_in_node(statement) {

@@ -1,12 +1,13 @@
 //! Classes and methods that the system cannot find or call.
 
-use faultline_run::slip::Confidence::Certain;
-use ruff_text_size::Ranged as _;
+use faultline_run::slip::Confidence::{Certain, Likely};
+use ruff_text_size::{Ranged as _, TextRange};
 use rustpython_compiler::ast::{Stmt, StmtFunctionDef};
 
 use super::messaging::{REQUESTS, sent_type};
 use super::program::{
-    Program, after, contains, is_among, is_target, own_attribute, parameters, string, variable,
+    Program, after, before, contains, is_among, is_target, own_attribute, parameters, string,
+    variable,
 };
 use super::{Finding, Rule};
 use crate::engine::NO_FUNCTIONS;
@@ -36,7 +37,10 @@ fn not_a_node(program: &Program, statement: &Stmt) -> Option<Finding> {
         .filter_map(Stmt::as_function_def_stmt)
         .find(|one| one.name.starts_with("on_"))?;
     let advice = format!("{name} is not a subclass of Node: write class {name}(Node):");
-    Some(Finding::at(name, advice).explains(program.raised(NO_FUNCTIONS)))
+    Some(
+        Finding::at(name, advice)
+            .explains(program.raised(NO_FUNCTIONS) && program.raised("(Node)")),
+    )
 }
 
 /// Whether the error is about something that a function would have set up, had it run.
@@ -84,9 +88,16 @@ fn misplaced_method(program: &Program, function: &StmtFunctionDef) -> Option<Fin
                 || program.quoted_after("has no attribute") == Some(one.name.as_str())
         });
     let is_start = is_among(name, "on_start __init__");
-    let finding = Finding::at(&function.name, advice).certain_if(
-        is_start || outer.is_none() && program.source(function).contains("def on_start"),
-    );
+    let margin = |part: TextRange| program.new_line(before(part));
+    let (own, source) = (margin(function.range), program.source(function));
+    let moved = match outer {
+        Some(outer) => source.replace(&own, &margin(outer.range)),
+        // Only the first line has slipped if the body is as deep as a method's.
+        None if margin(function.body.first()?.range()).len() > "\n    ".len() => source.to_owned(),
+        None => source.replace('\n', "\n    "),
+    };
+    let lead = outer.map_or("\n    ".to_owned(), |outer| margin(outer.range));
+    let finding = Finding::at(&function.name, advice).repair(Likely, function, lead + &moved);
     Some(finding.explains(is_wanted || is_start && is_missed(program, function)))
 }
 
@@ -124,7 +135,7 @@ fn misspelt_start(program: &Program, function: &StmtFunctionDef) -> Option<Findi
     });
     let finding =
         Finding::at(&function.name, advice).explains(is_refused || is_missed(program, function));
-    Some(finding.repair(Certain, &function.name, meant))
+    Some(finding.repair(Likely, &function.name, meant))
 }
 
 /// `on_ehco`, `handle_echo`, or `on_gossip` for messages that are sent as "news".
@@ -159,7 +170,7 @@ fn misnamed_handler(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     let is_similar = nearest(&wanted, [name]).is_some();
     if let Some(sent) = sent(kind)
         && own_kind.is_some()
-        && (is_similar || !is_taken && !program.is_used(name))
+        && (name.eq_ignore_ascii_case(&wanted) || !is_taken && !program.is_used(name))
     {
         let line = program.line(&function.name);
         let advice = format!(
@@ -170,8 +181,13 @@ fn misnamed_handler(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     }
     let is_meant =
         is_similar || name.to_lowercase().contains(kind) && function.parameters.len() == 2;
+    let is_spare = !is_taken && !program.is_used(name) && name != wanted;
     let advice = format!("the method is called {name}: rename it {wanted}");
-    Some(Finding::at(&function.name, advice).explains(is_meant && !is_taken && name != wanted))
+    Some(
+        Finding::at(&function.name, advice)
+            .explains(is_meant && is_spare)
+            .fix(&function.name, wanted),
+    )
 }
 
 /// `def on_echo(msg):`, `def on_echo(self):` or `def on_start(self, msg):`.
@@ -183,9 +199,10 @@ fn wrong_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     let others: Vec<_> = given
         .iter()
         .copied()
-        .filter(|one| !is_among(one, "self this") && nearest(one, ["self"]).is_none())
+        .filter(|name| !is_among(name, "self this"))
+        .filter(|name| given.first() != Some(name) || nearest(name, ["self"]).is_none())
         .collect();
-    let miscalled = format!("TypeError|.{name}() |positional argument");
+    let miscalled = format!("TypeError| {}.{name}() |positional argument", class.name);
     let is_start = program.is_node(class) && is_among(name, "on_start __init__");
     let is_handler = program.is_node(class) && name.starts_with("on_") && !program.is_used(name);
     let wanted = match others[..] {
@@ -239,12 +256,12 @@ fn defined_twice(program: &Program, function: &StmtFunctionDef) -> Option<Findin
 /// `def allow(now, client):`.
 fn swapped_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let name = function.name.as_str();
-    let meant = match (name, &parameters(function)[..]) {
-        ("allow", ["now", "client"]) => "(client, now)",
-        ("pick", ["workers", "request"]) => "(request, workers)",
+    let (meant, symptom) = match (name, &parameters(function)[..]) {
+        ("allow", ["now", "client"]) => ("(client, now)", "TypeError|'str'|'float'"),
+        ("pick", ["workers", "request"]) => ("(request, workers)", "TypeError|'struct'"),
         _ => return None,
     };
     let advice = format!("the parameters are in the wrong order: write def {name}{meant}:");
-    let finding = Finding::at(&function.name, advice).explains(program.raised("TypeError"));
+    let finding = Finding::at(&function.name, advice).explains(program.raised(symptom));
     Some(finding.repair(Certain, &*function.parameters, meant))
 }

@@ -56,21 +56,52 @@ fn method(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
         .map(|parameter| usual_value(program, parameter.name()));
     let arguments = arguments.collect::<Option<Vec<_>>>()?;
     // A constructor that is given a size would allocate a table of that size.
-    let advice = if arguments.contains(&FULL_RANGE) {
-        format!(
+    if arguments.contains(&FULL_RANGE) {
+        let advice = format!(
             "move {} out of its class: write def hash(key): at the margin, and {FULL_RANGE} for the table's size",
             function.name
-        )
-    } else {
-        format!(
-            "{} is inside a class. To use it, add this at the end: def hash(key): return {}({}).{}",
-            function.name,
-            class.name,
-            arguments.join(", "),
-            call(program, function)
-        )
-    };
-    Some(Finding::cause(&function.name, advice))
+        );
+        return Some(Finding::cause(&function.name, advice));
+    }
+    let call = format!(
+        "{}({}).{}",
+        class.name,
+        arguments.join(", "),
+        call(program, function)
+    );
+    Some(wrapped(program, function, "is inside a class", &call))
+}
+
+/// The advice to add a `hash` that makes this call of a function.
+fn wrapped(program: &Program, function: &StmtFunctionDef, remark: &str, call: &str) -> Finding {
+    let wrapper = format!("def hash(key): return {call}");
+    let advice = format!(
+        "{} {remark}. To use it, add this at the end: {wrapper}",
+        function.name
+    );
+    Finding::cause(&function.name, advice).fix(program.end(), format!("\n{wrapper}\n"))
+}
+
+/// The advice to give a function another first line.
+fn with_header(function: &StmtFunctionDef, remark: &str, header: &str) -> Finding {
+    let old = function.name.range().cover(function.parameters.range);
+    let new = header.trim_start_matches("def ").trim_end_matches(':');
+    Finding::cause(&function.name, format!("{remark}: write {header}")).fix(old, new)
+}
+
+/// The advice to convert the key, because the function needs something else.
+fn converted(
+    program: &Program,
+    function: &StmtFunctionDef,
+    needed: &str,
+    value: &str,
+) -> Option<Finding> {
+    let key = *parameters(function).first()?;
+    let line = format!("{key} = {value}");
+    let advice =
+        format!("{key} is a string, but this code needs {needed}: begin the function with {line}");
+    let (place, text) = program.first_line(function, &line)?;
+    Some(Finding::cause(&function.name, advice).fix(place, text))
 }
 
 /// `djb2 = lambda key: ...`.
@@ -78,7 +109,7 @@ fn named_lambda(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (target, value) = assignment(statement).filter(|_| lacks_hash(program))?;
     let name = variable(target)
         .filter(|name| value.is_lambda_expr() && program.reads(name).next().is_none())?;
-    Some(Finding::cause(target, format!("rename {name} to hash")))
+    Some(Finding::cause(target, format!("rename {name} to hash")).fix(target, "hash"))
 }
 
 /// `key % 97` or `key * 2654435761`, from a textbook whose keys are integers.
@@ -102,11 +133,12 @@ fn key_as_number(program: &Program, expression: &Expr) -> Option<Finding> {
     let function = program
         .function_around(operation)
         .filter(|function| parameters(function).first() == Some(&key))?;
-    let advice = format!(
-        "{key} is a string, but this code needs a number: begin the function with \
-         {key} = int.from_bytes({key}.encode())"
-    );
-    Some(Finding::cause(&function.name, advice))
+    converted(
+        program,
+        function,
+        "a number",
+        &format!("int.from_bytes({key}.encode())"),
+    )
 }
 
 fn own_parameters(function: &StmtFunctionDef) -> impl Iterator<Item = &ParameterWithDefault> {
@@ -129,14 +161,15 @@ fn other_name(program: &Program, function: &StmtFunctionDef) -> Option<Finding> 
     }
     let header = header(program, function, "hash")
         .filter(|_| !program.is_used(name) && !is_for_bytes(program, function));
-    let advice = match header {
-        Some(header) => format!("rename {name} to hash: write {header}"),
-        None => format!(
-            "{name} looks like your hash. To use it, add this at the end: def hash(key): return {}",
-            call(program, function)
+    Some(match header {
+        Some(header) => with_header(function, &format!("rename {name} to hash"), &header),
+        None => wrapped(
+            program,
+            function,
+            "looks like your hash",
+            &call(program, function),
         ),
-    };
-    Some(Finding::cause(&function.name, advice))
+    })
 }
 
 /// The last function that calculates a result from an argument, and is no helper of another.
@@ -161,13 +194,12 @@ fn extra_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     }
     let names = parameters(function);
     let key = names.iter().find(|name| **name != "self")?;
-    let advice = match header(program, function, &function.name) {
-        Some(header) => format!("hash is given only the key: write {header}"),
-        None => {
-            let length = names.iter().find(|name| is_among(name, LENGTH_NAMES))?;
-            format!("hash is given only the key: remove {length}, and use len({key}) in its place")
-        }
-    };
+    if let Some(header) = header(program, function, &function.name) {
+        return Some(with_header(function, "hash is given only the key", &header));
+    }
+    let length = names.iter().find(|name| is_among(name, LENGTH_NAMES))?;
+    let advice =
+        format!("hash is given only the key: remove {length}, and use len({key}) in its place");
     Some(Finding::cause(&function.name, advice))
 }
 
@@ -279,11 +311,8 @@ fn needs_bytes(program: &Program, function: &StmtFunctionDef) -> Option<Finding>
     let is_read = program
         .reads(key)
         .any(|read| contains(function.range(), read));
-    let advice = format!(
-        "{key} is a string, but this code needs its bytes: begin the function with \
-         {key} = {key}.encode()"
-    );
-    (is_read && !has_other_text).then(|| Finding::cause(&function.name, advice))
+    converted(program, function, "its bytes", &format!("{key}.encode()"))
+        .filter(|_| is_read && !has_other_text)
 }
 
 /// Whether the error is from arithmetic on a string that came from an index or a loop.
@@ -317,6 +346,8 @@ fn numpy(program: &Program, statement: &Stmt) -> Option<Finding> {
     if !is_import
         || !program.raised("named 'numpy'")
         || !program.source(statement).contains("numpy")
+        // Plain integers replace its integer types, but not its arrays.
+        || ["array", "dot", "random", "zeros"].iter().any(|name| program.is_used(name))
     {
         return None;
     }

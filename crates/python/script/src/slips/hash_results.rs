@@ -6,12 +6,14 @@ use ruff_text_size::{Ranged as _, TextRange, TextSize};
 use rustpython_compiler::ast::{Expr, ExprBinOp, ExprCall, Operator, Stmt, StmtFunctionDef};
 
 use super::program::{
-    Program, assignment, attribute, between, contains, is_among, last_name, lone_call, variable,
+    Program, after, assignment, attribute, before, between, contains, is_among, last_name,
+    lone_call, variable,
 };
 use super::{Finding, Rule};
 use crate::hashing::VARIES;
 
 pub const RULES: &[Rule] = &[
+    Rule::Function(source_of_float),
     Rule::Statement(refused_result),
     Rule::Function(caret_for_power),
     Rule::Function(small_modulus),
@@ -38,44 +40,67 @@ fn refused_result(program: &Program, statement: &Stmt) -> Option<Finding> {
         Expr::Name(_) | Expr::Call(_) | Expr::Attribute(_) | Expr::Subscript(_) => code.to_owned(),
         _ => format!("({code})"),
     };
-    let advice = if program.raised("your number is too big") {
-        format!("write return {operand} & 0xFFFFFFFF")
+    let (remedy, meant) = if program.raised("your number is too big") {
+        (
+            "keep only the last 32 bits",
+            format!("{operand} & 0xFFFFFFFF"),
+        )
     } else if program.raised("to make it unsigned") {
-        format!("add & 0xFFFFFFFF to make it unsigned: write return {operand} & 0xFFFFFFFF")
+        (
+            "add & 0xFFFFFFFF to make it unsigned",
+            format!("{operand} & 0xFFFFFFFF"),
+        )
     } else if program.raised("; scale it") {
         let mask = if program.is_used("sin") || program.raised(") is -") {
             " & 0xFFFFFFFF"
         } else {
             ""
         };
-        format!(
-            "scale the fraction up to a whole number: write return int({operand} * 2**32){mask}"
+        (
+            "scale the fraction up to a whole number",
+            format!("int({operand} * 2**32){mask}"),
         )
     } else if program.raised("; convert it with int()") {
-        if let Some(finding) = source_of_float(program) {
-            return Some(finding);
-        }
-        format!("make it a whole number: write return int({code}) & 0xFFFFFFFF")
+        (
+            "make it a whole number",
+            format!("int({code}) & 0xFFFFFFFF"),
+        )
     } else if program.raised(") is a c_") {
-        format!("take the number out of its C type: write return {operand}.value")
+        (
+            "take the number out of its C type",
+            format!("{operand}.value"),
+        )
     } else if program.raised(") is a HASH") || program.raised(") is a xxh") {
-        format!(
-            "turn the digest into a number: write return int.from_bytes({operand}.digest()[:32])"
+        (
+            "turn the digest into a number",
+            format!("int.from_bytes({operand}.digest()[:32])"),
         )
     } else if program.raised(") is bytes") || program.raised(") is a bytearray") {
-        format!("turn the bytes into a number: write return int.from_bytes({operand}[:32])")
+        (
+            "turn the bytes into a number",
+            format!("int.from_bytes({operand}[:32])"),
+        )
     } else if program.raised(") is a list") && program.is_used("hash64") {
-        format!("hash64() gives two signed numbers: write return {operand}[0] % 2**64")
-    } else if program.raised(") is a list")
-        && (program.is_used("unpack") || program.is_used("unpack_from"))
-    {
-        format!("unpacking gives a tuple, even of one number: write return {operand}[0]")
+        (
+            "hash64() gives two signed numbers",
+            format!("{operand}[0] % 2**64"),
+        )
+    } else if program.raised(") is a list") && code.contains("unpack") {
+        (
+            "unpacking gives a tuple, even of one number",
+            format!("{operand}[0]"),
+        )
     } else if program.raised(") is \"") && is_hexadecimal(program, code) {
-        format!("turn the hexadecimal digits into a number: write return int({code}, 16)")
+        (
+            "turn the hexadecimal digits into a number",
+            format!("int({code}, 16)"),
+        )
     } else {
         return None;
     };
-    Some(Finding::cause(value, advice))
+    // Long code is quoted as an ellipsis, which the learner fills in.
+    let repaired = meant.replacen(code, program.source(value), usize::from(code == "..."));
+    Some(Finding::cause(value, format!("{remedy}: write return {meant}")).fix(value, repaired))
 }
 
 fn is_hexadecimal(program: &Program, code: &str) -> bool {
@@ -87,27 +112,46 @@ fn is_hexadecimal(program: &Program, code: &str) -> bool {
 }
 
 /// The one operation that makes a float. Converting the result would not bring back the lost bits.
-fn source_of_float(program: &Program) -> Option<Finding> {
+fn source_of_float(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
+    if !program.raised_outside("; convert it with int()") || !program.is_hash(function) {
+        return None;
+    }
+    let doubled = |whole: TextRange, operator: TextRange, advice| {
+        Finding::cause(whole, advice).fix(operator, program.source(operator).replacen('/', "//", 1))
+    };
     let in_place = program.statements().filter_map(Stmt::as_aug_assign_stmt);
-    let in_place = in_place
-        .filter(|update| update.op.is_div())
-        .map(|update| Some(Finding::cause(update, "/= gives a float: write //=")));
+    let in_place = in_place.filter(|update| update.op.is_div()).map(|update| {
+        let operator = between(&*update.target, &*update.value);
+        Some(doubled(
+            update.range,
+            operator,
+            "/= gives a float: write //=",
+        ))
+    });
     let others = program.expressions().filter_map(|expression| {
         let code = program.source(expression);
-        let advice = match expression {
+        let replaced = |problem: &str, meant: String| {
+            Finding::cause(expression, format!("{problem} a float: write {meant}"))
+                .fix(expression, meant)
+        };
+        Some(match expression {
             Expr::BinOp(operation) if operation.op.is_div() => {
-                Some("/ gives a float: write //".to_owned())
+                let operator = between(&*operation.left, &*operation.right);
+                Some(doubled(
+                    operation.range,
+                    operator,
+                    "/ gives a float: write //",
+                ))
             }
             Expr::Attribute(_) if code == "math.pow" => {
-                Some("math.pow gives a float: write pow".to_owned())
+                Some(replaced("math.pow gives", "pow".to_owned()))
             }
             Expr::Attribute(_) if code.starts_with("math.") => None,
             Expr::NumberLiteral(number) if number.value.is_float() => (code.strip_prefix("1e"))
                 .filter(|exponent| !exponent.starts_with('-'))
-                .map(|exponent| format!("{code} is a float: write 10**{exponent}")),
+                .map(|exponent| replaced(&format!("{code} is"), format!("10**{exponent}"))),
             _ => return None,
-        };
-        Some(advice.map(|advice| Finding::cause(expression, advice)))
+        })
     });
     let mut sources = in_place.chain(others);
     sources.next()?.filter(|_| sources.next().is_none())
@@ -140,6 +184,8 @@ fn caret<'a>(program: &Program<'a>, operation: &'a ExprBinOp) -> Option<Caret<'a
         .find('^')
         .filter(|_| gap.trim_matches([' ', '(']) == "^")?;
     let is_power = match (decimal(program, base), decimal(program, exponent)) {
+        // In `h * 2 ^ 16`, the spaces suggest an exclusive or of the whole product.
+        (Some(_), Some(_)) if is_factor && gap.contains(' ') => false,
         (Some(base), Some(exponent)) => matches!(base, 2 | 10) && (2..=256).contains(&exponent),
         _ => {
             let parent = program.parent(operation).and_then(Expr::as_bin_op_expr);
@@ -245,7 +291,10 @@ fn small_modulus(program: &Program, function: &StmtFunctionDef) -> Option<Findin
 
 /// The right side of the `%` that gives a function's result.
 fn final_modulus<'a>(program: &Program<'a>, function: &StmtFunctionDef) -> Option<&'a Expr> {
-    let mut result = program.results(function).last()?;
+    let mut results = program
+        .results(function)
+        .filter(|result| !result.is_literal_expr());
+    let mut result = results.next().filter(|_| results.next().is_none())?;
     if let Some(name) = variable(result) {
         let write = program
             .writes(name)
@@ -269,18 +318,20 @@ fn varying_input(program: &Program, call: &ExprCall) -> Option<Finding> {
         && !program
             .calls()
             .any(|call| last_name(&call.func) == Some("seed"));
-    let advice = if is_random && program.function_around(call).is_none() {
+    if is_random && program.function_around(call).is_none() {
         let seeding = match attribute(&call.func) {
             Some((generator, _)) => format!("{}.seed(1)", program.quote(generator)),
             None => "import random; random.seed(1)".to_owned(),
         };
-        format!("{name}() differs at every start: before it, write {seeding}")
-    } else if is_random || is_among(name, CLOCK_FUNCTIONS) {
-        format!("{name}() does not depend on the key: use a constant instead")
-    } else {
-        return None;
-    };
-    Some(Finding::cause(call, advice))
+        let statement = program
+            .top_level()
+            .find(|statement| contains(statement, call))?;
+        let advice = format!("{name}() differs at every start: before it, write {seeding}");
+        return Some(Finding::cause(call, advice).fix(before(statement), seeding + "\n"));
+    }
+    let advice = format!("{name}() does not depend on the key: use a constant instead");
+    (is_random || is_among(name, CLOCK_FUNCTIONS))
+        .then(|| Finding::cause(call, advice).fix(call, "(1)"))
 }
 
 /// `global h`, or one `hashlib` object that is updated with every key.
@@ -303,5 +354,10 @@ fn kept_state(program: &Program, statement: &Stmt) -> Option<Finding> {
          {name} = {}",
         program.quote(first)
     );
-    Some(Finding::cause(statement, advice))
+    let reset = format!("{name} = {}", program.source(first));
+    let (place, text) = match statement {
+        Stmt::Global(_) => (after(statement), format!("; {reset}")),
+        _ => program.first_line(program.function_around(statement)?, &reset)?,
+    };
+    Some(Finding::cause(statement, advice).fix(place, text))
 }

@@ -2,11 +2,11 @@
 
 use faultline_run::slip::Confidence::{Certain, Likely, Possible};
 use ruff_text_size::Ranged;
-use rustpython_compiler::ast::{Expr, ExprCall, Keyword, StmtFunctionDef};
+use rustpython_compiler::ast::{CmpOp, Expr, ExprCall, Keyword, StmtFunctionDef};
 
 use super::program::{
-    NODE_METHODS, Program, after, attribute, before, contains, is_among, last_name, own_attribute,
-    string, variable,
+    NODE_METHODS, Program, after, attribute, before, between, contains, is_among, last_name,
+    own_attribute, string, variable,
 };
 use super::{Finding, Rule};
 
@@ -19,7 +19,6 @@ pub const RULES: &[Rule] = &[
     Rule::Function(no_reply),
     Rule::Call(wrong_type),
     Rule::Call(wrong_receiver),
-    Rule::Function(never_sent),
 ];
 
 /// The requests that the lab's clients send.
@@ -82,7 +81,9 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
         &format!("{method}() takes|first"),
         "a message's type must be",
     ];
-    let is_refused = refusals.iter().any(|one| program.raised_at(call, one));
+    let is_refused = refusals
+        .iter()
+        .any(|refusal| program.raised_by_exactly(call, refusal));
     let advice = match (method, arguments) {
         ("send", [kind, to, ..]) if is_node(to) && !is_node(kind) => {
             let advice = format!(
@@ -90,10 +91,21 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
                 program.quote(to),
                 program.quote(kind)
             );
-            return Some(Finding::at(call, advice).explains(program.raised("sends to")));
+            return Some(
+                Finding::at(call, advice)
+                    .explains(program.raised(&format!("sends to {:?}", string(kind)?))),
+            );
         }
         _ if !is_refused => return None,
-        ("reply", _) if !arguments.first().is_some_and(is_message) => {
+        ("reply", _)
+            if arguments.first().is_none_or(|first| {
+                first.is_literal_expr()
+                    || first.is_dict_expr()
+                    || program
+                        .class_at(first)
+                        .is_some_and(|class| class != "struct")
+            }) =>
+        {
             format!("reply() needs the request first: write {usage}")
         }
         ("send", [to, ..]) if is_message(to) => format!(
@@ -116,7 +128,11 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
         ("broadcast", [to, _, ..]) if is_node(to) || own_attribute(to) == Some("peers") => {
             format!("broadcast() takes no receiver: write {usage}")
         }
-        ("broadcast" | "send", _) if sent_type(call).and_then(string).is_none() => {
+        ("broadcast" | "send", _)
+            if sent_type(call).is_none_or(|kind| {
+                program.class_at(kind) != Some("str") && !kind.is_f_string_expr()
+            }) =>
+        {
             format!(
                 "the message needs a type in quotes, and then keyword arguments for any fields: write {usage}"
             )
@@ -128,11 +144,13 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
 
 /// `self.reply(msg, echo == msg.echo)`.
 fn compared_field(program: &Program, call: &ExprCall) -> Option<Finding> {
-    program.node_method(call)?;
+    (program.node_method(call)).filter(|name| is_among(name, "broadcast call reply send"))?;
     let comparison = call.arguments.args.iter().find_map(Expr::as_compare_expr)?;
-    let name = variable(&comparison.left)?;
+    let name = variable(&comparison.left).filter(|_| *comparison.ops == [CmpOp::Eq])?;
     let advice = format!("== compares two values. To name a field, write {name}= with a single =");
-    Some(Finding::at(comparison, advice).explains(program.raised_at(call, "Error")))
+    let operator = between(&*comparison.left, comparison.comparators.first()?);
+    let finding = Finding::at(comparison, advice).explains(program.raised_at(call, "Error"));
+    Some(finding.fix(operator, "="))
 }
 
 /// `echo={msg.echo}`, as in an f-string, or `echo=[msg.echo]`.
@@ -148,7 +166,7 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
             Expr::Set(set) => (&set.elts, "braces make a set"),
             Expr::BinOp(joined) if joined.left.is_set_expr() && joined.right.is_set_expr() => {
                 // `{self.id}-{count}` is the difference of two sets.
-                let is_template = joined.op.is_sub() && !program.source(value).contains('"');
+                let is_template = joined.op.is_sub() && !program.source(value).contains(['"', ' ']);
                 let advice = format!(
                     "braces make sets, except within an f-string: write f\"{}\"",
                     program.quote(value)
@@ -200,7 +218,8 @@ fn misused_message(program: &Program, expression: &Expr) -> Option<Finding> {
     let (owner, advice) = match expression {
         Expr::Attribute(it)
             if is_among(&it.attr, NODE_METHODS)
-                && program.raised_at(it, &format!("has no .{}", it.attr)) =>
+                && program.raised_by_exactly(it, &format!("has no .{}", it.attr))
+                && program.is_called(expression) =>
         {
             let usage = match it.attr.as_str() {
                 "reply" => reply_usage(program, it),
@@ -215,7 +234,7 @@ fn misused_message(program: &Program, expression: &Expr) -> Option<Finding> {
             )
         }
         Expr::Subscript(it)
-            if program.raised_at(it, &format!("KeyError: '{}'", string(&it.slice)?)) =>
+            if program.raised_by_exactly(it, &format!("KeyError: '{}'", string(&it.slice)?)) =>
         {
             let advice = format!(
                 "the message has no field {}. Use the name that its sender gave; print({}) \
@@ -301,7 +320,7 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
             .is_none_or(|(_, field)| field == "src")
     };
     let builds_response = program
-        .calls_in(function)
+        .calls()
         .any(|call| call.arguments.find_keyword("in_reply_to").is_some());
     if builds_response
         || program
@@ -326,7 +345,7 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     Some(finding.repair(Certain, before(first), reply).partial())
 }
 
-/// `self.reply(msg)` to a node that waits for another type, or a client's type reused among nodes.
+/// `self.reply(msg)` to a node that waits for another type, or a message that is passed on for ever.
 fn wrong_type(program: &Program, call: &ExprCall) -> Option<Finding> {
     let method = program.node_method(call)?;
     let kind = program.function_around(call)?.name.strip_prefix("on_")?;
@@ -347,19 +366,8 @@ fn wrong_type(program: &Program, call: &ExprCall) -> Option<Finding> {
         ));
     }
     let sent = sent_type(call).filter(|one| method == "broadcast" && string(one) == Some(kind))?;
-    let function = program.function_around(call)?;
-    let has_condition = program
-        .statements()
-        .any(|one| one.is_if_stmt() && contains(function, one));
-    let remedy = match is_among(kind, REQUESTS) {
-        true => "Use a new type, with a handler that does not pass it on",
-        false => "Remove this line, or pass on only what is new to this node",
-    };
-    let advice = format!(
-        "every {kind} message that arrives is broadcast again, so the copies multiply \
-             for ever. {remedy}"
-    );
-    Some(Finding::at(sent, advice).certain_if(!has_condition))
+    let advice = format!("every {kind} message that arrives is broadcast again. Remove this line");
+    (program.is_discarded(call)).then(|| Finding::at(sent, advice).repair(Likely, call, "pass"))
 }
 
 /// `self.send(msg.dest, ...)`, or a fixed receiver where the program keeps a choice.
@@ -377,35 +385,10 @@ fn wrong_receiver(program: &Program, call: &ExprCall) -> Option<Finding> {
         return Some(Finding::at(to, advice).repair(Likely, to, choice));
     }
     let sender = format!("{}.src", program.message_name(call)?);
-    let (problem, confidence) = match last_name(to) {
-        Some("dest" | "id") => ("is this node itself", Likely),
+    let (problem, confidence) = match code {
+        "self.id" | "msg.dest" => ("is this node itself", Likely),
         _ => string(to).map(|_| ("is not always the sender", Possible))?,
     };
     let advice = format!("{code} {problem}. To answer the sender, send to {sender}");
     Some(Finding::at(to, advice).repair(confidence, to, sender))
-}
-
-/// `on_news`, when nothing sends news.
-fn never_sent(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
-    let kind = function
-        .name
-        .strip_prefix("on_")
-        .filter(|_| function.parameters.len() == 2)?;
-    let has_clients = program.functions().any(|one| request_of(one).is_some());
-    let is_external = is_among(kind, REQUESTS)
-        || is_among(kind, "error init message start topology")
-        || kind.ends_with("_ok");
-    // A timer may be given one of these as its callback.
-    let sends = ["broadcast", "call", "send"]
-        .iter()
-        .any(|name| program.is_used(name));
-    let advice = format!(
-        "on_{kind} never runs, because no node sends such a message. Send one with \
-             self.broadcast(\"{kind}\", ...)"
-    );
-    let is_replicated = program.function("on_read").is_some();
-    Some(
-        Finding::at(&function.name, advice)
-            .certain_if(has_clients && is_replicated && !is_external && !sends),
-    )
 }

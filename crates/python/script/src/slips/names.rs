@@ -1,6 +1,6 @@
 //! Names that lack `self.`, `msg.` or quotes, or that have not been given a value.
 
-use faultline_run::slip::Confidence::{Certain, Likely};
+use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{Expr, Stmt, StmtFunctionDef};
 
@@ -9,6 +9,7 @@ use super::program::{
     NODE_ATTRIBUTES, NODE_METHODS, Program, SERVER_FIELDS, assignment, attribute, before, contains,
     is_among, is_target, last_name, lone_call, own_attribute, string, variable,
 };
+use super::scope::locals;
 use super::state::disk_key;
 use super::timers::timer_kind;
 use super::{Finding, Rule};
@@ -62,6 +63,19 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
         );
         return Some(Finding::at(expression, advice).explains(is_among(name, "self msg")));
     };
+    let is_local = program.writes(name).any(|write| contains(function, write));
+    let is_set_here = program.assignments().any(|(target, value)| {
+        variable(target) == Some(name)
+            && contains(function, target)
+            && !program.reads(name).any(|read| contains(value, read))
+    });
+    // The hint for a misspelling, or for a variable that only one branch sets, is likelier.
+    if is_set_here
+        || !is_member(program, expression, name)
+            && nearest(name, locals(program, function)).is_some()
+    {
+        return unknown_item(program, expression, function);
+    }
     let parent = program.parent(expression);
     let is_owner = parent.is_some_and(Expr::is_attribute_expr);
     let message = program.message_name(expression);
@@ -79,7 +93,6 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
     }) || parent
         .and_then(Expr::as_subscript_expr)
         .is_some_and(|it| own_attribute(&it.value) == Some("disk"));
-    let is_local = program.writes(name).any(|one| contains(function, one));
     let elsewhere = program
         .assignments()
         .find(|(target, _)| variable(target) == Some(name));
@@ -88,6 +101,13 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
         .expressions()
         .any(|one| disk_key(one).and_then(string) == Some(name));
     let is_attribute = is_method && is_member(program, expression, name);
+    // Every use on the line, or the next would raise the same error.
+    let replaced = |advice: String, meant: &str| {
+        let uses = (program.expressions())
+            .filter(|other| variable(other) == Some(name) && program.raised_at(other, ""));
+        let finding = Finding::cause(expression, advice);
+        Some(uses.fold(finding, |finding, other| finding.fix(other, meant)))
+    };
     let advice = match message {
         _ if name == "self" && program.class_around(expression).is_none() => {
             format!(
@@ -96,7 +116,11 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
                 function.name
             )
         }
-        _ if is_key || is_node_name(name) => {
+        _ if (is_key || is_node_name(name))
+            && elsewhere.is_none()
+            && !is_attribute
+            && !is_field =>
+        {
             format!("{name} needs quotes to be a string: write \"{name}\"")
         }
         Some(message) if is_field && is_attribute && !is_target(expression) => format!(
@@ -105,23 +129,31 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
         _ if is_attribute => format!("self. is missing: write self.{name}"),
         _ if is_local => return None,
         _ if is_method && is_owner && is_among(name, "node this") => {
-            format!("write self instead of {name}")
+            return replaced(format!("write self instead of {name}"), "self");
         }
         Some(message) if is_field && is_on_disk => format!(
             "write {on_disk} for the node's own value, or {message}.{name} for the message's"
         ),
-        _ if is_on_disk => format!(
-            "{name} has not been read from the disk in this method: write {name} = {on_disk} first"
-        ),
+        _ if is_on_disk => {
+            let advice = format!(
+                "{name} has not been read from the disk in this method: write {name} = {on_disk} first"
+            );
+            return replaced(advice, &on_disk).map(Finding::partial);
+        }
         Some(message) if is_among(name, "m message msg req request") && (is_owner || !is_field) => {
-            format!(
+            let advice = format!(
                 "the message is called {message}, as in the def on line {}: write {message} \
-             instead of {name}",
+                 instead of {name}",
                 program.line(&function.name)
-            )
+            );
+            return replaced(advice, message);
         }
         Some(message) if is_field => {
-            format!("{name} is a field of the message: write {message}.{name}")
+            let meant = format!("{message}.{name}");
+            return replaced(
+                format!("{name} is a field of the message: write {meant}"),
+                &meant,
+            );
         }
         None if name == "msg" && is_method => format!(
             "{} has no parameter msg, which only a message's handler is given. Pass it \
@@ -168,10 +200,23 @@ fn unknown_item(
     let is_server = field.is_some_and(|field| is_among(field, SERVER_FIELDS));
     let advice = match item {
         Some(item) if is_among(name, SERVER_FIELDS) => {
-            format!("{name} is a field of a server: write {item}.{name}")
+            let advice = format!("{name} is a field of a server: write {item}.{name}");
+            return Some(
+                Finding::cause(expression, advice).fix(before(expression), format!("{item}.")),
+            );
         }
         _ if !is_server || !is_among(name, "item server w worker") => return None,
-        Some(item) if item != name => format!("each item is called {item} here, not {name}"),
+        Some(item) if item != name => {
+            let advice = format!("each item is called {item} here, not {name}");
+            let uses = program
+                .reads(name)
+                .filter(|other| program.raised_at(other, ""));
+            return Some(
+                uses.fold(Finding::cause(expression, advice), |finding, other| {
+                    finding.fix(other, item)
+                }),
+            );
+        }
         _ => format!(
             "nothing says which server {name} is. Loop over them, as in for {name} in workers:"
         ),
@@ -188,19 +233,23 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
         program.function_around(expression)?,
     );
     program
-        .raised_at(expression, &format!("'{}' object", class.name))
+        .raised_by_access(expression, &format!("'{}' object", class.name))
         .then_some(())?;
+    let replaced = |advice: String, meant: &str| {
+        let uses = (program.expressions())
+            .filter(|other| own_attribute(other) == Some(name) && program.raised_at(other, ""));
+        let finding = Finding::cause(expression, advice);
+        Some(uses.fold(finding, |finding, other| finding.fix(other, meant)))
+    };
     let start = if program.is_node(class) {
         "on_start"
     } else {
         "__init__"
     };
-    let targets = || {
-        program
-            .assignments()
-            .map(|(target, _)| target)
-            .filter(|one| contains(class, one))
-    };
+    let is_updated =
+        |target: &Expr| (program.statement_around(target)).is_some_and(Stmt::is_aug_assign_stmt);
+    let targets =
+        || (program.expressions_in(class)).filter(|part| is_target(part) && !is_updated(part));
     let setting =
         targets().find(|one| own_attribute(one) == Some(name) && !program.raised_at(one, "Error"));
     let local = targets().find(|one| variable(one) == Some(name));
@@ -210,22 +259,37 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
             .is_some_and(|it| is_among(&it.name, "__init__ begin on_start"))
     };
     if let Some(local) = local.filter(|one| setting.is_none() || is_early(one)) {
-        let advice = match contains(function, local) && local.start() < expression.start() {
-            true => format!("{name} is set without self., so read it as plain {name} too"),
-            false => format!(
+        if contains(function, local) && local.start() < expression.start() {
+            let advice = format!(
+                "{name} is set without self. on line {}, so read it as plain {name} too",
+                program.line(local)
+            );
+            return replaced(advice, name);
+        }
+        // A variable that its own method goes on to read has a purpose there.
+        let owner = program.function_around(local);
+        if owner.is_some_and(|owner| {
+            !program.reads(name).any(|read| contains(owner, read)) || is_early(local)
+        }) {
+            let advice = format!(
                 "{name} is a local variable, which is lost when the method ends: write \
-             self.{name} there"
-            ),
-        };
-        return Some(Finding::cause(local, advice));
+                 self.{name} there"
+            );
+            let finding = Finding::cause(local, advice).partial();
+            return Some(finding.fix(before(local), format!("self.{name} = ")));
+        }
     }
     let others = targets().filter(|one| setting.is_none() || is_early(one));
-    if let Some(near) = nearest(name, others.filter_map(own_attribute)) {
+    let reads = |name| program.reads(&format!("self.{name}")).count();
+    // Two names that are both in regular use are two attributes.
+    if let Some(near) = nearest(name, others.filter_map(own_attribute))
+        && (reads(near) == 0 || setting.is_none() && reads(name) <= 1)
+    {
         let line = program.line(targets().find(|one| own_attribute(one) == Some(near))?);
-        return Some(Finding::cause(
-            expression,
-            format!("it is self.{name}, but line {line} sets self.{near}. Use one spelling"),
-        ));
+        let advice = format!(
+            "it is self.{name}, but line {line} sets self.{near}. If they are the same thing, use one spelling"
+        );
+        return replaced(advice, &format!("self.{near}")).map(Finding::partial);
     }
     let is_timer = program.parent(expression).and_then(last_name) == Some("cancel");
     let lost_timer = program
@@ -237,15 +301,18 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
         .chain(NODE_METHODS.split(' '))
         .chain(NODE_ATTRIBUTES.split(' '));
     let advice = match (setting, program.message_name(expression)) {
-        _ if lost_timer.is_some() => {
+        (None, _) if lost_timer.is_some() => {
             let timer = lost_timer?;
-            return Some(Finding::cause(
-                timer,
-                format!(
-                    "the timer is not kept: write self.{name} = {}",
-                    program.quote(timer)
-                ),
-            ));
+            return Some(
+                Finding::cause(
+                    timer,
+                    format!(
+                        "the timer is not kept: write self.{name} = {}",
+                        program.quote(timer)
+                    ),
+                )
+                .fix(before(timer), format!("self.{name} = ")),
+            );
         }
         (Some(setting), _) => {
             let remedy = match is_timer {
@@ -264,22 +331,33 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
             )
         }
         _ if function.parameters.includes(name) || program.is_global(name) => {
-            format!("{name} is not an attribute: write it without self.")
+            return replaced(
+                format!("{name} is not an attribute: write it without self."),
+                name,
+            );
         }
         _ if program
             .expressions()
             .any(|one| disk_key(one).and_then(string) == Some(name)) =>
         {
-            format!("{name} is on the disk: write self.disk[\"{name}\"]")
+            let meant = format!("self.disk[\"{name}\"]");
+            return replaced(format!("{name} is on the disk: write {meant}"), &meant);
         }
         (_, Some(message))
             if is_among(name, "delta echo message msg_id src")
                 && fields(program, expression).contains(&name) =>
         {
-            format!("{name} belongs to the message: write {message}.{name}")
+            let meant = format!("{message}.{name}");
+            return replaced(
+                format!("{name} belongs to the message: write {meant}"),
+                &meant,
+            );
         }
         _ if program.is_node(class) && our_name(name).is_some() => {
-            format!("a node has no {name}. Did you mean {}?", our_name(name)?)
+            format!(
+                "a node has no {name}. Unless it is meant to be your own, use {}",
+                our_name(name)?
+            )
         }
         _ if nearest(name, known).is_some() => return None,
         _ if is_timer => format!(
@@ -334,7 +412,7 @@ fn bare_id(program: &Program, expression: &Expr) -> Option<Finding> {
     Some(
         finding
             .explains(program.raised_at(expression, "function"))
-            .repair(Certain, expression, "self.id"),
+            .repair(Likely, expression, "self.id"),
     )
 }
 
@@ -354,11 +432,7 @@ fn lost_assignment(program: &Program, statement: &Stmt) -> Option<Finding> {
         let advice = format!(
             "{name} is a local variable, so self.{name} does not change. Assign to self.{name}"
         );
-        return Some(Finding::at(target, advice).repair(
-            Likely,
-            before(target),
-            format!("self.{name} = "),
-        ));
+        return Some(Finding::at(target, advice).repair(Likely, before(target), "self."));
     }
     let first = function.body.first()?;
     if program.is_global(name) && !function.body.iter().any(Stmt::is_global_stmt) {

@@ -42,7 +42,7 @@ fn exchange(
         ""
     };
     let advice = format!(
-        "look again at {}: the tests pass with {mark}{meant}{mark} in place of \
+        "look again at {}: the runs that failed pass with {mark}{meant}{mark} in place of \
          {mark}{written}{mark}",
         program.quote(whole)
     );

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use ruff_text_size::{Ranged, TextRange};
+use ruff_text_size::{Ranged, TextRange, TextSize};
 use rustpython_compiler::ast::visitor::{self, Visitor};
 use rustpython_compiler::ast::{
     Comprehension, Expr, ExprCall, Stmt, StmtClassDef, StmtFunctionDef,
@@ -17,6 +17,8 @@ pub const NODE_ATTRIBUTES: &str = "disk id ids neighbours now peers";
 pub const SERVER_FIELDS: &str = "active average_ms weight";
 /// The functions whose result a system asks for.
 pub const ASKED_FUNCTIONS: &str = "allow get_node hash pick";
+/// Methods that change a collection, and return `None`.
+pub const IN_PLACE_METHODS: &str = "add append extend reverse shuffle sort update";
 /// Longer code is not repeated in advice.
 const QUOTED_CHARS_MAX: usize = 60;
 /// The parts that all the rules together may search. Some nest their searches three deep, and
@@ -27,6 +29,8 @@ pub struct Program<'a> {
     text: &'a Text,
     /// The error, with the lines at which it was raised.
     error: Option<(&'a CodeError, TextRange)>,
+    /// The class of each value on those lines that could be read.
+    classes: &'a [(TextRange, String)],
     parts: Parts<'a>,
     searched: Cell<usize>,
 }
@@ -73,7 +77,12 @@ impl<'a> Visitor<'a> for Parts<'a> {
 }
 
 impl<'a> Program<'a> {
-    pub fn new(text: &'a Text, body: &'a [Stmt], error: Option<&'a CodeError>) -> Self {
+    pub fn new(
+        text: &'a Text,
+        body: &'a [Stmt],
+        error: Option<&'a CodeError>,
+        classes: &'a [(TextRange, String)],
+    ) -> Self {
         let mut parts = Parts::default();
         parts.visit_body(body);
         let error = error.map(|error| match error.recursive_call() {
@@ -83,6 +92,7 @@ impl<'a> Program<'a> {
         Self {
             text,
             error,
+            classes,
             parts,
             searched: Cell::new(0),
         }
@@ -323,6 +333,24 @@ impl<'a> Program<'a> {
         format!("\n{}", before.rsplit('\n').next().unwrap_or_default())
     }
 
+    /// The empty range at the end of the program.
+    pub fn end(&self) -> TextRange {
+        TextRange::empty(TextSize::of(self.text.as_str()))
+    }
+
+    /// The edit that puts a line at the top of a function.
+    pub fn first_line(
+        &self,
+        function: &StmtFunctionDef,
+        line: &str,
+    ) -> Option<(TextRange, String)> {
+        let first = function.body.first()?;
+        let indentation = self.new_line(first);
+        let is_alone = indentation.trim().is_empty();
+        let separator = if is_alone { &indentation } else { "; " };
+        Some((before(first), format!("{line}{separator}")))
+    }
+
     /// Whether the error's message has all of these `|`-separated parts.
     pub fn raised(&self, parts: &str) -> bool {
         self.error
@@ -336,7 +364,7 @@ impl<'a> Program<'a> {
     }
 
     /// The same, for an error on a value's own line or on one that uses the variable that holds it.
-    pub fn raised_by(&self, value: impl Ranged, parts: &str) -> bool {
+    pub fn raised_near(&self, value: impl Ranged, parts: &str) -> bool {
         if !self.raised(parts) {
             return false;
         }
@@ -350,13 +378,72 @@ impl<'a> Program<'a> {
         self.raised_at(&value, parts) || holder.is_some_and(uses)
     }
 
-    /// The same, for an error of this very call.
-    pub fn raised_by_exactly(&self, call: &ExprCall, parts: &str) -> bool {
-        self.raised_at(call, parts)
+    /// The same, for an error of this very expression.
+    pub fn raised_by_exactly(&self, part: impl Ranged, parts: &str) -> bool {
+        self.raised_at(&part, parts)
             && self.error.is_some_and(|(error, _)| {
-                (error.line, error.column) == self.text.place(call.start())
-                    && (error.end_line, error.end_column) == self.text.place(call.end())
+                (error.line, error.column) == self.text.place(part.start())
+                    && (error.end_line, error.end_column) == self.text.place(part.end())
             })
+    }
+
+    /// The same, for an error of an expression that is read, or on the line of one that is set. The
+    /// compiler records no exact place for a store.
+    pub fn raised_by_access(&self, access: &Expr, parts: &str) -> bool {
+        self.raised_by_exactly(access, parts) || is_target(access) && self.raised_at(access, parts)
+    }
+
+    /// The class that a value had when the error was raised, if that could be read.
+    pub fn class_at(&self, value: impl Ranged) -> Option<&'a str> {
+        let mut classes = self.classes.iter();
+        let (_, class) = classes.find(|(place, _)| *place == value.range())?;
+        Some(class)
+    }
+
+    /// Whether the failing operation has refused a value, or the variable that holds it, for being
+    /// of this class.
+    pub fn is_refused(&self, value: &Expr, class: &str) -> bool {
+        let is_operand = |operand: &Expr| {
+            let has_failed = self.raised_by_access(operand, class)
+                || (self.parent(operand))
+                    .is_some_and(|parent| self.raised_by_access(parent, class));
+            has_failed && self.class_at(operand).is_none_or(|known| known == class)
+        };
+        if !self.raised(class) {
+            return false;
+        }
+        let holder = (self.assignments()).find(|(_, held)| held.range() == value.range());
+        let Some((target, _)) = holder else {
+            return is_operand(value);
+        };
+        let scope = |part: &Expr| self.function_around(part).map(Ranged::range);
+        let is_same = |other: &Expr| {
+            self.source(other) == self.source(target)
+                && (!target.is_name_expr()
+                    || scope(target).is_none()
+                    || scope(target) == scope(other))
+        };
+        let has_rival = self.assignments().any(|(other, held)| {
+            other.range() != target.range()
+                && is_same(other)
+                && class == "NoneType"
+                && self.may_be_none(held)
+        });
+        let mut uses = (self.expressions())
+            .filter(|other| self.class_at(other) == Some(class) && is_same(other));
+        !has_rival && uses.any(is_operand)
+    }
+
+    /// Whether there is a reason to think that a value could be `None`.
+    pub fn may_be_none(&self, value: &Expr) -> bool {
+        self.expressions_in(value).any(|part| match part {
+            Expr::Call(call) => last_name(&call.func).is_some_and(|name| {
+                name == "get" && call.arguments.len() == 1
+                    || is_among(name, IN_PLACE_METHODS)
+                    || self.function(name).is_some()
+            }),
+            _ => part.is_none_literal_expr(),
+        })
     }
 
     /// The same, for an error while none of the program's lines was running.

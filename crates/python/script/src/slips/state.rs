@@ -1,6 +1,6 @@
 //! State that is forgotten between calls, or in a crash.
 
-use faultline_run::slip::Confidence::{Certain, Likely, Possible};
+use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{Expr, Stmt};
 
@@ -68,16 +68,13 @@ fn replaced_member(program: &Program, expression: &Expr) -> Option<Finding> {
         }
         _ => return None,
     };
-    let symptom = if name == "id" {
-        "TypeError|str|int"
+    let is_cause = if name == "id" {
+        program.statement_around(expression)?.is_aug_assign_stmt()
+            && program.raised_at(expression, "TypeError|+=|str|int")
     } else {
-        "AttributeError|set"
+        program.raised_at(expression, "AttributeError|set") && !program.raised("has no attribute")
     };
-    Some(
-        Finding::at(expression, advice)
-            .explains(program.raised_at(expression, symptom))
-            .certain_if(name == "id"),
-    )
+    Some(Finding::at(expression, advice).explains(is_cause))
 }
 
 /// A first value that is assigned again at every call, or at every restart.
@@ -165,17 +162,7 @@ fn reset(program: &Program, statement: &Stmt) -> Option<Finding> {
         "{code} starts afresh at every call of {name}. Move whatever must be \
              remembered above the def{global}"
     );
-    // A limiter must remember something.
-    let has_memory = program.statements().any(Stmt::is_global_stmt)
-        || program.assignments().any(|(target, value)| {
-            !value.is_literal_expr() && program.function_around(target).is_none()
-        });
-    let confidence = if name == "allow" && !has_memory {
-        Certain
-    } else {
-        Likely
-    };
-    Some(Finding::at(statement, advice).repair(confidence, function, above + &rest))
+    Some(Finding::at(statement, advice).repair(Likely, function, above + &rest))
 }
 
 /// A value that is read from a table and changed, but never put back.
@@ -195,16 +182,6 @@ fn never_saved(program: &Program, statement: &Stmt) -> Option<Finding> {
              changing it, write {place} = {copy}",
         program.quote(table)
     );
-    // Something that is only ever asked with get() stays empty.
-    let is_empty = program
-        .reads(program.source(table))
-        .all(|one| program.parent(one).and_then(last_name) == Some("get"))
-        && !program.assignments().any(|(one, value)| {
-            program.source(one) == program.source(table) && program.source(value) != "{}"
-        });
-    if is_empty {
-        return Some(Finding::at(statement, advice).certain_if(true));
-    }
     let is_change = |one: &&Stmt| {
         one.as_aug_assign_stmt()
             .is_some_and(|it| contains_name(copy, program.source(&*it.target)))
@@ -258,12 +235,15 @@ fn unquoted_key(program: &Program, expression: &Expr) -> Option<Finding> {
 /// `self.disk["counts"]` before anything has been saved.
 fn empty_disk(program: &Program, expression: &Expr) -> Option<Finding> {
     let key = disk_key(expression).and_then(string)?;
+    let symptom = format!("KeyError: '{key}'");
+    let is_updated =
+        is_target(expression) && program.statement_around(expression)?.is_aug_assign_stmt();
+    let is_missing = program.class_at(expression).is_none()
+        && (program.raised_by_exactly(expression, &symptom)
+            || is_updated && program.raised_at(expression, &symptom));
     let advice = format!(
         "the disk has no \"{key}\" yet. Give it a first value in on_start, with \
              self.disk.setdefault(\"{key}\", ...)"
     );
-    Some(
-        Finding::at(expression, advice)
-            .explains(program.raised_at(expression, &format!("KeyError: '{key}'"))),
-    )
+    Some(Finding::at(expression, advice).explains(is_missing))
 }

@@ -1,8 +1,8 @@
 //! Timers that never fire, fire too late or multiply.
 
-use faultline_run::slip::Confidence::{Certain, Likely, Possible};
+use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::Ranged;
-use rustpython_compiler::ast::{ExprCall, Stmt, StmtFunctionDef};
+use rustpython_compiler::ast::{Expr, ExprCall, Stmt, StmtFunctionDef};
 
 use super::messaging::sent_type;
 use super::program::{
@@ -12,19 +12,20 @@ use super::{Finding, Rule};
 use crate::runaway::MULTIPLYING;
 
 pub const RULES: &[Rule] = &[
-    Rule::Call(wrong_time),
+    Rule::CallWithChoices(wrong_time),
     Rule::Call(wrong_kind),
     Rule::Call(never_cancelled),
     Rule::Statement(cancelled_too_late),
     Rule::Call(sent_without_timer),
     Rule::Call(not_restarted),
     Rule::CallWithChoices(wrong_callback),
-    Rule::Statement(idle_sleep),
     Rule::Function(never_called),
 ];
 
 /// From here on, a number of seconds was probably meant as milliseconds.
 const MILLISECONDS_MIN: f64 = 100.0;
+/// A shorter time is less than a usual round trip.
+const ROUND_TRIP: f64 = 0.2;
 
 /// "after" or "every", if a call starts a timer.
 pub fn timer_kind(call: &ExprCall) -> Option<&str> {
@@ -37,26 +38,107 @@ fn calls_method(program: &Program, part: impl Ranged, name: &str) -> bool {
         .any(|call| own_attribute(&call.func) == Some(name))
 }
 
-/// `self.after(1000, ...)`, or a timeout that is shorter than a round trip.
-fn wrong_time(program: &Program, call: &ExprCall) -> Option<Finding> {
-    timer_kind(call)?;
-    let given = call.arguments.args.first()?;
-    let constant = program
-        .assignments()
-        .find(|(target, _)| program.source(target) == program.source(given));
-    let time = constant.map_or(given, |(_, value)| value);
-    let seconds: f64 = program.source(time).replace('_', "").parse().ok()?;
-    if seconds >= MILLISECONDS_MIN {
-        let meant = seconds / 1000.0;
-        let advice =
-            format!("the time is in seconds, not milliseconds: write {meant} instead of {seconds}");
-        let finding =
-            Finding::at(time, advice).explains(program.raised_at(call, "a timer takes 0 to"));
-        return Some(finding.repair(Likely, time, meant.to_string()));
+/// The numbers that a timer's or a timeout's length comes from, each with its value.
+fn times<'a>(program: &Program<'a>, call: &'a ExprCall) -> Vec<(&'a Expr, f64)> {
+    let given = match program
+        .node_method(call)
+        .or(last_name(&call.func).filter(|name| *name == "restart"))
+    {
+        Some("call") => call
+            .arguments
+            .find_keyword("timeout")
+            .map(|keyword| &keyword.value),
+        Some("after" | "every" | "restart" | "sleep") => {
+            call.arguments.find_argument_value("seconds", 0)
+        }
+        _ => None,
+    };
+    let resolved = |time: &'a Expr| {
+        let mut assignments = program.assignments();
+        let constant = assignments.find(|(target, _)| {
+            last_name(target).is_some() && last_name(target) == last_name(time)
+        });
+        let default = || {
+            program
+                .function_around(time)?
+                .parameters
+                .find(last_name(time)?)?
+                .default()
+        };
+        default()
+            .or(constant.map(|(_, value)| value))
+            .unwrap_or(time)
+    };
+    let bounds = match given.map(resolved) {
+        Some(Expr::Call(draw))
+            if last_name(&draw.func).is_some_and(|name| is_among(name, "randint uniform")) =>
+        {
+            draw.arguments.args.iter().map(resolved).collect()
+        }
+        time => Vec::from_iter(time),
+    };
+    let valued = |time: &'a Expr| Some((time, number(program, time)?));
+    bounds.into_iter().filter_map(valued).collect()
+}
+
+/// The value of a number, or of a product such as `2 * 1000`.
+fn number(program: &Program, expression: &Expr) -> Option<f64> {
+    match expression {
+        Expr::NumberLiteral(_) => program.source(expression).replace('_', "").parse().ok(),
+        Expr::BinOp(product) if product.op.is_mult() => {
+            Some(number(program, &product.left)? * number(program, &product.right)?)
+        }
+        _ => None,
     }
-    let problem = if seconds < 1.0 { "soon" } else { "late" };
-    let advice = format!("a timer of {seconds} s fires too {problem}. Try 1 s");
-    (!(1.0..=2.0).contains(&seconds)).then(|| Finding::at(time, advice).repair(Possible, time, "1"))
+}
+
+/// `timeout=1500`, or a timeout that is shorter than a round trip.
+fn wrong_time(program: &Program, call: &ExprCall) -> Vec<Finding> {
+    let own = times(program, call);
+    let Some(&(time, seconds)) = own.first() else {
+        return Vec::new();
+    };
+    let is_milliseconds = |(_, seconds): &(&Expr, f64)| *seconds >= MILLISECONDS_MIN;
+    let mut findings = Vec::new();
+    if own.iter().all(is_milliseconds) {
+        let mut all: Vec<_> = (program.calls().flat_map(|other| times(program, other)))
+            .filter(is_milliseconds)
+            .collect();
+        all.sort_by_key(|(time, _)| time.start());
+        all.dedup_by_key(|(time, _)| time.start());
+        let is_refused = program.raised_by_exactly(call, "a timer takes 0 to");
+        let converted = |times: &[(&Expr, f64)], others: &str| {
+            let advice = format!(
+                "the time is in seconds, not milliseconds. For {seconds} ms, write {}{others}",
+                seconds / 1000.0
+            );
+            let finding = Finding::at(time, advice).explains(is_refused);
+            times.iter().fold(finding, |finding, (time, seconds)| {
+                finding.repair(Likely, time, (seconds / 1000.0).to_string())
+            })
+        };
+        let likewise = ", and convert your other times likewise";
+        findings.push(converted(&own, if own.len() > 1 { likewise } else { "" }));
+        if all.len() > own.len() && all[0].0.range() == time.range() {
+            findings.push(converted(&all, likewise));
+        }
+    }
+    if own.len() == 1 && !(1.0..=2.0).contains(&seconds) {
+        let kind = if own_attribute(&call.func) == Some("call") {
+            "timeout"
+        } else {
+            "timer"
+        };
+        let (problem, confidence) = match seconds {
+            ..ROUND_TRIP => ("too soon", Likely),
+            ..1.0 => ("too soon", Possible),
+            ..MILLISECONDS_MIN => ("too late", Possible),
+            _ => ("too late: the time is in seconds, not milliseconds", Likely),
+        };
+        let advice = format!("a {kind} of {seconds} s fires {problem}. Try 1 s");
+        findings.push(Finding::at(time, advice).repair(confidence, time, "1"));
+    }
+    findings
 }
 
 /// `every` where one timeout was meant, or `after` for something that must go on.
@@ -72,12 +154,12 @@ fn wrong_kind(program: &Program, call: &ExprCall) -> Option<Finding> {
     let starts_itself =
         callback.range == function.range || calls_method(program, callback, &function.name);
     let advice = format!(
-        "each call of {} starts one more repeating timer. Write self.after for a timer \
-             that fires once, or call self.every only in on_start",
+        "each call of {} starts one more repeating timer. For a timer that fires once, write \
+         self.after",
         function.name
     );
     let finding = Finding::at(call, advice).explains(program.raised(MULTIPLYING));
-    let confidence = if starts_itself { Certain } else { Possible };
+    let confidence = if starts_itself { Likely } else { Possible };
     (starts_itself || !is_start).then(|| finding.repair(confidence, &*call.func, "self.after"))
 }
 
@@ -103,8 +185,8 @@ fn never_cancelled(program: &Program, call: &ExprCall) -> Option<Finding> {
         }
     };
     let advice = format!(
-        "{} starts a timer while the earlier one is still running. {remedy} when the \
-             answer arrives",
+        "{} starts a timer while the earlier one is still running. {remedy} before \
+         starting the next, if there is an earlier one",
         function.name
     );
     let repaired = format!(
@@ -215,14 +297,6 @@ fn is_unused_method(program: &Program, function: &StmtFunctionDef) -> bool {
         && !program.is_used(name)
 }
 
-/// `self.sleep(1)` without `await`.
-fn idle_sleep(program: &Program, statement: &Stmt) -> Option<Finding> {
-    let call = lone_call(statement).filter(|call| program.node_method(call) == Some("sleep"))?;
-    let advice = "self.sleep() does not wait unless it is awaited in an async def. To act \
-             later, write self.after(seconds, method)";
-    Some(Finding::at(call, advice).certain_if(true))
-}
-
 /// `def tell`, without the timer that was to call it.
 fn never_called(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let name = function.name.as_str();
@@ -235,15 +309,11 @@ fn never_called(program: &Program, function: &StmtFunctionDef) -> Option<Finding
     {
         return None;
     }
-    let acts = program
-        .calls_in(function)
-        .any(|call| own_attribute(&call.func).is_some_and(|name| name != "log"));
-    let has_timers = program
-        .calls()
-        .any(|call| timer_kind(call).is_some() || own_attribute(&call.func) == Some("call"));
+    let start = program.function("on_start")?;
+    let line = format!("self.every(1, self.{name})");
     let advice = format!(
-        "{name} never runs, because nothing calls it. Call it, or pass self.{name} to \
-             self.after or self.every"
+        "{name} never runs, because nothing calls it. To run it every second, add {line} to on_start"
     );
-    Some(Finding::at(&function.name, advice).certain_if(acts && !has_timers))
+    let (place, text) = program.first_line(start, &line)?;
+    Some(Finding::at(&function.name, advice).repair(Likely, place, text))
 }

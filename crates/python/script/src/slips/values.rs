@@ -6,8 +6,8 @@ use rustpython_compiler::ast::{CmpOp, Expr, ExprCall, Stmt};
 
 use super::messaging::{is_node_name, sent_type};
 use super::program::{
-    Program, assignment, attribute, before, between, contains, is_among, last_name, parameters,
-    string, variable,
+    Program, after, assignment, attribute, before, between, contains, is_among, last_name,
+    parameters, string, variable,
 };
 use super::state::disk_key;
 use super::{Finding, Rule};
@@ -60,17 +60,16 @@ fn quoted_code(program: &Program, expression: &Expr) -> Option<Finding> {
     let is_cause = program.raised(&format!("sends to \"{text}\""))
         || program.raised(&format!("returned \"{text}\""))
         || program.raised_at(expression, "ord()")
-        || is_constant && program.raised_by(expression, "TypeError|str|int");
+        || is_constant && program.raised_near(expression, "TypeError|str|int");
     // The same slip is usually made wherever the function uses that value.
-    let repaired = program
-        .source(function)
-        .replace(program.source(expression), text);
+    let copies: Vec<_> = (program.expressions_in(function))
+        .filter(|other| string(other) == Some(text))
+        .collect();
     let confidence = if text.contains('.') { Certain } else { Likely };
-    Some(
-        Finding::at(expression, advice)
-            .explains(is_cause)
-            .repair(confidence, function, repaired),
-    )
+    let finding = Finding::at(expression, advice).explains(is_cause);
+    Some(copies.into_iter().fold(finding, |finding, copy| {
+        finding.repair(confidence, copy, text)
+    }))
 }
 
 /// `f"{self.id}-count"`.
@@ -136,7 +135,7 @@ fn never_equal(program: &Program, expression: &Expr) -> Option<Finding> {
     }
     let meant = format!("\"n{}\"", number.max(1));
     let advice = format!("no node is called {code}: write {meant}");
-    Some(Finding::at(right, advice).repair(Certain, right, meant))
+    Some(Finding::at(right, advice).repair(Likely, right, meant))
 }
 
 /// `self.id == "n2" or "n3"`, or `h and 0xFFFFFFFF`.
@@ -153,7 +152,7 @@ fn constant_operand(program: &Program, expression: &Expr) -> Option<Finding> {
                 second,
                 "and is for conditions. To keep some of a number's bits, write &",
             )
-            .repair(Certain, expression, repaired),
+            .repair(Likely, expression, repaired),
         );
     }
     let comparison = first
@@ -166,7 +165,7 @@ fn constant_operand(program: &Program, expression: &Expr) -> Option<Finding> {
     );
     let advice =
         format!("{constant} by itself always counts as true. Repeat the comparison: {meant}");
-    Some(Finding::at(second, advice).repair(Certain, second, meant))
+    Some(Finding::at(second, advice).repair(Likely, second, meant))
 }
 
 /// `h * 31 + char`, `int(char)` or `ord(key)`.
@@ -184,9 +183,17 @@ fn character_as_number(program: &Program, expression: &Expr) -> Option<Finding> 
         .and_then(Expr::as_call_expr)
         .and_then(|call| variable(&call.func));
     let is_refused = match callee {
-        Some("ord") => program.raised("ord()"),
-        Some("int") => program.raised("invalid literal"),
-        Some("range") => program.raised("'str'"),
+        Some("ord") => program.raised_by_exactly(parent?, "ord()"),
+        Some("int") => program.raised_by_exactly(parent?, "invalid literal"),
+        Some("range") => program.raised_by_exactly(parent?, "'str'"),
+        // A number that is added to the key may be a salt, which needs str().
+        _ if program.is_key(expression)
+            && parent
+                .and_then(Expr::as_bin_op_expr)
+                .is_some_and(|sum| sum.op.is_add()) =>
+        {
+            false
+        }
         _ => {
             parent.is_none_or(|one| {
                 one.is_bin_op_expr()
@@ -196,12 +203,26 @@ fn character_as_number(program: &Program, expression: &Expr) -> Option<Finding> 
     };
     let advice = match items.map(|items| program.source(items)) {
         _ if !is_refused => return None,
-        _ if is_character => format!("{name} is a character. For its number, write ord({name})"),
-        _ if program.is_key(expression) => format!(
-            "{name} is the whole string. Loop over it with for char in {name}:, and use ord(char)"
-        ),
+        _ if is_character && callee != Some("ord") => {
+            let advice = format!("{name} is a character. For its number, write ord({name})");
+            let old = parent
+                .filter(|_| callee == Some("int"))
+                .unwrap_or(expression);
+            return Some(Finding::cause(expression, advice).fix(old, format!("ord({name})")));
+        }
+        _ if program.is_key(expression)
+            && program.class_at(expression) == Some("str")
+            && (callee.is_some() || program.is_refused(expression, "str")) =>
+        {
+            format!(
+                "{name} is the whole string. Loop over it with for char in {name}:, and use ord(char)"
+            )
+        }
         Some(items) if callee == Some("ord") && items.starts_with("range(") => {
-            format!("{name} is a position, not a character: write ord(key[{name}])")
+            let advice = format!("{name} is a position, not a character: write ord(key[{name}])");
+            return Some(
+                Finding::cause(expression, advice).fix(expression, format!("key[{name}]")),
+            );
         }
         Some(_) if callee == Some("ord") && program.raised("int found") => {
             format!("{name} is a number already: use it without ord()")
@@ -216,8 +237,13 @@ fn wrong_result(program: &Program, statement: &Stmt) -> Option<Finding> {
     let value = statement.as_return_stmt()?.value.as_deref()?;
     let function = program.function_around(statement)?;
     let code = program.quote(value);
+    // Only a hash's error says which return it came from.
     let is_refused = program.raised_outside("must return")
-        && (!program.is_hash(function) || program.raised_at(value, ""));
+        && if program.is_hash(function) {
+            program.raised_at(value, "")
+        } else {
+            program.results(function).count() == 1
+        };
     let callee = value.as_call_expr().and_then(|call| last_name(&call.func));
     let advice = match (function.name.as_str(), callee) {
         ("hash", Some("hexdigest")) => {
@@ -227,12 +253,24 @@ fn wrong_result(program: &Program, statement: &Stmt) -> Option<Finding> {
             format!("digest() gives bytes. For a number, write int.from_bytes({code})")
         }
         ("hash", Some(name @ ("hex" | "str"))) => {
-            format!("{name}() makes a string. Return the number itself")
+            let advice = format!("{name}() makes a string. Return the number itself");
+            return Some(
+                Finding::at(value, advice)
+                    .explains(is_refused)
+                    .fix(&*value.as_call_expr()?.func, ""),
+            );
         }
         ("pick", Some("choices" | "sample" | "sorted")) => {
-            "the result is a list. To return its first server, add [0]".to_owned()
+            let advice = "the result is a list. To return its first server, add [0]";
+            return Some(
+                Finding::at(value, advice)
+                    .explains(is_refused)
+                    .fix(after(value), "[0]"),
+            );
         }
-        ("pick", Some("min")) if !program.source(value).contains("key") => {
+        ("pick", Some("min"))
+            if !program.source(value).contains("key") && code.contains(" for ") =>
+        {
             "min() returns the lowest score, not the server that has it: write \
              min(workers, key=lambda worker: ...)"
                 .to_owned()
@@ -258,31 +296,50 @@ fn wrong_result(program: &Program, statement: &Stmt) -> Option<Finding> {
 fn wrong_first_value(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (target, value) = assignment(statement)?;
     let name = program.quote(target);
-    let (advice, symptom) = match value {
+    let is_result = (program.function_around(statement)).is_some_and(|function| {
+        program.is_hash(function)
+            && program.results(function).any(|result| {
+                program
+                    .reads(name)
+                    .any(|read| contains(result, read) && !result.is_call_expr())
+            })
+    });
+    let (advice, class) = match value {
         Expr::NoneLiteral(_) => (
             format!(
                 "{name} starts as None. Give it a real first value, or check for None before using it"
             ),
             "NoneType",
         ),
-        Expr::StringLiteral(it) if it.value.is_empty() => (
+        Expr::StringLiteral(it) if it.value.is_empty() && is_result => (
             format!("{name} starts as a string. To calculate with it, start with a number"),
-            "TypeError|str|int",
+            "str",
         ),
-        Expr::Tuple(it) if !it.parenthesized && it.iter().all(Expr::is_number_literal_expr) => (
-            "commas make a tuple. Write a number without them, and a fraction with a point"
-                .to_owned(),
-            "tuple",
-        ),
+        Expr::Tuple(it)
+            if !it.parenthesized
+                && !program.source(it).contains(' ')
+                && it.iter().all(Expr::is_number_literal_expr) =>
+        {
+            (
+                "commas make a tuple. Write a number without them, and a fraction with a point"
+                    .to_owned(),
+                "tuple",
+            )
+        }
         _ => return None,
     };
-    Some(Finding::at(value, advice).explains(program.raised_by(value, symptom)))
+    Some(Finding::at(value, advice).explains(program.is_refused(value, class)))
 }
 
 /// `int(digest.hexdigest())`.
 fn missing_base(program: &Program, call: &ExprCall) -> Option<Finding> {
     let is_cause = program.raised_by_exactly(call, "with base 10") && program.is_used("hexdigest");
-    is_cause.then(|| Finding::cause(call, "the digits are hexadecimal: write int(..., 16)"))
+    let finding = Finding::at(call, "the digits are hexadecimal: write int(..., 16)");
+    Some(
+        finding
+            .explains(is_cause)
+            .fix(after(call.arguments.args.first()?), ", 16"),
+    )
 }
 
 /// `worker.active < best`, or `worker["load"]`.
@@ -293,12 +350,22 @@ fn whole_server(program: &Program, expression: &Expr) -> Option<Finding> {
     if let Expr::Subscript(it) = expression {
         let is_server = variable(&it.value).is_some_and(|name| is_among(name, "server w worker"));
         let advice = "a server has only the fields id, active, average_ms and weight";
-        return Some(Finding::at(it, advice).explains(is_server && program.raised("KeyError")));
+        return Some(Finding::at(it, advice).explains(
+            is_server
+                && program.class_at(&*it.value) != Some("dict")
+                && program.raised_by_exactly(it, "KeyError"),
+        ));
     }
     let comparison = expression.as_compare_expr()?;
     let sides = [&*comparison.left, comparison.comparators.first()?];
     let (_, field) = sides.into_iter().find_map(attribute)?;
-    let server = sides.into_iter().find_map(variable)?;
-    let advice = format!("{server} is a whole server, not a number. Compare with {server}.{field}");
-    Some(Finding::at(expression, advice).explains(program.raised("not supported|'struct'")))
+    let server = sides.into_iter().find(|side| side.is_name_expr())?;
+    let name = program.quote(server);
+    let advice = format!("{name} is a whole server, not a number. Compare with {name}.{field}");
+    let is_cause = program.raised_by_exactly(expression, "not supported|'struct'");
+    Some(
+        Finding::at(expression, advice)
+            .explains(is_cause)
+            .fix(after(server), format!(".{field}")),
+    )
 }

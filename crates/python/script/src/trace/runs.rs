@@ -1,5 +1,7 @@
 //! The runs that the debugger asks the engine for.
 
+use std::cell::Cell;
+
 use faultline_run::{ErrorCause, ProgramError, Recorded, RecordedPane, RecordingRequest, designs};
 use faultline_runtime::Lab;
 use faultline_runtime::code::Datum;
@@ -21,12 +23,14 @@ impl Python<'_> {
             text: &request.code,
         };
         let protocol = request.system(self.systems).and_then(|info| info.protocol);
-        traced(
+        let advised = Cell::new(None);
+        let mut trace = traced(
             source,
             protocol.map(|protocol| &*protocol.source),
             focus,
             &|| {
                 let attempt = self.stage(request, pane);
+                advised.set(attempt.advised);
                 let trace = RunTrace {
                     tape: attempt.tape,
                     fingerprint: attempt.reading.map_or(0, |end| end.fingerprint),
@@ -36,7 +40,11 @@ impl Python<'_> {
                 };
                 (trace, attempt.failed_in.is_some())
             },
-        )
+        );
+        if let Some(Failure { error, .. }) = &mut trace.failure {
+            self.try_advice(request, pane, Audience::Stage, advised.take(), error);
+        }
+        trace
     }
 
     /// Traces the hash playground's function on one key, which is the last call.
@@ -62,9 +70,11 @@ impl Python<'_> {
             name: self.name,
             text: code,
         };
-        traced(source, None, Focus::Call(0), &|| {
-            let hashed = runner.load_and_hash(source, &[key.to_owned()], Time::ZERO);
-            let failure = hashed.err().map(|error| failure(error.into()));
+        let (keys, refusal) = ([key.to_owned()], Cell::new(None));
+        let mut trace = traced(source, None, Focus::Call(0), &|| {
+            let refused = runner.load_and_hash(source, &keys, Time::ZERO).err();
+            let failure = (refused.as_ref()).map(|refused| failure(refused.fault.clone().into()));
+            refusal.set(refused);
             (
                 RunTrace {
                     steps: meter::steps(),
@@ -73,7 +83,11 @@ impl Python<'_> {
                 },
                 true,
             )
-        })
+        });
+        if let Some((failure, refusal)) = trace.failure.as_mut().zip(refusal.take()) {
+            failure.error = vm::exclusively(|| runner.explain(*refusal, source, &keys)).into();
+        }
+        trace
     }
 
     /// Records all panes up to the instant at which the program first fails. Gives nothing if it

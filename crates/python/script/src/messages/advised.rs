@@ -1,0 +1,117 @@
+//! An error whose advice has yet to be tried, by running a copy of the program that follows it.
+
+use faultline_run::slip::{Slip, with_stop};
+use faultline_run::{ErrorCause, ProgramError};
+use ruff_text_size::TextRange;
+
+use crate::error::CodeError;
+use crate::slips::{self, Cause, Repair};
+use crate::text::Text;
+
+/// The most repairs that are tried for one error.
+const TRIALS_MAX: usize = 3;
+/// How the error for a hash of `None` goes on.
+pub const ADD_RETURN: &str = "; end the function";
+/// How some errors go on to guess at a fix, which a slip's own advice replaces.
+const GENERAL_ADVICE: [&str; 13] = [
+    ": write def hash",
+    "; write def hash",
+    "; add & 0x",
+    "; scale it",
+    "; convert it",
+    "; sorted() turns",
+    ". You can import",
+    ": write def on_",
+    "; write class",
+    ADD_RETURN,
+    ": was it called",
+    ", and its fields keyword",
+    ": keep fewer or smaller",
+];
+
+/// Evidence that is available only while an exception exists.
+#[derive(Default)]
+pub struct Clues {
+    /// Follows the message if no slip explains the error.
+    pub hint: Option<String>,
+    /// The class of each value on the failing lines that could be read.
+    pub classes: Vec<(TextRange, String)>,
+}
+
+/// The ways in which an error could be reported.
+#[derive(Debug)]
+pub struct Advised {
+    /// The likeliest first.
+    candidates: Vec<(CodeError, Repair)>,
+    /// Says only what the error itself proves.
+    fallback: CodeError,
+}
+
+impl Advised {
+    pub fn new(mut fault: CodeError, clues: Clues, text: &Text) -> Self {
+        let mut candidates = Vec::new();
+        for cause in slips::behind(&fault, &clues.classes, text, TRIALS_MAX) {
+            let error = explained(fault.clone(), &cause, text);
+            let Some(repair) = cause.repair else {
+                return Self {
+                    candidates,
+                    fallback: error,
+                };
+            };
+            candidates.push((error, repair));
+        }
+        if let Some(hint) = clues.hint {
+            fault.message = format!("{} {hint}", with_stop(&fault.message));
+        }
+        Self {
+            candidates,
+            fallback: fault,
+        }
+    }
+
+    /// The error for a caller that cannot run the program again.
+    pub fn untried(&self) -> CodeError {
+        let likeliest = self.candidates.first();
+        likeliest.map_or(&self.fallback, |(error, _)| error).clone()
+    }
+
+    /// The error with the first advice whose repair works, and that advice's slip. `run` gives the
+    /// error of a program, in the circumstances in which the original failed.
+    pub fn tried(
+        self,
+        mut run: impl FnMut(&str) -> Option<(ProgramError, ErrorCause)>,
+    ) -> (CodeError, Option<Slip>) {
+        for (error, repair) in self.candidates {
+            let remaining = repair.slip.repaired.as_deref().and_then(&mut run);
+            // A second slip further on says nothing against the repair of the first.
+            let is_elsewhere = |(other, cause): (ProgramError, ErrorCause)| {
+                cause == ErrorCause::Program
+                    && !error.trace.is_empty()
+                    && (other.traceback.is_empty() || !repair.lines.contains(&other.line))
+            };
+            if remaining.is_none_or(is_elsewhere) {
+                return (error, Some(repair.slip));
+            }
+        }
+        (self.fallback, None)
+    }
+}
+
+fn explained(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
+    let general = GENERAL_ADVICE
+        .iter()
+        .find_map(|start| fault.message.find(start));
+    if let Some(start) = general {
+        fault.message.truncate(start);
+    }
+    fault.message = format!("{} {}", with_stop(&fault.message), cause.advice);
+    // Any other error stays at the last line of its traceback.
+    if !fault.trace.is_empty() && fault.recursive_call().is_none() {
+        return fault;
+    }
+    CodeError {
+        trace: fault.trace,
+        printed: fault.printed,
+        ..text.fault(fault.kind, cause.place, fault.message)
+    }
+}

@@ -115,7 +115,7 @@ impl LessonsFolder {
     }
 
     /// The course's files, and where they are from.
-    fn selection(&self) -> Result<(Selection, String), Failure> {
+    pub fn selection(&self) -> Result<(Selection, String), Failure> {
         Ok(match self.folder() {
             Some(folder) => (select(&folder)?, folder.display().to_string()),
             None => (

@@ -63,8 +63,13 @@ pub fn command(args: &Args, out: &mut dyn Write) -> Result<ExitCode, Failure> {
         handout::key_with_goals(lesson, &goals)
     } else {
         let session = execute(&course, lesson.opening.clone(), program::UNNAMED)?;
-        if edits_of(sources.files(), lesson).is_some() {
-            handout::edited_worksheet(lesson, &session, &args.site, &ids, None)
+        if let Some(edits) = edits_of(sources.files(), lesson) {
+            // The lesson's own address leads only to the edits that the course publishes.
+            let published = edits_of(args.lessons.selection()?.0.files(), lesson);
+            let address = edits.to_address().ok();
+            let address = address.filter(|_| published.as_ref() != Some(&edits));
+            let link = address.map(|address| address.on(&args.site));
+            handout::edited_worksheet(lesson, &session, &args.site, &ids, link.as_deref())
         } else {
             handout::worksheet_with_goals(lesson, &session, &args.site, &ids)
         }

@@ -69,7 +69,7 @@ fn a_copys_link_gives_its_worksheet_and_its_runs() {
         "include = ['09-bully', ",
     );
     let reply = succeeds(here.call(&format!("handout {}", LINK.trim())));
-    for words in ["Wer führt?", "Knoten 3", "Wie viele Anführer"] {
+    for words in ["Wer führt?", "Knoten 3", "Wie viele Anführer", "?story=9."] {
         assert!(reply.out.contains(words), "{words}");
     }
     let reply = succeeds(here.call(&format!("replay {} --step 6 --format run", LINK.trim())));

@@ -105,6 +105,7 @@ fn targets_show_their_indices() {
             r#"3 d["ab"][-1] = 2"#,
             "4 n = 3",
             r#"4 d["ab"] = [2, 3]"#,
+            r#"5 d is still {"ab": [2, 3]}"#,
             r#"6 d["ab"] = [3]"#,
             "7 d = {}",
             "8 enter(x=3)",

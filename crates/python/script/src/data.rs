@@ -226,6 +226,7 @@ impl Conversion<'_> {
                 // A key of the state itself becomes the name of a metric.
                 Datum::List(parts) if is_display && depth == 0 => Datum::Text(joined(&parts)),
                 tuple @ Datum::List(_) if is_display => tuple,
+                Datum::Other(_) if self.parts_left == 0 => return self.too_large(),
                 Datum::List(_) | Datum::Record(_) | Datum::Dict(_) | Datum::Other(_) => {
                     return Datum::Other("a dict with keys that are not strings or numbers".into());
                 }

@@ -180,10 +180,10 @@ impl Adviser {
     }
 
     /// Moves a trial on to its next run; false if there is none. A repair that is known not to be
-    /// enough skips the runs that it cannot break.
-    fn step(&self, trial: &mut Trial, is_unbreakable: impl Fn(&Planned) -> bool) -> bool {
+    /// enough skips the runs whose failure would say nothing against it.
+    fn step(&self, trial: &mut Trial, is_uninformative: impl Fn(&Planned) -> bool) -> bool {
         let ahead = self.plan[trial.done..].iter();
-        let skipped = ahead.take_while(|run| !trial.is_sufficient && is_unbreakable(run));
+        let skipped = ahead.take_while(|run| !trial.is_sufficient && is_uninformative(run));
         trial.done += 1 + skipped.count();
         trial.done <= self.plan.len()
     }
@@ -220,7 +220,11 @@ impl Adviser {
             }
             trial.is_sufficient = false;
         }
-        if self.step(&mut trial, |run| run.verdict(rows) == Some(Verdict::Failed)) {
+        // A partial repair may fail any run because of the part that it leaves out.
+        let is_partial = trial.slip.is_partial;
+        let is_uninformative =
+            |run: &Planned| is_partial || run.verdict(rows) == Some(Verdict::Failed);
+        if self.step(&mut trial, is_uninformative) {
             self.trial = Some(trial);
         } else if !trial.is_sufficient {
             self.culprit.get_or_insert(trial);

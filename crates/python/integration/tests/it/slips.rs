@@ -4,6 +4,7 @@ use std::fs;
 
 use faultline_course::suite::{Options, Report, Role, Suite, Testing, Verdict};
 use faultline_course::{Course, Engine as _};
+use faultline_run::slip::Confidence;
 use faultline_script::{HashRunner, Source};
 use faultline_systems::sharding;
 use faultline_tapes::engine;
@@ -11,7 +12,7 @@ use faultline_tapes::engine;
 use crate::shipped::course;
 
 /// The table begins with the slips that are always tried.
-const QUICK_SLIPS: u64 = 47;
+const QUICK_SLIPS: u64 = 48;
 const LOOK_ALIKES: &str = include_str!("look_alikes.txt");
 
 fn exercise(course: &Course, slug: &str) -> (Suite, String) {
@@ -160,6 +161,18 @@ fn no_right_program_gets_advice_that_cannot_be_tried() {
                 );
             }
         }
+    }
+}
+
+/// A slower heartbeat can hide a race in Raft, and then passes for a repair.
+#[test]
+fn a_short_timer_beside_others_is_only_a_guess() {
+    let (_, raft) = exercise(&course(), "40-own-store");
+    let mut slips = engine().runner().unwrap().slips(&raft);
+    slips.retain(|slip| slip.advice.contains("too soon"));
+    assert!(!slips.is_empty());
+    for slip in slips {
+        assert_eq!(slip.confidence, Confidence::Possible, "{}", slip.advice);
     }
 }
 

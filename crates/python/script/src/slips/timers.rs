@@ -129,8 +129,12 @@ fn wrong_time(program: &Program, call: &ExprCall) -> Vec<Finding> {
         } else {
             "timer"
         };
+        // Beside other timers, a short one may be deliberate, and slowing it may only hide a race.
+        let has_other_timers = program
+            .calls()
+            .any(|other| timer_kind(other).is_some() && other.range != call.range);
         let (problem, confidence) = match seconds {
-            ..ROUND_TRIP => ("too soon", Likely),
+            ..ROUND_TRIP if !has_other_timers => ("too soon", Likely),
             ..1.0 => ("too soon", Possible),
             ..MILLISECONDS_MIN => ("too late", Possible),
             _ => ("too late: the time is in seconds, not milliseconds", Likely),

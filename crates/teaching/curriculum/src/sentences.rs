@@ -22,7 +22,8 @@ const BRACKETS: [(char, char); 7] = [
 ];
 /// Those in lower case count with a capital too.
 const ABBREVIATIONS: &str = "Abb Alg Ch Def Dr Dra Eq Kap Mr Mrs Ms Nr Prof Sec Sr Sra St Tab al \
-    approx aprox bspw bzw ca cf ej esp ex fig ggf incl inkl pág resp sog vgl viz vs";
+    allg approx aprox avg ca cf ej env esp evtl ex exkl fig gem incl inkl insb max máx min mín pág \
+    resp sog viz vs";
 /// Any other word of up to this many letters may be one too.
 const SHORT_WORD: usize = 5;
 /// After one of these, a number with a full stop is a German ordinal.
@@ -167,7 +168,16 @@ fn is_abbreviated(text: &str, after: &str) -> bool {
     let is_word = word.chars().all(char::is_alphabetic);
     let is_short = |part: &str| part.chars().count() <= 2 && part.chars().all(char::is_alphabetic);
     let is_before_number = next.starts_with(char::is_numeric) && !next.contains(char::is_uppercase);
-    if is_listed(ABBREVIATIONS, word) || word.contains('.') && word.split('.').all(is_short) {
+    // Such as the German "bzgl.", but not a unit such as "rps".
+    let is_contraction = word.len() > 2
+        && word
+            .chars()
+            .all(|letter| letter.is_ascii_lowercase() && !"aeiouy".contains(letter))
+        && !previous.ends_with(char::is_numeric);
+    if is_contraction
+        || is_listed(ABBREVIATIONS, word)
+        || word.contains('.') && word.split('.').all(is_short)
+    {
         true
     } else if word.starts_with(char::is_numeric) {
         word.len() == text.len() || is_listed(ARTICLES, previous)

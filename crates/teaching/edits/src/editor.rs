@@ -168,7 +168,8 @@ impl Editor {
         };
         let say = &self.edited.material.step(id)?.say;
         let asked = sentences::plain_question(say);
-        let is_whole = asked.chars().count() >= plain(say).trim().chars().count();
+        let letters = |text: &str| text.chars().filter(|sign| sign.is_alphanumeric()).count();
+        let is_whole = letters(&asked) >= letters(&plain(say));
         (!asked.is_empty()).then_some((asked, is_whole))
     }
 

@@ -95,7 +95,7 @@ pub fn could_be_markup(sign: char, after: &str) -> bool {
 /// The text of one paragraph, heading, list item or table cell.
 struct Passage {
     span: Range<usize>,
-    /// Its code and its links' addresses, where everything is literal already.
+    /// Its code and its links' addresses, in order, where everything is literal already.
     verbatim: Vec<Range<usize>>,
     is_cell: bool,
 }
@@ -106,8 +106,10 @@ impl Passage {
         let mut runs: Vec<Range<usize>> = Vec::new();
         for (at, _) in source[self.span.clone()].match_indices(sign) {
             let at = self.span.start + at;
+            let next = self.verbatim.partition_point(|span| span.end <= at);
+            let is_verbatim = self.verbatim.get(next).is_some_and(|span| span.start <= at);
             match runs.last_mut() {
-                _ if self.verbatim.iter().any(|span| span.contains(&at)) => {}
+                _ if is_verbatim => {}
                 Some(run) if run.end == at => run.end += 1,
                 _ => runs.push(at..at + 1),
             }
@@ -185,15 +187,28 @@ impl Stars {
     /// Whether it stands between operands, where it cannot begin emphasis.
     fn is_operator(&self) -> bool {
         let Self { before, after, .. } = *self;
-        let follows_operand = before.is_alphanumeric() || ")]}|%!`$€£°）".contains(before);
+        let follows_operand = before.is_alphanumeric() || ")]}|%!`$€£°′）".contains(before);
         let precedes_operand = after.is_alphanumeric() || "([{|-−+√`$€£（".contains(after);
         // Chinese has no spaces, and Arabic joins its particles to the next word.
         let is_emphasis = if self.span.len() == 1 {
-            is_caseless(before) && after.is_ascii_alphabetic()
+            self.enters_latin_word()
         } else {
             is_caseless(before) || is_caseless(after)
         };
         follows_operand && precedes_operand && !is_emphasis
+    }
+
+    /// As the first in `和*foo*吧` does, and also the one in `副本数*N`.
+    fn enters_latin_word(&self) -> bool {
+        self.span.len() == 1 && is_caseless(self.before) && self.after.is_ascii_alphabetic()
+    }
+
+    /// Whether it ends a term in a script without spaces, as the second in `叫做*法定人数*。` does.
+    fn ends_unspaced_term(&self) -> bool {
+        self.span.len() == 1
+            && is_caseless(self.before)
+            && !self.is_operator()
+            && !self.after.is_alphanumeric()
     }
 
     fn is_spaced(&self) -> bool {
@@ -201,9 +216,9 @@ impl Stars {
     }
 
     fn can_open(&self) -> bool {
-        // As in `COUNT(*)`, or a wildcard in quotation marks.
+        // As in `COUNT(*)`, or a wildcard in quotation marks or a path.
         let is_enclosed = ")]},;".contains(self.after)
-            || [('"', '"'), ('\'', '\''), ('“', '”'), ('‘', '’')]
+            || [('"', '"'), ('\'', '\''), ('“', '”'), ('‘', '’'), ('/', '/')]
                 .contains(&(self.before, self.after));
         !self.after.is_whitespace() && !is_enclosed && !self.is_operator()
     }
@@ -237,20 +252,32 @@ impl Changes {
         let runs: Vec<_> = runs.collect();
         // The lengths of the runs that have begun emphasis, the innermost last.
         let mut open: Vec<usize> = Vec::new();
+        let marks: Vec<_> = (runs.iter())
+            .filter(|run| !run.is_operator() && !run.is_spaced())
+            .collect();
         for (index, run) in runs.iter().enumerate() {
             let length = run.span.len();
+            // Both are products in `副本数*N + 分片数*M`.
+            if run.enters_latin_word() && runs[..index].last().is_some_and(Stars::enters_latin_word)
+            {
+                self.hidden.push(run.span.start);
+                continue;
+            }
+            let begins_unspaced_term = length == 1
+                && is_caseless(run.before)
+                && is_caseless(run.after)
+                && runs.get(index + 1).is_some_and(Stars::ends_unspaced_term);
             let fits = open
                 .last()
                 .is_some_and(|last| *last == length || *last > 2 || length > 2);
             let closes = if run.is_operator() {
                 // In `**2**n**`, but not in `**node**s`, a later run is the end.
-                let later = runs[index + 1..]
-                    .iter()
-                    .find(|run| !run.is_operator() && !run.is_spaced());
-                let is_end = |later: &Stars| {
+                let later = marks.get(marks.partition_point(|mark| mark.span.start < run.span.end));
+                let is_end = |later: &&Stars| {
                     later.span.len() == length
                         && !later.after.is_alphanumeric()
                         && !later.before.is_whitespace()
+                        && !"([{“‘«（「".contains(later.before)
                 };
                 fits && !run.is_certain_operator() && !later.is_some_and(is_end)
             } else {
@@ -265,7 +292,7 @@ impl Changes {
                     rest = rest.saturating_sub(last);
                 }
                 (run.after, run.before, run.span.start)
-            } else if run.can_open() {
+            } else if run.can_open() || begins_unspaced_term {
                 open.push(length);
                 (run.before, run.after, run.span.end)
             } else {
@@ -310,7 +337,8 @@ impl Changes {
                     _ => true,
                 };
                 if is_literal {
-                    self.hidden.extend(run.filter(|at| !escaped.contains(at)));
+                    self.hidden
+                        .extend(run.filter(|at| escaped.binary_search(at).is_err()));
                 }
             }
         }
@@ -319,7 +347,12 @@ impl Changes {
 
 /// Whether two underscores, between these texts, begin or end a name such as `__init__`.
 fn is_dunder(before: &str, after: &str) -> bool {
-    let is_lower = |letter: char| letter.is_ascii_lowercase();
-    before.trim_end_matches(is_lower).ends_with("__")
-        || after.trim_start_matches(is_lower).starts_with("__")
+    let is_in_name = |letter: char| matches!(letter, 'a'..='z' | '0'..='9' | '_');
+    let is_name = |name: &str| name.chars().all(is_in_name);
+    before
+        .rsplit_once("__")
+        .is_some_and(|(_, name)| is_name(name))
+        || after
+            .split_once("__")
+            .is_some_and(|(name, _)| is_name(name))
 }

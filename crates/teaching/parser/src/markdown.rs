@@ -111,7 +111,9 @@ impl<'a> Reader<'a> {
             Event::Start(Tag::Paragraph) => Block::Paragraph(self.inlines(diagnostics)),
             Event::Start(Tag::List(first)) => {
                 if first.is_some_and(|first| first != 1) {
-                    diagnostics.add(&self.source, span, "numbered lists must start at 1");
+                    let message = "numbered lists must start at 1; if this is not a list, put a \\ before \
+                        the number's full stop";
+                    diagnostics.add(&self.source, span, message);
                 }
                 Block::List {
                     ordered: first.is_some(),

@@ -59,6 +59,8 @@ fn sentences_end_in_any_script_but_not_at_an_abbreviation() {
         "Count 1, 2, ... N nodes (in the U.S. Navy. Or not) first. |Why?",
         "Mira. |¿Cuántos nodos, p. ej. Raft en la pág. 3, caen? |¡Piensa!",
         "Es läuft. |Gewinnt z. B. Knoten 2 bzw. der 3. Knoten, d. h. Paxos?",
+        "Gut. |Was gilt gem. Tab. 2 evtl. Bob zufolge für max. Latenz bzgl. Raft, vgl. Paxos?",
+        "It takes 100 rps. |Who leads?",
         "Il dit « non. Jamais ». |Qui gagne, selon M. Dupont ? |Voilà.",
         "已有496个节点。|注意！|还需要多少轮？|请选择。",
         "他说：“快。”|它问“谁是领导？”之后会怎样?|见Fig. 2。",

@@ -6,6 +6,8 @@ use faultline_parser::snippet;
 
 const STARS: &str = "Students will see ** here. For bold, put one pair directly before the words \
     and another directly after them.";
+const UNSPACED: &str = "Students will see these asterisks, because they could mean multiplication. \
+    To emphasise the words between them, use ** instead.";
 const FORMULA: &str = "LaTeX is not supported, so students will see this formula as you typed it. \
     You can paste signs such as ×, ≤ and ².";
 const HTML: &str = "HTML is not supported, so students will see these tags as you typed them.";
@@ -19,7 +21,9 @@ const TAGS: &str = "a b code del em i mark p s small span strong sub sup u";
 /// For Markdown that has been read, outside its code.
 pub(super) fn in_prose(text: &[Inline]) -> Option<&'static str> {
     text.iter().find_map(|inline| match inline {
-        Inline::Text(words) => unsupported(words).or(has_stray_stars(words).then_some(STARS)),
+        Inline::Text(words) => unsupported(words)
+            .or(has_stray_stars(words).then_some(STARS))
+            .or(has_unspaced_italics(words).then_some(UNSPACED)),
         _ => None,
     })
 }
@@ -62,6 +66,17 @@ fn has_stray_stars(text: &str) -> bool {
         };
         let is_power = before.ends_with(is_operand) && after.starts_with(is_operand);
         !(is_power || before.ends_with(' ') && after.starts_with(' '))
+    })
+}
+
+/// Whether a text has words between asterisks in a script without spaces, as in `这是*重要*的`.
+fn has_unspaced_italics(text: &str) -> bool {
+    let parts: Vec<_> = text.split('*').collect();
+    parts.windows(3).any(|parts| {
+        parts[0].ends_with(is_caseless)
+            && !parts[1].is_empty()
+            && parts[1].chars().all(is_caseless)
+            && parts[2].starts_with(is_caseless)
     })
 }
 

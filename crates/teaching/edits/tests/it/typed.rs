@@ -9,7 +9,7 @@ use proptest::test_runner::{Config, RngSeed};
 
 use crate::{edited, editor_at, messages};
 
-const ARITHMETIC: [&str; 11] = [
+const ARITHMETIC: [&str; 13] = [
     "2*4*10 dollars",
     "2**10 = 1024 y 2**20",
     "a*b and c*d, or 2 * 4 * 10 and 2 ** 8",
@@ -21,13 +21,15 @@ const ARITHMETIC: [&str; 11] = [
     "p* and q*, *.txt or *.md",
     "COUNT(*) or SUM(*), and “*” or “*”",
     "5!*n*m and 2€*a*b",
+    "sensor/*/temp and room/*/humidity, n′*m*k",
+    "总数是副本数*N + 分片数*M条",
 ];
 const OTHER_SIGNS: [&str; 7] = [
     "n < 100 & f > 2, a<b and c>d, List<Node>, <key:value>",
     "R&D; &lt; &amp; &copy; &#65;",
     r"C:\temp\new, \\server\share, \n and \{a\} \ b",
     r"50\% of \[1, 2\] ends in \",
-    "__init__ and __name__",
+    "__init__, __name__ and __init_subclass__",
     "需要___轮，___个",
     "[1]: Lamport",
 ];
@@ -104,6 +106,11 @@ fn emphasis_works_beside_arithmetic_and_in_any_script() {
             "第**3**轮**很慢。**用Raft**《论文》**和*foo*吧",
             "第[3]轮[很慢。]用Raft[《论文》]和{foo}吧",
         ),
+        ("这叫做*法定人数*。", "这叫做{法定人数}。"),
+        (
+            "The **write**-ahead log (**`wal`**), a **read**-only one (**“a”**)",
+            "The [write]-ahead log ([<code>wal</code>]), a [read]-only one ([“a”])",
+        ),
         ("هذه و**«العقدة»**تتنحى", "هذه و[«العقدة»]تتنحى"),
         (
             r"\*a\* \\**b** `2*3 \\` **c**",
@@ -156,6 +163,7 @@ fn markup_that_will_not_work_gets_a_warning() {
         (Field::Notes, "It is ~~up~~ down.", "Strikethrough"),
         (Field::Narration, "Either:\n- up\n- down", "one paragraph"),
         (Field::Narration, "这是**推送方式", "will see **"),
+        (Field::Narration, "这是*重要*的", "use ** instead"),
         (Field::Heading, "Node **3** is down", "cannot have bold"),
         (Field::Options, "`leader`", "cannot have bold"),
     ] {

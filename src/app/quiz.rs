@@ -92,6 +92,11 @@ impl Component for Quiz {
                     Some(false) if copy::current().is_some() => {
                         results::note_miss_in_copy(slug, question)
                     }
+                    Some(is_right)
+                        if props.setting != Setting::Review && copy::current().is_none() =>
+                    {
+                        results::note_answer_to_original(slug, &question.id, is_right)
+                    }
                     Some(is_right) => results::note_answer(slug, &question.id, is_right),
                     None => {}
                 }

@@ -37,6 +37,12 @@ pub(crate) fn note_miss_in_copy(slug: &str, question: &Question) {
     note_answer(slug, &question.id, false);
 }
 
+/// Saves an answer to a question in the course's own wording.
+pub(crate) fn note_answer_to_original(slug: &str, id: &str, is_right: bool) {
+    missed::forget(&Local, slug, id);
+    note_answer(slug, id, is_right);
+}
+
 /// All results in a lesson.
 pub(crate) fn of(lesson: &LessonOutline) -> Results {
     let mut results = read(&lesson.slug);

@@ -145,7 +145,8 @@ async fn questions(review: &Review<'static>) -> Result<Rc<[Asked]>, Unloaded> {
     let asked = |(lesson, question): &(&'static LessonOutline, Question)| Asked {
         slug: &lesson.slug,
         question: question.clone(),
-        keeps_order: !lesson.questions.contains(&question.id),
+        // An instructor's options may end in "None of the above".
+        keeps_order: true,
     };
     let edited = review.missed_in_copies().iter().take(MAX_QUESTIONS);
     let mut all: Vec<_> = edited.map(asked).collect();

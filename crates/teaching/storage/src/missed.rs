@@ -40,7 +40,16 @@ pub fn keep(store: &dyn Store, slug: &str, question: &Question) -> Result<(), Fu
         why: question.why.clone(),
     };
     let text = serde_json::to_string(&stored).unwrap_or_default();
-    history::save(store, &format!("{KEYS}{slug}.{}", question.id), &text)
+    history::save(store, &key(slug, &question.id), &text)
+}
+
+/// Drops a copy's wording of a question, once the learner has answered the course's own.
+pub fn forget(store: &dyn Store, slug: &str, id: &str) {
+    store.remove(&key(slug, id));
+}
+
+fn key(slug: &str, id: &str) -> String {
+    format!("{KEYS}{slug}.{id}")
 }
 
 /// All that can be read, each with its lesson's slug. A backup may hold anything.

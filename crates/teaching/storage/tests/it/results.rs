@@ -243,6 +243,9 @@ fn a_question_that_was_missed_in_a_copy_is_reviewed_in_the_instructors_words() {
         review.missed_in_copies(),
         [(lesson, question("added-1")), (lesson, question("b"))]
     );
+    missed::forget(&here, SLUG, "b");
+    let review = Review::new(&outline, &results_of).with_copies(&outline, &results_of, &here);
+    assert_eq!(review.missed, [(lesson, "a"), (lesson, "b")]);
     reset(&here, &COURSE).unwrap();
     assert!(here.keys().iter().all(|key| !key.contains("missed")));
 }

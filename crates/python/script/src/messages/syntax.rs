@@ -410,6 +410,8 @@ pub(super) fn without_strings(line: &str) -> String {
 
 /// Whether a program, up to a closing bracket, has too few opening ones.
 fn is_unopened(program: &str, closing: &str) -> bool {
+    let outside = |text: &str, quotes: &str| -> String { text.split(quotes).step_by(2).collect() };
+    let program = outside(&outside(program, "\"\"\""), "'''");
     let code: String = program.lines().map(without_strings).collect();
     let opening = match closing {
         ")" => '(',

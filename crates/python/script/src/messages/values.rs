@@ -130,7 +130,9 @@ impl<'a> Values<'a> {
         self.lookups().find_map(|lookup| {
             let (table, key) = (self.value(&lookup.value)?, self.value(&lookup.slice));
             let is_updated = self.parts.updated.contains(&lookup.range);
+            let has_default = table.class().has_attr(self.vm.ctx.intern_str("__missing__"));
             let is_missing = match &key {
+                _ if has_default => false,
                 Some(key) => self.entry(&table, key).is_none(),
                 None => lookup.range == self.place,
             };

@@ -53,6 +53,15 @@ impl Row {
     fn filled(&self) -> impl Iterator<Item = usize> {
         (0..self.cells.len()).filter(|index| !self.cell(*index).is_empty())
     }
+
+    fn has_data(&self) -> bool {
+        self.cells.iter().any(|cell| is_data(cell))
+    }
+}
+
+/// Whether a cell has a number or an address, which a heading rarely does.
+fn is_data(cell: &str) -> bool {
+    cell.contains(|letter: char| letter.is_numeric() || letter == '@')
 }
 
 impl Table {
@@ -75,6 +84,8 @@ impl Table {
         let sample = sample(separator);
         let is_title = |row: &Row| row.filled().eq([0]);
         let title_rows = (sample.iter().take(TITLE_ROWS_MAX + 1)).position(|row| !is_title(row));
+        // Above a row of data, they are rows whose other cells are empty.
+        let title_rows = title_rows.filter(|index| !sample[*index].has_data());
         Self {
             text,
             separator,
@@ -106,8 +117,6 @@ impl Table {
         let [first, rest @ ..] = &self.sample[self.title_rows..] else {
             return false;
         };
-        let is_data =
-            |cell: &str| cell.contains(|letter: char| letter.is_numeric() || letter == '@');
         let heads_data = |index| {
             let mut cells = rest
                 .iter()
@@ -115,7 +124,7 @@ impl Table {
                 .filter(|cell| !cell.is_empty());
             cells.next().is_some_and(is_data) && cells.all(is_data)
         };
-        !first.filled().any(|index| is_data(first.cell(index)))
+        !first.has_data()
             && (first.filled()).any(|index| is_heading(first.cell(index)) || heads_data(index))
     }
 
@@ -181,7 +190,7 @@ impl Table {
     pub fn keys(&self, index: usize, has_headings: bool) -> Result<KeyFile, KeyFileError> {
         let first = self.headings().ok_or(KeyFileError::Empty)?;
         let mut collector = Collector::default();
-        let (mut empty, mut too_wide) = (0, None);
+        let (mut empty, mut too_wide, mut spanning) = (0, None, None);
         for row in rows(&self.text, self.separator) {
             if row.is_unclosed {
                 return Err(KeyFileError::Unclosed(row.line));
@@ -197,6 +206,9 @@ impl Table {
             }
             if row.filled().any(|index| index >= first.cells.len()) {
                 too_wide.get_or_insert(row.line);
+            }
+            if row.cells.iter().any(|cell| cell.contains('\n')) {
+                spanning.get_or_insert(row.line);
             }
             match row.cell(index) {
                 "" => empty += 1,
@@ -229,6 +241,9 @@ impl Table {
                 .map(|lines| format!("That leaves out {lines} above the headings.")),
             counted(empty, "row has", "rows have")
                 .map(|rows| format!("{rows} nothing in that column.")),
+            spanning.map(|line| {
+                format!("A quotation that begins on line {line} joins several lines into one row.")
+            }),
             too_wide.map(|line| {
                 format!(
                     "Line {line} has more cells than line {}, so its key may come from the wrong \

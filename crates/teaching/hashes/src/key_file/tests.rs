@@ -252,3 +252,16 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_sparse_column_does_not_make_the_first_rows_a_title() {
+    let table = Table::new("email,\na@x.com,\nb@x.com,\nc@x.com,vip\nd@x.com,");
+    assert_eq!(table.keys_named("email").unwrap().keys.len(), 4);
+}
+
+#[test]
+fn lines_that_stray_quotation_marks_join_get_a_note() {
+    let table = Table::new("1,a@x.com,\"5 disk\n2,b@x.com,foo\n3,c@x.com,3\" disk\n4,d@x.com,bar");
+    let notes = table.keys_named("2").unwrap().notes.join(" ");
+    assert!(notes.contains("on line 1 joins several lines"), "{notes}");
+}

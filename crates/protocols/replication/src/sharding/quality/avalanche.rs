@@ -95,7 +95,7 @@ impl Avalanche {
             })
         });
         // A narrow hash often stays the same by chance, so only a rule for several keys counts.
-        let is_rule = |ignored: &Ignored| ignored.is_rule() && probes.scanned.len() > 2;
+        let is_rule = |ignored: &Ignored| ignored.rests_on_several(&probes.scanned);
         let ignored = (Ignored::find(&probes.scanned, &hashes[next..]).or(ignored_flip))
             .filter(|ignored| is_rule(ignored) || range.narrow_limit().is_none());
         let different: BTreeSet<Hash> = distinct.iter().map(|index| hashes[*index]).collect();

@@ -113,6 +113,22 @@ impl Ignored {
         }
     }
 
+    /// Whether at least three of the scanned keys have characters that it says are ignored.
+    pub fn rests_on_several(&self, keys: &[Vec<char>]) -> bool {
+        let has_evidence = |key: &&Vec<char>| match self {
+            Self::Positions(positions) => positions.last().is_some_and(|last| *last < key.len()),
+            rule => (0..key.len()).any(|position| {
+                rule.covers(&Place {
+                    key,
+                    position,
+                    is_ignored: true,
+                    is_truncated: None,
+                })
+            }),
+        };
+        keys.iter().filter(has_evidence).count() >= 3
+    }
+
     /// Whether it holds for every key that was scanned.
     pub fn is_rule(&self) -> bool {
         !matches!(self, Self::Example { .. } | Self::Flip { .. })

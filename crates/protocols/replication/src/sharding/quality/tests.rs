@@ -69,6 +69,16 @@ fn judge(
 }
 
 #[test]
+fn a_narrow_hash_does_not_ignore_the_characters_of_one_long_key() {
+    let narrow = |key: &str| Hash::of(key).0[3] % 8;
+    for length in 100..120 {
+        let mut keys = ["ann", "bob", "eve", "joe"].map(String::from).to_vec();
+        keys.push("x".repeat(length));
+        assert_eq!(grid(&narrow, &keys).ignored, None, "{length}");
+    }
+}
+
+#[test]
 fn each_test_has_its_own_verdict() {
     for (hash, moved, fullest, verdicts) in [
         (Djb2, [0, 750], ("A", 1_000), [false, true, true, false]),

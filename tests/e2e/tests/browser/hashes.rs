@@ -88,8 +88,12 @@ async fn a_column_is_chosen_and_a_paste_keeps_typed_keys(page: &Page) -> Result<
     page.wait_for_text(".hash-sample", "ada@x, alan@x").await?;
     page.until("!document.querySelector('dialog')").await?;
 
-    page.resize(390, 420).await?;
+    // The verdict moves the button as it arrives, and so does a resize.
+    page.wait_for_text("body", "On 2 keys").await?;
+    settled(page).await?;
     page.click("#hash-own-keys").await?;
+    page.wait_for("#hash-keys-use").await?;
+    page.resize(390, 420).await?;
     page.until(
         "document.getElementById('hash-keys-use')?.getBoundingClientRect().bottom
             < document.querySelector('dialog')?.getBoundingClientRect().bottom",

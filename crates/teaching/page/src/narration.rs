@@ -215,9 +215,10 @@ impl LessonState {
         Some(Narration {
             step: index,
             preface: self.preface(index, has_vote),
-            text: match walkthrough.shows_bars(session) {
-                true => Text::Question(sentences::question(&step.say)),
-                false => Text::Step(step),
+            text: if walkthrough.shows_bars(session) {
+                Text::Question(sentences::question(&step.say))
+            } else {
+                Text::Step(step)
             },
             offers_why: may_explain && !step.why.is_empty(),
             test_summary: self.exercise.summary(session).filter(|_| !has_vote),

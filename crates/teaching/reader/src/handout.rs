@@ -306,9 +306,10 @@ fn legend(session: &Session) -> String {
 
 fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
     let (number, event) = (index + 1, &lesson.steps[index].event);
-    match with_event && *event != lesson.title {
-        true => element("h2", &format!("Step {number}. {}", quoted(event))),
-        false => element("h2", &format!("Step {number}.")),
+    if with_event && *event != lesson.title {
+        element("h2", &format!("Step {number}. {}", quoted(event)))
+    } else {
+        element("h2", &format!("Step {number}."))
     }
 }
 

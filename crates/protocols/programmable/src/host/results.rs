@@ -160,9 +160,10 @@ fn request_row(judge: &Judge, place: usize, per_line: usize, accused: &Accused) 
     [
         text(name).strong(),
         text(node.clone()).round().outlined(Tone::Ink).node(node),
-        match is_txn {
-            true => operations(request, per_line, &judge.settings, accused),
-            false => text(request.words(&judge.settings, accused)),
+        if is_txn {
+            operations(request, per_line, &judge.settings, accused)
+        } else {
+            text(request.words(&judge.settings, accused))
         },
         match request.outcome {
             Outcome::Pending => outcome.quiet(),

@@ -12,13 +12,14 @@ use faultline_runtime::{Lab, SystemInfo};
 use faultline_sim::{Span, Time};
 
 use crate::drive::{EVENTS_MAX, too_many_events};
+use crate::error::Fault;
 use crate::loaded::TimedAdvice;
 use crate::messages::{Advised, Clues};
 use crate::protocol::Audience;
 use crate::record::Options;
 use crate::text::Text;
 use crate::trace::{Origin, hooks};
-use crate::{CodeError, Kind, Limits, Source, Stats, cause, slips, vm};
+use crate::{CodeError, Kind, Limits, Source, Stats, slips, vm};
 
 /// The number of events between two checks of whether the program has failed.
 const EVENTS_AT_ONCE: u64 = 256;
@@ -331,20 +332,21 @@ impl Python<'_> {
         let functions = spec.map_or(&[][..], |spec| spec.functions);
         let builtins = spec.map_or(&[][..], |spec| spec.builtins);
         let until = Time::from_nanos(recording.until);
+        let blame_program = |message| Fault::from(self.fault_of_all(message));
         let work = |program: Rc<dyn Program>| {
             // A program that drives its run may do so from its top level, without `main`.
             let asked =
                 |spec: &FunctionSpec| *spec == FunctionSpec::MAIN || program.defines(spec.name());
             if protocol.is_none() && !functions.iter().any(asked) {
-                return Err(missing(spec));
+                return Err(blame_program(missing(spec)));
             }
             let lab = recording.start(self.systems, pane, Some(program.clone()));
-            let mut lab = lab.map_err(|error| error.to_string())?;
+            let mut lab = lab.map_err(|error| blame_program(error.to_string()))?;
             program.drive(&mut lab, until);
             if let Some(name) = spec.and_then(|spec| (spec.needs)(lab.values()))
                 && !program.defines(name)
             {
-                return Err(missing_one(spec, name));
+                return Err(blame_program(missing_one(spec, name)));
             }
             let share = recording.panes.len().max(1) as f64;
             while !program.ended()
@@ -352,8 +354,10 @@ impl Python<'_> {
                 && !pace.advance(&mut lab, stop, &*program)
             {
                 if lab.events() > EVENTS_MAX {
-                    cause::note(ErrorCause::Events);
-                    return Err(too_many_events());
+                    return Err(Fault {
+                        error: self.fault_of_all(too_many_events()),
+                        cause: ErrorCause::Events,
+                    });
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
                 (self.progress)((pane as f64 + done.min(1.0)) / share);
@@ -383,16 +387,16 @@ impl Python<'_> {
         });
         let failed_in = result.is_err().then_some(origin);
         let result = result.and_then(|result| {
-            result.map_err(|message| {
-                let fault = self.fault_of_all(message);
+            result.map_err(|Fault { error, cause }| {
                 let advice =
-                    vm::with(|_| Advised::new(fault, Clues::default(), &Text::new(source)));
-                advised.insert((advice, Time::ZERO)).0.untried()
+                    vm::with(|_| Advised::new(error, Clues::default(), &Text::new(source)));
+                let error = advised.insert((advice, Time::ZERO)).0.untried();
+                Fault { error, cause }
             })
         });
-        let diagnosis = result.err().map(|error| Diagnosis {
-            error: error.into(),
-            cause: cause::latest(),
+        let diagnosis = result.err().map(|fault| Diagnosis {
+            error: fault.error.into(),
+            cause: fault.cause,
             missing_parameter,
         });
         Attempt {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use faultline_run::StackFrame;
+use faultline_run::{ErrorCause, StackFrame};
 
 /// The category of an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,3 +86,21 @@ impl fmt::Display for CodeError {
 }
 
 impl std::error::Error for CodeError {}
+
+/// An error together with its cause. The engine passes this around internally, because
+/// [`CodeError`] is a released type and cannot gain a field.
+#[derive(Debug)]
+pub(crate) struct Fault {
+    pub error: CodeError,
+    pub cause: ErrorCause,
+}
+
+impl From<CodeError> for Fault {
+    /// Blames the program itself, rather than a limit or the engine.
+    fn from(error: CodeError) -> Self {
+        Self {
+            error,
+            cause: ErrorCause::Program,
+        }
+    }
+}

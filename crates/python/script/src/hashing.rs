@@ -9,11 +9,12 @@ use faultline_runtime::code::{CodeSpec, Datum, Program as _};
 use faultline_sim::{Purpose, Stream, Time};
 
 use crate::compile::Code;
+use crate::error::Fault;
 use crate::loaded::Names;
 use crate::messages::{Advised, Clues};
 use crate::record::Options;
 use crate::text::Text;
-use crate::{Clock, CodeError, Kind, Limits, Source, cause, slips, vm};
+use crate::{Clock, CodeError, Kind, Limits, Source, slips, vm};
 
 pub(crate) const HASH: &str = "hash";
 pub(crate) const NO_HASH: &str = "this program has no function called hash";
@@ -65,6 +66,7 @@ pub struct Hashed {
 /// A program's fault, before its advice has been tried.
 pub(crate) struct Refusal {
     pub fault: CodeError,
+    cause: ErrorCause,
     advised: Option<Advised>,
     /// The index of the key that was being hashed.
     key: Option<usize>,
@@ -75,6 +77,7 @@ impl Refusal {
         let advised = Advised::new(fault, Clues::default(), &code.text);
         Box::new(Self {
             fault: advised.untried(),
+            cause: ErrorCause::Program,
             advised: Some(advised),
             key: None,
         })
@@ -85,6 +88,7 @@ impl From<CodeError> for Box<Refusal> {
     fn from(fault: CodeError) -> Self {
         Box::new(Refusal {
             fault,
+            cause: ErrorCause::Program,
             advised: None,
             key: None,
         })
@@ -134,7 +138,7 @@ impl HashRunner<'_> {
             let other = self
                 .hash_and_check(Source { text, ..source }, &sample)
                 .err()?;
-            Some((other.fault.into(), cause::latest()))
+            Some((other.fault.into(), other.cause))
         };
         let fault = match refusal.advised {
             Some(advised) => CodeError {
@@ -189,8 +193,9 @@ impl HashRunner<'_> {
                 printed,
                 advice: None,
             }),
-            Err(fault) => Err(Box::new(Refusal {
-                fault: CodeError { printed, ..fault },
+            Err(Fault { error, cause }) => Err(Box::new(Refusal {
+                fault: CodeError { printed, ..error },
+                cause,
                 advised: recorder.take_advice().map(|(advised, _)| advised),
                 key: latest,
             })),

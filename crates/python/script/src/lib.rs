@@ -46,7 +46,6 @@
 //! `trace` records what a program does, for the debugger.
 
 pub mod backstop;
-mod cause;
 mod compile;
 mod corrections;
 mod coverage;

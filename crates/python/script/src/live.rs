@@ -120,7 +120,12 @@ impl Live {
     ) -> Result<bool, ProgramError> {
         let reached = vm::exclusively(|| self.run(request, max_events));
         let reached = reached.map_err(|why| python.fault_of_all(why));
-        match self.recorder.fault.take().map_or(reached, Err) {
+        match self
+            .recorder
+            .fault
+            .take()
+            .map_or(reached, |fault| Err(fault.error))
+        {
             Ok(is_complete) => Ok(is_complete),
             Err(mut fault) => {
                 (fault.printed, _) = self.recorder.end();

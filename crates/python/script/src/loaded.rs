@@ -14,7 +14,7 @@ use rustpython_vm::{AsObject as _, PyObjectRef, PyResult, VirtualMachine};
 use crate::compile::legacy::Dialect;
 use crate::compile::{Code, returns};
 use crate::drive::DrivenRun;
-use crate::error::{CodeError, Kind};
+use crate::error::{CodeError, Fault, Kind};
 use crate::hashing::HASH;
 use crate::messages::{Advised, Clues};
 use crate::protocol::Hosting;
@@ -22,7 +22,7 @@ use crate::realm::Realm;
 use crate::runaway::TimerWatch;
 use crate::trace::{File, Origin, hooks};
 use crate::vm::import;
-use crate::{cause, data, messages, meter, panic, stack, system, vm};
+use crate::{data, messages, meter, panic, stack, system, vm};
 
 /// Lists of strings that a program gets as built-in variables, such as `nodes`.
 pub type Names = Vec<(&'static str, Vec<String>)>;
@@ -95,7 +95,7 @@ impl Loaded {
         turn: Option<Turn>,
         random: Stream,
         names: Names,
-    ) -> Result<Self, CodeError> {
+    ) -> Result<Self, Fault> {
         let attempt = || {
             let loaded = Self(
                 vm::with(|vm| Realm::new(shared.clone(), random.clone(), vm)),
@@ -109,10 +109,9 @@ impl Loaded {
         };
         let steps = meter::steps();
         match attempt() {
-            Err(fault) if shared.is_from_demo(&fault) => {
-                shared.demo_fault.get_or_init(|| fault);
+            Err(fault) if shared.is_from_demo(&fault.error) => {
+                shared.demo_fault.get_or_init(|| fault.error);
                 meter::refund_since(steps);
-                cause::clear();
                 shared.advised.take();
                 attempt()
             }
@@ -174,7 +173,7 @@ impl Loaded {
     }
 
     /// Calls a pure function on each of the strings.
-    pub fn each(&self, function: &'static str, arguments: &[String]) -> Result<Answers, CodeError> {
+    pub fn each(&self, function: &'static str, arguments: &[String]) -> Result<Answers, Fault> {
         let before = meter::steps();
         let ask = |text: &String| self.ask_about(function, text);
         let values = arguments.iter().map(ask).collect::<Result<_, _>>()?;
@@ -183,7 +182,7 @@ impl Loaded {
     }
 
     /// Calls a pure function on one string.
-    pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, CodeError> {
+    pub fn ask_about(&self, function: &'static str, text: &str) -> Result<Datum, Fault> {
         returns::take_latest();
         let value = self.ask(Origin::Batch, function, &[Datum::Text(text.to_owned())])?;
         if function == HASH && !matches!(value, Datum::Int(0..) | Datum::Large(_)) {
@@ -200,11 +199,11 @@ impl Loaded {
         origin: Origin,
         function: &'static str,
         arguments: &[Datum],
-    ) -> Result<Datum, CodeError> {
+    ) -> Result<Datum, Fault> {
         hooks::call(origin, &self.0, || self.answer(function, arguments))
     }
 
-    fn answer(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, CodeError> {
+    fn answer(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, Fault> {
         let realm = &self.0;
         let shared = &self.0.shared;
         shared.questions.set(shared.questions.get() + 1);
@@ -239,8 +238,10 @@ impl Loaded {
                     "the return values of {function} {}",
                     messages::TOO_MUCH_RETURNED
                 );
-                cause::note(ErrorCause::TapeSize);
-                return Err(shared.code.fault_at(function, Kind::Limit, message));
+                return Err(Fault {
+                    error: shared.code.fault_at(function, Kind::Limit, message),
+                    cause: ErrorCause::TapeSize,
+                });
             }
         }
         Ok(answer)
@@ -252,7 +253,7 @@ impl Loaded {
         function: &str,
         arguments: &[Datum],
         answer: &Datum,
-    ) -> Result<(), CodeError> {
+    ) -> Result<(), Fault> {
         let Datum::List(outcome) = answer else {
             return Ok(());
         };
@@ -269,9 +270,11 @@ impl Loaded {
             .borrow_mut()
             .observe(shared.clock.get(), fired, effects);
         observed.map_err(|why| {
-            cause::note(ErrorCause::Runaway);
-            let fault = shared.code.fault_at(function, Kind::Limit, why);
-            shared.advise(fault, Clues::default())
+            let error = shared.code.fault_at(function, Kind::Limit, why);
+            Fault {
+                error: shared.advise(error, Clues::default()),
+                cause: ErrorCause::Runaway,
+            }
         })
     }
 
@@ -281,7 +284,7 @@ impl Loaded {
         &self,
         function: &str,
         run: impl FnOnce(&VirtualMachine) -> PyResult<R>,
-    ) -> Result<R, CodeError> {
+    ) -> Result<R, Fault> {
         let code = &self.0.shared.code;
         vm::with(|vm| {
             let clues = Cell::new(Clues::default());
@@ -296,21 +299,27 @@ impl Loaded {
                 // Drop the exception with the meter muted. Its frames may hold a coroutine that it
                 // kept from being awaited, and reporting that would hide the real cause.
                 meter::muted(|| drop(error));
-                // A program can give its exceptions any name, so keep one from passing for an
-                // engine fault.
+                // A program can give its exceptions any name. Keep one from passing for an engine
+                // fault with outside callers, who have only the message to go by.
                 if fault.message.starts_with(ProgramError::ENGINE_FAULT) {
                     fault.message.insert_str(0, "Exception: ");
                 }
-                fault
+                Fault::from(fault)
             };
             let contained = || panic::contain(|| run(vm).map_err(explain));
             meter::call(vm, || self.0.enter(vm, contained))
                 .flatten()
                 .unwrap_or_else(|trip| {
                     clues.take();
-                    Err(messages::tripped(code, function, trip))
+                    Err(Fault {
+                        cause: trip.cause,
+                        error: messages::tripped(code, function, trip),
+                    })
                 })
-                .map_err(|fault| self.0.shared.advise(fault, clues.take()))
+                .map_err(|fault| Fault {
+                    error: self.0.shared.advise(fault.error, clues.take()),
+                    ..fault
+                })
         })
     }
 }

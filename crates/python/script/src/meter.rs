@@ -14,7 +14,7 @@ use crate::error::Kind;
 use crate::limits::Limits;
 use crate::stack::{self, Frame};
 use crate::trace::hooks;
-use crate::{backstop, cause, memory};
+use crate::{backstop, memory};
 
 /// The number of steps between two polls of the wall clock.
 const STEPS_PER_POLL: u64 = 256;
@@ -37,10 +37,24 @@ const TOO_DEEP: &str = "RecursionError: too many nested calls: is there infinite
 #[derive(Clone, Debug)]
 pub struct Trip {
     pub kind: Kind,
+    pub cause: ErrorCause,
     pub message: String,
     pub frames: Vec<Frame>,
     /// The name of the coroutine, if it is about one that was never awaited.
     pub unawaited: Option<String>,
+}
+
+impl Trip {
+    /// A trip at the line that is running, for which the program is to blame.
+    pub fn here(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> Self {
+        Self {
+            kind,
+            cause: ErrorCause::Program,
+            message: message.into(),
+            frames: stack::current(vm),
+            unawaited: None,
+        }
+    }
 }
 
 /// The counters that every step reads, kept apart so that the usual check is two comparisons.
@@ -431,25 +445,20 @@ pub fn exceed(
     message: impl Into<String>,
     vm: &VirtualMachine,
 ) -> PyBaseExceptionRef {
-    if STATE.with_borrow(|state| !state.is_muted && state.trip.is_none()) {
-        cause::note(limit);
-    }
     let kind = match limit {
         ErrorCause::Time => Kind::Stopped,
         _ => Kind::Limit,
     };
-    trip(kind, message, vm)
+    let trip = Trip {
+        cause: limit,
+        ..Trip::here(kind, message, vm)
+    };
+    trip_with(trip, vm)
 }
 
 /// Ends the program. The first reason is the one that is reported.
 pub fn trip(kind: Kind, message: impl Into<String>, vm: &VirtualMachine) -> PyBaseExceptionRef {
-    let trip = Trip {
-        kind,
-        message: message.into(),
-        frames: stack::current(vm),
-        unawaited: None,
-    };
-    trip_with(trip, vm)
+    trip_with(Trip::here(kind, message, vm), vm)
 }
 
 /// Like [`trip`], for a caller that knows more about the cause.

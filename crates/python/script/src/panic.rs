@@ -9,7 +9,7 @@ use rustpython_vm::vm::thread::with_current_vm;
 
 use crate::error::Kind;
 use crate::meter::Trip;
-use crate::{backstop, cause, stack, vm};
+use crate::{backstop, stack, vm};
 
 /// Characters kept of the panic's own message.
 const REASON_CHARS_MAX: usize = 120;
@@ -40,10 +40,7 @@ pub fn contain<R>(work: impl FnOnce() -> R) -> Result<R, Trip> {
         // ends with the error.
         let result = panic::catch_unwind(AssertUnwindSafe(work));
         IS_CONTAINED.set(was_contained);
-        result.map_err(|_| {
-            cause::note(ErrorCause::Engine);
-            CAUGHT.take().unwrap_or_else(|| trip(None))
-        })
+        result.map_err(|_| CAUGHT.take().unwrap_or_else(|| trip(None)))
     })
 }
 
@@ -62,6 +59,7 @@ fn trip(reason: Option<&str>) -> Trip {
     let reason: String = reason.take(REASON_CHARS_MAX).collect();
     Trip {
         kind: Kind::Stopped,
+        cause: ErrorCause::Engine,
         message: format!(
             "{} ({reason}). Please report it; writing this code another way may avoid it",
             ProgramError::ENGINE_FAULT

@@ -12,7 +12,7 @@ use litemap::LiteMap;
 
 use crate::compile::{self, Code};
 use crate::drive::DrivenRun;
-use crate::error::{CodeError, Kind};
+use crate::error::{CodeError, Fault, Kind};
 use crate::limits::Limits;
 use crate::loaded::{Loaded, Names, Shared, TimedAdvice};
 use crate::messages::Clues;
@@ -20,7 +20,7 @@ use crate::protocol::{Audience, Hosting};
 use crate::text::Source;
 use crate::trace::{Origin, hooks};
 use crate::vm::import;
-use crate::{cause, messages, meter, vm};
+use crate::{messages, meter, vm};
 
 /// The resources that a recording used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -145,7 +145,6 @@ impl Options<'_> {
         if let Some(open) = LATEST.take().upgrade() {
             open.end();
         }
-        cause::clear();
         let recorder = Rc::new(self.recorder(Code::read(source)?)?);
         LATEST.set(Rc::downgrade(&recorder));
         meter::begin(self.limits);
@@ -158,7 +157,7 @@ impl Options<'_> {
         work: impl FnOnce(Rc<Recorder>) -> R,
     ) -> Result<(R, Tape, Stats), CodeError> {
         let (result, tape, stats, _) = self.attempt(source, work);
-        Ok((result?, tape, stats))
+        Ok((result.map_err(|fault| fault.error)?, tape, stats))
     }
 
     /// Like [`run`](Self::run), but keeps the tape and the advice of a program that fails.
@@ -166,19 +165,19 @@ impl Options<'_> {
         &self,
         source: Source<'_>,
         work: impl FnOnce(Rc<Recorder>) -> R,
-    ) -> (Result<R, CodeError>, Tape, Stats, Option<TimedAdvice>) {
+    ) -> (Result<R, Fault>, Tape, Stats, Option<TimedAdvice>) {
         vm::with(|_| {
             let recorder = match self.begin(source) {
                 Ok(recorder) => recorder,
-                Err(fault) => return (Err(fault), Tape::default(), Stats::default(), None),
+                Err(error) => return (Err(error.into()), Tape::default(), Stats::default(), None),
             };
             let result = recorder.try_loading().map(|()| work(recorder.clone()));
             let steps = meter::steps();
             let (printed, memory_bytes) = recorder.end();
             let result = recorder.fault.take().map_or(result, Err);
-            let result = result.map_err(|fault| CodeError {
-                printed: printed.clone(),
-                ..fault
+            let result = result.map_err(|mut fault| {
+                fault.error.printed.clone_from(&printed);
+                fault
             });
             let stats = Stats {
                 steps,
@@ -245,7 +244,7 @@ pub(crate) struct Recorder {
     /// Each node's loaded program, with the start time of its incarnation.
     nodes: RefCell<LiteMap<u32, (Time, Rc<Loaded>)>>,
     pub tape: RefCell<Tape>,
-    pub fault: RefCell<Option<CodeError>>,
+    pub fault: RefCell<Option<Fault>>,
     /// The run parameter that would have prevented `fault`, if there is one.
     pub missing_parameter: Cell<Option<&'static str>>,
     /// Why the program was last called.
@@ -267,13 +266,13 @@ impl Recorder {
         })
     }
 
-    pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, CodeError> {
+    pub fn load(&self, random: Stream, names: Names) -> Result<Loaded, Fault> {
         Loaded::new(&self.shared, None, random, names)
     }
 
     /// Loads the program for a batch of calls. A run makes many, so what the top level prints is
     /// kept only if it is new.
-    fn load_for_batch(&self, names: Names) -> Result<Loaded, CodeError> {
+    fn load_for_batch(&self, names: Names) -> Result<Loaded, Fault> {
         let start = meter::printed().len();
         let loaded = self.load(Stream::derive(self.seed, Purpose::Code, 0), names)?;
         let lines: Vec<_> = meter::printed().into_iter().skip(start).collect();
@@ -288,7 +287,7 @@ impl Recorder {
     }
 
     /// The error for a return value that the system cannot use.
-    pub fn refusal(&self, function: &str, what: &str) -> CodeError {
+    pub fn refusal(&self, function: &str, what: &str) -> Fault {
         let code = &self.shared.code;
         let fault = match self.shared.bad_return.get() {
             Some(Some(place)) => {
@@ -298,7 +297,7 @@ impl Recorder {
             }
             _ => code.fault_at(function, Kind::Answer, what),
         };
-        self.shared.advise(fault, Clues::default())
+        self.shared.advise(fault, Clues::default()).into()
     }
 
     /// The advice for the program's latest fault.
@@ -307,7 +306,7 @@ impl Recorder {
     }
 
     /// Loads the program, so that an error at its top level is reported even if it is never called.
-    fn try_loading(&self) -> Result<(), CodeError> {
+    fn try_loading(&self) -> Result<(), Fault> {
         // A protocol needs no trial load, because every run loads it for its nodes.
         if !self.drives && self.shared.protocol.is_none() {
             self.load(Stream::derive(self.seed, Purpose::Code, 0), Names::new())?;
@@ -318,7 +317,7 @@ impl Recorder {
     }
 
     /// The program of the node's current incarnation.
-    fn node(&self, turn: Turn) -> Result<Rc<Loaded>, CodeError> {
+    fn node(&self, turn: Turn) -> Result<Rc<Loaded>, Fault> {
         if let Some((incarnation, loaded)) = self.nodes.borrow().get(&turn.node)
             && *incarnation == turn.life
         {
@@ -341,7 +340,7 @@ impl Recorder {
     }
 
     /// Keeps the first fault.
-    fn or_fault<T>(&self, answer: Result<T, CodeError>) -> Option<T> {
+    fn or_fault<T>(&self, answer: Result<T, Fault>) -> Option<T> {
         match answer {
             Ok(answer) => Some(answer),
             Err(fault) => {

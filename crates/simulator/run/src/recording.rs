@@ -78,8 +78,10 @@ impl ProgramError {
 
     /// Whether the engine itself failed. That says nothing about the program, so no verdict may be
     /// based on such an error.
+    ///
+    /// This is for callers that have only the error, and goes by its message.
     pub fn is_engine_fault(&self) -> bool {
-        // This released type cannot gain a field, so the engine reserves the prefix as a tag.
+        // Faultline itself never depends on the wording: it gets an `ErrorCause` from the engine.
         self.message.starts_with(Self::ENGINE_FAULT)
     }
 }

@@ -8,7 +8,6 @@ use super::patch::wrap_slot;
 use crate::error::Kind;
 use crate::messages::NEVER_AWAITED;
 use crate::meter::{self, Trip};
-use crate::stack;
 
 pub fn install(vm: &VirtualMachine) {
     // A loop over a coroutine lacks an await too, and must not run it as if it were a generator.
@@ -21,11 +20,10 @@ pub fn install(vm: &VirtualMachine) {
                 && coroutine.frame().lasti() == 0
             {
                 let name = coroutine.name().to_string();
+                let message = format!("{name}{NEVER_AWAITED}");
                 let trip = Trip {
-                    kind: Kind::Runtime,
-                    message: format!("{name}{NEVER_AWAITED}"),
-                    frames: stack::current(vm),
                     unawaited: Some(name),
+                    ..Trip::here(Kind::Runtime, message, vm)
                 };
                 // A finaliser cannot raise, but the next step will.
                 meter::trip_with(trip, vm);

@@ -227,7 +227,7 @@ fn mistakes_in_the_table_are_reported() {
 }
 
 #[test]
-fn the_internal_command_cannot_be_written_by_hand() {
+fn exploration_is_not_a_command() {
     let events = "[{ at = '1s', command = 'explore:{}' }]";
     let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\ntimeline = {events}");
     let mut tables = vec![scenario];
@@ -238,7 +238,22 @@ fn the_internal_command_cannot_be_written_by_hand() {
     }
     for table in tables {
         let problems = compile(&files_with(&table)).expect_err(&table);
-        let refusal = "\"explore:\" is not a command; use [suites.explore]";
+        let refusal = "explore:";
+        let is_refused = problems.iter().any(|found| found.message.contains(refusal));
+        assert!(is_refused, "{table}: {problems:?}");
+    }
+}
+
+#[test]
+fn limits_cannot_be_written_as_lists_to_pick_from() {
+    let pick = "pick = { 'explore.method' = ['varied'] }";
+    let scenario = format!("[[suites.scenarios]]\nid = 'own'\nname = 'Own'\n{pick}");
+    for table in [
+        scenario,
+        TABLE.replace("runs = 8", &format!("runs = 8\n{pick}")),
+    ] {
+        let problems = compile(&files_with(&table)).expect_err(&table);
+        let refusal = "are reserved in pick; use [suites.explore]";
         let is_refused = problems.iter().any(|found| found.message.contains(refusal));
         assert!(is_refused, "{table}: {problems:?}");
     }

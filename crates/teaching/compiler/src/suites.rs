@@ -11,7 +11,7 @@ use faultline_parser::folder::{Folder, RIGHT_START, TESTS, WRONG_START};
 use faultline_parser::{Diagnostics, Source};
 use faultline_run::Runner;
 use faultline_run::format::text::normalize;
-use faultline_suites::{Exploration, Testing, is_exploration};
+use faultline_suites::{Exploration, ExplorationError, Testing, is_exploration};
 use serde::Deserialize;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue, Deserializer, ValueDeserializer};
@@ -125,17 +125,14 @@ pub(crate) fn read(folder: &Folder, lesson: &Lesson, diagnostics: &mut Diagnosti
                 }
             }
         }
-        // Refuse a hand-written use of the internal command that a table generates, because it
-        // would bypass the limits that are checked on the table.
+        // Refuse limits that are written directly in a scenario, because they would bypass the
+        // checks on `[suites.explore]`.
         if let Some(forged) = suite
             .scenarios
             .iter()
             .find(|scenario| is_exploration(scenario))
         {
-            place.near(
-                &forged.id,
-                "\"explore:\" is not a command; use [suites.explore]",
-            );
+            place.near(&forged.id, ExplorationError::Reserved.to_string());
             continue;
         }
         if let Some(table) = &extras.explore {

@@ -192,7 +192,8 @@ pub struct Scenario {
     #[serde(default)]
     pub seed: Option<u64>,
     /// Lists that every run shuffles. `{name}` stands for the first entry and `{name.2}` for the
-    /// second, in commands and parameters.
+    /// second, in commands and parameters. Those named `explore.*` hold the limits from which an
+    /// exploration draws its runs.
     #[serde(default)]
     pub pick: BTreeMap<String, Vec<Value>>,
     /// The scenario's events.

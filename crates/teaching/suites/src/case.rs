@@ -32,7 +32,8 @@ impl Case {
     /// # Errors
     /// A time or a placeholder that cannot be read.
     pub fn new(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
-        let Some(drawn) = exploration::draw(scenario, seed)? else {
+        let drawn = exploration::draw(scenario, seed).map_err(|error| error.to_string())?;
+        let Some(drawn) = drawn else {
             return Self::written(suite, scenario, seed);
         };
         let case = Self::written(suite, &drawn.scenario, seed)?;

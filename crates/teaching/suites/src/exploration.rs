@@ -1,10 +1,10 @@
 //! `[suites.explore]`: the runs that a suite generates once its scenarios have passed.
 //!
-//! A [`Suite`](faultline_curriculum::suite::Suite) is a released type that cannot gain a field, so
-//! this TOML table is converted into one or two scenarios. Each stores its [`Method`] in a special
-//! timeline event, which every run replaces with randomly drawn requests and faults.
+//! The table becomes one or two scenarios, each with a [`Plan`]. Every run of such a scenario
+//! draws its own requests and faults within the plan's limits.
 
 mod explorer;
+mod lists;
 mod outages;
 mod range;
 mod short;
@@ -18,16 +18,14 @@ use faultline_sim::{FaultKind, NodeId};
 use faultline_systems::Lab;
 use faultline_systems::commands::Names;
 use faultline_systems::text::listed;
-use serde::{Deserialize, Serialize};
 
 pub(crate) use self::explorer::Explorer;
+pub use self::lists::is_exploration;
 pub(crate) use self::outages::Outages;
 use self::short::Short;
 pub use self::table::{Exploration, ExplorationError};
 use self::varied::Varied;
 
-/// The prefix of the event that holds a method. No system's command ends in a colon.
-const DIRECTIVE: &str = "explore:";
 /// The placeholder for the time by which every fault has been repaired.
 const END: &str = "end";
 /// The smallest value of `{end}`. Suites often use it as the length of a workload, which cannot be
@@ -35,40 +33,19 @@ const END: &str = "end";
 const END_MIN_MS: u64 = 1_000;
 const MILLISECOND_NS: u64 = 1_000_000;
 
-/// Whether a scenario was generated from a suite's `[suites.explore]`.
-pub fn is_exploration(scenario: &Scenario) -> bool {
-    scenario.timeline.iter().any(|event| json(event).is_some())
-}
-
 /// How a scenario explores, and within which limits.
-#[derive(Clone, Debug, Deserialize, Serialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Debug, PartialEq)]
 enum Method {
     Varied(Varied),
     Short(Short),
 }
 
-impl Method {
-    /// A scenario's method, with the index of the event that holds it.
-    fn of(scenario: &Scenario) -> Result<Option<(usize, Self)>, String> {
-        let mut events = scenario.timeline.iter().enumerate();
-        let Some((index, json)) = events.find_map(|(index, event)| Some((index, json(event)?)))
-        else {
-            return Ok(None);
-        };
-        let method =
-            serde_json::from_str(json).map_err(|_| ExplorationError::Directive.to_string())?;
-        Ok(Some((index, method)))
-    }
-
-    fn event(&self) -> Event {
-        let json = serde_json::to_string(self).expect("a method is plain data");
-        event(0, &[format!("{DIRECTIVE}{json}")])
-    }
-}
-
-fn json(event: &Event) -> Option<&str> {
-    event.command.0.first()?.strip_prefix(DIRECTIVE)
+/// The part of an exploring scenario that an ordinary scenario lacks.
+#[derive(Debug, PartialEq)]
+struct Plan {
+    method: Method,
+    /// The index in the scenario's timeline at which each run inserts the events that it draws.
+    position: usize,
 }
 
 /// One run of an exploration.
@@ -80,8 +57,8 @@ pub(crate) struct Drawn {
 }
 
 /// Makes an exploration's choices for a seed; none for any other scenario.
-pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, String> {
-    let Some((index, method)) = Method::of(scenario)? else {
+pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, ExplorationError> {
+    let Some(Plan { method, position }) = Plan::of(scenario)? else {
         return Ok(None);
     };
     let (mut events, outages, end_ms) = match method {
@@ -101,7 +78,8 @@ pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, Stri
     // starting point whichever faults a run has.
     events.push(event(end_ms, &["heal".to_owned()]));
     let mut scenario = scenario.clone();
-    scenario.timeline.splice(index..=index, events);
+    scenario.timeline.splice(position..position, events);
+    scenario.pick.retain(|name, _| !lists::is_limit(name));
     let end = Value(format!("{end_ms}ms"));
     scenario.pick.insert(END.to_owned(), vec![end]);
     Ok(Some(Drawn { scenario, outages }))

@@ -3,7 +3,7 @@
 /** @typedef {"passed" | "undecided" | "failed"} Verdict */
 /** @typedef {"error" | "safety" | "liveness" | "efficiency" | "goal"} Kind */
 /** @typedef {{ kind: Kind, text: string, only: string[], except: string[] }} Requirement */
-/** @typedef {{ id: string, name: string, detail: string, seeds: number | null, seed: number | null, timeline: { command: string[] }[] }} Scenario */
+/** @typedef {{ id: string, name: string, detail: string, seeds: number | null, seed: number | null, pick: Record<string, string[]> }} Scenario */
 /**
  * @typedef {object} Suite
  * @property {string} step
@@ -63,7 +63,7 @@ export async function loadSuite(address, step, edited) {
 }
 
 /** As `is_exploration` in crates/teaching/suites. @param {Scenario} scenario */
-const isExploration = ({ timeline }) => timeline.some(({ command }) => command[0]?.startsWith("explore:"));
+const isExploration = ({ pick }) => "explore.method" in pick;
 
 /** The scenarios that explore. Each has its limits as its detail, and gets a row only when it begins. @param {Suite} suite */
 export const explorations = ({ scenarios }) => scenarios.filter(isExploration);

@@ -9,8 +9,8 @@ use faultline_sim::{NodeId, Purpose, Stream};
 use faultline_systems::Lab;
 use faultline_systems::text::counted;
 
-use super::Method;
 use super::short::{Short, Strike};
+use super::{Method, Plan};
 use crate::case::Case;
 use crate::judge::{Outcome, Subject};
 use crate::timeline::CaseEvent;
@@ -64,7 +64,8 @@ impl Explorer {
         firsts: &[u64],
         runs: usize,
     ) -> Result<Option<Self>, String> {
-        let Some((_, method)) = Method::of(scenario)? else {
+        let plan = Plan::of(scenario).map_err(|error| error.to_string())?;
+        let Some(Plan { method, .. }) = plan else {
             return Ok(None);
         };
         let runs_per_seed = match &method {

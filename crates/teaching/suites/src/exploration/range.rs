@@ -3,7 +3,7 @@
 use std::fmt;
 
 use faultline_sim::{Span, Stream};
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use super::MILLISECOND_NS;
 
@@ -12,8 +12,8 @@ const LONGEST_MS: u64 = 600_000;
 const HALVINGS: u32 = 10;
 
 /// Times in milliseconds, written as `100ms..2s` or as a single time.
-#[derive(Clone, Copy, Debug, Deserialize, PartialEq, Serialize)]
-#[serde(try_from = "String", into = "String")]
+#[derive(Clone, Copy, Debug, Deserialize, PartialEq)]
+#[serde(try_from = "String")]
 pub(super) struct TimeRange {
     pub low: u64,
     pub high: u64,

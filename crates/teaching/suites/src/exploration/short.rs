@@ -7,13 +7,12 @@ use faultline_sim::{Entry, EntryId, FaultKind, Kind, NodeId};
 use faultline_systems::Lab;
 use faultline_systems::commands::Names;
 use faultline_systems::text::listed;
-use serde::{Deserialize, Serialize};
 
 use super::range::{TimeRange, in_words};
 use super::{MILLISECOND_NS, aim, targets};
 
 /// The limits of the faults in a short run.
-#[derive(Clone, Debug, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Short {
     /// The most runs for one seed, including the fault-free one.
     pub runs: u32,

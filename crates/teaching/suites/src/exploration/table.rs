@@ -6,10 +6,11 @@ use faultline_curriculum::suite::{Commands, Event, Scenario, Value};
 use faultline_sim::FaultKind;
 use serde::Deserialize;
 
+use super::lists::{PREFIX, is_limit};
 use super::range::TimeRange;
 use super::short::Short;
 use super::varied::{Burst, Load, Varied};
-use super::{DIRECTIVE, END, Method, is_outage, json};
+use super::{END, Method, Plan, is_outage};
 
 /// The most requests in a run. Together with `COMMANDS_MAX`, the most commands per request, this
 /// ensures that the requests fit on the timeline.
@@ -95,9 +96,9 @@ pub enum ExplorationError {
     /// `pick` hides the placeholder `{end}`.
     #[error("exploration sets {{{END}}} itself, so pick cannot have a list of that name")]
     End,
-    /// An event uses the internal `explore:` command, which would bypass the checks on the limits.
-    #[error("{DIRECTIVE:?} is not a command; use [suites.explore]")]
-    Directive,
+    /// `pick` has a list with the name of a limit, which would bypass the checks on the limits.
+    #[error("names that begin with {PREFIX:?} are reserved in pick; use [suites.explore]")]
+    Reserved,
 }
 
 impl Exploration {
@@ -109,19 +110,27 @@ impl Exploration {
         if self.pick.contains_key(END) {
             return Err(ExplorationError::End);
         }
+        if self.pick.keys().any(|name| is_limit(name)) {
+            return Err(ExplorationError::Reserved);
+        }
         let limits = self.limits()?;
+        let detail = limits.in_words();
+        let plan = Plan {
+            method: Method::Varied(limits),
+            position: self.timeline.len(),
+        };
         let varied = Scenario {
             id: "varied".to_owned(),
             name: "Varied conditions".to_owned(),
-            detail: limits.in_words(),
+            detail,
             params: self.params.clone(),
             until: relative(&self.until)?,
             seeds: Some(self.runs),
             seed: None,
-            pick: self.pick.clone(),
-            timeline: around(&Method::Varied(limits), &self.timeline, &self.afterwards)?,
+            pick: plan.added_to(&self.pick),
+            timeline: [self.timeline.as_slice(), &self.afterwards].concat(),
         };
-        let short = self.short.as_ref().map(|table| table.scenario(&varied));
+        let short = self.short.as_ref().map(|table| table.scenario(self));
         Ok([varied].into_iter().chain(short.transpose()?).collect())
     }
 
@@ -175,7 +184,7 @@ impl Exploration {
 }
 
 impl ShortTable {
-    fn scenario(&self, varied: &Scenario) -> Result<Scenario, ExplorationError> {
+    fn scenario(&self, parent: &Exploration) -> Result<Scenario, ExplorationError> {
         use ExplorationError::Missing;
         check_kinds(&self.faults)?;
         if self.faults.iter().copied().any(is_outage) && self.outage.is_none() {
@@ -194,35 +203,25 @@ impl ShortTable {
             outage: self.outage,
             delay: self.delay,
         };
-        let mut params = varied.params.clone();
+        let detail = limits.in_words();
+        let plan = Plan {
+            method: Method::Short(limits),
+            position: self.timeline.len(),
+        };
+        let mut params = parent.params.clone();
         params.extend(self.params.clone());
         Ok(Scenario {
             id: "short".to_owned(),
             name: "Faults in a short run".to_owned(),
-            detail: limits.in_words(),
+            detail,
             params,
             until: relative(&self.until)?,
             seeds: Some(self.runs),
             seed: None,
-            pick: varied.pick.clone(),
-            timeline: around(&Method::Short(limits), &self.timeline, &self.afterwards)?,
+            pick: plan.added_to(&parent.pick),
+            timeline: [self.timeline.as_slice(), &self.afterwards].concat(),
         })
     }
-}
-
-fn around(
-    method: &Method,
-    before: &[Event],
-    afterwards: &[Event],
-) -> Result<Vec<Event>, ExplorationError> {
-    if before
-        .iter()
-        .chain(afterwards)
-        .any(|event| json(event).is_some())
-    {
-        return Err(ExplorationError::Directive);
-    }
-    Ok([before, &[method.event()], afterwards].concat())
 }
 
 fn relative(until: &str) -> Result<String, ExplorationError> {

@@ -169,7 +169,7 @@ fn the_partitions_of_a_pair_do_not_overlap() {
         "until": "+1s",
     });
     let short = &scenarios(json!({"short": short})).unwrap()[1];
-    let Ok(Some((_, Method::Short(limits)))) = Method::of(short) else {
+    let Method::Short(limits) = Plan::of(short).unwrap().unwrap().method else {
         panic!("{short:?}");
     };
     let mut lab = start(&Case::new(&suite(), short, 1).unwrap());
@@ -187,7 +187,7 @@ fn the_partitions_of_a_pair_do_not_overlap() {
 #[test]
 fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
     let short = &scenarios(json!({})).unwrap()[1];
-    let Ok(Some((_, Method::Short(limits)))) = Method::of(short) else {
+    let Method::Short(limits) = Plan::of(short).unwrap().unwrap().method else {
         panic!("{short:?}");
     };
     let case = Case::new(&suite(), short, 1).unwrap();

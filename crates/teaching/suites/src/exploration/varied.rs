@@ -5,7 +5,6 @@ use std::ops::Range;
 use faultline_curriculum::suite::{Commands, Event};
 use faultline_sim::{FaultKind, Purpose, Stream};
 use faultline_systems::text::{counted, listed};
-use serde::{Deserialize, Serialize};
 
 use super::outages::{Outages, Spell, Trouble};
 use super::range::{TimeRange, logarithmic};
@@ -19,7 +18,7 @@ const SHARES: [u64; 3] = [10, 30, 50];
 const STREAM: u64 = 0x7661_7269;
 
 /// The limits of varied runs.
-#[derive(Clone, Debug, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Varied {
     pub faults: Vec<FaultKind>,
     pub on: Vec<String>,
@@ -30,7 +29,7 @@ pub(super) struct Varied {
 }
 
 /// The limits of the requests that arrive around a run's first fault.
-#[derive(Clone, Debug, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) struct Burst {
     pub requests: u64,
     /// The range of the mean time between two requests.
@@ -39,7 +38,7 @@ pub(super) struct Burst {
 }
 
 /// Where requests come from.
-#[derive(Clone, Debug, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub(super) enum Load {
     /// Each request is one of these lists of commands.
     Commands(Vec<Commands>),

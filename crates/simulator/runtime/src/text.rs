@@ -4,7 +4,7 @@ use std::fmt;
 
 use faultline_sim::Time;
 #[doc(hidden)]
-pub use faultline_view::plural::pluralise;
+pub use faultline_view::plural::{noun_for, pluralise};
 
 /// Names for clients that stand for people.
 pub const PEOPLE: [&str; 10] = [

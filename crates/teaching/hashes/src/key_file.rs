@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use faultline_input::text::{TextError, decode, normalize};
-use faultline_systems::text::{excerpt, grouped};
+use faultline_systems::text::{counted, excerpt, grouped};
 
 pub use table::{Column, Table};
 
@@ -149,7 +149,7 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
         }
     }
     let notes = [
-        counted(quoted, "key", "keys")
+        counted_if_any(quoted, "key", "keys")
             .map(|keys| format!("Quotation marks around {keys} were removed.")),
         padding.map(|(_, name)| format!("The {name} of empty columns were removed.")),
         unclosed.map(|line| {
@@ -192,9 +192,9 @@ impl Collector {
     /// Returns the keys, with `notes` and the collector's own notes; `None` if there are no keys.
     fn finish(self, notes: impl IntoIterator<Item = Option<String>>) -> Option<KeyFile> {
         let own_notes = [
-            counted(self.repeated, "repeated key was", "repeated keys were")
+            counted_if_any(self.repeated, "repeated key was", "repeated keys were")
                 .map(|keys| format!("{keys} counted once.")),
-            counted(self.trimmed, "key", "keys")
+            counted_if_any(self.trimmed, "key", "keys")
                 .map(|keys| format!("White space around {keys} was removed.")),
         ];
         (!self.keys.is_empty()).then(|| KeyFile {
@@ -254,9 +254,8 @@ fn check(key: &str, line: usize) -> Result<(), KeyFileError> {
     }
 }
 
-fn counted(count: u64, singular: &str, plural: &str) -> Option<String> {
-    let noun = if count == 1 { singular } else { plural };
-    (count > 0).then(|| format!("{} {noun}", grouped(count)))
+fn counted_if_any(count: u64, singular: &str, plural: &str) -> Option<String> {
+    (count > 0).then(|| counted(count, singular, plural))
 }
 
 fn is_heading(cell: &str) -> bool {

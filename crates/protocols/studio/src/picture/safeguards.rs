@@ -3,7 +3,7 @@
 //! reason: nothing else shows them.
 
 use faultline_design::Kind;
-use faultline_runtime::text::{counted, grouped};
+use faultline_runtime::text::{counted, grouped, noun_for};
 use faultline_view::Tone;
 use faultline_view::display::{Bounds, Rect};
 
@@ -63,8 +63,10 @@ fn at_work(moment: &Moment, part: usize) -> Vec<[String; 2]> {
 fn orphans(moment: &Moment, part: usize) -> Option<[String; 2]> {
     let count = moment.status.totals.orphaned_charges;
     (count > 0 && moment.design.parts_of(Kind::Outside).eq([part])).then(|| {
-        let noun = if count == 1 { "charge" } else { "charges" };
-        [format!("{} orphaned", grouped(count)), noun.to_owned()]
+        [
+            format!("{} orphaned", grouped(count)),
+            noun_for(count, "charge"),
+        ]
     })
 }
 

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use faultline_runtime::Scene;
 use faultline_runtime::journal::Journal;
+use faultline_runtime::text::noun_for;
 use faultline_sim::{EntryId, NodeId, Span, World};
 
 use super::{Studio, metrics};
@@ -189,7 +190,6 @@ fn data(totals: &Totals, findings: &Findings) -> String {
     let confirmed = findings.confirmed_writes;
     let uncharged = totals.uncharged_payments;
     let misdirected = findings.misdirected_reads;
-    let plural = |count: u64| if count == 1 { "" } else { "s" };
     let rest = others(&[
         (totals.recovered_writes, "lost and later recovered"),
         (totals.unsaved_writes, "only in memory"),
@@ -201,7 +201,10 @@ fn data(totals: &Totals, findings: &Findings) -> String {
         ),
         (
             uncharged,
-            &format!("payment{} confirmed but never charged", plural(uncharged)),
+            &format!(
+                "{} confirmed but never charged",
+                noun_for(uncharged, "payment")
+            ),
         ),
         (
             totals.orphaned_charges,
@@ -210,8 +213,8 @@ fn data(totals: &Totals, findings: &Findings) -> String {
         (
             misdirected,
             &format!(
-                "read{} that could not see a write to another store",
-                plural(misdirected)
+                "{} that could not see a write to another store",
+                noun_for(misdirected, "read")
             ),
         ),
     ]);

@@ -1,6 +1,7 @@
 //! Calls that return at once, because nothing awaits them.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
+use faultline_runtime::text::noun_for;
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{Expr, ExprCall, Stmt, StmtFunctionDef};
 
@@ -35,8 +36,8 @@ fn forgotten_await(program: &Program, function: &StmtFunctionDef) -> Option<Find
             .iter()
             .map(|call| program.line(call).to_string())
             .collect();
-        let plural = if lines.len() > 1 { "s" } else { "" };
-        advice += &format!(" and on line{plural} {}", lines.join(", "));
+        let noun = noun_for(lines.len(), "line");
+        advice += &format!(" and on {noun} {}", lines.join(", "));
     }
     // The system runs a handler or a callback that is async, but a direct call must be spawned.
     let callers: Vec<_> = (program.statements().filter_map(lone_call))

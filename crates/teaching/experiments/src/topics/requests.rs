@@ -1,6 +1,6 @@
 //! Wording that the topics about serving requests share.
 
-use faultline_systems::text::{capitalised, counted, grouped};
+use faultline_systems::text::{capitalised, counted, grouped, noun_for};
 use faultline_view::chart::number;
 
 use crate::words::instead_of;
@@ -45,7 +45,7 @@ impl<R> Runs<'_, R> {
 
 /// Such as "1 request fails" or "3 requests fail".
 pub fn requests_that(count: u64, singular: &str, plural: &str) -> String {
-    let verb = if count == 1 { singular } else { plural };
+    let verb = noun_for(count, (singular, plural));
     format!("{} {verb}", counted(count, "request", "requests"))
 }
 

@@ -1,7 +1,7 @@
 //! Draws the latest election as a sequence diagram, which stays visible after its messages have
 //! arrived.
 
-use faultline_runtime::text::listed;
+use faultline_runtime::text::{listed, noun_for};
 use faultline_sim::{NodeId, Time};
 use faultline_view::display::{Point, Rect};
 use faultline_view::lanes::{self, Arrow, Event, Lane, LaneDiagram, Symbol};
@@ -103,13 +103,19 @@ pub(super) fn tally(election: &LatestElection, row: Rect, pen: &mut Pen) {
 pub(super) fn sentence(step: &Step) -> String {
     let node = id(step.node);
     let kind = name(step.kind);
-    let plural = if step.peers().count() > 1 { "s" } else { "" };
+    let count = step.peers().count();
     let peers = listed(step.peers().map(|(peer, _)| id(peer)), "and");
     match step.kind {
         Kind::Election | Kind::Coordinator => {
-            format!("Node {node} sent {kind} to node{plural} {peers}.")
+            format!(
+                "Node {node} sent {kind} to {} {peers}.",
+                noun_for(count, "node")
+            )
         }
-        Kind::Ok => format!("Node{plural} {peers} sent OK to node {node}."),
+        Kind::Ok => format!(
+            "{} {peers} sent OK to node {node}.",
+            noun_for(count, "Node")
+        ),
         Kind::PingTimeout => format!("Node {node} got no reply from its leader in time."),
         Kind::OkTimeout => format!("Node {node} got no OK in time."),
         Kind::CoordinatorTimeout => format!("Node {node} got no Coordinator message in time."),

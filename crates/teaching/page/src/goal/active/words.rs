@@ -2,6 +2,7 @@
 
 use faultline_goals::{Board, Kind, Mark, Subject, Verdict};
 use faultline_sim::Span;
+use faultline_systems::text::noun_for;
 
 use super::{ActiveGoal, Author};
 use crate::{LessonState, clock};
@@ -142,9 +143,9 @@ impl ActiveGoal {
         }
         let button = board.button.as_ref()?;
         (board.max_moves == Some(board.moves) && !page.playback.is_playing()).then(|| {
-            let made = if board.moves == 1 { "move" } else { "moves" };
+            let moves = noun_for(board.moves, "move");
             format!(
-                "You have made your {made}. Now press \u{201c}{button}\u{201d} to see what happens, or Undo to change your mind."
+                "You have made your {moves}. Now press \u{201c}{button}\u{201d} to see what happens, or Undo to change your mind."
             )
         })
     }

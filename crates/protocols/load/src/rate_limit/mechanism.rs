@@ -14,7 +14,7 @@ use faultline_view::mechanism::{ClusterLayout, Diagram, Pen, Side};
 use faultline_view::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 use super::limiter::Algorithm;
-use super::process::{Key, Message, Node, SERVER, Settings};
+use super::process::{GOOD, Key, Message, Node, SERVER, Settings};
 use super::{RateLimit, client_title, clients};
 use crate::ports::add_ports;
 use gauge::Gauge;
@@ -160,10 +160,35 @@ fn row(within: Rect, index: usize, count: usize) -> Rect {
     )
 }
 
+/// Removes a node from a picture, with its links and messages.
+fn remove_node(cluster: &mut Topology, removed: u32) {
+    let renumber = |ends: [&mut u32; 2]| {
+        ends.into_iter().all(|end| {
+            let stays = *end != removed;
+            *end -= u32::from(*end > removed);
+            stays
+        })
+    };
+    cluster
+        .links
+        .retain_mut(|link| renumber([&mut link.a, &mut link.b]));
+    cluster
+        .messages
+        .retain_mut(|message| renumber([&mut message.from, &mut message.to]));
+    cluster
+        .losses
+        .retain_mut(|loss| renumber([&mut loss.from, &mut loss.to]));
+    cluster.nodes.remove(removed as usize);
+    if !cluster.sides.is_empty() {
+        cluster.sides.remove(removed as usize);
+    }
+}
+
 impl Diagram for Limiter {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         let unit = pen.unit;
-        let count = self.traces.len();
+        let hidden_clients = usize::from(!pen.shows("good"));
+        let count = self.traces.len() - hidden_clients;
         let (title, area) = pen.area.split_top(unit * 1.6);
         let [name, full, short] = &self.title;
         let mut at = title.at(0.0, 0.45);
@@ -203,9 +228,10 @@ impl Diagram for Limiter {
                 (nodes.split_bottom(2.0).0, Some(traces))
             }
         };
-        self.paint_nodes(cluster, nodes, is_beside, pen);
+        self.paint_nodes(cluster, hidden_clients, nodes, is_beside, pen);
         if let Some(area) = traces {
-            trace::paint(&self.traces, &self.axis, area, !is_beside, pen);
+            let traces = &self.traces[hidden_clients..];
+            trace::paint(traces, &self.axis, area, !is_beside, pen);
         }
     }
 
@@ -229,15 +255,25 @@ impl Diagram for Limiter {
     }
 
     fn parts(&self) -> &'static [&'static str] {
-        &["trace", "level"]
+        &["trace", "level", "good"]
     }
 }
 
 impl Limiter {
-    /// The clients in a column, and the server as a box with their gauges in it.
-    fn paint_nodes(&self, cluster: &Topology, area: Rect, is_beside: bool, pen: &mut Pen) {
+    /// The clients in a column, and the server as a box with their gauges in it. `hidden_clients`
+    /// is 1 to leave out the good user, and 0 otherwise.
+    fn paint_nodes(
+        &self,
+        cluster: &Topology,
+        hidden_clients: usize,
+        area: Rect,
+        is_beside: bool,
+        pen: &mut Pen,
+    ) {
         let unit = pen.unit;
-        let count = self.traces.len();
+        let count = self.traces.len() - hidden_clients;
+        let has_own_gauges = self.gauges.len() > 1;
+        let gauges = &self.gauges[if has_own_gauges { hidden_clients } else { 0 }..];
         let width = (area.width * 0.44).max((area.width * 0.55).clamp(unit * 11.6, unit * 13.6));
         let server = area.split_right(width).1.inset(1.0, 1.0);
         let (heading, rows) = server.split_top(unit * 1.4);
@@ -253,7 +289,10 @@ impl Limiter {
         places.extend((0..count).map(place));
 
         let mut cluster = cluster.clone();
-        if self.gauges.len() > 1 {
+        if hidden_clients > 0 {
+            remove_node(&mut cluster, GOOD.0);
+        }
+        if has_own_gauges {
             let level_with = |index| {
                 if is_beside {
                     place(index).y
@@ -273,7 +312,10 @@ impl Limiter {
         // Place the clients' labels here, because automatically placed ones would move about among
         // the links.
         let has_two_lines = pitch >= radius * 1.5 + unit * 3.0;
-        for (node, pace) in cluster.nodes[1..].iter_mut().zip(&self.paces) {
+        for (node, pace) in cluster.nodes[1..]
+            .iter_mut()
+            .zip(&self.paces[hidden_clients..])
+        {
             if has_two_lines && node.state.is_empty() && node.status == NodeStatus::Up {
                 node.state = pace.clone().into();
             }
@@ -308,8 +350,8 @@ impl Limiter {
         let style = pen.small(Tone::Ink).bold().centered();
         let names = &names[usize::from(is_down)..];
         pen.text_within(names, heading.at(0.5, 0.6), style, heading.width - 10.0);
-        for (index, gauge) in self.gauges.iter().enumerate() {
-            let cell = row(rows, index, self.gauges.len()).inset(unit * 0.4, 0.0);
+        for (index, gauge) in gauges.iter().enumerate() {
+            let cell = row(rows, index, gauges.len()).inset(unit * 0.4, 0.0);
             if index > 0 {
                 let rule = (cell.at(0.0, 0.0), cell.at(1.0, 0.0));
                 pen.list.segments([rule], Stroke::new(Tone::Hair, 1.0));

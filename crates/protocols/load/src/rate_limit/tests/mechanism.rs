@@ -41,6 +41,21 @@ const STATES: [(&str, &str); 9] = [
 const QUIET: &str = "good_every=60s bad_every=60s";
 
 #[test]
+fn the_good_user_can_be_left_out_of_any_picture() {
+    for (set, commands) in STATES {
+        let mut lab = run(set, commands, "0s");
+        for at in ["1003ms", "7777ms"] {
+            seek(&mut lab, at);
+            let text = |hidden: &[&str]| mechanism_on_a_phone(&lab, hidden).texts().join(" ");
+            assert!(text(&[]).contains("Good user"), "{set} at {at}");
+            let rest = text(&["good"]);
+            assert!(!rest.contains("Good"), "{set} at {at}: {rest}");
+            assert!(rest.contains("Greedy user"), "{set} at {at}: {rest}");
+        }
+    }
+}
+
+#[test]
 fn a_burst_empties_the_bucket_and_it_refills() {
     let mut lab = run(QUIET, "1s burst bad", "1001ms");
     assert_eq!(lab.view().cluster.messages.len(), 12);

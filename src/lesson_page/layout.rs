@@ -113,7 +113,7 @@ impl PageView<'_> {
             .child(self.popover().map_or(activity.menu, Html::from));
         let said = super::live_region::view(state.status());
         let top = if state.is_presenting() {
-            self.room_keys()
+            self.room_keys(activity.keys)
         } else if is_in_article {
             Html::default()
         } else {
@@ -214,12 +214,12 @@ impl PageView<'_> {
         Some(html! { <Ink stage={self.component.stages.whole.clone()} {sheet} /> })
     }
 
-    fn room_keys(&self) -> Html {
+    fn room_keys(&self, keys: Option<&'static str>) -> Html {
         let note = self.state.presenter().note();
         let is_counting = self.state.tally().is_some_and(|vote| vote.typed.is_some());
         let on_press = self.link.callback(Message::Press);
         let content = Callback::from(move |tools: &'static Tools| {
-            (tools.room_keys)(is_counting, note, on_press.clone())
+            (tools.room_keys)(keys, is_counting, note, on_press.clone())
         });
         el("aside")
             .class("room-keys")

@@ -15,13 +15,24 @@ const KEYS: &str = "Page ↓ next · Page ↑ back · A ask · Shift+Q own quest
 const VOTING: &str =
     "Press 1 to add a vote for A, 2 for B, and so on (Shift removes one), or type the totals.";
 
-pub fn content(is_counting: bool, note: Option<&'static str>, on_press: Callback<Press>) -> Html {
+/// The type of [`content`].
+pub type Draw = fn(Option<&'static str>, bool, Option<&'static str>, Callback<Press>) -> Html;
+
+/// Lists `keys`, or else a lesson's keys. A `note` on the last press takes the list's place.
+pub fn content(
+    keys: Option<&'static str>,
+    is_counting: bool,
+    note: Option<&'static str>,
+    on_press: Callback<Press>,
+) -> Html {
     let words = note.or(is_counting.then_some(VOTING));
-    html! { <RoomKeys {words} {on_press} /> }
+    let keys = keys.unwrap_or(KEYS);
+    html! { <RoomKeys {keys} {words} {on_press} /> }
 }
 
 #[derive(PartialEq, Properties)]
 struct Props {
+    keys: &'static str,
     /// Text shown instead of the list of keys.
     words: Option<&'static str>,
     on_press: Callback<Press>,
@@ -56,7 +67,7 @@ fn RoomKeys(props: &Props) -> Html {
     };
     el("div")
         .class_if("reminder", *is_shown, "shown")
-        .child(el("p").text(props.words.unwrap_or(KEYS)))
+        .child(el("p").text(props.words.unwrap_or(props.keys)))
         .child(button("Help (?)", Press::Help))
         .child(button("Exit (F)", Press::Present))
         .into()

@@ -86,7 +86,7 @@ pub struct Tools {
     pub backup: fn(&Progress) -> bool,
     /// Renders presenter mode's key reminder, given whether raised hands are being counted and why
     /// the last key did nothing.
-    pub room_keys: fn(bool, Option<&'static str>, Callback<Press>) -> Html,
+    pub room_keys: room_keys::Draw,
     /// A learner's closing questions and recap.
     pub end_page: fn(recap::Props) -> Html,
     /// The closing questions and the recap in presenter mode.

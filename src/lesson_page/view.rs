@@ -85,4 +85,6 @@ pub struct Screen {
     pub menu: Html,
     /// Marks on the timeline, and what takes the place of the tools' button.
     pub strip: Option<(Html, Html)>,
+    /// The keys that presenter mode lists, if they differ from a lesson's.
+    pub keys: Option<&'static str>,
 }

@@ -64,13 +64,11 @@ impl GoalView<'_> {
                 Kind::Decide => "lesson turn turn-decide",
                 _ => "lesson turn",
             },
-            top: None,
-            strip: None,
             heading: heading.into(),
-            stage: None,
             card: slot(card),
             sentence,
             menu: slot(self.menu(&view.cluster)),
+            ..Screen::default()
         }
     }
 

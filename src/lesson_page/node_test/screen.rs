@@ -29,11 +29,9 @@ pub fn draw(page: &PageView) -> Option<Screen> {
         },
         top: Some(top(page, has_module)),
         heading: heading.into(),
-        stage: None,
-        strip: None,
         card: side(state.session(), &state.selection().selected().what).into(),
         sentence: page.refusal().map(Html::from).unwrap_or_default(),
-        menu: Html::default(),
+        ..Screen::default()
     })
 }
 

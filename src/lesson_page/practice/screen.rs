@@ -20,6 +20,8 @@ use crate::workspace::panel::Panel;
 
 /// The id that [`Control::FirstOffer`](faultline_page::Control::FirstOffer) focuses.
 const FIRST_OFFER: &str = "first-offer";
+const PRESENTER_KEYS: &str = "Page ↓ next · N similar problem · A ask · Shift+Q own question · \
+    I invite · B blank · R speaker view · ? help · F exit";
 
 pub fn draw(page: &PageView) -> Option<Screen> {
     let practice = page.state.activity().get::<Practice>()?;
@@ -35,6 +37,7 @@ pub fn draw(page: &PageView) -> Option<Screen> {
         heading: question.into(),
         sentence: view.reply().into(),
         strip: Some(Default::default()),
+        keys: Some(PRESENTER_KEYS),
         ..Screen::default()
     })
 }

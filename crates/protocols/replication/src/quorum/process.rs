@@ -438,7 +438,8 @@ impl Client {
 
     /// Recovers the counter of a client that lost its disk. A reply with a version above the
     /// counter shows that the open writes may be too old for the replicas to keep, so they must
-    /// fail.
+    /// fail. This is a best effort: a write that reuses exactly the replicas' version goes
+    /// unnoticed, and is acknowledged without being stored.
     fn recover_counter(&mut self, version: u32, out: &mut Outbox<'_, Node>) {
         if version > out.disk().issued {
             out.write_disk(|disk| disk.issued = version);

@@ -59,7 +59,7 @@ pub struct Args {
     /// zip files of these, such as Canvas and Moodle export.
     #[arg(value_name = "PATH", required = true)]
     paths: Vec<String>,
-    /// What gets a row; defaults to each student, and each link in a file outside students' folders.
+    /// The unit of a row; by default, each student, and each link in a file outside their folders.
     #[arg(long, value_enum, value_name = "UNIT")]
     per: Option<Per>,
     /// The output format.

@@ -31,7 +31,7 @@ pub struct Args {
     /// The data model of the history; detected if left out.
     #[arg(long, value_enum)]
     model: Option<Recorded>,
-    /// What every register holds at the start, such as 0; nothing if left out.
+    /// The initial value of every register, such as 0; nothing if left out.
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
     initial: Option<String>,
     /// How long to search, in real time: 10s, 5m.

@@ -15,7 +15,7 @@ use crate::program;
 /// How many characters of a link are used as its name in the results.
 const LINK_NAME_CHARS: usize = 60;
 
-/// What gets a row of the results.
+/// The unit that each row of the results describes.
 #[derive(Clone, Copy, PartialEq, clap::ValueEnum)]
 pub enum Per {
     /// Each student in an export, and each subfolder, zip file or other file in a folder.

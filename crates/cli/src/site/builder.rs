@@ -14,7 +14,7 @@ use super::{Page, Purpose, archive};
 use crate::course::{self, Base, LessonsFolder};
 use crate::failure::Failure;
 
-/// What goes into a site.
+/// The options that choose a site's contents.
 #[derive(clap::Args)]
 pub struct CourseArgs {
     #[command(flatten)]

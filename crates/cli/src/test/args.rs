@@ -76,7 +76,7 @@ pub struct Args {
     /// The share of requests that must succeed: total, or a number from 0 to 1.
     #[arg(long, value_name = "SHARE", value_parser = availability)]
     pub availability: Option<f64>,
-    /// What transactions must satisfy, separated by commas: read-uncommitted, read-committed,
+    /// The isolation levels to check, separated by commas: read-uncommitted, read-committed,
     /// read-atomic, snapshot-isolation, repeatable-read, serializable, strict-serializable.
     #[arg(long, value_name = "MODELS", default_value = "strict-serializable")]
     pub consistency_models: String,

@@ -20,7 +20,7 @@ pub struct Settings {
     /// How many replicas must acknowledge a write before it succeeds.
     #[param("W, write quorum", default = 2, range = 1..=9)]
     pub w: u32,
-    /// What happens automatically: the workshop's three reads and two crashes, alternating writes
+    /// The automatic workload: the workshop's three reads and two crashes, alternating writes
     /// and reads on a reliable network, the same on a slow and lossy network, or nothing. In
     /// two-clients, Alice writes and Bob reads on command, from opposite ends of the network. In
     /// failures, each of 1,000 trials crashes replicas at random, then writes and reads. In roaming,

@@ -47,7 +47,7 @@ pub struct Settings {
     /// How many nodes hold the keys before the change.
     #[param("Initial nodes", default = 3, range = 1..=25)]
     pub nodes: u32,
-    /// What happens to the cluster after one second: the next node joins, the last one leaves, or
+    /// The change to the cluster after one second: the next node joins, the last one leaves, or
     /// nothing.
     #[param("Change", default = Planned::Add)]
     pub change: Planned,
@@ -72,7 +72,7 @@ pub struct Settings {
     /// clockwise.
     #[param("Replicas", unit = "per key", default = 1, range = 1..=4)]
     pub replicas: u32,
-    /// What the stage draws: where the keys are, which keys have the same hash, how often each bit
+    /// The picture to draw: where the keys are, which keys have the same hash, how often each bit
     /// of a key flips each bit of its hash, or charts of the moves and the load.
     #[param("Picture", default = Pictured::Placement)]
     pub picture: Pictured,

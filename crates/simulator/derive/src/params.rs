@@ -34,8 +34,8 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
         types.push(&field.ty);
         match attribute.parse_args_with(FieldRole::parse)? {
             FieldRole::Computed(value) => values.push(quote!(#value)),
-            FieldRole::Parameter(declared) => {
-                specs.push(spec(field, &declared)?);
+            FieldRole::Parameter(args) => {
+                specs.push(spec(field, &args)?);
                 let name = ident.to_string();
                 values.push(quote!(values.read(#name)));
             }
@@ -55,9 +55,9 @@ pub(crate) fn derive(input: &DeriveInput) -> Result<TokenStream> {
     })
 }
 
-/// The role of a field.
+/// Whether a field is a parameter or a computed value, according to its `#[param]` attribute.
 enum FieldRole {
-    Parameter(Box<Declared>),
+    Parameter(Box<ParamArgs>),
     /// A value computed from the fields before it.
     Computed(Expr),
 }
@@ -65,7 +65,7 @@ enum FieldRole {
 impl FieldRole {
     fn parse(input: ParseStream) -> Result<Self> {
         if !input.peek(Ident) {
-            return Ok(Self::Parameter(Box::new(Declared::parse(input)?)));
+            return Ok(Self::Parameter(Box::new(ParamArgs::parse(input)?)));
         }
         let key: Ident = input.parse()?;
         input.parse::<Token![=]>()?;
@@ -77,7 +77,7 @@ impl FieldRole {
 }
 
 /// The arguments of `#[param("Label", ...)]`.
-struct Declared {
+struct ParamArgs {
     label: LitStr,
     unit: String,
     default: Expr,
@@ -86,7 +86,7 @@ struct Declared {
     presets: Option<Expr>,
 }
 
-impl Declared {
+impl ParamArgs {
     fn parse(input: ParseStream) -> Result<Self> {
         let label = input.parse()?;
         let mut unit = String::new();
@@ -134,13 +134,13 @@ impl Declared {
     }
 }
 
-fn spec(field: &Field, declared: &Declared) -> Result<TokenStream> {
+fn spec(field: &Field, args: &ParamArgs) -> Result<TokenStream> {
     let ident = field.ident.as_ref().map(ToString::to_string);
-    let kind = kind(&field.ty, declared)?;
-    let label = &declared.label;
-    let unit = &declared.unit;
+    let kind = kind(&field.ty, args)?;
+    let label = &args.label;
+    let unit = &args.unit;
     let help = doc(&field.attrs);
-    let presets = declared
+    let presets = args
         .presets
         .as_ref()
         .map_or(quote!(&[]), |presets| quote!(#presets));
@@ -157,9 +157,9 @@ fn spec(field: &Field, declared: &Declared) -> Result<TokenStream> {
 }
 
 /// The parameter's `ParamKind`, chosen by the field's type.
-fn kind(field_type: &Type, declared: &Declared) -> Result<TokenStream> {
-    let default = &declared.default;
-    let log = declared.log;
+fn kind(field_type: &Type, args: &ParamArgs) -> Result<TokenStream> {
+    let default = &args.default;
+    let log = args.log;
     let name = match field_type {
         Type::Path(path) => path.path.segments.last().map(|last| last.ident.to_string()),
         _ => None,
@@ -167,15 +167,15 @@ fn kind(field_type: &Type, declared: &Declared) -> Result<TokenStream> {
     let kind = quote!(::faultline_systems::ParamKind);
     Ok(match name.as_deref() {
         Some("u32") => {
-            let (min, max) = declared.range()?;
+            let (min, max) = args.range()?;
             quote!(#kind::Int { min: #min, max: #max, default: #default, log: #log })
         }
         Some("f64") => {
-            let (min, max) = declared.range()?;
+            let (min, max) = args.range()?;
             quote!(#kind::Float { min: #min, max: #max, default: #default, log: #log })
         }
         Some("Span") => {
-            let (min, max) = declared.range()?;
+            let (min, max) = args.range()?;
             let (min, max) = (span(min)?, span(max)?);
             let Expr::Lit(default) = default else {
                 return Err(Error::new_spanned(default, "use a time such as \"250ms\""));
@@ -190,23 +190,23 @@ fn kind(field_type: &Type, declared: &Declared) -> Result<TokenStream> {
 
 /// A time such as `"250ms"`, as a constant.
 fn span(text: &Lit) -> Result<TokenStream> {
-    let bad = || {
+    let invalid = || {
         Error::new_spanned(
             text,
             "use a whole time such as \"100us\", \"250ms\" or \"3s\"",
         )
     };
     let Lit::Str(text) = text else {
-        return Err(bad());
+        return Err(invalid());
     };
     let text = text.value();
     let digits = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-    let number: u64 = digits.parse().map_err(|_| bad())?;
+    let number: u64 = digits.parse().map_err(|_| invalid())?;
     let micros = match &text[digits.len()..] {
         "us" => number,
         "ms" => number * 1_000,
         "s" => number * 1_000_000,
-        _ => return Err(bad()),
+        _ => return Err(invalid()),
     };
     Ok(quote!(::faultline_sim::Span::from_micros(#micros)))
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::format::storage;
 
 /// How many designs are kept: the latest ones, and the best.
-const KEPT_MAX: usize = 6;
+const MAX_DESIGNS: usize = 6;
 
 /// A program and its results.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -83,10 +83,11 @@ impl Designs {
     /// Adds a design, replacing any with the same code unless that scored better. If the list is
     /// full, the oldest design other than the best is evicted.
     pub fn add(&mut self, design: Design) {
-        self.0
-            .retain(|kept| kept.code.trim() != design.code.trim() || kept.rank() > design.rank());
+        self.0.retain(|stored_design| {
+            stored_design.code.trim() != design.code.trim() || stored_design.rank() > design.rank()
+        });
         self.0.push(design);
-        if self.0.len() > KEPT_MAX {
+        if self.0.len() > MAX_DESIGNS {
             let oldest = usize::from(self.best() == Some(0));
             self.0.remove(oldest);
         }
@@ -98,14 +99,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_designs_are_kept_and_the_best() {
+    fn eviction_spares_the_best_and_the_latest_designs() {
         let mut designs = Designs::default();
         for (code, score) in (0..9).zip([1.0, 9.0, 2.0, 3.0, 4.0, 5.0, 6.0, 7.0, 9.0]) {
             let code = format!("{code}");
             let figures = vec![score];
             designs.add(Design { code, figures });
         }
-        let codes: Vec<_> = designs.0.iter().map(|kept| &*kept.code).collect();
+        let codes: Vec<_> = designs
+            .0
+            .iter()
+            .map(|stored_design| &*stored_design.code)
+            .collect();
         assert_eq!(codes, ["1", "4", "5", "6", "7", "8"]);
         assert_eq!(designs.best(), Some(0), "a tie goes to the oldest");
         assert_eq!(

@@ -38,16 +38,16 @@ pub use turbulence::Turbulence;
 use workloads::Workload;
 
 /// The number of trials in a batch.
-const BATCH: usize = 32;
+const BATCH_SIZE: usize = 32;
 /// The first batch is smaller, since a shallow bug shows in a few runs.
-const FIRST_BATCH: usize = 8;
+const FIRST_BATCH_SIZE: usize = 8;
 /// The batch size when searching a design. It is small because a design's runs have a hundred times
 /// as many events.
-const DESIGN_BATCH: usize = 4;
+const DESIGN_BATCH_SIZE: usize = 4;
 /// How many batches are purely random before the systematic search begins.
-const RANDOM_FIRST: u64 = 128;
+const RANDOM_BATCHES: u64 = 128;
 /// The maximum number of queued plans.
-const NEXT_MAX: usize = 100_000;
+const MAX_QUEUED_PLANS: usize = 100_000;
 
 /// The input to a fault search.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -86,11 +86,11 @@ pub struct Exploration {
     is_driven: bool,
     is_idle: bool,
     has_design: bool,
-    /// The network without faults.
+    /// The settings of a network link without faults.
     healthy: Link,
     workloads: Vec<Workload>,
     events_max: u64,
-    /// How long a run goes on after the time for faults.
+    /// How long a run continues after the period in which faults are injected.
     aftermath: Span,
     claims: Vec<Claim>,
     runs: u64,
@@ -102,7 +102,7 @@ pub struct Exploration {
     /// The queue of plans to try, most of which add one fault to an earlier plan.
     next: VecDeque<Plan>,
     /// The plans of the current batch.
-    trying: Vec<Plan>,
+    batch: Vec<Plan>,
     found: Option<Shrinking>,
     found_in: Option<u64>,
 }
@@ -141,7 +141,7 @@ pub struct Counterexample {
 
 /// The error when a system has no property of the given name that could be violated.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
-#[error("{system} has {}", what_is_missing(.given, .allowed))]
+#[error("{system} has {}", describe_missing(.given, .allowed))]
 pub struct NoProperty {
     system: &'static str,
     /// Empty if no property was named.
@@ -149,7 +149,7 @@ pub struct NoProperty {
     allowed: Vec<&'static str>,
 }
 
-fn what_is_missing(given: &str, allowed: &[&str]) -> String {
+fn describe_missing(given: &str, allowed: &[&str]) -> String {
     let names = listed(allowed, "or");
     match (given, allowed) {
         (_, []) => "no invariant or liveness property, so there is nothing to violate".to_owned(),
@@ -185,9 +185,9 @@ impl Exploration {
                 run.until += report.within.unwrap_or_default().as_nanos();
             }
             let faults = faults.as_deref().unwrap_or(report.survives);
-            let is_alike =
+            let is_same_claim =
                 |claim: &&mut Claim| claim.faults == faults && claim.recovery == recovery;
-            match claims.iter_mut().find(is_alike) {
+            match claims.iter_mut().find(is_same_claim) {
                 Some(claim) => claim.properties.push(report.name),
                 None => claims.push(Claim {
                     faults: faults.to_vec(),
@@ -224,7 +224,7 @@ impl Exploration {
             fault_free_seeds: 0,
             states: BTreeSet::new(),
             next: VecDeque::new(),
-            trying: Vec::new(),
+            batch: Vec::new(),
             found: None,
             found_in: None,
         })
@@ -233,18 +233,18 @@ impl Exploration {
     /// The next batch of trials. It is empty once a counterexample has been fully shrunk.
     pub fn trials(&mut self) -> Vec<Trial> {
         self.batches += 1;
-        self.trying = match &mut self.found {
-            Some(found) => found.smaller(self.run.seed),
+        self.batch = match &mut self.found {
+            Some(found) => found.candidates(self.run.seed),
             None if self.has_design => {
                 let plan = |_| self.next.pop_front().unwrap_or_else(|| self.random_plan());
-                (0..DESIGN_BATCH).map(plan).collect()
+                (0..DESIGN_BATCH_SIZE).map(plan).collect()
             }
-            None if self.batches == 1 && self.workloads.len() > 1 => self.workloads_alone(),
-            None if self.batches <= RANDOM_FIRST || !self.batches.is_multiple_of(4) => {
+            None if self.batches == 1 && self.workloads.len() > 1 => self.fault_free_plans(),
+            None if self.batches <= RANDOM_BATCHES || !self.batches.is_multiple_of(4) => {
                 let count = match self.batches {
-                    1 => FIRST_BATCH,
-                    2 => BATCH - self.runs as usize % BATCH,
-                    _ => BATCH,
+                    1 => FIRST_BATCH_SIZE,
+                    2 => BATCH_SIZE - self.runs as usize % BATCH_SIZE,
+                    _ => BATCH_SIZE,
                 };
                 (0..count).map(|_| self.random_plan()).collect()
             }
@@ -252,17 +252,17 @@ impl Exploration {
                 if self.next.is_empty() {
                     self.queue_fault_free_runs();
                 }
-                let count = self.next.len().min(BATCH);
+                let count = self.next.len().min(BATCH_SIZE);
                 self.next.drain(..count).collect()
             }
         };
-        self.runs += self.trying.len() as u64;
-        self.trying.iter().map(|plan| self.trial(plan)).collect()
+        self.runs += self.batch.len() as u64;
+        self.batch.iter().map(|plan| self.trial(plan)).collect()
     }
 
     /// Records the outcomes of the last batch, in the order of its trials.
     pub fn take(&mut self, outcomes: Vec<Outcome>) {
-        let mut plans = std::mem::take(&mut self.trying);
+        let mut plans = std::mem::take(&mut self.batch);
         for (plan, outcome) in plans.iter_mut().zip(&outcomes) {
             plan.faults.extend(outcome.injected.iter().cloned());
             if let Some((_, violation)) = outcome.violation {
@@ -277,7 +277,7 @@ impl Exploration {
             if let Some(violation) = outcome.violation {
                 self.found_in = Some(number);
                 let effort = if !self.run.protocol.is_empty() {
-                    Effort::SPARING
+                    Effort::PYTHON
                 } else if self.has_design {
                     Effort::DESIGN
                 } else {
@@ -288,7 +288,10 @@ impl Exploration {
             }
             for branch in outcome.branches {
                 let is_in_time = branch.at.as_nanos() <= self.run.until;
-                if is_in_time && self.states.insert(branch.state) && self.next.len() < NEXT_MAX {
+                if is_in_time
+                    && self.states.insert(branch.state)
+                    && self.next.len() < MAX_QUEUED_PLANS
+                {
                     let more = branch.faults.into_iter().map(|fault| Plan {
                         faults: [&plan.faults[..], &[(branch.at, fault)]].concat(),
                         ..plan.clone()
@@ -335,7 +338,7 @@ impl Exploration {
     }
 
     /// One fault-free plan for each combination of workload and claim.
-    fn workloads_alone(&self) -> Vec<Plan> {
+    fn fault_free_plans(&self) -> Vec<Plan> {
         let plans = (0..self.workloads.len()).flat_map(|workload| {
             (0..self.claims.len()).map(move |claim| Plan {
                 claim,
@@ -344,7 +347,7 @@ impl Exploration {
                 ..Plan::default()
             })
         });
-        plans.take(BATCH).collect()
+        plans.take(BATCH_SIZE).collect()
     }
 
     /// Queues a fault-free run for each claim, with the next seed.

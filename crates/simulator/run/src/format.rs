@@ -56,33 +56,34 @@ impl Run {
                 .map(|(spec, value)| (spec.name.to_owned(), value.to_string()))
                 .collect()
         };
-        self.respelled(system, all).unwrap_or_else(|| self.clone())
+        self.with_params_from(system, all)
+            .unwrap_or_else(|| self.clone())
     }
 
     /// The same run with only the parameters that differ from their defaults and presets. A run
     /// with invalid parameters is left as it is.
     #[must_use]
     pub fn with_fewest_params(&self, system: &SystemInfo) -> Run {
-        self.respelled(system, Values::differences)
+        self.with_params_from(system, Values::differences)
             .unwrap_or_else(|| self.clone())
     }
 
-    fn respelled(
+    fn with_params_from(
         &self,
         system: &SystemInfo,
-        spell: fn(&Values) -> Vec<(String, String)>,
+        list_params: fn(&Values) -> Vec<(String, String)>,
     ) -> Option<Run> {
         let parse = |params: &[(String, String)]| system.values(params).ok();
         let mut run = self.clone();
-        run.params = spell(&parse(&self.params)?);
-        // Compute each pane's overrides against the respelled shared parameters, because a shared
+        run.params = list_params(&parse(&self.params)?);
+        // Compute each pane's overrides against the rewritten shared parameters, because a shared
         // parameter that is spelled out overrides the pane's presets.
         let shared = parse(&run.params)?;
         for pane in &mut run.panes {
-            let own = parse(&over(&self.params, &pane.set))?;
-            pane.set = own.differences_from(&shared);
-            if own.design().is_some() && sets_design(&pane.set) {
-                pane.set = over(&pane.set, &spell(&own));
+            let pane_values = parse(&over(&self.params, &pane.set))?;
+            pane.set = pane_values.differences_from(&shared);
+            if pane_values.design().is_some() && sets_design(&pane.set) {
+                pane.set = over(&pane.set, &list_params(&pane_values));
             }
         }
         Some(run)

@@ -27,7 +27,7 @@ pub const LINK_VERSION: u64 = 3;
 /// The maximum length of an encoded run, which browsers and chat programs can still carry.
 pub const MAX_LINK_CHARS: usize = 32 * 1024;
 /// The compression level, out of 10. Runs are small, so a high level is cheap.
-const COMPRESSION: u8 = 9;
+const COMPRESSION_LEVEL: u8 = 9;
 /// The maximum size of a decompressed run, in bytes.
 pub const MAX_RUN_BYTES: usize = 256 * 1024;
 /// The maximum number of commands in a run.
@@ -195,14 +195,14 @@ impl Run {
     /// Checks that every part of the run is within the limits of a link.
     ///
     /// # Errors
-    /// [`LinkError::Limit`] for the first part that does not.
+    /// [`LinkError::Limit`] for the first part that exceeds its limit.
     pub fn check_limits(&self) -> Result<(), LinkError> {
         check_name("system", &self.system, false)?;
         check_name("lesson", &self.lesson, true)?;
         check_name("step", &self.step, true)?;
         check_params("parameter", &self.params)?;
         check_file("program", &self.code)?;
-        at_most("list of panes", self.panes.len(), MAX_PANES, "entries")?;
+        check_count("list of panes", self.panes.len(), MAX_PANES, "entries")?;
         for pane in &self.panes {
             check_name("pane", &pane.id, false)?;
             check_line("pane's title", &pane.title, MAX_TITLE_BYTES)?;
@@ -210,13 +210,13 @@ impl Run {
             check_params("pane's parameter", &pane.set)?;
         }
         let commands = &self.commands;
-        at_most("list of commands", commands.len(), MAX_COMMANDS, "entries")?;
+        check_count("list of commands", commands.len(), MAX_COMMANDS, "entries")?;
         for (index, command) in commands.iter().enumerate() {
             let what = format!("command {}", index + 1);
             check_time(&what, command.at)?;
             check_line(&what, &command.text, MAX_COMMAND_BYTES)?;
-            let is_late = index > 0 && commands[index - 1].at > command.at;
-            if is_late {
+            let is_out_of_order = index > 0 && commands[index - 1].at > command.at;
+            if is_out_of_order {
                 let problem =
                     "is earlier than the previous command; commands must be in time order";
                 return Err(limit(&what, problem.to_owned()));
@@ -246,7 +246,7 @@ pub fn encode(value: &impl Serialize) -> Result<String, LinkError> {
     if bytes.len() > MAX_RUN_BYTES {
         return Err(LinkError::TooLarge);
     }
-    let packed = compress_to_vec_zlib(&bytes, COMPRESSION);
+    let packed = compress_to_vec_zlib(&bytes, COMPRESSION_LEVEL);
     let code = format!("{LINK_VERSION}.{}", URL_SAFE_NO_PAD.encode(packed));
     if code.len() > MAX_LINK_CHARS {
         return Err(LinkError::TooLong { given: code.len() });
@@ -337,8 +337,8 @@ fn version_and_body(code: &str) -> Option<(u64, &str)> {
 
 /// Decodes and decompresses the body of a code.
 fn unpack(body: &str) -> Result<Vec<u8>, LinkError> {
-    let foreign = |c: &char| !(c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
-    if let Some((index, character)) = body.chars().enumerate().find(|(_, c)| foreign(c)) {
+    let is_invalid = |c: &char| !(c.is_ascii_alphanumeric() || matches!(c, '-' | '_'));
+    if let Some((index, character)) = body.chars().enumerate().find(|(_, c)| is_invalid(c)) {
         return Err(LinkError::Character {
             position: index + 1,
             character,
@@ -369,7 +369,7 @@ fn limit(what: &str, problem: String) -> LinkError {
     }
 }
 
-fn at_most(what: &str, given: usize, allowed: usize, unit: &str) -> Result<(), LinkError> {
+fn check_count(what: &str, given: usize, allowed: usize, unit: &str) -> Result<(), LinkError> {
     if given <= allowed {
         return Ok(());
     }
@@ -404,7 +404,7 @@ fn check_line(what: &str, text: &str, allowed: usize) -> Result<(), LinkError> {
 }
 
 fn check_text(what: &str, text: &str, allowed: usize, controls: &[char]) -> Result<(), LinkError> {
-    at_most(what, text.len(), allowed, "bytes")?;
+    check_count(what, text.len(), allowed, "bytes")?;
     match text
         .chars()
         .find(|c| c.is_control() && !controls.contains(c))
@@ -419,7 +419,7 @@ fn check_text(what: &str, text: &str, allowed: usize, controls: &[char]) -> Resu
 
 /// Checks the name of a lesson, system, step or parameter.
 pub(crate) fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(), LinkError> {
-    at_most(what, name.len(), MAX_NAME_BYTES, "bytes")?;
+    check_count(what, name.len(), MAX_NAME_BYTES, "bytes")?;
     if name.is_empty() && !may_be_empty {
         return Err(limit(what, "has no name".to_owned()));
     }
@@ -433,7 +433,7 @@ pub(crate) fn check_name(what: &str, name: &str, may_be_empty: bool) -> Result<(
 }
 
 pub(crate) fn check_params(what: &str, params: &[(String, String)]) -> Result<(), LinkError> {
-    at_most(
+    check_count(
         &format!("list of {what}s"),
         params.len(),
         MAX_PARAMS,

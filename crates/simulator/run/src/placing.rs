@@ -1,4 +1,4 @@
-//! Placing commands on the timelines of the panes.
+//! Inserts a run's commands into the timelines of its panes (the variants that run side by side).
 
 use faultline_runtime::Lab;
 use faultline_sim::Time;
@@ -117,7 +117,7 @@ pub fn place_all(
     for pass in 0.. {
         let mut refusal = None;
         let mut progress = false;
-        let mut partly = false;
+        let mut any_partly_placed = false;
         for (index, slot) in placed.iter_mut().enumerate() {
             // A pane that refused a command may accept it once others have been placed.
             let before = match slot {
@@ -132,16 +132,16 @@ pub fn place_all(
             match place_one(index, panes) {
                 Ok(command) => {
                     progress |= command.in_panes.iter().flatten().count() > before;
-                    partly |= !is_in_all_its_panes(index, &command);
+                    any_partly_placed |= !is_in_all_its_panes(index, &command);
                     *slot = Some(command);
                 }
                 Err(error) => drop(refusal.get_or_insert(error)),
             }
         }
-        let again = progress && pass < MAX_PASSES;
+        let should_retry = progress && pass < MAX_PASSES;
         match refusal {
-            Some(refusal) if !again => return Err(refusal),
-            None if !partly || !again => break,
+            Some(refusal) if !should_retry => return Err(refusal),
+            None if !any_partly_placed || !should_retry => break,
             _ => in_order = false,
         }
     }

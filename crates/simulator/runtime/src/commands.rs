@@ -26,7 +26,7 @@ const CUT: LinkChange = LinkChange {
 /// A partition's group with more nodes than this is written as ranges.
 const NAMED_NODES_MAX: usize = 12;
 /// The range of the factors by which a node or its clock can be slowed down or sped up.
-const FACTOR: (f64, f64) = (0.001, 1000.0);
+const FACTOR_RANGE: (f64, f64) = (0.001, 1000.0);
 /// How far a wall clock can be ahead or behind.
 const OFFSET_MAX: Span = Span::from_secs(3_600);
 
@@ -305,8 +305,8 @@ pub fn read_fault(words: &Words, names: Names) -> Option<Result<Fault, CommandEr
         "slow" => speed(words, names).map(|(node, factor)| Fault::Slow { node, factor }),
         "clock" => speed(words, names).map(|(node, factor)| Fault::Clock { node, factor }),
         "offset" => offset(words, names),
-        "loss" => share(words).map(|percent| Fault::Loss { percent }),
-        "duplication" => share(words).map(|percent| Fault::Duplicate { percent }),
+        "loss" => percentage(words).map(|percent| Fault::Loss { percent }),
+        "duplication" => percentage(words).map(|percent| Fault::Duplicate { percent }),
         "latency" => latency(words),
         "drop" => message(words, names, MessageAction::Drop),
         "duplicate" => message(words, names, MessageAction::Duplicate),
@@ -411,9 +411,9 @@ pub fn partition_command(
 }
 
 /// The error for an unknown command, which lists the valid verbs.
-pub fn unknown_command(words: &Words, own: &[CommandSpec]) -> CommandError {
+pub fn unknown_command(words: &Words, system_commands: &[CommandSpec]) -> CommandError {
     let verb = |spec: &CommandSpec| spec.usage.split(' ').next().unwrap_or_default();
-    let verbs = COMMON_COMMANDS.iter().chain(own).map(verb);
+    let verbs = COMMON_COMMANDS.iter().chain(system_commands).map(verb);
     CommandError(format!(
         "'{}' is not a command; use {}",
         excerpt(words.verb()),
@@ -422,10 +422,10 @@ pub fn unknown_command(words: &Words, own: &[CommandSpec]) -> CommandError {
 }
 
 fn usage(verb: &str) -> &'static str {
-    let of = |spec: &&CommandSpec| spec.usage.split(' ').next() == Some(verb);
+    let has_verb = |spec: &&CommandSpec| spec.usage.split(' ').next() == Some(verb);
     COMMON_COMMANDS
         .iter()
-        .find(of)
+        .find(has_verb)
         .map_or("", |spec| spec.usage)
 }
 
@@ -516,14 +516,14 @@ fn range(text: &str, names: Names) -> Result<Vec<NodeId>, CommandError> {
 
 /// Formats a group of nodes. In a large group, consecutive nodes become ranges.
 fn group_text(nodes: &[NodeId], names: Names) -> String {
-    let of = |node: &NodeId| names.of(*node);
+    let name_of = |node: &NodeId| names.of(*node);
     if nodes.len() <= NAMED_NODES_MAX {
-        return nodes.iter().map(of).collect::<Vec<_>>().join(",");
+        return nodes.iter().map(name_of).collect::<Vec<_>>().join(",");
     }
     let runs = nodes.chunk_by(|node, next| node.0 + 1 == next.0);
     let run = |nodes: &[NodeId]| match nodes {
-        [first, .., last] => format!("{}-{}", of(first), of(last)),
-        nodes => nodes.iter().map(of).collect(),
+        [first, .., last] => format!("{}-{}", name_of(first), name_of(last)),
+        nodes => nodes.iter().map(name_of).collect(),
     };
     runs.map(run).collect::<Vec<_>>().join(",")
 }
@@ -532,7 +532,7 @@ fn group_text(nodes: &[NodeId], names: Names) -> String {
 fn speed(words: &Words, names: Names) -> Result<(NodeId, f64), CommandError> {
     let [node, factor] = words.arguments(usage(words.verb()))?;
     let node = names.node(node)?;
-    let factor = number(factor, "factor", FACTOR, "")?;
+    let factor = number(factor, "factor", FACTOR_RANGE, "")?;
     Ok((node, factor))
 }
 
@@ -554,7 +554,7 @@ fn offset(words: &Words, names: Names) -> Result<Fault, CommandError> {
     Ok(Fault::Offset { node, nanos })
 }
 
-fn share(words: &Words) -> Result<f64, CommandError> {
+fn percentage(words: &Words) -> Result<f64, CommandError> {
     let [percent] = words.arguments(usage(words.verb()))?;
     let text = percent.trim_end_matches('%');
     number(text, words.verb(), (0.0, 100.0), " percent")

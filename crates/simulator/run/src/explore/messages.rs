@@ -19,9 +19,9 @@ use super::random::FAULTS_MAX;
 
 const MILLISECOND_NS: u64 = 1_000_000;
 /// The shares of all messages that [`Pattern::Scattered`] may disturb.
-const SHARES: [f64; 3] = [0.05, 0.15, 0.3];
+const SCATTERED_SHARES: [f64; 3] = [0.05, 0.15, 0.3];
 /// After this many consecutive messages without a broadcast, a quorum pattern is abandoned.
-const LONE_MESSAGES_MAX: u32 = 12;
+const UNICASTS_MAX: u32 = 12;
 
 /// Whether a kind of fault can happen to a single message.
 pub fn applies(kind: &FaultKind) -> bool {
@@ -47,8 +47,9 @@ enum Pattern {
     Scattered(f64),
 }
 
+/// The way in which a chosen message is disturbed.
 #[derive(Clone, Copy, PartialEq)]
-enum Fate {
+enum Disturbance {
     Dropped,
     /// It arrives at a random time.
     Delayed,
@@ -66,9 +67,10 @@ struct Message {
     to: NodeId,
     sent: Time,
     arrives: Time,
+    /// A hash of the message's type.
     class: u64,
     /// If it is a reply to the sender of a request, that request's class.
-    answers: Option<u64>,
+    request_class: Option<u64>,
 }
 
 impl Message {
@@ -77,7 +79,7 @@ impl Message {
     /// receiver.
     fn is_made_stale_by(&self, entry: &Entry) -> bool {
         entry.node == Some(self.to)
-            && match (&entry.kind, self.answers) {
+            && match (&entry.kind, self.request_class) {
                 (Kind::Sent { .. }, Some(request)) => class(entry) == request,
                 (Kind::Delivered { .. }, None) => {
                     entry.cause > Some(self.entry) && class(entry) == self.class
@@ -86,7 +88,7 @@ impl Message {
             }
     }
 
-    /// The fault that makes it arrive in the millisecond after a time.
+    /// The fault that makes this message arrive in the millisecond after `time`.
     fn delayed_past(&self, time: Time) -> Fault {
         let millis = time.since(self.arrives).as_nanos() / MILLISECOND_NS + 1;
         self.fault(MessageAction::Delay(Span::from_millis(millis)))
@@ -100,11 +102,11 @@ impl Message {
     }
 }
 
-/// Watches a run, and decides each message's fate.
+/// Watches a run, and decides which messages to disturb, and how.
 pub struct Adversary<'a> {
     seed: u64,
     kinds: &'a [FaultKind],
-    /// It disturbs only messages to or from these.
+    /// Only messages to or from these nodes are disturbed.
     targets: &'a [NodeId],
     /// The period in which it is active. Every message that it holds back arrives by the end.
     window: Range<Time>,
@@ -113,10 +115,11 @@ pub struct Adversary<'a> {
     /// The classes of the broadcasts so far.
     broadcasts: BTreeSet<u64>,
     /// How many messages have been sent since the last broadcast.
-    lone_messages: u32,
+    unicasts: u32,
     /// The messages that it holds, each with the id of the command that delays it.
     held: Vec<(u64, Message)>,
-    /// Its faults with their commands' IDs, in the timeline's order for equal times.
+    /// The faults inserted so far, each with its command's ID. Faults at the same time are in the
+    /// timeline's order.
     placed: Vec<(u64, Time, Fault)>,
 }
 
@@ -139,7 +142,7 @@ impl<'a> Adversary<'a> {
             1..4 => Pattern::RotatingQuorums(random.index(targets.len().max(1))),
             4..7 => Pattern::Around(None),
             7 => Pattern::Around(targets.get(random.index(targets.len().max(1))).copied()),
-            _ => Pattern::Scattered(SHARES[random.index(SHARES.len())]),
+            _ => Pattern::Scattered(SCATTERED_SHARES[random.index(SCATTERED_SHARES.len())]),
         };
         Self {
             seed,
@@ -149,7 +152,7 @@ impl<'a> Adversary<'a> {
             pattern,
             random,
             broadcasts: BTreeSet::new(),
-            lone_messages: 0,
+            unicasts: 0,
             held: Vec::new(),
             placed: Vec::new(),
         }
@@ -167,15 +170,15 @@ impl<'a> Adversary<'a> {
             }
             let entries: Vec<Entry> = lab.entries(first, usize::MAX).cloned().collect();
             self.release(lab, &entries);
-            let mut sent = sent(&entries);
+            let mut sent = sent_messages(&entries);
             sent.retain(|message| {
                 let is_target = |node| self.targets.contains(node);
                 message.arrives < self.window.end
                     && (is_target(&message.id.from) || is_target(&message.to))
             });
             for broadcast in sent.chunk_by(|a, b| (a.id.from, a.class) == (b.id.from, b.class)) {
-                for (message, fate) in self.choose(broadcast) {
-                    self.disturb(lab, message, fate);
+                for (message, disturbance) in self.choose(broadcast) {
+                    self.disturb(lab, message, disturbance);
                 }
             }
         }
@@ -185,12 +188,12 @@ impl<'a> Adversary<'a> {
 
     /// Chooses which messages to disturb, and how, among those of one type that a node has sent at
     /// once.
-    fn choose(&mut self, broadcast: &[Message]) -> Vec<(Message, Fate)> {
+    fn choose(&mut self, broadcast: &[Message]) -> Vec<(Message, Disturbance)> {
         let first = broadcast[0];
         let mut victims = broadcast.to_vec();
         // Seed this stream from the message class, so that it makes the same choices for all
         // messages of one type.
-        let rule = &mut Stream::derive(self.seed, Purpose::Chaos, first.class);
+        let class_random = &mut Stream::derive(self.seed, Purpose::Chaos, first.class);
         match &mut self.pattern {
             Pattern::BareQuorums => {
                 self.random.shuffle(&mut victims);
@@ -208,49 +211,49 @@ impl<'a> Adversary<'a> {
                 let node = *node.get_or_insert(first.id.from);
                 // Choose broadcasts less often, because a protocol mostly makes no progress without
                 // them.
-                let is_chosen = rule.chance(if broadcast.len() > 1 { 0.15 } else { 0.7 });
+                let is_chosen = class_random.chance(if broadcast.len() > 1 { 0.15 } else { 0.7 });
                 victims
                     .retain(|message| is_chosen && (message.id.from == node || message.to == node));
             }
             Pattern::Scattered(share) => victims.retain(|_| self.random.chance(*share)),
         }
         // A protocol without broadcasts has no quorums to aim at.
-        let is_of_quorums = matches!(
+        let targets_quorums = matches!(
             self.pattern,
             Pattern::BareQuorums | Pattern::RotatingQuorums(_)
         );
-        self.lone_messages = if broadcast.len() == 1 {
-            self.lone_messages + 1
+        self.unicasts = if broadcast.len() == 1 {
+            self.unicasts + 1
         } else {
             0
         };
-        if is_of_quorums && self.lone_messages > LONE_MESSAGES_MAX {
-            self.pattern = Pattern::Scattered(SHARES[1]);
+        if targets_quorums && self.unicasts > UNICASTS_MAX {
+            self.pattern = Pattern::Scattered(SCATTERED_SHARES[1]);
         }
-        let fate = match self.pattern {
-            Pattern::Scattered(_) => fate(self.kinds, &mut self.random),
-            _ => fate(self.kinds, rule),
+        let disturbance = match self.pattern {
+            Pattern::Scattered(_) => random_disturbance(self.kinds, &mut self.random),
+            _ => random_disturbance(self.kinds, class_random),
         };
         let victims = victims.into_iter();
         victims
-            .filter_map(|message| Some((message, fate?)))
+            .filter_map(|message| Some((message, disturbance?)))
             .collect()
     }
 
-    fn disturb(&mut self, lab: &mut Lab, message: Message, fate: Fate) {
+    fn disturb(&mut self, lab: &mut Lab, message: Message, disturbance: Disturbance) {
         if self.placed.len() >= FAULTS_MAX {
             return;
         }
-        match fate {
-            Fate::Dropped => _ = self.place(lab, message.fault(MessageAction::Drop)),
-            Fate::Delayed => {
-                let room = self.window.end.since(message.arrives);
-                let longest = room.scaled(self.random.unit());
+        match disturbance {
+            Disturbance::Dropped => _ = self.place(lab, message.fault(MessageAction::Drop)),
+            Disturbance::Delayed => {
+                let time_left = self.window.end.since(message.arrives);
+                let longest = time_left.scaled(self.random.unit());
                 let arrival = message.arrives + self.random.span(Span::ZERO, longest);
                 self.place(lab, message.delayed_past(arrival));
             }
-            Fate::Held => self.hold(lab, message),
-            Fate::Repeated => {
+            Disturbance::Held => self.hold(lab, message),
+            Disturbance::Repeated => {
                 // Duplicate only messages between servers, because a test's clients and services
                 // would treat each duplicate as a new operation.
                 let servers = lab.fault_targets();
@@ -295,24 +298,26 @@ impl<'a> Adversary<'a> {
     }
 }
 
-/// Picks a random fate that these kinds of fault allow. `Held` is the likeliest, because no other
+/// Picks a random disturbance that these kinds of fault allow. `Held` is the likeliest, because no other
 /// search strategy holds messages back.
-fn fate(kinds: &[FaultKind], random: &mut Stream) -> Option<Fate> {
+fn random_disturbance(kinds: &[FaultKind], random: &mut Stream) -> Option<Disturbance> {
     if kinds.contains(&FaultKind::Latency) && random.chance(0.65) {
-        return Some(Fate::Held);
+        return Some(Disturbance::Held);
     }
-    let fates = kinds.iter().filter_map(|kind| match kind {
-        FaultKind::Loss => Some(Fate::Dropped),
-        FaultKind::Latency => Some(Fate::Delayed),
-        FaultKind::Duplicate => Some(Fate::Repeated),
+    let disturbances = kinds.iter().filter_map(|kind| match kind {
+        FaultKind::Loss => Some(Disturbance::Dropped),
+        FaultKind::Latency => Some(Disturbance::Delayed),
+        FaultKind::Duplicate => Some(Disturbance::Repeated),
         _ => None,
     });
-    let fates: Vec<Fate> = fates.collect();
-    fates.get(random.index(fates.len().max(1))).copied()
+    let disturbances: Vec<Disturbance> = disturbances.collect();
+    disturbances
+        .get(random.index(disturbances.len().max(1)))
+        .copied()
 }
 
 /// The messages that the entries of one instant have put in flight.
-fn sent(entries: &[Entry]) -> Vec<Message> {
+fn sent_messages(entries: &[Entry]) -> Vec<Message> {
     let message = |entry: &Entry| {
         let Kind::Sent { id, to, arrives } = entry.kind else {
             return None;
@@ -337,7 +342,7 @@ fn sent(entries: &[Entry]) -> Vec<Message> {
             sent: entry.time,
             arrives: arrives.filter(|arrives| *arrives > entry.time)?,
             class: class(entry),
-            answers: request
+            request_class: request
                 .filter(|_| !entries.iter().any(is_sibling))
                 .map(class),
         })

@@ -13,9 +13,10 @@ use faultline_sim::{
 
 use super::random::{self, Nodes};
 
-/// The share of action classes that trigger a fault. This one is for milestones, which are actions
-/// that write to disk or log a note; the next is for routine actions.
+/// The share of milestone classes that trigger a fault. A milestone is an action that writes to
+/// disk or logs a note.
 const TRIGGER_SHARE: f64 = 0.4;
+/// The share of routine action classes that trigger a fault.
 const ROUTINE_TRIGGER_SHARE: f64 = 0.05;
 /// The probability that a routine trigger fires. If it always did, the run could make no progress.
 const ROUTINE_FIRE_PROBABILITY: f64 = 0.125;
@@ -24,7 +25,8 @@ const ROUTINE_FIRE_PROBABILITY: f64 = 0.125;
 pub struct Nemesis {
     /// Determines which classes trigger which faults.
     seed: u64,
-    /// Only one or two kinds, so that one does not mask the effect of another.
+    /// The kinds of fault to inject. There are only one or two, so that one does not mask the
+    /// effect of another.
     kinds: Vec<FaultKind>,
     /// Whether the run [opens](Nemesis::opening) by pausing some of its nodes.
     pauses: bool,
@@ -33,7 +35,7 @@ pub struct Nemesis {
     /// are as likely to be triggers as milestones.
     has_seen_milestone: bool,
     /// The longest that a fault lasts.
-    longest: Span,
+    max_duration: Span,
     /// The source of the choices that vary from one trigger to the next.
     random: Stream,
 }
@@ -41,16 +43,16 @@ pub struct Nemesis {
 impl Nemesis {
     /// A nemesis for a run of these nodes that ends at `end`.
     pub fn new(seed: u64, run_seed: u64, kinds: &[FaultKind], nodes: Nodes, end: Time) -> Self {
-        let own = &mut Stream::derive(seed, Purpose::Chaos, 0);
+        let setup_random = &mut Stream::derive(seed, Purpose::Chaos, 0);
         Self {
             seed,
-            kinds: (0..own.range(1, 2))
-                .filter_map(|_| random::kind(kinds, own))
+            kinds: (0..setup_random.range(1, 2))
+                .filter_map(|_| random::kind(kinds, setup_random))
                 .collect(),
-            pauses: kinds.contains(&FaultKind::Pause) && own.chance(0.5),
+            pauses: kinds.contains(&FaultKind::Pause) && setup_random.chance(0.5),
             nodes,
             has_seen_milestone: false,
-            longest: end.since(Time::ZERO).scaled(0.25),
+            max_duration: end.since(Time::ZERO).scaled(0.25),
             random: Stream::derive(run_seed, Purpose::Chaos, seed),
         }
     }
@@ -58,7 +60,7 @@ impl Nemesis {
     /// The faults with which the run begins. Nodes that resume together after a pause have all
     /// their timers fire at once, which provokes the race that random timeouts normally make rare.
     pub fn opening(&mut self) -> Vec<(Time, Fault)> {
-        let end = Time::ZERO + self.random.span(Span::ZERO, self.longest);
+        let end = Time::ZERO + self.random.span(Span::ZERO, self.max_duration);
         let all = self.nodes.targets.iter().copied();
         let paused = all.filter(|_| self.pauses && self.random.chance(0.7));
         let faults = |node| {
@@ -98,7 +100,7 @@ impl Nemesis {
             class.text(entry.payload.as_ref()?.label().split(' ').next()?);
         }
         class.word(u64::from(wrote) + 2 * u64::from(noted));
-        let rule = &mut Stream::derive(self.seed, Purpose::Chaos, class.value());
+        let class_random = &mut Stream::derive(self.seed, Purpose::Chaos, class.value());
         let is_target = self.nodes.targets.contains(&node);
         self.has_seen_milestone |= is_target && (wrote || noted);
         let routine_share = if self.has_seen_milestone {
@@ -107,19 +109,19 @@ impl Nemesis {
             TRIGGER_SHARE
         };
         let is_triggered = if wrote || noted {
-            rule.chance(TRIGGER_SHARE)
+            class_random.chance(TRIGGER_SHARE)
         } else {
-            rule.chance(routine_share) && self.random.chance(ROUTINE_FIRE_PROBABILITY)
+            class_random.chance(routine_share) && self.random.chance(ROUTINE_FIRE_PROBABILITY)
         };
         if !is_triggered {
             return None;
         }
 
-        let kind = random::kind(&self.kinds, rule)?;
-        let is_small = rule.chance(0.6);
-        let duration = self.random.span(Span::ZERO, self.longest);
+        let kind = random::kind(&self.kinds, class_random)?;
+        let is_mild = class_random.chance(0.6);
+        let duration = self.random.span(Span::ZERO, self.max_duration);
         let restart = |empty_disk| Fault::Restart { node, empty_disk };
-        let to_sent = |action: MessageAction| {
+        let fault_sent_messages = |action: MessageAction| {
             let fault = |kind: &Kind| match *kind {
                 Kind::Sent {
                     id,
@@ -139,8 +141,8 @@ impl Nemesis {
             // Crash the node even if it restarts at once, because restarting a running node has no
             // effect.
             FaultKind::Crash => {
-                let back = if is_small { now } else { now + duration };
-                vec![(now, Fault::Crash { node }), (back, restart(false))]
+                let restart_at = if is_mild { now } else { now + duration };
+                vec![(now, Fault::Crash { node }), (restart_at, restart(false))]
             }
             FaultKind::Empty => vec![(now, restart(true))],
             FaultKind::Pause => vec![
@@ -150,7 +152,7 @@ impl Nemesis {
             FaultKind::Partition => {
                 let all = (0..self.nodes.count).map(NodeId);
                 let side =
-                    all.filter(|other| *other == node || !is_small && self.random.chance(0.3));
+                    all.filter(|other| *other == node || !is_mild && self.random.chance(0.3));
                 vec![(
                     now,
                     Fault::Partition {
@@ -158,9 +160,9 @@ impl Nemesis {
                     },
                 )]
             }
-            FaultKind::Loss => to_sent(MessageAction::Drop),
-            FaultKind::Latency => to_sent(MessageAction::Delay(duration)),
-            FaultKind::Duplicate => to_sent(MessageAction::Duplicate),
+            FaultKind::Loss => fault_sent_messages(MessageAction::Drop),
+            FaultKind::Latency => fault_sent_messages(MessageAction::Delay(duration)),
+            FaultKind::Duplicate => fault_sent_messages(MessageAction::Duplicate),
             // These do harm only over time, so the moment at which they begin does not matter.
             FaultKind::Slow | FaultKind::Clock | FaultKind::Offset => return None,
         })

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use faultline_sim::{Fault, FaultKind, Latency, Link, LinkChange, NodeId, Span, Stream, Time};
 
-use super::random::{Nodes, OFFSETS_MS, SHARES, SLOWNESS, SPEEDS};
+use super::random::{CLOCK_SPEEDS, Nodes, OFFSETS_MS, PERCENTAGES, SLOWDOWN_FACTORS};
 
 /// Times are multiples of this, so that they read well on a timeline.
 pub const STEP: Span = Span::from_millis(10);
@@ -47,7 +47,9 @@ impl Outages<'_> {
             let longest = steps >> random.range(0, 3);
             end = steps.min(start + 1 + random.range(longest / 8, longest));
             let episode = self.episode(time(start)..time(end), random);
-            episodes.extend(episode.filter(|new| !episodes.iter().any(|old| clash(old, new))));
+            episodes.extend(
+                episode.filter(|new| !episodes.iter().any(|old| overlap_on_one_node(old, new))),
+            );
         }
         episodes
     }
@@ -60,24 +62,24 @@ impl Outages<'_> {
             FaultKind::Pause => vec![Fault::Pause { node }],
             FaultKind::Partition => self.partition(node, random)?,
             FaultKind::Loss => vec![Fault::Loss {
-                percent: one_of(&SHARES, random),
+                percent: one_of(&PERCENTAGES, random),
             }],
             FaultKind::Latency => {
                 let (min, usual) = bounds(self.healthy.latency)?;
                 // The slowest message must still arrive before the window ends.
-                let room = self.window.end.since(during.end);
-                let longest = room.min(during.end.since(during.start));
-                let more = random.range(0, longest.as_nanos() / STEP.as_nanos());
-                let max = usual + Span::from_nanos(more * STEP.as_nanos());
-                (more > 0).then(|| vec![Fault::Latency { min, max }])?
+                let time_left = self.window.end.since(during.end);
+                let longest = time_left.min(during.end.since(during.start));
+                let extra_steps = random.range(0, longest.as_nanos() / STEP.as_nanos());
+                let max = usual + Span::from_nanos(extra_steps * STEP.as_nanos());
+                (extra_steps > 0).then(|| vec![Fault::Latency { min, max }])?
             }
             FaultKind::Slow => vec![Fault::Slow {
                 node,
-                factor: one_of(&SLOWNESS[1..3], random),
+                factor: one_of(&SLOWDOWN_FACTORS[1..3], random),
             }],
             FaultKind::Clock => vec![Fault::Clock {
                 node,
-                factor: one_of(&SPEEDS[1..], random),
+                factor: one_of(&CLOCK_SPEEDS[1..], random),
             }],
             FaultKind::Offset => vec![Fault::Offset {
                 node,
@@ -163,12 +165,13 @@ fn bounds(latency: Latency) -> Option<(Span, Span)> {
 }
 
 /// Whether two outages would affect one node at once, so that one of them would have no effect.
-fn clash(first: &Episode, second: &Episode) -> bool {
-    let ([(start, fault), .., (end, _)], [(from, rival), .., (to, _)]) = (&first[..], &second[..])
+fn overlap_on_one_node(first: &Episode, second: &Episode) -> bool {
+    let ([(start, fault), .., (end, _)], [(from, other_fault), .., (to, _)]) =
+        (&first[..], &second[..])
     else {
         return false;
     };
-    fault.node().is_some() && fault.node() == rival.node() && start <= to && from <= end
+    fault.node().is_some() && fault.node() == other_fault.node() && start <= to && from <= end
 }
 
 fn one_of<T: Copy>(choices: &[T], random: &mut Stream) -> T {

@@ -45,20 +45,20 @@ impl Exploration {
     /// run.
     pub(super) fn random_plan(&mut self) -> Plan {
         let strategy = self.next_strategy();
-        let turns = self.turns(strategy);
+        let claim_rotation = self.claim_rotation(strategy);
         let number = self.random[strategy as usize];
-        let count = turns.len() as u64;
+        let count = claim_rotation.len() as u64;
         self.random[strategy as usize] += 1;
-        let claim = turns[(number % count) as usize];
+        let claim = claim_rotation[(number % count) as usize];
         let round = number / count;
         let random = &mut Stream::derive(self.run.seed, Purpose::Chaos, number);
         let end = Time::from_nanos(self.run.until);
         // Every few rounds, use faults at random times instead of a nemesis. Do so more often for a
         // design, whose heavy traffic makes a nemesis spend all its faults in the first moments.
-        let blind_every = if self.has_design { 3 } else { 5 };
-        let watches =
-            strategy != Strategy::Nemesis || !round.is_multiple_of(blind_every) && !self.is_driven;
-        let nemesis = watches.then(|| random.range(0, u64::MAX));
+        let untriggered_every = if self.has_design { 3 } else { 5 };
+        let is_reactive = strategy != Strategy::Nemesis
+            || !round.is_multiple_of(untriggered_every) && !self.is_driven;
+        let nemesis = is_reactive.then(|| random.range(0, u64::MAX));
         Plan {
             claim,
             nemesis,
@@ -82,19 +82,19 @@ impl Exploration {
         } else {
             number.is_multiple_of(2)
         };
-        let wanted = [
+        let candidates = [
             (Strategy::Turbulence, number.is_multiple_of(RECOVERY_EVERY)),
             (Strategy::Messages, intercepts && !self.is_driven),
             (Strategy::Nemesis, true),
         ];
-        let mut wanted = wanted.into_iter();
-        let possible =
-            wanted.find(|(strategy, is_due)| *is_due && !self.turns(*strategy).is_empty());
+        let mut candidates = candidates.into_iter();
+        let possible = candidates
+            .find(|(strategy, is_due)| *is_due && !self.claim_rotation(*strategy).is_empty());
         possible.map_or(Strategy::Turbulence, |(strategy, _)| strategy)
     }
 
     /// The indexes of the claims that a strategy suits, once for each of their properties.
-    fn turns(&self, strategy: Strategy) -> Vec<usize> {
+    fn claim_rotation(&self, strategy: Strategy) -> Vec<usize> {
         let suits = |claim: &Claim| match strategy {
             Strategy::Nemesis => claim.recovery.is_none(),
             Strategy::Messages => {

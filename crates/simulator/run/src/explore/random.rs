@@ -1,13 +1,13 @@
-//! Faults at random times.
+//! Generates a schedule of faults at random times, without watching the run.
 
 use faultline_runtime::Lab;
 use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Stream, Time};
 
 /// The most faults in a run.
 pub const FAULTS_MAX: usize = 64;
-pub const SHARES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
-pub const SLOWNESS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
-pub const SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
+pub const PERCENTAGES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
+pub const SLOWDOWN_FACTORS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
+pub const CLOCK_SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
 pub const OFFSETS_MS: [i64; 4] = [-300, 300, -3_000, 3_000];
 
 /// The nodes of a run.
@@ -48,14 +48,14 @@ pub fn faults(
         is_cut: false,
         last: nodes.targets.first().map_or(0, |node| node.index()),
     };
-    let end = end.as_nanos() / MILLISECOND;
-    let most = end >> random.range(0, 7);
-    let mut at = random.range(0, most);
+    let end = end.as_nanos() / MILLISECOND_NS;
+    let max_gap = end >> random.range(0, 7);
+    let mut at = random.range(0, max_gap);
     let mut faults = Vec::new();
     while !kinds.is_empty() && !nodes.targets.is_empty() && at < end && faults.len() < FAULTS_MAX {
         let kind = kinds[random.index(kinds.len())];
         faults.push((Time::from_millis(at), cluster.fault(kind, random)));
-        let gap = most >> random.range(0, 6);
+        let gap = max_gap >> random.range(0, 6);
         at += random.range(1, gap.max(1));
     }
     faults
@@ -67,7 +67,7 @@ pub fn kind(kinds: &[FaultKind], random: &mut Stream) -> Option<FaultKind> {
     kinds.get(draw_index().min(draw_index())).copied()
 }
 
-const MILLISECOND: u64 = 1_000_000;
+const MILLISECOND_NS: u64 = 1_000_000;
 
 /// The cluster's state after the faults generated so far.
 struct Cluster<'a> {
@@ -117,10 +117,10 @@ impl Cluster<'_> {
                 self.cut(node, random)
             }
             FaultKind::Loss => Fault::Loss {
-                percent: SHARES[choice],
+                percent: PERCENTAGES[choice],
             },
             FaultKind::Duplicate => Fault::Duplicate {
-                percent: SHARES[choice],
+                percent: PERCENTAGES[choice],
             },
             FaultKind::Latency => {
                 let max = Span::from_millis(1 << random.range(0, 13));
@@ -129,15 +129,15 @@ impl Cluster<'_> {
             }
             FaultKind::Slow => Fault::Slow {
                 node,
-                factor: SLOWNESS[choice],
+                factor: SLOWDOWN_FACTORS[choice],
             },
             FaultKind::Offset => Fault::Offset {
                 node,
-                nanos: OFFSETS_MS[choice] * MILLISECOND as i64,
+                nanos: OFFSETS_MS[choice] * MILLISECOND_NS as i64,
             },
             FaultKind::Clock => Fault::Clock {
                 node,
-                factor: SPEEDS[choice],
+                factor: CLOCK_SPEEDS[choice],
             },
         }
     }

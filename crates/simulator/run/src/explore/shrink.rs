@@ -5,7 +5,7 @@ use faultline_sim::{Fault, Span, Time};
 use super::{Outcome, Plan};
 
 /// Times are rounded to multiples of these, as long as the property is still violated.
-const ROUND: [Span; 5] = [
+const ROUNDING_STEPS: [Span; 5] = [
     Span::from_secs(1),
     Span::from_millis(500),
     Span::from_millis(100),
@@ -22,13 +22,13 @@ const SEEDS: u64 = 200;
 
 /// How many candidates are tried in one batch. The first that still violates the property wins, so
 /// the rest of a large batch would often be wasted.
-const AT_ONCE: usize = 8;
+const BATCH_SIZE: usize = 8;
 
 /// How much work shrinking may take.
 #[derive(Clone, Copy)]
 pub struct Effort {
     seeds: u64,
-    at_once: usize,
+    batch_size: usize,
     runs_max: usize,
     moves_earlier: bool,
 }
@@ -36,15 +36,15 @@ pub struct Effort {
 impl Effort {
     pub const FULL: Self = Self {
         seeds: SEEDS,
-        at_once: AT_ONCE,
+        batch_size: BATCH_SIZE,
         runs_max: usize::MAX,
         moves_earlier: true,
     };
     /// A small budget for a protocol in Python, whose runs are a hundred times slower and are made
     /// one at a time.
-    pub const SPARING: Self = Self {
+    pub const PYTHON: Self = Self {
         seeds: 30,
-        at_once: 1,
+        batch_size: 1,
         runs_max: 300,
         moves_earlier: true,
     };
@@ -52,7 +52,7 @@ impl Effort {
     /// they are easier to follow once traffic is flowing.
     pub const DESIGN: Self = Self {
         seeds: 2,
-        at_once: 2,
+        batch_size: 2,
         runs_max: 200,
         moves_earlier: false,
     };
@@ -108,13 +108,13 @@ impl Shrinking {
     }
 
     /// The next candidates, the best first; empty if there is nothing more to try.
-    pub fn smaller(&mut self, own_seed: u64) -> Vec<Plan> {
+    pub fn candidates(&mut self, original_seed: u64) -> Vec<Plan> {
         while let Some(phase) = self.phase {
             let faults = &self.plan.faults;
-            let smaller = match phase {
+            let candidates = match phase {
                 Phase::OtherSeeds(nemesis) => {
                     let plan = |offset| Plan {
-                        seed: own_seed.wrapping_add(offset),
+                        seed: original_seed.wrapping_add(offset),
                         faults: Vec::new(),
                         nemesis: Some(nemesis),
                         ..self.plan
@@ -130,16 +130,16 @@ impl Shrinking {
                 faults,
                 ..self.plan.clone()
             };
-            let mut plans: Vec<Plan> = smaller.into_iter().map(with).collect();
-            if matches!(phase, Phase::Fewer) && self.plan.seed != own_seed {
+            let mut plans: Vec<Plan> = candidates.into_iter().map(with).collect();
+            if matches!(phase, Phase::Fewer) && self.plan.seed != original_seed {
                 plans.push(Plan {
-                    seed: own_seed,
+                    seed: original_seed,
                     ..self.plan.clone()
                 });
             }
             if self.tried < plans.len() {
                 let untried = plans.into_iter().skip(self.tried);
-                return untried.take(self.effort.at_once).collect();
+                return untried.take(self.effort.batch_size).collect();
             }
             self.next_phase();
         }
@@ -194,23 +194,25 @@ impl Shrinking {
 /// The smallest candidates: first no fault at all, then each fault paired with the next fault on
 /// the same node, which is usually its repair.
 fn single(faults: &Faults) -> Vec<Faults> {
-    let with_its_end = |(index, first): (usize, &(Time, Fault))| {
+    let with_repair = |(index, first): (usize, &(Time, Fault))| {
         let mut later = faults[index + 1..].iter();
         let end = later.find(|(_, fault)| fault.node() == first.1.node());
         [first].into_iter().chain(end).cloned().collect()
     };
-    let singles = faults.iter().enumerate().map(with_its_end);
+    let singles = faults.iter().enumerate().map(with_repair);
     [Vec::new()].into_iter().chain(singles).collect()
 }
 
 /// Candidates with some faults removed: large chunks first, then single faults, then pairs.
 fn fewer(faults: &Faults) -> Vec<Faults> {
     let without = |is_removed: &dyn Fn(usize) -> bool| {
-        let kept = faults
+        let remaining = faults
             .iter()
             .enumerate()
             .filter(|(index, _)| !is_removed(*index));
-        kept.map(|(_, fault)| fault.clone()).collect::<Faults>()
+        remaining
+            .map(|(_, fault)| fault.clone())
+            .collect::<Faults>()
     };
     let mut fewer = Vec::new();
     let mut size = faults.len();
@@ -234,12 +236,12 @@ fn earlier(faults: &Faults) -> Vec<Faults> {
         let before = index
             .checked_sub(1)
             .map_or(Time::ZERO, |before| faults[before].0);
-        let less = faults[index].0.since(before).scaled(share);
+        let shift = faults[index].0.since(before).scaled(share);
         let mut faults = faults.clone();
         for (at, _) in &mut faults[index..] {
-            *at = *at - less;
+            *at = *at - shift;
         }
-        (less > Span::from_millis(1)).then_some(faults)
+        (shift > Span::from_millis(1)).then_some(faults)
     };
     let shares = [1.0, 0.5, 0.1].into_iter();
     shares
@@ -259,7 +261,7 @@ fn rounder(faults: &Faults) -> Vec<Faults> {
         (rounded.as_nanos() != at && is_ordered).then_some(rounder)
     };
     let indexes = 0..faults.len();
-    ROUND
+    ROUNDING_STEPS
         .into_iter()
         .flat_map(|to| indexes.clone().filter_map(move |index| round(index, to)))
         .collect()

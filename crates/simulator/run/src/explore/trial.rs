@@ -21,7 +21,7 @@ pub struct Trial {
     pub(super) strategy: Strategy,
     /// The time from which its states are collected for branching.
     pub(super) branches_from: Option<Time>,
-    /// Its budget of events. Some faults cause an endless stream of messages.
+    /// The maximum number of events, because some faults cause an endless stream of messages.
     pub(super) events_max: u64,
 }
 
@@ -59,12 +59,13 @@ impl Trial {
         }
     }
 
-    /// When its faults end.
+    /// The end of the period in which faults are injected.
     fn end(&self) -> Time {
         Time::from_nanos(self.run.until)
     }
 
-    /// Adds faults while it runs, and returns them in the order they apply.
+    /// Runs the trial while its strategy adds faults, and returns those faults in the order they
+    /// apply.
     fn disturb(&self, lab: &mut Lab, seed: u64) -> Vec<(Time, Fault)> {
         let kinds = &self.claim.faults;
         let nodes = Nodes::of(lab);
@@ -101,7 +102,7 @@ pub fn inject_random_faults(
     let nodes = Nodes::of(lab);
     if attempt.is_multiple_of(3) || is_driven(lab) {
         lab.seek(Time::ZERO, events_max);
-        strike(lab, random::faults(kinds, &nodes, end, random));
+        insert_faults(lab, random::faults(kinds, &nodes, end, random));
     } else {
         let nemesis = Nemesis::new(random.range(0, u64::MAX), lab.seed(), kinds, nodes, end);
         run_with_nemesis(lab, nemesis, end, events_max);
@@ -120,7 +121,7 @@ fn run_with_nemesis(
     until: Time,
     events_max: u64,
 ) -> Vec<(Time, Fault)> {
-    let opening = strike(lab, nemesis.opening());
+    let opening = insert_faults(lab, nemesis.opening());
     let reactions = react(lab, until, events_max, opening.len(), |entries| {
         nemesis.react_to(entries)
     });
@@ -146,7 +147,7 @@ pub(super) fn react(
         lab.seek(next, events_max);
         let entries: Vec<_> = lab.entries(first, usize::MAX).collect();
         if let Some(faults) = reaction(&entries) {
-            let injected = strike(lab, faults);
+            let injected = insert_faults(lab, faults);
             count += injected.len();
             reactions.push(injected);
         }
@@ -155,7 +156,7 @@ pub(super) fn react(
 }
 
 /// Inserts faults, and returns those that the system accepted.
-pub(super) fn strike(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
+pub(super) fn insert_faults(lab: &mut Lab, mut faults: Vec<(Time, Fault)>) -> Vec<(Time, Fault)> {
     let names = lab.node_names();
     faults.retain(|(at, fault)| lab.insert(*at, &fault_text(fault, Names(&names))).is_ok());
     faults

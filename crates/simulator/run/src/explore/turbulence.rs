@@ -10,7 +10,7 @@ use super::messages::{self, Adversary};
 use super::nemesis::Nemesis;
 use super::outages::{Episode, Outages, STEP};
 use super::random::Nodes;
-use super::trial::{is_driven, react, strike};
+use super::trial::{insert_faults, is_driven, react};
 use crate::run::TimedCommand;
 
 /// The maximum number of outages at random times when they are a run's only faults.
@@ -63,20 +63,21 @@ impl Turbulence {
         // End one step early, so that anything scheduled for the end of the window finds the
         // cluster repaired.
         let window = self.window.start..self.window.end - STEP;
-        let timed = self.swarm(|kind| *kind != FaultKind::Duplicate, random);
-        let reactive = self.swarm(can_follow_an_action, random);
-        let of_messages = self.swarm(messages::applies, random);
+        let timed_kinds = self.random_kinds(|kind| *kind != FaultKind::Duplicate, random);
+        let reactive_kinds = self.random_kinds(can_follow_an_action, random);
+        let message_kinds = self.random_kinds(messages::applies, random);
         let can_watch = !is_driven(lab);
-        let reacts = can_watch && seed % 3 == 2 && !reactive.is_empty();
-        let intercepts =
-            can_watch && (seed.is_multiple_of(3) || timed.is_empty()) && !of_messages.is_empty();
+        let reacts = can_watch && seed % 3 == 2 && !reactive_kinds.is_empty();
+        let intercepts = can_watch
+            && (seed.is_multiple_of(3) || timed_kinds.is_empty())
+            && !message_kinds.is_empty();
         let count = if reacts || intercepts {
             random.range(1, BACKGROUND_MAX)
         } else {
             random.range(2, OUTAGES_MAX)
         };
         let outages = Outages {
-            kinds: &timed,
+            kinds: &timed_kinds,
             nodes: &nodes,
             healthy: *lab.kernel().network().default_link(),
             window: window.clone(),
@@ -85,15 +86,20 @@ impl Turbulence {
         episodes.sort_by_key(|episode| episode[0].0);
         let mut episodes: Vec<_> = episodes
             .into_iter()
-            .map(|episode| strike(lab, episode))
+            .map(|episode| insert_faults(lab, episode))
             .collect();
         if reacts {
             episodes.extend(reactions(
-                lab, &reactive, &nodes, window, random, events_max,
+                lab,
+                &reactive_kinds,
+                &nodes,
+                window,
+                random,
+                events_max,
             ));
         } else if intercepts {
             let seed = random.range(0, u64::MAX);
-            let adversary = Adversary::new(seed, &of_messages, &nodes.targets, window);
+            let adversary = Adversary::new(seed, &message_kinds, &nodes.targets, window);
             let faults = adversary.run(lab, events_max);
             episodes.extend(faults.into_iter().map(|fault| vec![fault]));
         }
@@ -112,7 +118,11 @@ impl Turbulence {
 
     /// A random subset of the fault kinds that satisfy `is_usable`, as in swarm testing. It is
     /// empty only if no kind is usable.
-    fn swarm(&self, is_usable: fn(&FaultKind) -> bool, random: &mut Stream) -> Vec<FaultKind> {
+    fn random_kinds(
+        &self,
+        is_usable: fn(&FaultKind) -> bool,
+        random: &mut Stream,
+    ) -> Vec<FaultKind> {
         let mut kinds: Vec<_> = self.kinds.iter().copied().filter(is_usable).collect();
         random.shuffle(&mut kinds);
         kinds.truncate(1 + random.index(kinds.len().max(1)));

@@ -7,10 +7,11 @@ use faultline_sim::{Purpose, Stream, Time};
 use crate::run::TimedCommand;
 
 /// How many workloads are generated for a protocol that does nothing by itself.
-const INVENTED: u64 = 8;
+const RANDOM_WORKLOADS: u64 = 8;
 const COMMANDS_MAX: u64 = 6;
-/// Their commands are spread over only this many distinct times, so that some coincide.
-const SLOTS: u64 = 10;
+/// A random workload's commands are spread over only this many distinct times, so that some
+/// coincide.
+const TIME_SLOTS: u64 = 10;
 
 /// Commands, each after its time in nanoseconds.
 pub type Workload = Vec<(u64, String)>;
@@ -28,7 +29,7 @@ pub fn of(lab: &Lab) -> Vec<Workload> {
     if is_idle {
         let random = &mut Stream::derive(lab.seed(), Purpose::Chaos, u64::MAX);
         let commands = examples(protocol, lab);
-        all.extend((0..INVENTED).map(|_| invented(&commands, lab.now(), random)));
+        all.extend((0..RANDOM_WORKLOADS).map(|_| random_workload(&commands, lab.now(), random)));
     }
     for workload in &mut all {
         workload.retain(|(at, text)| {
@@ -62,13 +63,13 @@ fn examples(protocol: &Protocol, lab: &Lab) -> Vec<String> {
     lines.map(|line| line.trim_end().to_owned()).collect()
 }
 
-/// A few of the commands, in the first half of the run.
-fn invented(commands: &[String], end: Time, random: &mut Stream) -> Workload {
+/// Picks a few of `commands` at random, and schedules them in the first half of the run.
+fn random_workload(commands: &[String], end: Time, random: &mut Stream) -> Workload {
     let count = random.range(2, COMMANDS_MAX);
     let command = |_| {
         let text = commands.get(random.index(commands.len().max(1)))?;
         Some((
-            end.as_nanos() / (2 * SLOTS) * random.range(1, SLOTS),
+            end.as_nanos() / (2 * TIME_SLOTS) * random.range(1, TIME_SLOTS),
             text.clone(),
         ))
     };

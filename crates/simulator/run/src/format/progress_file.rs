@@ -109,7 +109,11 @@ pub fn read_progress_file(text: &str) -> Result<Vec<LessonSteps>, ProgressFileEr
     for (slug, Lesson { done, guesses }) in file.lessons.0 {
         let guesses = guesses.0;
         let steps = done.iter().chain(guesses.iter().map(|(step, _)| step));
-        if let Some(name) = [&slug].into_iter().chain(steps).find(|name| !is_word(name)) {
+        if let Some(name) = [&slug]
+            .into_iter()
+            .chain(steps)
+            .find(|name| !is_valid_name(name))
+        {
             return Err(bad(&format!("{name:?} is not a valid lesson or step name")));
         }
         lessons.push(LessonSteps {
@@ -121,7 +125,7 @@ pub fn read_progress_file(text: &str) -> Result<Vec<LessonSteps>, ProgressFileEr
     Ok(lessons)
 }
 
-fn is_word(text: &str) -> bool {
+fn is_valid_name(text: &str) -> bool {
     !text.is_empty() && text.len() <= MAX_NAME_BYTES && is_name(text)
 }
 
@@ -129,7 +133,7 @@ fn is_word(text: &str) -> bool {
 mod tests {
     use super::*;
 
-    fn some() -> Vec<LessonSteps> {
+    fn sample_progress() -> Vec<LessonSteps> {
         vec![
             LessonSteps {
                 slug: "05-sharding".into(),
@@ -145,7 +149,7 @@ mod tests {
 
     #[test]
     fn a_file_reads_back_as_it_was_and_is_json() {
-        for lessons in [some(), Vec::new()] {
+        for lessons in [sample_progress(), Vec::new()] {
             let file = progress_file(&lessons);
             assert_eq!(read_progress_file(&file), Ok(lessons));
             let json: serde_json::Value = serde_json::from_str(&file).unwrap();
@@ -154,8 +158,8 @@ mod tests {
     }
 
     #[test]
-    fn nonsense_is_refused() {
-        let file = progress_file(&some());
+    fn a_malformed_file_is_rejected() {
+        let file = progress_file(&sample_progress());
         for (part, other) in [
             ("Faultline progress", "Faultline"),
             ("\"version\": 1", "\"version\": 2"),

@@ -154,19 +154,20 @@ impl SavedRun {
         check_size(text)?;
         // Some editors add a byte order mark.
         let text = text.trim_start_matches('\u{feff}');
-        let other = |why: &str| RunFileError::NotARunFile {
+        let not_a_run_file = |why: &str| RunFileError::NotARunFile {
             why: shortened(why, 300),
         };
-        let head: Head = serde_json::from_str(text).map_err(|why| other(&why.to_string()))?;
+        let head: Head =
+            serde_json::from_str(text).map_err(|why| not_a_run_file(&why.to_string()))?;
         if head.product != PRODUCT {
-            return Err(other("its \"product\" field does not match"));
+            return Err(not_a_run_file("its \"product\" field does not match"));
         }
         match head.version {
             // Two releases wrote version 1. Only the first release's files have an "of" field.
             1 if head.of.is_none() => {}
             1 | 2 => return Ok(first_release::read(text)?.upgrade(openings)?.into()),
             VERSION => {}
-            0 => return Err(other("its version is not a positive whole number")),
+            0 => return Err(not_a_run_file("its version is not a positive whole number")),
             given => return Err(RunFileError::Newer { given }),
         }
         let file: File = serde_json::from_str(text).map_err(malformed)?;

@@ -11,9 +11,9 @@ pub fn changes(before: &Entries, after: &Entries) -> Datum {
         let found = here.or_else(|| entries.iter().find(|(other, _)| other == key));
         found.map(|(_, value)| value)
     }
-    let gone = before.iter().enumerate().filter_map(|(index, (key, _))| {
-        let is_gone = lookup(after, index, key).is_none();
-        is_gone.then(|| Datum::List(vec![key.clone()]))
+    let deletions = before.iter().enumerate().filter_map(|(index, (key, _))| {
+        let is_deleted = lookup(after, index, key).is_none();
+        is_deleted.then(|| Datum::List(vec![key.clone()]))
     });
     let new = after
         .iter()
@@ -37,7 +37,7 @@ pub fn changes(before: &Entries, after: &Entries) -> Datum {
                 value,
             ]))
         });
-    Datum::List(gone.chain(new).collect())
+    Datum::List(deletions.chain(new).collect())
 }
 
 /// Applies a diff from [`changes`] to a dictionary.

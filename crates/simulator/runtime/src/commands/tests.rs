@@ -65,7 +65,7 @@ fn a_large_group_is_written_by_its_ranges() {
 }
 
 #[test]
-fn two_sides_are_named_in_as_few_words_as_they_need() {
+fn a_partition_command_is_as_short_as_possible() {
     let few = names();
     let split = |names: &[Label], aside: &[usize]| {
         let command = partition_command(names, |index| aside.contains(&index));

@@ -12,7 +12,7 @@ use litemap::LiteMap;
 use crate::text::grouped;
 
 /// How many sentences are kept.
-const KEPT: usize = 128;
+const MAX_ENTRIES: usize = 128;
 /// The least time between two sentences on one topic.
 const TOPIC_GAP: Span = Span::from_secs(4);
 /// A routine event is recorded only if nothing else has been for this long.
@@ -85,7 +85,7 @@ impl Journal {
     }
 
     fn add(&mut self, at: Time, topic: Option<&'static str>, sentence: Arc<str>) {
-        self.entries.truncate(KEPT - 1);
+        self.entries.truncate(MAX_ENTRIES - 1);
         self.entries.push_front(Entry {
             at,
             topic,
@@ -132,7 +132,7 @@ mod tests {
             journal
                 .latest(9)
                 .into_iter()
-                .map(|(_, words)| words)
+                .map(|(_, text)| text)
                 .collect()
         };
         let mut journal = Journal::default();

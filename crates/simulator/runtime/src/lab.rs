@@ -49,7 +49,7 @@ pub use topology::{on_circle, status, topology};
 
 use crate::Metrics;
 use model::LabModel;
-use scene::{DynScene, SystemCommand, Watched};
+use scene::{DynScene, MonitoredScene, SystemCommand};
 
 /// The maximum number of user commands on a timeline.
 pub const COMMANDS_MAX: usize = 1_000;
@@ -174,7 +174,7 @@ pub struct Lab {
     /// Commands with IDs up to this one belong to the system's script, not to a user.
     script: u64,
     /// The commands that the learner's program inserted, as ID and source line.
-    programs: Vec<(u64, u32)>,
+    program_lines: Vec<(u64, u32)>,
     nodes_at_start: u32,
     program: Option<Rc<dyn Program>>,
     is_heavy: bool,
@@ -200,7 +200,7 @@ impl Lab {
     }
 
     fn of<S: System>(built: (S, World<S::Process>), values: &Values, seed: u64) -> Self {
-        Self::at_start(Box::new(Watched::new(built)), S::HEAVY, values, seed)
+        Self::at_start(Box::new(MonitoredScene::new(built)), S::HEAVY, values, seed)
     }
 
     fn at_start(
@@ -213,15 +213,15 @@ impl Lab {
         let commands = scene.script(values);
         let mut timeline = Timeline::with_limits(LabModel(scene), heavy.unwrap_or_default());
         let mut script = 0;
-        for (at, own) in commands {
-            script = timeline.insert(at, Command::System(own)).0;
+        for (at, system_command) in commands {
+            script = timeline.insert(at, Command::System(system_command)).0;
         }
         Self {
             timeline,
             values: values.clone(),
             seed,
             script,
-            programs: Vec::new(),
+            program_lines: Vec::new(),
             nodes_at_start,
             program: None,
             is_heavy: heavy.is_some(),
@@ -310,7 +310,7 @@ impl Lab {
         Self {
             timeline: self.timeline.untraced(),
             values: self.values.clone(),
-            programs: self.programs.clone(),
+            program_lines: self.program_lines.clone(),
             program: self.program.clone(),
             ..*self
         }
@@ -334,19 +334,19 @@ impl Lab {
 
     /// The commands that users placed on the timeline, in the order they apply.
     pub fn commands(&self) -> Vec<PlacedCommand> {
-        self.placed_by(|id| self.is_users(id))
+        self.placed_by(|id| self.is_user_command(id))
     }
 
     /// The user's command with this ID.
     pub fn command(&self, id: u64) -> Option<PlacedCommand> {
-        self.placed_by(|other| other == id && self.is_users(id))
+        self.placed_by(|other| other == id && self.is_user_command(id))
             .pop()
     }
 
     /// The commands that the learner's program inserted, in the order in which they apply. They
     /// cannot be moved or removed.
     pub fn program_commands(&self) -> Vec<PlacedCommand> {
-        self.placed_by(|id| self.is_programs(id))
+        self.placed_by(|id| self.is_program_command(id))
     }
 
     fn placed_by(&self, is_wanted: impl Fn(u64) -> bool) -> Vec<PlacedCommand> {
@@ -381,12 +381,12 @@ impl Lab {
     /// # Errors
     /// The command is invalid, or the timeline is full. Nothing is then inserted.
     pub fn insert(&mut self, at: Time, text: &str) -> Result<u64, CommandError> {
-        let others = self.programs.len() + self.script as usize;
+        let others = self.program_lines.len() + self.script as usize;
         let users = self.timeline.commands().len() - others;
-        check_room(users, COMMANDS_MAX)?;
+        check_capacity(users, COMMANDS_MAX)?;
         let command = self.read(text)?;
         let id = self.keep_cursor(|timeline| timeline.insert(at, command)).0;
-        self.programs_last(at);
+        self.move_program_commands_last(at);
         Ok(id)
     }
 
@@ -395,11 +395,11 @@ impl Lab {
     ///
     /// # Errors
     /// As [`Lab::insert`].
-    pub fn insert_for_program(&mut self, wanted: &ProgramCommand) -> Result<(), CommandError> {
-        check_room(self.programs.len(), PROGRAM_COMMANDS_MAX)?;
-        let command = self.read(&wanted.text)?;
-        let id = self.keep_cursor(|timeline| timeline.insert(wanted.at, command));
-        self.programs.push((id.0, wanted.line));
+    pub fn insert_for_program(&mut self, request: &ProgramCommand) -> Result<(), CommandError> {
+        check_capacity(self.program_lines.len(), PROGRAM_COMMANDS_MAX)?;
+        let command = self.read(&request.text)?;
+        let id = self.keep_cursor(|timeline| timeline.insert(request.at, command));
+        self.program_lines.push((id.0, request.line));
         Ok(())
     }
 
@@ -420,14 +420,15 @@ impl Lab {
         // later in the timeline, so the first match is the right one.
         let mut commands = self.timeline.commands().iter();
         let placed = commands.find(|placed| placed.entries.contains(&entry))?;
-        let known = self.programs.iter().find(|(id, _)| *id == placed.id.0);
+        let known = self.program_lines.iter().find(|(id, _)| *id == placed.id.0);
         known.map(|(_, line)| *line)
     }
 
     /// Moves the program's commands at time `at` behind all others at that time, which is the order
     /// in which they were recorded.
-    fn programs_last(&mut self, at: Time) {
-        let same = |placed: &&Placed<LabModel>| placed.at == at && self.is_programs(placed.id.0);
+    fn move_program_commands_last(&mut self, at: Time) {
+        let same =
+            |placed: &&Placed<LabModel>| placed.at == at && self.is_program_command(placed.id.0);
         let commands = self.timeline.commands().iter().filter(same);
         let ids: Vec<_> = commands.map(|placed| placed.id).collect();
         self.keep_cursor(|timeline| {
@@ -439,13 +440,14 @@ impl Lab {
 
     /// Takes a command off the timeline; false when there is none of that id.
     pub fn remove(&mut self, id: u64) -> bool {
-        self.is_users(id) && self.keep_cursor(|timeline| timeline.remove(CommandId(id)).is_some())
+        self.is_user_command(id)
+            && self.keep_cursor(|timeline| timeline.remove(CommandId(id)).is_some())
     }
 
     /// Moves or rewrites a command.
     pub fn edit(&mut self, id: u64, at: Time, text: &str) -> Result<(), CommandError> {
         let mut commands = self.timeline.commands().iter();
-        if !self.is_users(id) || !commands.any(|placed| placed.id.0 == id) {
+        if !self.is_user_command(id) || !commands.any(|placed| placed.id.0 == id) {
             return Err(CommandError(format!(
                 "there is no command {id} on the timeline"
             )));
@@ -455,7 +457,7 @@ impl Lab {
             timeline.edit(CommandId(id), command);
             timeline.move_to(CommandId(id), at);
         });
-        self.programs_last(at);
+        self.move_program_commands_last(at);
         Ok(())
     }
 
@@ -579,8 +581,8 @@ impl Lab {
     /// The last `count` notable entries up to the cursor, the latest first. Only recent entries are
     /// searched, so that a busy run without notes costs little.
     pub fn latest_notable(&self, count: usize) -> Vec<LogEntry> {
-        const SEARCHED: u64 = 20_000;
-        let from = self.last_entry().saturating_sub(SEARCHED);
+        const MAX_ENTRIES_SEARCHED: u64 = 20_000;
+        let from = self.last_entry().saturating_sub(MAX_ENTRIES_SEARCHED);
         let notable = self
             .entries(from, usize::MAX)
             .filter(|entry| log::is_notable(&entry.kind));
@@ -613,7 +615,7 @@ impl Lab {
         let names = self.running().names();
         let id = Names(names).read_message(id).ok()?;
         let mut report = inspect::message(&self.timeline, Names(names), id)?;
-        if report.line.is_none() && !self.programs.is_empty() {
+        if report.line.is_none() && !self.program_lines.is_empty() {
             let sending = inspect::sending(&self.timeline, id);
             report.line = sending.and_then(|entry| self.line_of_entry(entry));
         }
@@ -627,17 +629,17 @@ impl Lab {
 
     /// The names of all nodes that exist or that commands may add.
     fn possible_names(&self) -> Vec<Label> {
-        let own = self
-            .timeline
-            .commands()
-            .iter()
-            .filter_map(|placed| match &placed.command {
-                Command::System(own) => Some(own),
-                Command::Fault(_) | Command::Later(_) => None,
-            });
-        let own: Vec<&SystemCommand> = own.collect();
+        let system_commands =
+            self.timeline
+                .commands()
+                .iter()
+                .filter_map(|placed| match &placed.command {
+                    Command::System(system_command) => Some(system_command),
+                    Command::Fault(_) | Command::Later(_) => None,
+                });
+        let system_commands: Vec<&SystemCommand> = system_commands.collect();
         let scene = self.running();
-        let count = scene.possible_nodes(self.nodes_at_start, &own);
+        let count = scene.possible_nodes(self.nodes_at_start, &system_commands);
         let name = |id| scene.node_name(NodeId(id));
         (0..count).map(name).collect()
     }
@@ -646,8 +648,8 @@ impl Lab {
         let words = Words::new(text)?;
         let names = self.possible_names();
         let names = Names(&names);
-        if let Some(own) = self.running().read(&words, names) {
-            return own.map(Command::System);
+        if let Some(system_command) = self.running().read(&words, names) {
+            return system_command.map(Command::System);
         }
         match commands::read_fault(&words, names) {
             Some(Err(_)) if self.running().buys_machines() => Ok(Command::Later(text.into())),
@@ -663,7 +665,7 @@ impl Lab {
     fn write(&self, command: &Command<SystemCommand>, names: Names) -> String {
         match command {
             Command::Fault(fault) => commands::fault_text(fault, names),
-            Command::System(own) => self.running().write(own),
+            Command::System(system_command) => self.running().write(system_command),
             Command::Later(text) => text.clone(),
         }
     }
@@ -678,22 +680,22 @@ impl Lab {
         result
     }
 
-    fn is_users(&self, id: u64) -> bool {
-        id > self.script && !self.is_programs(id)
+    fn is_user_command(&self, id: u64) -> bool {
+        id > self.script && !self.is_program_command(id)
     }
 
-    fn is_programs(&self, id: u64) -> bool {
-        self.programs
+    fn is_program_command(&self, id: u64) -> bool {
+        self.program_lines
             .binary_search_by_key(&id, |(id, _)| *id)
             .is_ok()
     }
 }
 
-fn check_room(commands: usize, most: usize) -> Result<(), CommandError> {
-    if commands < most {
+fn check_capacity(commands: usize, limit: usize) -> Result<(), CommandError> {
+    if commands < limit {
         return Ok(());
     }
     Err(CommandError(format!(
-        "the timeline has reached its limit of {most} commands"
+        "the timeline has reached its limit of {limit} commands"
     )))
 }

@@ -9,8 +9,8 @@ use crate::{CommandError, OwnCommand, ReadCommand, Scene, System};
 
 /// The word that stands for the current leader in a command.
 pub const LEADER: &str = "leader";
-/// Cuts every link from the leader, which still receives.
-const MUTE: &str = "leader>all";
+/// The argument of `cut` that cuts every link from the leader, which can still receive.
+const LEADER_TO_ALL: &str = "leader>all";
 
 /// How a system finds its leader.
 pub type Find<S> = fn(&World<<S as System>::Process>) -> Result<NodeId, CommandError>;
@@ -26,10 +26,10 @@ pub fn read<S: System>(words: &Words, names: Names, find: Find<S>) -> ReadComman
     if !parts.any(|part| part.eq_ignore_ascii_case(LEADER)) {
         return None;
     }
-    if words.verb() == "cut" && words.rest().eq_ignore_ascii_case(MUTE) {
+    if words.verb() == "cut" && words.rest().eq_ignore_ascii_case(LEADER_TO_ALL) {
         return Some(Ok(OwnCommand::new(
-            format!("cut {MUTE}"),
-            move |run: &mut Scene<S>| mute(run, find(run)?),
+            format!("cut {LEADER_TO_ALL}"),
+            move |run: &mut Scene<S>| cut_outgoing_links(run, find(run)?),
         )));
     }
     // Parse the word `leader` as the name of an extra placeholder node. Its ID is replaced with the
@@ -40,12 +40,12 @@ pub fn read<S: System>(words: &Words, names: Names, find: Find<S>) -> ReadComman
     Some(fault.map(|fault| {
         OwnCommand::new(
             fault_text(&fault, Names(&names)),
-            move |run: &mut Scene<S>| strike(run, fault.clone(), placeholder, find(run)?),
+            move |run: &mut Scene<S>| apply_to_leader(run, fault.clone(), placeholder, find(run)?),
         )
     }))
 }
 
-fn strike<S: System>(
+fn apply_to_leader<S: System>(
     run: &mut Scene<S>,
     mut fault: Fault,
     placeholder: NodeId,
@@ -85,7 +85,7 @@ fn strike<S: System>(
     run.apply_user_fault(&fault).map_err(refused)
 }
 
-fn mute<S: System>(run: &mut Scene<S>, from: NodeId) -> Result<(), CommandError> {
+fn cut_outgoing_links<S: System>(run: &mut Scene<S>, from: NodeId) -> Result<(), CommandError> {
     for to in (0..run.node_count()).map(NodeId).filter(|to| *to != from) {
         let change = LinkChange {
             cut: Some(true),

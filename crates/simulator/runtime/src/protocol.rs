@@ -192,7 +192,11 @@ pub fn register(system: &'static SystemInfo) {
 
 /// The most recently registered system that satisfies `is_wanted`.
 pub fn find(is_wanted: &dyn Fn(&SystemInfo, &Protocol) -> bool) -> Option<&'static SystemInfo> {
-    let matches = |system: &&SystemInfo| system.protocol.is_some_and(|it| is_wanted(system, it));
+    let matches = |system: &&SystemInfo| {
+        system
+            .protocol
+            .is_some_and(|protocol| is_wanted(system, protocol))
+    };
     installed().iter().copied().rfind(matches)
 }
 

@@ -11,7 +11,7 @@ const EVENTS_MAX: usize = 512;
 /// [`States`] normally keeps `EVENTS_MAX` changes, but keeps up to `CHANGES_MAX` while they are no
 /// older than this. A playground's charts then cover its whole run, even if the nodes hold one
 /// election after another.
-const RECENT: Span = Span::from_secs(60);
+const RECENT_PERIOD: Span = Span::from_secs(60);
 const CHANGES_MAX: usize = 8_192;
 /// The maximum number of points in a curve. When it is reached, every second point is dropped.
 const POINTS_MAX: usize = 2_000;
@@ -53,7 +53,7 @@ impl<T: Copy + PartialEq> States<T> {
             if now > *since {
                 while let Some((.., ended)) = self.past.front()
                     && self.past.len() >= EVENTS_MAX
-                    && (self.past.len() == CHANGES_MAX || now.since(*ended) > RECENT)
+                    && (self.past.len() == CHANGES_MAX || now.since(*ended) > RECENT_PERIOD)
                 {
                     self.past.pop_front();
                 }
@@ -102,11 +102,11 @@ impl<T> Default for Latest<T> {
 
 impl<T> Latest<T> {
     /// Records an event, evicting the oldest if the log is full.
-    pub fn record(&mut self, now: Time, what: T) {
+    pub fn record(&mut self, now: Time, event: T) {
         if self.0.len() == EVENTS_MAX {
             self.0.pop_front();
         }
-        self.0.push_back((now, what));
+        self.0.push_back((now, event));
     }
 
     /// The retained events, the oldest first.
@@ -116,13 +116,13 @@ impl<T> Latest<T> {
 
     /// Mutable access to the events, the newest first.
     pub fn latest_mut(&mut self) -> impl Iterator<Item = &mut T> {
-        self.0.iter_mut().rev().map(|(_, what)| what)
+        self.0.iter_mut().rev().map(|(_, event)| event)
     }
 
     /// The last event at or before `time`.
     pub fn at(&self, time: Time) -> Option<&T> {
         let last = self.0.iter().rev().find(|(at, _)| *at <= time);
-        last.map(|(_, what)| what)
+        last.map(|(_, event)| event)
     }
 }
 
@@ -322,9 +322,9 @@ pub struct Buckets<const N: usize> {
     width: Span,
     /// When the last completed bucket ended, and the counters at that time.
     end: Time,
-    counted: [u64; N],
+    counters_at_end: [u64; N],
     /// The counters at the last call of `record`.
-    seen: [u64; N],
+    latest_counters: [u64; N],
     completed: VecDeque<(Time, [u64; N])>,
 }
 
@@ -334,8 +334,8 @@ impl<const N: usize> Buckets<N> {
         Self {
             width,
             end: Time::ZERO,
-            counted: [0; N],
-            seen: [0; N],
+            counters_at_end: [0; N],
+            latest_counters: [0; N],
             completed: VecDeque::new(),
         }
     }
@@ -347,11 +347,13 @@ impl<const N: usize> Buckets<N> {
             if self.completed.len() == BUCKETS_MAX {
                 self.completed.pop_front();
             }
-            let increase = std::array::from_fn(|index| self.seen[index] - self.counted[index]);
+            let increase = std::array::from_fn(|index| {
+                self.latest_counters[index] - self.counters_at_end[index]
+            });
             self.completed.push_back((self.end, increase));
-            self.counted = self.seen;
+            self.counters_at_end = self.latest_counters;
         }
-        self.seen = counters;
+        self.latest_counters = counters;
     }
 
     /// The points of a chart: each bucket's start in seconds, and the counter's rate per second
@@ -380,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn states_are_stretches_without_gaps() {
+    fn states_cover_the_run_without_gaps() {
         let mut states = States::default();
         states.record(at(0), ["a", "a"]);
         states.record(at(2), ["a", "b"]);

@@ -4,7 +4,8 @@ use std::fmt;
 use std::ops::{Index, IndexMut};
 use std::sync::Arc;
 
-/// A node of the tree has up to 2 to the power of this many children or items.
+/// The number of index bits that each level of the tree uses. A node has up to `WIDTH` children or
+/// items.
 const BITS: u32 = 5;
 const WIDTH: usize = 1 << BITS;
 
@@ -26,7 +27,7 @@ struct Node<T> {
 }
 
 impl<T> Node<T> {
-    fn above(children: Vec<Arc<Self>>) -> Arc<Self> {
+    fn with_children(children: Vec<Arc<Self>>) -> Arc<Self> {
         let items = Vec::new();
         Arc::new(Self { children, items })
     }
@@ -35,7 +36,7 @@ impl<T> Node<T> {
 impl<T> Default for SharedVec<T> {
     fn default() -> Self {
         Self {
-            root: Node::above(Vec::new()),
+            root: Node::with_children(Vec::new()),
             shift: 0,
             len: 0,
         }
@@ -76,7 +77,7 @@ impl<T: Clone> SharedVec<T> {
     /// Adds an item at the end.
     pub fn push(&mut self, item: T) {
         if self.len == WIDTH << self.shift {
-            self.root = Node::above(vec![Arc::clone(&self.root)]);
+            self.root = Node::with_children(vec![Arc::clone(&self.root)]);
             self.shift += BITS;
         }
         self.leaf_mut(self.len).push(item);
@@ -90,7 +91,7 @@ impl<T: Clone> SharedVec<T> {
         while shift > 0 {
             let child = (index >> shift) % WIDTH;
             if child == node.children.len() {
-                node.children.push(Node::above(Vec::new()));
+                node.children.push(Node::with_children(Vec::new()));
             }
             node = Arc::make_mut(&mut node.children[child]);
             shift -= BITS;

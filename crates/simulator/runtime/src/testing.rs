@@ -86,11 +86,11 @@ pub fn troubles(seed: u64, nodes: &[&str], seconds: u64) -> Vec<(Time, String)> 
 /// Asserts that the view's text alternative contains each of these phrases.
 #[track_caller]
 pub fn expect_said(lab: &Lab, expected: &[&str]) {
-    let said = sentences::view(&lab.view()).join("\n");
-    for words in expected {
+    let text = sentences::view(&lab.view()).join("\n");
+    for phrase in expected {
         assert!(
-            said.contains(words),
-            "no {words:?} in {said}\n{}",
+            text.contains(phrase),
+            "no {phrase:?} in {text}\n{}",
             replay(lab)
         );
     }
@@ -171,7 +171,7 @@ pub fn undecided_history() -> Vec<Operation> {
 pub fn illegible(lab: &Lab) -> Vec<String> {
     let view = lab.view();
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut defects = Vec::new();
     assert!(!view.cluster.nodes.is_empty());
     for (width, height) in [
         (358, 340),
@@ -184,7 +184,7 @@ pub fn illegible(lab: &Lab) -> Vec<String> {
         let size = Size::new(width as f32, height as f32);
         mechanism::paint(&view, size, &Focus::default(), &mut list);
         let found = legibility::faults(&list, size).into_iter();
-        faults.extend(found.map(|fault| format!("{width}x{height} at {}: {fault}", lab.now())));
+        defects.extend(found.map(|defect| format!("{width}x{height} at {}: {defect}", lab.now())));
     }
-    faults
+    defects
 }

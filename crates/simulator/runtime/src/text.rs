@@ -89,9 +89,9 @@ pub fn in_seconds(time: Time) -> String {
     format!("{}s", time.as_nanos().div_ceil(1_000_000) as f64 / 1e3)
 }
 
-/// The words with their first letter in upper case.
-pub fn capitalised(words: &str) -> String {
-    let mut letters = words.chars();
+/// The text with its first letter in upper case.
+pub fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(letters).collect()
 }

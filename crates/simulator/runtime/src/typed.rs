@@ -169,13 +169,13 @@ impl CommandLine {
     ///
     /// # Errors
     /// No number, or one that is too large.
-    pub fn number(&self, name: &str, most: u32) -> Result<Option<u32>, CommandError> {
+    pub fn number(&self, name: &str, max: u32) -> Result<Option<u32>, CommandError> {
         let read = |text: &str| {
-            let number = text.parse().ok().filter(|number| *number <= most);
+            let number = text.parse().ok().filter(|number| *number <= max);
             number.ok_or_else(|| {
                 let text = excerpt(text);
                 CommandError(format!(
-                    "{name} '{text}' is not allowed; use a whole number from 0 to {most}"
+                    "{name} '{text}' is not allowed; use a whole number from 0 to {max}"
                 ))
             })
         };

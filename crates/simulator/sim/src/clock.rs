@@ -45,14 +45,14 @@ impl Clock {
     }
 
     /// The earliest true time at which the clock shows at least `reading`.
-    pub(crate) fn when(&self, reading: Time) -> Time {
-        let left = u128::from(reading.since(self.reading).as_nanos());
-        self.since + span((left * u128::from(NORMAL_RATE)).div_ceil(u128::from(self.rate)))
+    pub(crate) fn true_time_at(&self, reading: Time) -> Time {
+        let remaining = u128::from(reading.since(self.reading).as_nanos());
+        self.since + span((remaining * u128::from(NORMAL_RATE)).div_ceil(u128::from(self.rate)))
     }
 
     /// The shortest timer delay on this clock, set at `now`, that does not fire before the true
     /// time `later`.
-    pub(crate) fn until(&self, now: Time, later: Time) -> Span {
+    pub(crate) fn delay_until(&self, now: Time, later: Time) -> Span {
         if later > now {
             self.reading_at(later - Span(1)) + Span(1) - self.reading_at(now)
         } else {
@@ -73,7 +73,7 @@ mod tests {
     proptest! {
         /// A timer fires neither early nor late, even after the clock's rate has changed.
         #[test]
-        fn when_returns_the_earliest_time_that_reaches_a_reading(
+        fn true_time_at_returns_the_earliest_time_that_reaches_a_reading(
             factors in prop::collection::vec(0.001..1000.0_f64, 1..5),
             gap in 0..1_000_000_000_u64,
             wait in 1..1_000_000_000_u64,
@@ -85,14 +85,14 @@ mod tests {
                 let before = clock.reading_at(now);
                 clock = clock.at_speed(factor, now);
                 prop_assert_eq!(clock.reading_at(now), before);
-                let until = before + Span(wait);
-                let due = clock.when(until);
-                prop_assert!(clock.reading_at(due) >= until);
-                prop_assert!(clock.reading_at(due - Span(1)) < until);
+                let reading = before + Span(wait);
+                let due = clock.true_time_at(reading);
+                prop_assert!(clock.reading_at(due) >= reading);
+                prop_assert!(clock.reading_at(due - Span(1)) < reading);
                 let later = now + Span(wait);
-                let least = clock.until(now, later);
-                prop_assert!(clock.when(before + least) >= later);
-                prop_assert!(clock.when(before + least - Span(1)) < later);
+                let delay = clock.delay_until(now, later);
+                prop_assert!(clock.true_time_at(before + delay) >= later);
+                prop_assert!(clock.true_time_at(before + delay - Span(1)) < later);
             }
         }
     }

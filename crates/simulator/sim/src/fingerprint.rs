@@ -11,11 +11,11 @@
 use std::fmt;
 
 /// The FNV-1a 64-bit offset basis.
-const BASIS: u64 = 0xCBF2_9CE4_8422_2325;
+const FNV_OFFSET_BASIS: u64 = 0xCBF2_9CE4_8422_2325;
 /// The FNV 64-bit prime.
-const PRIME: u64 = 0x0000_0100_0000_01B3;
+const FNV_PRIME: u64 = 0x0000_0100_0000_01B3;
 /// 2^64 divided by the golden ratio, made odd.
-const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
+const GOLDEN_RATIO: u64 = 0x9E37_79B9_7F4A_7C15;
 
 /// An incremental 64-bit hash that is the same on every platform. It is not cryptographic.
 ///
@@ -41,12 +41,14 @@ impl Default for Fingerprint {
 impl Fingerprint {
     /// A fingerprint with no input yet.
     pub const fn new() -> Self {
-        Self { state: BASIS }
+        Self {
+            state: FNV_OFFSET_BASIS,
+        }
     }
 
     /// Hashes one number.
     pub const fn word(&mut self, word: u64) {
-        self.state = (self.state ^ word).wrapping_mul(GOLDEN);
+        self.state = (self.state ^ word).wrapping_mul(GOLDEN_RATIO);
         self.state ^= self.state >> 32;
     }
 
@@ -58,7 +60,7 @@ impl Fingerprint {
 
     /// Hashes a value's `Display` output, without allocating.
     pub fn display(&mut self, value: &dyn fmt::Display) {
-        let mut writer = Folding {
+        let mut writer = HashWriter {
             into: self,
             length: 0,
         };
@@ -71,7 +73,7 @@ impl Fingerprint {
 
     fn bytes(&mut self, bytes: &[u8]) {
         for &byte in bytes {
-            self.state = (self.state ^ u64::from(byte)).wrapping_mul(PRIME);
+            self.state = (self.state ^ u64::from(byte)).wrapping_mul(FNV_PRIME);
         }
     }
 
@@ -88,12 +90,12 @@ pub(crate) const fn mix(mut x: u64) -> u64 {
     x ^ (x >> 31)
 }
 
-struct Folding<'a> {
+struct HashWriter<'a> {
     into: &'a mut Fingerprint,
     length: u64,
 }
 
-impl fmt::Write for Folding<'_> {
+impl fmt::Write for HashWriter<'_> {
     fn write_str(&mut self, piece: &str) -> fmt::Result {
         self.into.bytes(piece.as_bytes());
         self.length += piece.len() as u64;
@@ -106,26 +108,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pieces_do_not_matter_but_order_and_length_do() {
-        let of = |fold: &dyn Fn(&mut Fingerprint)| {
+    fn a_fingerprint_depends_on_order_and_length_but_not_on_how_text_is_written() {
+        let hash_of = |fold: &dyn Fn(&mut Fingerprint)| {
             let mut fingerprint = Fingerprint::new();
             fold(&mut fingerprint);
             fingerprint.value()
         };
         assert_eq!(
-            of(&|f| f.text("a=12")),
-            of(&|f| f.display(&format_args!("a={}", 12)))
+            hash_of(&|f| f.text("a=12")),
+            hash_of(&|f| f.display(&format_args!("a={}", 12)))
         );
         assert_ne!(
-            of(&|f| {
+            hash_of(&|f| {
                 f.text("a");
                 f.text("b");
             }),
-            of(&|f| f.text("ab"))
+            hash_of(&|f| f.text("ab"))
         );
-        assert_ne!(of(&|f| f.word(0)), of(&|_| ()));
+        assert_ne!(hash_of(&|f| f.word(0)), hash_of(&|_| ()));
         // Pinned: a change of the algorithm changes every shared link's fingerprint.
         // The value was computed independently, in another language.
-        assert_eq!(of(&|f| f.word(1)), 0x2B6641880501D436);
+        assert_eq!(hash_of(&|f| f.word(1)), 0x2B6641880501D436);
     }
 }

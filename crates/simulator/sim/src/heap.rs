@@ -44,14 +44,14 @@ impl Heap {
         loop {
             let children = index * ARITY + 1;
             let end = (children + ARITY).min(self.keys.len());
-            let Some(least) = least(&self.keys, children, end) else {
+            let Some(smallest) = index_of_min(&self.keys, children, end) else {
                 break;
             };
-            if !self.keys[least].is_before(&last) {
+            if !self.keys[smallest].is_before(&last) {
                 break;
             }
-            self.keys[index] = self.keys[least];
-            index = least;
+            self.keys[index] = self.keys[smallest];
+            index = smallest;
         }
         self.keys[index] = last;
         Some(first)
@@ -68,12 +68,12 @@ impl Heap {
 
 /// The index of the smallest key in a range; `None` if the range is empty.
 #[inline]
-fn least(keys: &[Key], start: usize, end: usize) -> Option<usize> {
-    let mut least = start;
+fn index_of_min(keys: &[Key], start: usize, end: usize) -> Option<usize> {
+    let mut smallest = start;
     for index in start + 1..end {
-        if keys[index].is_before(&keys[least]) {
-            least = index;
+        if keys[index].is_before(&keys[smallest]) {
+            smallest = index;
         }
     }
-    (start < end).then_some(least)
+    (start < end).then_some(smallest)
 }

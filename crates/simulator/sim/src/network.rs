@@ -28,12 +28,12 @@ use wiring::Wiring;
 /// The most rules that can be in force at once.
 pub const RULES_MAX: usize = 256;
 
-/// The fate of a message at sending time.
+/// The network's decision about a message, made when it is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Fate {
+pub(crate) enum SendOutcome {
     Arrives { at: Time, copy_at: Option<Time> },
     Cut,
-    Ruled,
+    DroppedByRule,
     Lost,
 }
 
@@ -44,7 +44,7 @@ pub struct Network {
     links: LiteMap<(NodeId, NodeId), Link>,
     /// For each entry of `links`, the settings in which it differs from the default link. A
     /// network-wide fault never makes that link better than these settings.
-    handicaps: LiteMap<(NodeId, NodeId), Link>,
+    overrides: LiteMap<(NodeId, NodeId), Link>,
     wiring: Wiring,
     /// Cut links. They are kept separately so that a restored link has its previous settings.
     cuts: Vec<(NodeId, NodeId)>,
@@ -71,7 +71,7 @@ impl Network {
         let mut network = Self {
             link,
             links: LiteMap::new(),
-            handicaps: LiteMap::new(),
+            overrides: LiteMap::new(),
             wiring: Wiring::default(),
             cuts: Vec::new(),
             groups: Vec::new(),
@@ -121,16 +121,16 @@ impl Network {
     pub fn set_link(&mut self, from: NodeId, to: NodeId, link: Link) {
         self.has_cuts |= link.cut;
         self.links.insert((from, to), link);
-        self.handicaps.insert((from, to), link.without(&self.link));
+        self.overrides.insert((from, to), link.without(&self.link));
         self.refresh();
     }
 
     /// Applies a network-wide fault. A link with a setting of its own gets the worse of the two.
     pub(crate) fn change_all_links(&mut self, change: &dyn Fn(&mut Link)) {
         change(&mut self.link);
-        for ((_, link), handicap) in self.links.iter_mut().zip(self.handicaps.values()) {
+        for ((_, link), link_overrides) in self.links.iter_mut().zip(self.overrides.values()) {
             change(link);
-            link.worsen_to(handicap);
+            link.worsen_to(link_overrides);
         }
         self.refresh();
     }
@@ -289,7 +289,7 @@ impl Network {
             && self.groups.is_empty()
             && self.rules.is_empty()
             && self.slowness.is_empty()
-            && self.link.only_takes_time();
+            && self.link.only_adds_latency();
         if self.plain {
             self.arrivals.clear();
         }
@@ -304,9 +304,9 @@ impl Network {
         }
     }
 
-    /// Decides a message's fate when it is sent. A `latency` given by the sender replaces the
+    /// Decides whether and when a message arrives, at the time that it is sent. A `latency` given by the sender replaces the
     /// link's.
-    pub(crate) fn fate(
+    pub(crate) fn send_outcome(
         &mut self,
         seed: u64,
         now: Time,
@@ -314,19 +314,19 @@ impl Network {
         to: NodeId,
         label: &dyn Fn() -> Cow<'static, str>,
         latency: Option<Span>,
-    ) -> Fate {
+    ) -> SendOutcome {
         let from = id.from;
         if self.is_cut(from, to) {
-            return Fate::Cut;
+            return SendOutcome::Cut;
         }
         let link = *self.link(from, to);
         let mut stream = Stream::derive(seed, Purpose::Network, id.as_u64());
         // Every stage draws even when it is disabled, so that enabling one does not change the
         // draws of the others.
-        let drawn = link.latency.draw(&mut stream);
+        let sampled_latency = link.latency.draw(&mut stream);
         let mut lost = false;
         let mut held_back = false;
-        let mut twice = false;
+        let mut is_duplicated = false;
         let mut extra = Span::ZERO;
         let mut copy_latency = Span::ZERO;
         // The stream is used only for this message, so skipping unused draws affects nothing else.
@@ -334,20 +334,20 @@ impl Network {
             lost = stream.percent(link.loss_percent) && self.is_exposed(from, to);
             held_back = stream.percent(link.reorder_percent);
             extra = stream.span(Span::ZERO, link.reorder_by);
-            twice = stream.percent(link.duplicate_percent) && self.is_exposed(from, to);
+            is_duplicated = stream.percent(link.duplicate_percent) && self.is_exposed(from, to);
             copy_latency = link.latency.draw(&mut stream);
         }
 
         let mut delay = Span::ZERO;
-        let mut duplicate = twice;
+        let mut duplicate = is_duplicated;
         match self.verdict(from, to, label, &mut stream) {
             Verdict::Pass => {}
-            Verdict::Drop => return Fate::Ruled,
+            Verdict::Drop => return SendOutcome::DroppedByRule,
             Verdict::Delay(span) => delay = span,
             Verdict::Duplicate => duplicate = true,
         }
         if lost {
-            return Fate::Lost;
+            return SendOutcome::Lost;
         }
         if held_back {
             delay += extra;
@@ -361,14 +361,14 @@ impl Network {
             };
             now + latency + delay
         };
-        let mut at = time(latency.unwrap_or(drawn));
+        let mut at = time(latency.unwrap_or(sampled_latency));
         if link.fifo && !held_back {
             let latest = self.arrivals.entry((from, to)).or_insert(Time::ZERO);
             at = at.max(*latest);
             *latest = at;
         }
         let copy_at = duplicate.then(|| time(latency.unwrap_or(copy_latency)).max(at));
-        Fate::Arrives { at, copy_at }
+        SendOutcome::Arrives { at, copy_at }
     }
 
     /// Sets the time before which nothing more arrives over a FIFO link.
@@ -398,7 +398,7 @@ impl Network {
 
     /// About how many bytes the network holds.
     pub(crate) fn size_bytes(&self) -> usize {
-        (self.links.len() + self.handicaps.len()) * size_of::<((NodeId, NodeId), Link)>()
+        (self.links.len() + self.overrides.len()) * size_of::<((NodeId, NodeId), Link)>()
             + self.wiring.size_bytes()
             + self.groups.len() * size_of::<u32>()
             + self.rules.len() * size_of::<(Rule, u32)>()

@@ -54,7 +54,7 @@ impl<'a, P: Process> Outbox<'a, P> {
     pub fn until_own_time(&self, done: Time) -> Span {
         let kernel = &self.core.kernel;
         let later = kernel.now + done.since(self.own_time());
-        kernel.clock(self.me).until(kernel.now, later)
+        kernel.clock(self.me).delay_until(kernel.now, later)
     }
 
     /// The node whose handler this is.

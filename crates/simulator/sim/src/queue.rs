@@ -95,10 +95,10 @@ impl Order {
 /// costs as much as a heap operation.
 const NEAR_MAX: usize = 32;
 /// With fewer events than this, `near` alone is quickest.
-const SMALL: usize = 16;
+const FEW_EVENTS: usize = 16;
 /// The queue checks whether the wheel's bucket width and count still suit the events after this
 /// many pops, or after twice the number of pending events if that is more.
-const REVIEW_MIN: u64 = 4096;
+const MIN_POPS_PER_REVIEW: u64 = 4096;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
@@ -111,11 +111,11 @@ pub(crate) struct Queue {
     wheel: Wheel,
     far: Heap,
     /// Events taken since the last review.
-    taken: u64,
+    pops: u64,
     /// Keys pushed to `far` since the last review.
-    far_put: u64,
+    far_pushes: u64,
     /// The time at the last review.
-    reviewed: Time,
+    last_review: Time,
     /// The next review is due when this many events have been taken.
     review_after: u64,
 }
@@ -128,10 +128,10 @@ impl Default for Queue {
             limit: Time::MAX,
             wheel: Wheel::default(),
             far: Heap::default(),
-            taken: 0,
-            far_put: 0,
-            reviewed: Time::ZERO,
-            review_after: REVIEW_MIN,
+            pops: 0,
+            far_pushes: 0,
+            last_review: Time::ZERO,
+            review_after: MIN_POPS_PER_REVIEW,
         }
     }
 }
@@ -173,7 +173,7 @@ impl Queue {
         if key.time < self.limit {
             self.insert_near(key);
         } else if !self.wheel.put(key) {
-            self.far_put += 1;
+            self.far_pushes += 1;
             self.far.push(key);
         }
     }
@@ -181,7 +181,7 @@ impl Queue {
     #[inline(never)]
     fn insert_near(&mut self, key: Key) {
         if self.near.len() >= NEAR_MAX {
-            return self.crowded(key);
+            return self.overflow_near(key);
         }
         self.near.push(key);
         replace_last(&mut self.near, key);
@@ -189,11 +189,11 @@ impl Queue {
 
     /// Handles a full `near`: the key goes to the heap, and a wheel is built if there is none.
     #[cold]
-    fn crowded(&mut self, key: Key) {
-        self.far_put += 1;
+    fn overflow_near(&mut self, key: Key) {
+        self.far_pushes += 1;
         self.far.push(key);
         if self.limit == Time::MAX {
-            self.spread();
+            self.redistribute();
         }
     }
 
@@ -202,7 +202,7 @@ impl Queue {
     pub(crate) fn pop_until(&mut self, until: Time) -> Option<Key> {
         if let Some(key) = self.take_incoming() {
             if key.time <= until && self.far.first().is_none_or(|far| key.is_before(far)) {
-                self.taken += 1;
+                self.pops += 1;
                 return Some(self.exchange(key));
             }
             self.insert_near(key);
@@ -223,13 +223,13 @@ impl Queue {
                     if far.time > until {
                         return Key::NONE;
                     }
-                    self.taken += 1;
+                    self.pops += 1;
                     return self.far.pop().unwrap_or(Key::NONE);
                 }
                 if key.time > until {
                     return Key::NONE;
                 }
-                self.taken += 1;
+                self.pops += 1;
                 self.near.pop();
                 return key;
             }
@@ -254,7 +254,7 @@ impl Queue {
     /// Fills `near`, which is empty; false if there is nothing to fill it with.
     #[inline(never)]
     fn refill(&mut self) -> bool {
-        if self.taken >= self.review_after {
+        if self.pops >= self.review_after {
             self.review();
             if !self.near.is_empty() {
                 return true;
@@ -285,36 +285,36 @@ impl Queue {
     /// Rebuilds the wheel if its shape no longer suits the events. `near` must be empty.
     fn review(&mut self) {
         let pending = self.len();
-        if self.limit == Time::MAX || pending < SMALL {
-            self.spread();
+        if self.limit == Time::MAX || pending < FEW_EVENTS {
+            self.redistribute();
         } else {
-            let passed = self.limit.since(self.reviewed).as_nanos();
-            let shape = Shape::new(passed / self.taken.max(1), pending);
-            if !self.wheel.shape().is_like(shape) {
-                self.fill_again(shape);
-            } else if self.far_put > self.taken / 8 {
-                self.fill_again(self.wheel.shape().stretched());
+            let passed = self.limit.since(self.last_review).as_nanos();
+            let shape = Shape::new(passed / self.pops.max(1), pending);
+            if !self.wheel.shape().is_similar_to(shape) {
+                self.rebuild_wheel(shape);
+            } else if self.far_pushes > self.pops / 8 {
+                self.rebuild_wheel(self.wheel.shape().doubled());
             }
         }
         self.begin_review();
     }
 
     fn begin_review(&mut self) {
-        self.reviewed = if self.limit == Time::MAX {
+        self.last_review = if self.limit == Time::MAX {
             Time::ZERO
         } else {
             self.limit
         };
-        self.taken = 0;
-        self.far_put = 0;
-        self.review_after = REVIEW_MIN.max(2 * self.len() as u64);
+        self.pops = 0;
+        self.far_pushes = 0;
+        self.review_after = MIN_POPS_PER_REVIEW.max(2 * self.len() as u64);
     }
 
     /// Redistributes all events: into `near` if there are few, and otherwise over a wheel whose
     /// bucket width is estimated from the gaps between them.
-    fn spread(&mut self) {
+    fn redistribute(&mut self) {
         let pending = self.len();
-        if pending < SMALL {
+        if pending < FEW_EVENTS {
             let mut all = self.take_all();
             all.sort_unstable_by(later_first);
             self.near = all;
@@ -326,13 +326,13 @@ impl Queue {
         all.sort_unstable_by(later_first);
         // Use only the earliest three quarters, since a few events may be very far away.
         let first = all[pending - 1].time;
-        let most = all[pending / 4].time;
-        let gap = most.since(first).as_nanos() / (pending as u64 * 3 / 4).max(1);
+        let third_quartile = all[pending / 4].time;
+        let gap = third_quartile.since(first).as_nanos() / (pending as u64 * 3 / 4).max(1);
         self.fill(Shape::new(gap, pending), all);
         self.begin_review();
     }
 
-    fn fill_again(&mut self, shape: Shape) {
+    fn rebuild_wheel(&mut self, shape: Shape) {
         let all = self.take_all();
         self.fill(shape, all);
     }
@@ -408,7 +408,7 @@ fn later_first(a: &Key, b: &Key) -> std::cmp::Ordering {
 /// Sorts with the next event last, by insertion for the usual small bucket.
 #[inline]
 fn sort_later_first(keys: &mut [Key]) {
-    if keys.len() > SMALL {
+    if keys.len() > FEW_EVENTS {
         return keys.sort_unstable_by(later_first);
     }
     for end in 1..keys.len() {

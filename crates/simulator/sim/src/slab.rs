@@ -53,11 +53,11 @@ impl<T> Slab<T> {
         Some(element)
     }
 
-    /// Removes the element in a slot if it satisfies `wanted`.
+    /// Removes the element in a slot if it satisfies `predicate`.
     #[inline]
-    pub(crate) fn remove_if(&mut self, slot: u32, wanted: impl FnOnce(&T) -> bool) -> Option<T> {
+    pub(crate) fn remove_if(&mut self, slot: u32, predicate: impl FnOnce(&T) -> bool) -> Option<T> {
         let place = self.slots.get_mut(slot as usize)?;
-        if !place.as_ref().is_some_and(wanted) {
+        if !place.as_ref().is_some_and(predicate) {
             return None;
         }
         self.free.push(slot);

@@ -29,7 +29,7 @@ pub enum Purpose {
 }
 
 /// 2^64 over the golden ratio: the step of SplitMix64.
-const STEP: u64 = 0x9E37_79B9_7F4A_7C15;
+const SPLITMIX_STEP: u64 = 0x9E37_79B9_7F4A_7C15;
 /// Pcg32's default increment; streams differ by their state alone.
 const INCREMENT: u64 = 0x0A02_BDBF_7BB3_C0A7;
 
@@ -48,8 +48,8 @@ pub struct Stream(Pcg32);
 impl Stream {
     /// The stream of a seed for a purpose and an index.
     pub fn derive(seed: u64, purpose: Purpose, index: u64) -> Self {
-        let purpose = mix(seed.wrapping_add((purpose as u64).wrapping_mul(STEP)));
-        let state = mix(purpose.wrapping_add(index.wrapping_add(1).wrapping_mul(STEP)));
+        let purpose = mix(seed.wrapping_add((purpose as u64).wrapping_mul(SPLITMIX_STEP)));
+        let state = mix(purpose.wrapping_add(index.wrapping_add(1).wrapping_mul(SPLITMIX_STEP)));
         Self(Pcg32::new(state, INCREMENT))
     }
 
@@ -159,8 +159,8 @@ mod tests {
     #[test]
     fn draws_are_pinned() {
         let mut stream = Stream::derive(42, Purpose::Node, 3);
-        let drawn: Vec<u64> = (0..4).map(|_| stream.range(0, 999)).collect();
-        assert_eq!(drawn, [305, 374, 904, 985]);
+        let draws: Vec<u64> = (0..4).map(|_| stream.range(0, 999)).collect();
+        assert_eq!(draws, [305, 374, 904, 985]);
         assert_eq!(stream.range(7, 7), 7);
         assert_eq!(stream.index(0), 0);
     }

@@ -191,7 +191,7 @@ impl Timers {
     /// Examines an entry that was just popped from the queue. Returns the timer's node if it is
     /// due, and `None` if the entry is stale, or was early and has been requeued.
     #[inline]
-    pub(crate) fn surface(&mut self, queue: &mut Queue, key: Key) -> Option<NodeId> {
+    pub(crate) fn check_popped(&mut self, queue: &mut Queue, key: Key) -> Option<NodeId> {
         let slot = self.slots.get_mut(key.order.slot() as usize)?;
         if slot.queued.order != key.order {
             self.stale -= 1;

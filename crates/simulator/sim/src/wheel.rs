@@ -42,7 +42,7 @@ impl Shape {
     }
 
     /// The same bucket width, with twice as many buckets.
-    pub(crate) fn stretched(self) -> Self {
+    pub(crate) fn doubled(self) -> Self {
         Self {
             buckets: (self.buckets * 2).min(BUCKETS_MAX),
             ..self
@@ -50,7 +50,7 @@ impl Shape {
     }
 
     /// Whether the shapes are too similar to be worth a rebuild.
-    pub(crate) fn is_like(self, other: Self) -> bool {
+    pub(crate) fn is_similar_to(self, other: Self) -> bool {
         self.shift.abs_diff(other.shift) <= 1
             && self.buckets <= other.buckets * 2
             && other.buckets <= self.buckets * 2

@@ -41,7 +41,7 @@ fn allocations() -> u64 {
 
 /// Counts the events and the allocations in the event loop, using the workload's clock calls just
 /// before and after it.
-fn in_the_loop(name: &str, n: u32, trace: bool) -> (u64, u64) {
+fn count_loop_allocations(name: &str, n: u32, trace: bool) -> (u64, u64) {
     let mut readings = [0; 3];
     let mut calls = 0;
     let mut clock = || {
@@ -63,10 +63,13 @@ fn in_the_loop(name: &str, n: u32, trace: bool) -> (u64, u64) {
 fn events_allocate_nothing_in_steady_state() {
     for trace in [false, true] {
         for (name, n) in [("mm1", 200_000), ("pingring", 400_000), ("timers", 2_000)] {
-            let (events, made) = in_the_loop(name, n, trace);
+            let (events, allocated) = count_loop_allocations(name, n, trace);
             // The only allocations come from buffers that grow by doubling.
             assert!(events >= 400_000, "{name}: {events}");
-            assert!(made < 120, "{name}: {made} allocations in {events} events");
+            assert!(
+                allocated < 120,
+                "{name}: {allocated} allocations in {events} events"
+            );
         }
     }
     // A process that uses every feature, once its buffers and counters have grown.
@@ -76,7 +79,11 @@ fn events_allocate_nothing_in_steady_state() {
     world.run_until(Time::from_secs(60), u64::MAX);
     let before = allocations();
     let outcome = world.run_until(Time::from_secs(70), u64::MAX);
-    let made = allocations() - before;
+    let allocated = allocations() - before;
     assert!(outcome.events > 50_000);
-    assert!(made < 20, "{made} allocations in {} events", outcome.events);
+    assert!(
+        allocated < 20,
+        "{allocated} allocations in {} events",
+        outcome.events
+    );
 }

@@ -5,7 +5,7 @@ use faultline_sim::{EntryId, Kind, NodeId, Status};
 use super::{Lab, LogEntry, log};
 use crate::commands::{Command, Names};
 
-/// The most lines of an answer.
+/// The maximum number of lines in an answer.
 const LINES_MAX: usize = 20;
 /// How many trace entries after a command are searched for its answer.
 const ENTRIES_MAX: usize = 20_000;
@@ -18,13 +18,13 @@ impl Lab {
         let Some(placed) = commands.find(|placed| placed.id.0 == id) else {
             return false;
         };
-        let own = &placed.entries;
-        let entries = self.entries(own.start.0, ENTRIES_MAX);
-        let mut entries = entries.take_while(|entry| own.contains(&entry.id));
+        let entry_ids = &placed.entries;
+        let entries = self.entries(entry_ids.start.0, ENTRIES_MAX);
+        let mut entries = entries.take_while(|entry| entry_ids.contains(&entry.id));
         // A request to a paused node leaves no trace entry until the node resumes, so a command
         // without entries may be a request too.
         let is_paused = |id| self.kernel().status(NodeId(id)) == Some(Status::Paused);
-        let may_be_held = own.is_empty() && (0..self.kernel().node_count()).any(is_paused);
+        let may_be_held = entry_ids.is_empty() && (0..self.kernel().node_count()).any(is_paused);
         matches!(placed.command, Command::System(_))
             && (may_be_held || entries.any(|entry| matches!(entry.kind, Kind::Commanded)))
     }
@@ -36,8 +36,8 @@ impl Lab {
         let Some(placed) = commands.find(|placed| placed.id.0 == id) else {
             return Vec::new();
         };
-        let own = &placed.entries;
-        if own.is_empty() {
+        let entry_ids = &placed.entries;
+        if entry_ids.is_empty() {
             return Vec::new();
         }
         let names = Names(self.running().names());
@@ -45,9 +45,9 @@ impl Lab {
         // keeps them sorted for the binary search.
         let mut caused: Vec<EntryId> = Vec::new();
         let mut lines = Vec::new();
-        for entry in self.entries(own.start.0, ENTRIES_MAX) {
+        for entry in self.entries(entry_ids.start.0, ENTRIES_MAX) {
             let by_cause = |cause| caused.binary_search(&cause).is_ok();
-            if !own.contains(&entry.id) && !entry.cause.is_some_and(by_cause) {
+            if !entry_ids.contains(&entry.id) && !entry.cause.is_some_and(by_cause) {
                 continue;
             }
             caused.push(entry.id);

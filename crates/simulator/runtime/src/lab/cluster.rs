@@ -95,10 +95,10 @@ impl<'a, P: Process> ClusterView<'a, P> {
         self
     }
 
-    /// Shows on each node the next timer to fire among those that `shown` accepts. The legend calls
+    /// Shows on each node the next timer to fire among those that `is_shown` accepts. The legend calls
     /// these timers `name`.
-    pub fn timers(mut self, name: &'static str, shown: impl Fn(&P::Timer) -> bool + 'a) -> Self {
-        self.timers = Some((name, Box::new(shown)));
+    pub fn timers(mut self, name: &'static str, is_shown: impl Fn(&P::Timer) -> bool + 'a) -> Self {
+        self.timers = Some((name, Box::new(is_shown)));
         self
     }
 
@@ -114,9 +114,9 @@ impl<'a, P: Process> ClusterView<'a, P> {
         let world = self.world;
         let mut picture = Picture::of(world, self.names, &self.node, &self.message);
         let mut timer_name = "";
-        if let Some((name, shown)) = &self.timers {
+        if let Some((name, is_shown)) = &self.timers {
             timer_name = name;
-            for timer in world.pending_timers().filter(|timer| shown(timer.timer)) {
+            for timer in world.pending_timers().filter(|timer| is_shown(timer.timer)) {
                 picture.add_timer(timer.node, timer.due, timer.left(world.now()));
             }
         }

@@ -10,7 +10,7 @@ use faultline_view::chart::{Axis, Chart, Stretch, number};
 use super::{Scene, System};
 
 /// Beyond this many marks, the oldest that has ended is dropped.
-const KEPT: usize = 64;
+const MAX_MARKS: usize = 64;
 
 #[derive(Clone)]
 struct Mark {
@@ -27,26 +27,26 @@ pub(super) struct FaultMarks {
     marks: Rc<Vec<Mark>>,
     /// The message loss that the run's parameters set. It is the normal state, so it is not marked
     /// as a fault.
-    usual_loss: f64,
+    baseline_loss: f64,
 }
 
 impl FaultMarks {
     pub fn new(kernel: &Kernel) -> Self {
         Self {
             marks: Rc::default(),
-            usual_loss: kernel.network().default_link().loss_percent,
+            baseline_loss: kernel.network().default_link().loss_percent,
         }
     }
 
     /// Opens and closes marks to match the faults in force. Reading the kernel's state covers the
     /// faults of users, scripts and a system's own commands alike.
     pub fn update(&mut self, kernel: &Kernel, title: &dyn Fn(NodeId) -> String) {
-        let mut labels = self.in_force(kernel, title);
+        let mut labels = self.active_labels(kernel, title);
         for index in 0..self.marks.len() {
             let mark = &self.marks[index];
             match labels.iter().position(|label| *label == mark.label) {
                 _ if mark.to.is_some() => {}
-                Some(lasting) => _ = labels.remove(lasting),
+                Some(position) => _ = labels.remove(position),
                 None => {
                     let mark = &mut Rc::make_mut(&mut self.marks)[index];
                     mark.to = Some(kernel.now());
@@ -92,13 +92,13 @@ impl FaultMarks {
         let marks = Rc::make_mut(&mut self.marks);
         marks.retain(|mark| !mark.label.is_empty());
         let oldest = marks.iter().position(|mark| mark.to.is_some());
-        if let Some(oldest) = oldest.filter(|_| marks.len() >= KEPT) {
+        if let Some(oldest) = oldest.filter(|_| marks.len() >= MAX_MARKS) {
             marks.remove(oldest);
         }
         marks.push(Mark { label, from, to });
     }
 
-    fn in_force(&self, kernel: &Kernel, title: &dyn Fn(NodeId) -> String) -> Vec<String> {
+    fn active_labels(&self, kernel: &Kernel, title: &dyn Fn(NodeId) -> String) -> Vec<String> {
         let network = kernel.network();
         let state = |node: NodeId| match kernel.status(node) {
             Some(Status::Down) => "down",
@@ -107,15 +107,15 @@ impl FaultMarks {
             Some(_) => "paused",
         };
         let mut labels = Vec::new();
-        for wanted in ["slow", "paused", "down"] {
-            let mut nodes = kernel.ids().filter(|node| state(*node) == wanted);
+        for condition in ["slow", "paused", "down"] {
+            let mut nodes = kernel.ids().filter(|node| state(*node) == condition);
             labels.extend(nodes.next().map(|first| match nodes.count() {
-                0 => format!("{} {wanted}", without_article(&title(first))),
-                others => format!("{} nodes {wanted}", others + 1),
+                0 => format!("{} {condition}", without_article(&title(first))),
+                others => format!("{} nodes {condition}", others + 1),
             }));
         }
         let loss = network.default_link().loss_percent;
-        if loss > self.usual_loss {
+        if loss > self.baseline_loss {
             labels.push(format!("{}% loss", number(loss)));
         }
         if network.is_partitioned() {

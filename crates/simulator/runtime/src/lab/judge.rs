@@ -10,10 +10,10 @@ const POLLS_MAX: u32 = 8;
 
 /// Checks a history for linearizability, within a fixed budget of work.
 pub fn judge(model: Model, operations: &[Operation]) -> Verdict {
-    judge_borrowed(model, &operations.iter().collect::<Vec<_>>())
+    check_within_budget(model, &operations.iter().collect::<Vec<_>>())
 }
 
-fn judge_borrowed(model: Model, operations: &[&Operation]) -> Verdict {
+fn check_within_budget(model: Model, operations: &[&Operation]) -> Verdict {
     let mut polls = 0;
     check_borrowed(model, operations, &mut || {
         polls += 1;
@@ -35,6 +35,6 @@ impl Lab {
             .iter()
             .map(|operation| &**operation)
             .collect();
-        Some(judge_borrowed(self.info().store?, &operations))
+        Some(check_within_budget(self.info().store?, &operations))
     }
 }

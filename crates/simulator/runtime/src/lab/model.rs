@@ -33,8 +33,8 @@ impl LabModel {
                 names.of(node)
             )));
         }
-        let done = self.0.apply_fault(fault);
-        done.map_err(|error| refusal(&error, fault, names))
+        let result = self.0.apply_fault(fault);
+        result.map_err(|error| refusal(&error, fault, names))
     }
 }
 
@@ -73,7 +73,7 @@ impl Model for LabModel {
     fn apply(&mut self, command: &Self::Command) -> Result<(), CommandError> {
         match command {
             Command::Fault(fault) => self.apply_fault(fault),
-            Command::System(own) => self.0.apply_own(own),
+            Command::System(system_command) => self.0.apply_system_command(system_command),
             Command::Later(text) => {
                 let names = self.0.names().clone();
                 match read_fault(&Words::new(text)?, Names(&names)) {
@@ -105,7 +105,7 @@ impl Model for LabModel {
     }
 }
 
-/// Words the kernel's refusal with the system's node names.
+/// Turns the kernel's refusal of a fault into an error message that uses the system's node names.
 fn refusal(error: &FaultError, fault: &Fault, names: Names) -> CommandError {
     let named = |node: &NodeId, what: &str| format!("node {} {what}", names.of(*node));
     CommandError(match error {

@@ -10,9 +10,9 @@ use crate::commands::{Names, fault_text};
 use crate::panels::seconds;
 
 /// Only this many of the latest trace entries are searched, so that a busy run costs little.
-const SEARCHED: u64 = 20_000;
+const MAX_ENTRIES_SEARCHED: u64 = 20_000;
 /// A longer list of nodes is counted instead.
-const LISTED: usize = 3;
+const MAX_NODES_LISTED: usize = 3;
 
 impl<S: System> Scene<S> {
     /// A node's name at the start of a sentence; see [`System::node_title`].
@@ -52,7 +52,7 @@ fn mid_sentence(mut title: String) -> String {
 impl Lab {
     /// The latest faults and notable events up to the cursor in sentences, the newest first.
     pub fn latest_events(&self, count: usize) -> Vec<(Time, String)> {
-        let from = self.last_entry().saturating_sub(SEARCHED);
+        let from = self.last_entry().saturating_sub(MAX_ENTRIES_SEARCHED);
         let entries: Vec<&Entry> = self.entries(from, usize::MAX).collect();
         let mut traced: Vec<(Time, String)> = Vec::new();
         for entry in entries.into_iter().rev() {
@@ -84,7 +84,7 @@ impl Lab {
     fn fault_sentence(&self, fault: &Fault) -> String {
         let title = |node: &NodeId| self.running().node_title(*node);
         let mention = |node: &NodeId| mid_sentence(title(node));
-        let share = |verb: &str, percent: f64| {
+        let percentage_sentence = |verb: &str, percent: f64| {
             if percent > 0.0 {
                 format!("The network now {verb} {}% of messages.", number(percent))
             } else {
@@ -109,7 +109,7 @@ impl Lab {
                         format!("The network splits into {} parts.", groups.len())
                     }
                     [only] => format!("A partition cuts off {only}."),
-                    [others @ .., last] if nodes.len() <= LISTED => {
+                    [others @ .., last] if nodes.len() <= MAX_NODES_LISTED => {
                         format!("A partition cuts off {} and {last}.", others.join(", "))
                     }
                     _ => format!("A partition cuts off {} nodes.", nodes.len()),
@@ -129,12 +129,12 @@ impl Lab {
             }
             Fault::Offset { node, nanos } => {
                 let by = seconds(Span::from_nanos(nanos.unsigned_abs()));
-                let way = if *nanos < 0 { "behind" } else { "ahead" };
-                format!("The clock of {} is set {by} {way}.", mention(node))
+                let direction = if *nanos < 0 { "behind" } else { "ahead" };
+                format!("The clock of {} is set {by} {direction}.", mention(node))
             }
-            Fault::Loss { percent } => share("loses", *percent),
-            Fault::Duplicate { percent } => share("duplicates", *percent),
-            Fault::Reorder { percent, .. } => share("reorders", *percent),
+            Fault::Loss { percent } => percentage_sentence("loses", *percent),
+            Fault::Duplicate { percent } => percentage_sentence("duplicates", *percent),
+            Fault::Reorder { percent, .. } => percentage_sentence("reorders", *percent),
             Fault::Latency { min, max } if min == max => format!("Messages now take {min}."),
             Fault::Latency { min, max } => format!("Messages now take {min} to {max}."),
             Fault::Link { from, to, change } => {

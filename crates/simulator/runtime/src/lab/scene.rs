@@ -96,7 +96,7 @@ impl<S: System> Scene<S> {
 
 /// A scene with a monitor for its properties.
 #[derive(Clone)]
-pub(super) struct Watched<S: System> {
+pub(super) struct MonitoredScene<S: System> {
     scene: Scene<S>,
     monitor: Monitor<Scene<S>>,
     /// How many lines of the log the system has seen.
@@ -105,7 +105,7 @@ pub(super) struct Watched<S: System> {
     inputs: u64,
 }
 
-impl<S: System> Watched<S> {
+impl<S: System> MonitoredScene<S> {
     pub(super) fn new((system, world): (S, World<S::Process>)) -> Self {
         let mut monitor = Monitor::default();
         system.watch(&mut monitor);
@@ -129,7 +129,7 @@ impl<S: System> Watched<S> {
     /// Applies a command.
     fn change<R>(&mut self, change: impl FnOnce(&mut Scene<S>) -> R) -> R {
         let injected = self.scene.outages.injected;
-        let done = change(&mut self.scene);
+        let result = change(&mut self.scene);
         if self.scene.outages.injected != injected {
             self.monitor.restart_deadlines(&self.scene.world);
         }
@@ -139,7 +139,7 @@ impl<S: System> Watched<S> {
             marks.update(&self.scene.world, &|node| self.scene.title(node));
             self.scene.fault_marks = marks;
         }
-        done
+        result
     }
 
     /// Lets the system's recorders and the property monitor observe the latest event or command.
@@ -162,7 +162,7 @@ impl<S: System> Watched<S> {
     }
 }
 
-/// One of a system's own commands.
+/// One of a system's own commands: an [`OwnCommand`] with its type erased.
 pub(super) type SystemCommand = Rc<dyn Any>;
 
 /// A type-erased scene, so that the lab is compiled once for all systems. Keep each method thin,
@@ -183,7 +183,7 @@ pub(super) trait DynScene {
     /// Runs at most one event.
     fn run_one(&mut self, until: Time) -> Outcome;
     fn apply_fault(&mut self, fault: &Fault) -> Result<(), FaultError>;
-    fn apply_own(&mut self, own: &SystemCommand) -> Result<(), CommandError>;
+    fn apply_system_command(&mut self, erased: &SystemCommand) -> Result<(), CommandError>;
 
     /// The names of the nodes there are now.
     fn names(&self) -> &Rc<[Label]>;
@@ -191,7 +191,7 @@ pub(super) trait DynScene {
     fn node_name(&self, node: NodeId) -> Label;
     fn possible_nodes(&self, at_start: u32, placed: &[&SystemCommand]) -> u32;
     fn read(&self, words: &Words, names: Names) -> Option<Result<SystemCommand, CommandError>>;
-    fn write(&self, own: &SystemCommand) -> String;
+    fn write(&self, erased: &SystemCommand) -> String;
     fn typed(&self, line: &CommandLine) -> ReadTyped;
     fn is_awaited(&self) -> bool;
     fn early_end(&self) -> Option<EarlyEnd>;
@@ -217,7 +217,7 @@ pub(super) trait DynScene {
     fn flight(&self, id: MessageId, found: &mut dyn FnMut(&dyn Payload, NodeId, Time, Time));
 }
 
-impl<S: System> DynScene for Watched<S> {
+impl<S: System> DynScene for MonitoredScene<S> {
     fn info(&self) -> &'static SystemInfo {
         self.scene.system.entry()
     }
@@ -233,7 +233,7 @@ impl<S: System> DynScene for Watched<S> {
     fn script(&self, values: &Values) -> Vec<(Time, SystemCommand)> {
         let script = self.scene.system.script(values).into_iter();
         script
-            .map(|(at, own)| (at, Rc::new(own) as SystemCommand))
+            .map(|(at, scripted)| (at, Rc::new(scripted) as SystemCommand))
             .collect()
     }
 
@@ -278,8 +278,8 @@ impl<S: System> DynScene for Watched<S> {
         self.change(|scene| scene.apply_user_fault(fault))
     }
 
-    fn apply_own(&mut self, own: &SystemCommand) -> Result<(), CommandError> {
-        self.change(|scene| (command::<S>(own).apply)(scene))
+    fn apply_system_command(&mut self, erased: &SystemCommand) -> Result<(), CommandError> {
+        self.change(|scene| (command::<S>(erased).apply)(scene))
     }
 
     fn names(&self) -> &Rc<[Label]> {
@@ -291,7 +291,10 @@ impl<S: System> DynScene for Watched<S> {
     }
 
     fn possible_nodes(&self, at_start: u32, placed: &[&SystemCommand]) -> u32 {
-        let placed: Vec<_> = placed.iter().map(|own| &*command::<S>(own).text).collect();
+        let placed: Vec<_> = placed
+            .iter()
+            .map(|erased| &*command::<S>(erased).text)
+            .collect();
         self.scene.system.node_count(at_start, &placed)
     }
 
@@ -300,8 +303,8 @@ impl<S: System> DynScene for Watched<S> {
         Some(read.map(|command| Rc::new(command) as SystemCommand))
     }
 
-    fn write(&self, own: &SystemCommand) -> String {
-        command::<S>(own).text.clone()
+    fn write(&self, erased: &SystemCommand) -> String {
+        command::<S>(erased).text.clone()
     }
 
     fn typed(&self, line: &CommandLine) -> ReadTyped {
@@ -424,8 +427,9 @@ impl<S: System> DynScene for Watched<S> {
 }
 
 /// Downcasts a command to its system's type.
-fn command<S: System>(own: &SystemCommand) -> &OwnCommand<S> {
-    own.downcast_ref()
+fn command<S: System>(erased: &SystemCommand) -> &OwnCommand<S> {
+    erased
+        .downcast_ref()
         .expect("a run has only its own system's commands")
 }
 

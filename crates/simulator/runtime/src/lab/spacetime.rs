@@ -18,7 +18,7 @@ use super::{Lab, PlacedCommand};
 use crate::Values;
 pub use edit::{MessageEdit, message_command};
 use history::History;
-use window::Drawn;
+use window::PreviousDiagram;
 
 /// The part of a run that a space-time diagram shows.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ pub struct SpaceTimeModel {
     /// The tone of each node, indexed by node ID, as the stage last showed them.
     tones: Vec<Option<Tone>>,
     /// State carried over from the previous diagram.
-    drawn: Drawn,
+    previous: PreviousDiagram,
 }
 
 impl SpaceTimeModel {
@@ -74,23 +74,23 @@ impl SpaceTimeModel {
         if lab.now() < history.kept_from() {
             history.clear();
         }
-        history.learn_names(&lab.node_names());
+        history.add_names(&lab.node_names());
         let mut taken = 0;
         for entry in lab.entries(history.next_id(), max_entries) {
-            history.take(entry);
+            history.add_entry(entry);
             taken += 1;
         }
-        let all = taken < max_entries;
-        if all {
-            history.know_until(lab.now());
+        let is_caught_up = taken < max_entries;
+        if is_caught_up {
+            history.mark_read_until(lab.now());
         }
-        all
+        is_caught_up
     }
 
     /// Discards the whole history, including the part after the cursor.
     pub fn forget(&mut self) {
         self.history.clear();
-        self.drawn = Drawn::default();
+        self.previous = PreviousDiagram::default();
     }
 
     /// The time up to which the trace has been read.
@@ -126,7 +126,7 @@ impl SpaceTimeModel {
             }
             Selection::Mark(id) => {
                 let at = match id.strip_prefix('e') {
-                    Some(entry) => self.history.when(entry.parse().ok()?)?,
+                    Some(entry) => self.history.time_of_entry(entry.parse().ok()?)?,
                     None => {
                         let id = id.parse().ok();
                         let mut commands = self.commands.iter();
@@ -164,8 +164,8 @@ impl SpaceTimeModel {
 
     /// Builds the diagram for a window of the known history, with the cursor at `cursor`.
     pub fn diagram(&mut self, cursor: Time, window: &Window) -> SpaceTime {
-        let (diagram, drawn) = window::draw(self, cursor, window);
-        self.drawn = drawn;
+        let (diagram, previous) = window::draw(self, cursor, window);
+        self.previous = previous;
         diagram
     }
 
@@ -188,7 +188,7 @@ impl SpaceTimeModel {
         let commands = lab.commands();
         if let Some(at) = first_difference(&self.commands, &commands) {
             self.history.forget_from(at);
-            self.drawn.labels.clear();
+            self.previous.labels.clear();
         }
         // Replace the commands even if no time or text has changed, because their IDs and refusals
         // may have.

@@ -14,7 +14,7 @@ use crate::commands::Names;
 /// Up to this many nodes every link is drawn.
 const MESH_NODES_MAX: usize = 12;
 /// Up to this many nodes, a system's own link function is called for every pair.
-const ASKED_NODES_MAX: usize = 128;
+const CUSTOM_LINKS_NODES_MAX: usize = 128;
 /// Up to this many nodes, links that carry messages are drawn. Beyond it, they would hide
 /// everything else.
 const LINKED_NODES_MAX: usize = 64;
@@ -73,7 +73,7 @@ pub(super) struct Picture<'a> {
     messages: Vec<TopologyMessage>,
     losses: Vec<TopologyLoss>,
     /// Whether labels include the messages' fields.
-    described: bool,
+    includes_fields: bool,
     /// A reusable buffer for formatting labels.
     buffer: String,
     /// One shared label for each kind of message.
@@ -94,8 +94,8 @@ impl<'a> Picture<'a> {
         let flights = world.counts().in_flight as usize;
         let mut picture = Self::new(world.now(), names, flights);
         for id in world.ids() {
-            if let Some(shown) = node(id) {
-                picture.add_node(id, shown, world.status(id));
+            if let Some(description) = node(id) {
+                picture.add_node(id, description, world.status(id));
             }
         }
         for flight in world.in_flight() {
@@ -116,7 +116,7 @@ impl<'a> Picture<'a> {
             nodes: Vec::with_capacity(names.len()),
             messages: Vec::with_capacity(flights),
             losses: Vec::new(),
-            described: flights <= DESCRIBED_MESSAGES_MAX,
+            includes_fields: flights <= DESCRIBED_MESSAGES_MAX,
             buffer: String::new(),
             kinds: Vec::new(),
             due: Vec::new(),
@@ -124,11 +124,11 @@ impl<'a> Picture<'a> {
         }
     }
 
-    fn add_node(&mut self, id: NodeId, mut shown: TopologyNode, status: Option<Status>) {
-        shown.name = self.names.get(id.index()).cloned().unwrap_or_default();
-        shown.status = shown_status(status);
+    fn add_node(&mut self, id: NodeId, mut description: TopologyNode, status: Option<Status>) {
+        description.name = self.names.get(id.index()).cloned().unwrap_or_default();
+        description.status = shown_status(status);
         self.ids.push(id);
-        self.nodes.push(shown);
+        self.nodes.push(description);
     }
 
     /// Shows a timer on its node, unless another one there fires sooner.
@@ -167,7 +167,7 @@ impl<'a> Picture<'a> {
                 from,
                 to,
                 progress: match held {
-                    Some(since) => self.parking_place(from, to, progress(since, sent, arrives)),
+                    Some(since) => self.held_position(from, to, progress(since, sent, arrives)),
                     None => progress(self.now, sent, arrives),
                 },
                 label,
@@ -184,7 +184,7 @@ impl<'a> Picture<'a> {
 
     /// Where to draw a held message along its link: at the point where it was stopped or, if
     /// another held message is already there, at the first free alternative.
-    fn parking_place(&self, from: u32, to: u32, stopped: f32) -> f32 {
+    fn held_position(&self, from: u32, to: u32, stopped: f32) -> f32 {
         const GAP: f32 = 0.19;
         let is_free = |place: &f32| {
             let mut held = self.messages.iter().filter(|other| other.is_held());
@@ -199,7 +199,7 @@ impl<'a> Picture<'a> {
     }
 
     fn label(&mut self, message: &dyn Payload) -> Label {
-        if self.described {
+        if self.includes_fields {
             self.buffer.clear();
             // Writing to a `String` cannot fail.
             let _ = write!(self.buffer, "{}", Described(message));
@@ -215,16 +215,16 @@ impl<'a> Picture<'a> {
     }
 
     fn add_loss(&mut self, loss: &Loss, network: &Network) {
-        let shown = usual_latency(network).scaled(LOSS_SHOWN_LATENCIES);
-        let gone = self.now.since(loss.at);
+        let visible_for = usual_latency(network).scaled(LOSS_SHOWN_LATENCIES);
+        let elapsed = self.now.since(loss.at);
         if let (Some(from), Some(to)) = (self.place(loss.id.from), self.place(loss.to))
-            && gone < shown
+            && elapsed < visible_for
         {
             self.losses.push(TopologyLoss {
                 from,
                 to,
                 way: loss.way,
-                age: (gone.as_nanos() as f64 / shown.as_nanos() as f64) as f32,
+                age: (elapsed.as_nanos() as f64 / visible_for.as_nanos() as f64) as f32,
                 tone: Tone::Bad,
                 at_send: loss.is_at_send(),
             });
@@ -253,8 +253,8 @@ impl<'a> Picture<'a> {
     /// a very large one.
     fn links(&self, network: &Network, linked: Option<Linked>) -> Vec<TopologyLink> {
         let mut pairs: Vec<(u32, u32)> = Vec::new();
-        let most = linked.map_or(MESH_NODES_MAX, |_| ASKED_NODES_MAX);
-        if self.ids.len() <= most {
+        let max_nodes = linked.map_or(MESH_NODES_MAX, |_| CUSTOM_LINKS_NODES_MAX);
+        if self.ids.len() <= max_nodes {
             let count = self.ids.len() as u32;
             for a in 0..count {
                 pairs.extend((a + 1..count).map(|b| (a, b)));
@@ -293,11 +293,11 @@ pub(super) fn usual_latency(network: &Network) -> Span {
 
 /// The fraction of its flight that a message has completed, from 0 to 1.
 pub(super) fn progress(now: Time, sent: Time, arrives: Time) -> f32 {
-    let whole = arrives.since(sent).as_nanos();
-    let gone = now.since(sent).as_nanos();
-    if gone >= whole {
+    let total = arrives.since(sent).as_nanos();
+    let elapsed = now.since(sent).as_nanos();
+    if elapsed >= total {
         1.0
     } else {
-        (gone as f64 / whole as f64) as f32
+        (elapsed as f64 / total as f64) as f32
     }
 }

@@ -42,7 +42,7 @@ pub struct Due {
 pub struct Source {
     arrivals: Arrivals,
     /// The unfinished requests of the current batch.
-    open: u32,
+    outstanding: u32,
 }
 
 impl Arrivals {
@@ -55,10 +55,10 @@ impl Arrivals {
     ///
     /// It always takes one random draw, so that changing the arrival process shifts no later draw.
     pub fn gap(&self, random: &mut Stream) -> Option<Span> {
-        let drawn = random.exp(1.0);
+        let sample = random.exp(1.0);
         match *self {
             Self::Every(period) => Some(period),
-            Self::Poisson(mean) => Some(mean.scaled(drawn)),
+            Self::Poisson(mean) => Some(mean.scaled(sample)),
             Self::Batches { .. } => None,
         }
     }
@@ -67,10 +67,10 @@ impl Arrivals {
 impl Demand {
     /// Draws one request's service demand. It always takes one random draw.
     pub fn draw(&self, random: &mut Stream) -> Span {
-        let drawn = random.exp(1.0);
+        let sample = random.exp(1.0);
         match *self {
             Self::Constant(work) => work,
-            Self::Exponential(mean) => mean.scaled(drawn),
+            Self::Exponential(mean) => mean.scaled(sample),
         }
     }
 }
@@ -78,7 +78,10 @@ impl Demand {
 impl Source {
     /// A source that has sent nothing yet.
     pub fn new(arrivals: Arrivals) -> Self {
-        Self { arrivals, open: 0 }
+        Self {
+            arrivals,
+            outstanding: 0,
+        }
     }
 
     /// Its arrival process.
@@ -96,7 +99,7 @@ impl Source {
         let next = self.arrivals.gap(random);
         let requests = match self.arrivals {
             Arrivals::Batches { size, .. } => {
-                self.open = size;
+                self.outstanding = size;
                 size
             }
             Arrivals::Every(_) | Arrivals::Poisson(_) => 1,
@@ -110,8 +113,8 @@ impl Source {
         let Arrivals::Batches { pause, .. } = self.arrivals else {
             return None;
         };
-        self.open = self.open.checked_sub(1)?;
-        (self.open == 0).then_some(pause)
+        self.outstanding = self.outstanding.checked_sub(1)?;
+        (self.outstanding == 0).then_some(pause)
     }
 }
 
@@ -139,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn every_period_means_exactly_that() {
+    fn periodic_arrivals_are_exactly_one_period_apart() {
         let mut source = Source::new(Arrivals::Every(Span::from_millis(100)));
         let mut random = stream();
         assert_eq!(source.first(&mut random), Span::from_millis(100));
@@ -167,7 +170,7 @@ mod tests {
     #[test]
     fn the_choice_of_distribution_shifts_no_later_draw() {
         let mean = Span::from_millis(10);
-        let laws = [
+        let distributions = [
             (Arrivals::Every(mean), Demand::Constant(mean)),
             (Arrivals::Poisson(mean), Demand::Exponential(mean)),
             (
@@ -178,7 +181,7 @@ mod tests {
                 Demand::Exponential(mean),
             ),
         ];
-        let after = laws.map(|(arrivals, demand)| {
+        let after = distributions.map(|(arrivals, demand)| {
             let mut random = stream();
             arrivals.gap(&mut random);
             demand.draw(&mut random);

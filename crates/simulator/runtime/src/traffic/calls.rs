@@ -6,7 +6,7 @@ use faultline_sim::{Outbox, Process, Span, Time};
 
 /// How many of the latest timed-out requests are remembered, to distinguish a late response from a
 /// duplicate.
-const GIVEN_UP_MAX: usize = 4_096;
+const EXPIRED_MAX: usize = 4_096;
 
 /// An outstanding request.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,9 +85,9 @@ pub struct Calls<T> {
     last: u32,
     /// By request number: the send time, the deadline on the client's clock, and the client's data.
     open: ByNumber<(Time, Time, T)>,
-    given_up: ByNumber<Time>,
+    recently_expired: ByNumber<Time>,
     /// Whether a timer is set for the oldest request's deadline.
-    watched: bool,
+    is_timer_set: bool,
     answered: u64,
     timed_out: u64,
 }
@@ -99,8 +99,8 @@ impl<T> Calls<T> {
             timeout,
             last: 0,
             open: ByNumber(VecDeque::new()),
-            given_up: ByNumber(VecDeque::new()),
-            watched: false,
+            recently_expired: ByNumber(VecDeque::new()),
+            is_timer_set: false,
             answered: 0,
             timed_out: 0,
         }
@@ -135,7 +135,7 @@ impl<T> Calls<T> {
                 latency: now.since(sent),
             };
         }
-        match self.given_up.remove(number) {
+        match self.recently_expired.remove(number) {
             Some(sent) => Answer::Late {
                 latency: now.since(sent),
             },
@@ -145,10 +145,10 @@ impl<T> Calls<T> {
 
     /// Sets a timer for the oldest request's deadline, unless one is already set.
     pub fn watch<P: Process>(&mut self, timer: P::Timer, out: &mut Outbox<'_, P>) {
-        if !self.watched
+        if !self.is_timer_set
             && let Some(deadline) = self.deadline()
         {
-            self.watched = true;
+            self.is_timer_set = true;
             out.set_timer(timer, deadline.since(out.clock()));
         }
     }
@@ -156,7 +156,7 @@ impl<T> Calls<T> {
     /// Removes and returns the requests that have timed out by the client's clock. Call it when the
     /// timer from [`watch`](Self::watch) fires.
     pub fn give_up(&mut self, clock: Time) -> Vec<Call<T>> {
-        self.watched = false;
+        self.is_timer_set = false;
         std::iter::from_fn(|| self.expired(clock)).collect()
     }
 
@@ -174,10 +174,10 @@ impl<T> Calls<T> {
         }
         let (number, (sent, _, about)) = self.open.0.pop_front()?;
         self.timed_out += 1;
-        if self.given_up.len() == GIVEN_UP_MAX {
-            self.given_up.0.pop_front();
+        if self.recently_expired.len() == EXPIRED_MAX {
+            self.recently_expired.0.pop_front();
         }
-        self.given_up.insert(number, sent);
+        self.recently_expired.insert(number, sent);
         Some(Call {
             number,
             sent,
@@ -227,7 +227,8 @@ impl<T> Calls<T> {
     pub fn size_bytes(&self) -> usize {
         // The buffers are about two thirds full.
         let per_request = size_of::<(u32, Time, Time, T)>() * 3 / 2;
-        self.open.len() * per_request + self.given_up.len() * size_of::<(u32, Time)>() * 3 / 2
+        self.open.len() * per_request
+            + self.recently_expired.len() * size_of::<(u32, Time)>() * 3 / 2
     }
 }
 
@@ -259,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn calls_are_given_up_in_order_and_late_answers_are_known() {
+    fn calls_time_out_in_order_and_late_answers_are_recognised() {
         let mut calls = Calls::new(TIMEOUT);
         assert_eq!(calls.deadline(), None);
         for second in 1..=3 {
@@ -270,8 +271,11 @@ mod tests {
         assert_eq!(calls.deadline(), Some(Time::from_secs(6) + HOUR));
         assert_eq!(calls.after(1).collect::<Vec<_>>(), [(3, &3), (2, &2)]);
         assert_eq!(calls.expired(Time::from_millis(5_999) + HOUR), None);
-        let given_up = calls.give_up(Time::from_secs(7) + HOUR).into_iter();
-        assert_eq!(given_up.map(|call| call.about).collect::<Vec<_>>(), [1, 2]);
+        let recently_expired = calls.give_up(Time::from_secs(7) + HOUR).into_iter();
+        assert_eq!(
+            recently_expired.map(|call| call.about).collect::<Vec<_>>(),
+            [1, 2]
+        );
         assert_eq!(calls.deadline(), Some(Time::from_secs(8) + HOUR));
         let latency = Span::from_secs(7);
         assert_eq!(

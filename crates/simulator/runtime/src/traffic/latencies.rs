@@ -10,7 +10,7 @@ const UNIT_NS: u64 = 10_000;
 /// Longer latencies are clamped to this, which is ten minutes.
 const UNITS_MAX: u64 = 60_000_000;
 /// Two significant digits, so a percentile is accurate to 1%.
-const DIGITS: u8 = 2;
+const SIGNIFICANT_DIGITS: u8 = 2;
 
 /// Histograms of measured latencies. They take about 10 KB for the whole run, and as much again for
 /// each tenth of the window that has samples. That is fine for one client or one run, but for each
@@ -44,7 +44,7 @@ impl Percentiles {
 }
 
 fn empty() -> Histogram<u32> {
-    Histogram::new_with_bounds(1, UNITS_MAX, DIGITS).expect("the bounds are in order")
+    Histogram::new_with_bounds(1, UNITS_MAX, SIGNIFICANT_DIGITS).expect("the bounds are in order")
 }
 
 fn quantile(histogram: &Histogram<u32>, share: f64) -> Span {
@@ -84,12 +84,12 @@ impl Latencies {
 
     /// The percentiles of the latencies in the window; none if there were none.
     pub fn recent(&self, now: Time) -> Option<Percentiles> {
-        let mut together = empty();
+        let mut merged = empty();
         for slice in self.recent.live(now) {
             // All the histograms have the same bounds, so adding them cannot fail.
-            let _ = together.add(slice);
+            let _ = merged.add(slice);
         }
-        Percentiles::of(&together)
+        Percentiles::of(&merged)
     }
 
     /// Its approximate size on the heap, in bytes.

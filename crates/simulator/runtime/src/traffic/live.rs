@@ -52,12 +52,12 @@ pub fn read_pace<S: System>(
 }
 
 /// Reads the argument of `rate`.
-pub fn read_rate(words: &Words, most: f64) -> Result<f64, CommandError> {
+pub fn read_rate(words: &Words, max: f64) -> Result<f64, CommandError> {
     let [text] = words.arguments(RATE_USAGE)?;
-    match number(text, "rate", (0.0, most), "") {
+    match number(text, "rate", (0.0, max), "") {
         Ok(rate) if rate == 0.0 || rate >= RATE_MIN => Ok(rate),
         _ => Err(CommandError(format!(
-            "rate '{}' is not allowed; use {RATE_MIN} to {most} requests per second, or 0 to stop",
+            "rate '{}' is not allowed; use {RATE_MIN} to {max} requests per second, or 0 to stop",
             excerpt(text)
         ))),
     }

@@ -61,35 +61,35 @@ pub struct Done<T> {
     pub worker: u32,
 }
 
-/// Work is measured in this many parts per nanosecond, so that the rounding error stays below a
+/// Work is measured in this many units per nanosecond, so that the rounding error stays below a
 /// nanosecond over a thousand changes of speed.
-const PARTS: u64 = 1_024;
+const UNITS_PER_NS: u64 = 1_024;
 /// Slowness is measured in millionths.
 const SLOWNESS_UNIT: u64 = 1_000_000;
 /// The range of the slowness, in millionths.
-const SLOWNESS: (u64, u64) = (100, 10_000_000_000);
+const SLOWNESS_RANGE: (u64, u64) = (100, 10_000_000_000);
 
 #[derive(Clone, Debug)]
 struct Worker<T> {
-    /// Virtual time: the service, in parts, that a request would have received if it had been here
+    /// Virtual time: the service, in work units, that a request would have received if it had been here
     /// since the worker was last idle.
-    given: u64,
-    /// The requests, keyed by the value of `given` at which they finish, then by number.
+    attained: u64,
+    /// The requests, keyed by the value of `attained` at which they finish, then by number.
     jobs: LiteMap<(u64, u64), Job<T>>,
 }
 
 impl<T> Worker<T> {
-    /// The progress, from 0 to 1, of a request that finishes when `given` reaches `done`.
-    fn progress(&self, done: u64, work: Span) -> f64 {
-        let left = done.saturating_sub(self.given) as f64;
-        let whole = parts(work) as f64;
-        if whole > 0.0 { 1.0 - left / whole } else { 1.0 }
+    /// The progress, from 0 to 1, of a request that finishes when `attained` reaches `finish_tag`.
+    fn progress(&self, finish_tag: u64, work: Span) -> f64 {
+        let left = finish_tag.saturating_sub(self.attained) as f64;
+        let total = work_units(work) as f64;
+        if total > 0.0 { 1.0 - left / total } else { 1.0 }
     }
 }
 
-/// Work in parts of nanoseconds.
-fn parts(work: Span) -> u64 {
-    work.as_nanos().saturating_mul(PARTS)
+/// Converts a service demand to work units.
+fn work_units(work: Span) -> u64 {
+    work.as_nanos().saturating_mul(UNITS_PER_NS)
 }
 
 /// A queueing station: a server's workers and their queue.
@@ -103,7 +103,7 @@ pub struct Station<T> {
     /// The busy workers in ascending order, so that idle ones cost nothing.
     busy: Vec<u32>,
     slowness: u64,
-    /// The time up to which `given` has been advanced.
+    /// The time up to which `attained` has been advanced.
     now: Time,
     /// How many requests have arrived.
     arrived: u64,
@@ -115,7 +115,7 @@ impl<T> Station<T> {
     /// An empty station at time 0, at full speed.
     pub fn new(plan: Plan) -> Self {
         let worker = |_| Worker {
-            given: 0,
+            attained: 0,
             jobs: LiteMap::new(),
         };
         let workers = plan.workers.max(1);
@@ -141,7 +141,7 @@ impl<T> Station<T> {
     pub fn set_slowness(&mut self, now: Time, factor: f64) {
         self.advance(now);
         let millionths = libm::round(factor * SLOWNESS_UNIT as f64) as u64;
-        self.slowness = millionths.clamp(SLOWNESS.0, SLOWNESS.1);
+        self.slowness = millionths.clamp(SLOWNESS_RANGE.0, SLOWNESS_RANGE.1);
     }
 
     /// Admits a request.
@@ -188,8 +188,8 @@ impl<T> Station<T> {
             let position = self.busy.partition_point(|&other| other < index);
             self.busy.insert(position, index);
         }
-        let done = worker.given.saturating_add(parts(job.work));
-        worker.jobs.insert((done, job.number), job);
+        let finish_tag = worker.attained.saturating_add(work_units(job.work));
+        worker.jobs.insert((finish_tag, job.number), job);
         self.in_service += 1;
         self.last = index;
     }
@@ -199,8 +199,8 @@ impl<T> Station<T> {
     pub fn next(&self) -> Option<Time> {
         let left = |&index: &u32| {
             let worker = &self.workers[index as usize];
-            let (&(done, _), _) = worker.jobs.first()?;
-            let left = u128::from(done - worker.given);
+            let (&(finish_tag, _), _) = worker.jobs.first()?;
+            let left = u128::from(finish_tag - worker.attained);
             Some(match worker.jobs.len() {
                 1 => left,
                 jobs => left * jobs as u128,
@@ -209,7 +209,7 @@ impl<T> Station<T> {
         let left = self.busy.iter().filter_map(left).min()?;
         // Round up, so that the request has really finished at that time.
         let nanos = if self.is_at_full_speed() {
-            left.div_ceil(u128::from(PARTS))
+            left.div_ceil(u128::from(UNITS_PER_NS))
         } else {
             let (gain, cost) = self.rate();
             (left * cost).div_ceil(gain)
@@ -223,12 +223,12 @@ impl<T> Station<T> {
         self.slowness == SLOWNESS_UNIT && self.busy() <= self.plan.cores
     }
 
-    /// A busy worker's speed as a fraction `(gain, cost)`: it does `gain` parts of work in `cost`
+    /// A busy worker's speed as a fraction `(gain, cost)`: it does `gain` units of work in `cost`
     /// nanoseconds.
     fn rate(&self) -> (u128, u128) {
         let busy = u128::from(self.busy().max(1));
         let cores = u128::from(self.plan.cores.max(1)).min(busy);
-        let gain = cores * u128::from(SLOWNESS_UNIT) * u128::from(PARTS);
+        let gain = cores * u128::from(SLOWNESS_UNIT) * u128::from(UNITS_PER_NS);
         (gain, busy * u128::from(self.slowness))
     }
 
@@ -239,7 +239,7 @@ impl<T> Station<T> {
         let is_done = |&index: &u32| {
             let worker = &self.workers[index as usize];
             let first = worker.jobs.first();
-            first.is_some_and(|(&(done, _), _)| done <= worker.given)
+            first.is_some_and(|(&(finish_tag, _), _)| finish_tag <= worker.attained)
         };
         let position = self.busy.iter().position(is_done)?;
         let index = self.busy[position];
@@ -248,7 +248,7 @@ impl<T> Station<T> {
         let job = worker.jobs.remove(&first)?;
         if worker.jobs.is_empty() {
             // Resetting an idle worker's virtual time keeps it from overflowing.
-            worker.given = 0;
+            worker.attained = 0;
             self.busy.remove(position);
         }
         self.in_service -= 1;
@@ -268,19 +268,19 @@ impl<T> Station<T> {
         }
         self.now = now;
         let work = if self.is_at_full_speed() {
-            parts(elapsed)
+            work_units(elapsed)
         } else {
             let (gain, cost) = self.rate();
             u64::try_from(u128::from(elapsed.as_nanos()) * gain / cost).unwrap_or(u64::MAX)
         };
         for &index in &self.busy {
             let worker = &mut self.workers[index as usize];
-            let Some((&(done, _), _)) = worker.jobs.first() else {
+            let Some((&(finish_tag, _), _)) = worker.jobs.first() else {
                 continue;
             };
             let share = work / worker.jobs.len() as u64;
             // Stop at the first completion: a finished request stays until `finish` removes it.
-            worker.given = worker.given.saturating_add(share).min(done);
+            worker.attained = worker.attained.saturating_add(share).min(finish_tag);
         }
     }
 
@@ -313,11 +313,11 @@ impl<T> Station<T> {
         let count = worker.map_or(1, |worker| worker.jobs.len().max(1)) as u128;
         let (gain, cost) = self.rate();
         let since = u128::from(now.since(self.now).as_nanos());
-        let more = (since * gain / (cost * count)) as f64;
+        let extra_service = (since * gain / (cost * count)) as f64;
         worker.into_iter().flat_map(move |worker| {
-            worker.jobs.iter().map(move |(&(done, _), job)| {
-                let whole = parts(job.work).max(1) as f64;
-                let progress = worker.progress(done, job.work) + more / whole;
+            worker.jobs.iter().map(move |(&(finish_tag, _), job)| {
+                let total = work_units(job.work).max(1) as f64;
+                let progress = worker.progress(finish_tag, job.work) + extra_service / total;
                 (job, progress.clamp(0.0, 1.0))
             })
         })

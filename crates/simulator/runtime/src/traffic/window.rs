@@ -10,7 +10,7 @@ const SLICES: u64 = 10;
 /// A value for each slice of a sliding window, in time order. The window consists of the current
 /// slice and the nine before it.
 ///
-/// Slices in which nothing happened take no room.
+/// Slices in which nothing happened use no memory.
 #[derive(Clone, Debug)]
 pub struct Slices<T> {
     slice: Span,
@@ -111,18 +111,18 @@ impl Shares {
         }
     }
 
-    /// Records an event in the category `thing`, numbered from 0.
-    pub fn record(&mut self, now: Time, thing: usize) {
+    /// Records an event in the category `category`, numbered from 0.
+    pub fn record(&mut self, now: Time, category: usize) {
         let counts = self.slices.at(now, Vec::new);
-        if counts.len() <= thing {
-            counts.resize(thing + 1, 0);
+        if counts.len() <= category {
+            counts.resize(category + 1, 0);
         }
-        counts[thing] = counts[thing].saturating_add(1);
+        counts[category] = counts[category].saturating_add(1);
     }
 
-    /// The counts in the window for the first `things` categories.
-    pub fn counts(&self, now: Time, things: usize) -> Vec<u32> {
-        let mut sums = vec![0; things];
+    /// The counts in the window for the first `categories` categories.
+    pub fn counts(&self, now: Time, categories: usize) -> Vec<u32> {
+        let mut sums = vec![0; categories];
         for counts in self.slices.live(now) {
             for (sum, count) in sums.iter_mut().zip(counts) {
                 *sum += count;

@@ -139,29 +139,29 @@ impl Words<'_> {
     }
 
     /// The node that a `curl` POST to `path` addresses, where node 1 listens on port
-    /// `ports_after + 1`.
+    /// `port_base + 1`.
     ///
     /// # Errors
     /// Another path, or a port of no node.
     pub fn post_to_node(
         &self,
         path: &str,
-        ports_after: u32,
+        port_base: u32,
         names: Names,
     ) -> Result<NodeId, CommandError> {
-        let last = ports_after + names.0.len() as u32;
+        let last = port_base + names.0.len() as u32;
         let request = self
             .request()
             .filter(|request| request.is_post && request.path == path);
         let port = request.map(|request| request.port);
-        let port = port.filter(|port| (ports_after + 1..=last).contains(port));
-        port.map(|port| NodeId(port - ports_after - 1))
+        let port = port.filter(|port| (port_base + 1..=last).contains(port));
+        port.map(|port| NodeId(port - port_base - 1))
             .ok_or_else(|| {
                 CommandError(format!(
                     "'curl {}' does not reach a node; use curl -X POST \
                  http://localhost:<port>/{path} with a port from {} to {last}",
                     excerpt(self.rest()),
-                    ports_after + 1,
+                    port_base + 1,
                 ))
             })
     }
@@ -169,15 +169,15 @@ impl Words<'_> {
 
 impl<S: System> OwnCommand<S> {
     /// Reads `<verb> <node>` or `curl -X POST http://localhost:<port>/<verb>`, where node 1 has the
-    /// port after `ports`.
+    /// port after `port_base`.
     pub fn to_node(
         (words, names): (&Words, Names),
         verb: &'static str,
-        ports: u32,
+        port_base: u32,
         ask: <S::Process as Process>::Command,
     ) -> ReadCommand<S> {
         match words.verb() {
-            "curl" => Some(words.post_to_node(verb, ports, names).and_then(|node| {
+            "curl" => Some(words.post_to_node(verb, port_base, names).and_then(|node| {
                 let text = format!("{verb} {}", names.of(node));
                 Self::for_node(&Words::new(&text)?, names, ask)
             })),

@@ -12,7 +12,7 @@ use crate::{ParamKind, ParamSpec, SystemInfo, Value};
 
 /// The parameter's name.
 pub const DESIGN: &str = "design";
-/// Its value, for display, when the design is not an example.
+/// The parameter's displayed value when the design is not one of the examples.
 pub const CUSTOM: &str = "custom";
 const HELP: &str = "The parts and connections to run.";
 
@@ -26,7 +26,7 @@ pub struct DesignParams {
     pub text: String,
     /// [`spec`], then every setting.
     pub specs: &'static [ParamSpec],
-    /// The design's own value for each.
+    /// The value that the design gives each of `specs`.
     pub values: Vec<Value>,
     /// Reads another design.
     pub reader: Reader,
@@ -67,7 +67,8 @@ pub fn owner(param: &str) -> Option<&str> {
     param.rsplit_once('.').map(|(owner, _)| owner)
 }
 
-/// A design has too many parameters to list, so this names those that an unknown one may mean.
+/// Suggests parameters that the name `unknown` may have meant, because a design has too many to
+/// list them all.
 pub fn names_near(specs: &[ParamSpec], unknown: &str) -> String {
     let names = || specs.iter().skip(1).map(|spec| spec.name);
     let siblings = listed(names().filter(|name| owner(name) == owner(unknown)), "or");

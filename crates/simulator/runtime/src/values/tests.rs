@@ -187,11 +187,11 @@ static PHASED_SPECS: [ParamSpec; 3] = [
             },
         )
     },
-    spec("workers", whole(1)),
-    spec("load", whole(28)),
+    spec("workers", int_param(1)),
+    spec("load", int_param(28)),
 ];
 
-const fn whole(default: i64) -> ParamKind {
+const fn int_param(default: i64) -> ParamKind {
     ParamKind::Int {
         min: 0,
         max: 100,
@@ -209,9 +209,9 @@ fn explicit_values_override_a_preset() {
     for value in 0..=12 {
         let text = value.to_string();
         let phase = ("phase", "large");
-        let own = ("workers", &*text);
-        assert_eq!(workers(&[phase, own]), value);
-        assert_eq!(workers(&[own, phase]), value);
+        let explicit = ("workers", &*text);
+        assert_eq!(workers(&[phase, explicit]), value);
+        assert_eq!(workers(&[explicit, phase]), value);
     }
     assert_eq!(workers(&[("phase", "large"), ("phase", "small")]), 2);
 }

@@ -1,4 +1,5 @@
-//! A small process that uses everything the kernel offers.
+//! `Chatter`, a small test process that uses everything the kernel offers: messages, timers, a
+//! disk, commands, counters and randomness.
 
 use std::borrow::Cow;
 use std::fmt::Display;
@@ -29,7 +30,7 @@ impl Default for Chat {
 pub struct Chatter {
     mean_gap: Span,
     patience: Span,
-    waiting: Option<TimerId>,
+    timeout: Option<TimerId>,
     /// Answers received since the node booted.
     pub answers: u64,
     /// The most recent ping numbers received since the node booted, the latest last.
@@ -121,12 +122,12 @@ impl Chatter {
         NodeId(out.random().index(count as usize) as u32)
     }
 
-    fn wait(&mut self, out: &mut Outbox<'_, Self>) {
+    fn restart_timeout(&mut self, out: &mut Outbox<'_, Self>) {
         let armed = self
-            .waiting
+            .timeout
             .is_some_and(|timer| out.reset_timer(timer, self.patience));
         if !armed {
-            self.waiting = Some(out.set_timer(Bell::GiveUp, self.patience));
+            self.timeout = Some(out.set_timer(Bell::GiveUp, self.patience));
         }
     }
 }
@@ -144,7 +145,7 @@ impl Process for Chatter {
         Self {
             mean_gap: config.mean_gap,
             patience: config.patience,
-            waiting: None,
+            timeout: None,
             answers: 0,
             heard: Vec::new(),
         }
@@ -181,8 +182,8 @@ impl Process for Chatter {
                 out.count("answers", 1);
                 // Every third answer restarts the timeout, and the others cancel it.
                 if self.answers.is_multiple_of(3) {
-                    self.wait(out);
-                } else if let Some(timer) = self.waiting.take() {
+                    self.restart_timeout(out);
+                } else if let Some(timer) = self.timeout.take() {
                     out.cancel_timer(timer);
                 }
             }
@@ -198,11 +199,11 @@ impl Process for Chatter {
                 });
                 let to = Self::random_node(out);
                 out.send(to, Word::Ping { number, hops: 2 });
-                self.wait(out);
+                self.restart_timeout(out);
                 self.schedule_ping(out);
             }
             Bell::GiveUp => {
-                self.waiting = None;
+                self.timeout = None;
                 out.note(|| "nobody answers");
                 out.count("given_up", 1);
                 let waited = self.patience.as_millis_f64();

@@ -111,11 +111,11 @@ impl Fault {
             Fault::Heal | Fault::ClearRules | Fault::Message { .. } => Ok(()),
             Fault::Slow { node: id, factor } | Fault::Clock { node: id, factor } => {
                 node(*id)?;
-                within("the factor", *factor, FACTOR_RANGE)
+                check_range("the factor", *factor, FACTOR_RANGE)
             }
             Fault::Offset { node: id, nanos } => {
                 node(*id)?;
-                within(
+                check_range(
                     "the offset in seconds",
                     *nanos as f64 / 1e9,
                     (-3600.0, 3600.0),
@@ -124,12 +124,12 @@ impl Fault {
             Fault::Loss { percent: given }
             | Fault::Duplicate { percent: given }
             | Fault::Reorder { percent: given, .. } => percent("the percentage", *given),
-            Fault::Latency { min, max } => ordered(*min, *max),
+            Fault::Latency { min, max } => check_order(*min, *max),
             Fault::Link { from, to, change } => {
                 node(*from)?;
                 node(*to)?;
                 if let Some((min, max)) = change.latency {
-                    ordered(min, max)?;
+                    check_order(min, max)?;
                 }
                 percent("the loss rate", change.loss_percent.unwrap_or(0.0))?;
                 percent(
@@ -148,10 +148,10 @@ impl Fault {
 }
 
 fn percent(what: &'static str, given: f64) -> Result<(), FaultError> {
-    within(what, given, (0.0, 100.0))
+    check_range(what, given, (0.0, 100.0))
 }
 
-fn within(what: &'static str, given: f64, (low, high): (f64, f64)) -> Result<(), FaultError> {
+fn check_range(what: &'static str, given: f64, (low, high): (f64, f64)) -> Result<(), FaultError> {
     if (low..=high).contains(&given) {
         Ok(())
     } else {
@@ -164,7 +164,7 @@ fn within(what: &'static str, given: f64, (low, high): (f64, f64)) -> Result<(),
     }
 }
 
-fn ordered(min: Span, max: Span) -> Result<(), FaultError> {
+fn check_order(min: Span, max: Span) -> Result<(), FaultError> {
     if min <= max {
         Ok(())
     } else {

@@ -93,16 +93,16 @@ impl Link {
 
     /// This link with every setting that it shares with `common` set to zero.
     pub(super) fn without(&self, common: &Link) -> Self {
-        let own = |value: f64, common: f64| if value == common { 0.0 } else { value };
+        let unless_shared = |value: f64, common: f64| if value == common { 0.0 } else { value };
         Self {
             latency: if self.latency == common.latency {
                 Latency::Constant(Span::ZERO)
             } else {
                 self.latency
             },
-            loss_percent: own(self.loss_percent, common.loss_percent),
-            duplicate_percent: own(self.duplicate_percent, common.duplicate_percent),
-            reorder_percent: own(self.reorder_percent, common.reorder_percent),
+            loss_percent: unless_shared(self.loss_percent, common.loss_percent),
+            duplicate_percent: unless_shared(self.duplicate_percent, common.duplicate_percent),
+            reorder_percent: unless_shared(self.reorder_percent, common.reorder_percent),
             ..*self
         }
     }
@@ -121,7 +121,7 @@ impl Link {
     }
 
     /// Whether the link only adds latency.
-    pub(super) fn only_takes_time(&self) -> bool {
+    pub(super) fn only_adds_latency(&self) -> bool {
         self.is_reliable() && !self.fifo && !self.cut
     }
 

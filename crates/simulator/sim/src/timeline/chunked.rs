@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 use std::ops::Range;
 
-const CHUNK: usize = 512;
+const CHUNK_LEN: usize = 512;
 
 #[derive(Clone)]
 pub(super) struct Chunked<T> {
@@ -32,8 +32,8 @@ impl<T> Chunked<T> {
     }
 
     fn at(&self, index: usize) -> &T {
-        let place = self.head + index;
-        &self.chunks[place / CHUNK][place % CHUNK]
+        let offset = self.head + index;
+        &self.chunks[offset / CHUNK_LEN][offset % CHUNK_LEN]
     }
 
     pub(super) fn get(&self, index: usize) -> Option<&T> {
@@ -61,7 +61,7 @@ impl<T> Chunked<T> {
     pub(super) fn extend(&mut self, items: impl Iterator<Item = T>) {
         for item in items {
             match self.chunks.back_mut() {
-                Some(last) if last.len() < CHUNK => last.push(item),
+                Some(last) if last.len() < CHUNK_LEN => last.push(item),
                 _ => self.chunks.push_back(vec![item]),
             }
             self.len += 1;
@@ -71,17 +71,17 @@ impl<T> Chunked<T> {
     pub(super) fn remove_first(&mut self, count: usize) {
         let count = count.min(self.len);
         let head = self.head + count;
-        self.chunks.drain(..head / CHUNK);
-        self.head = head % CHUNK;
+        self.chunks.drain(..head / CHUNK_LEN);
+        self.head = head % CHUNK_LEN;
         self.len -= count;
     }
 
     pub(super) fn truncate(&mut self, len: usize) {
         self.len = self.len.min(len);
         let end = self.head + self.len;
-        self.chunks.truncate(end.div_ceil(CHUNK));
-        if let Some(partial) = self.chunks.get_mut(end / CHUNK) {
-            partial.truncate(end % CHUNK);
+        self.chunks.truncate(end.div_ceil(CHUNK_LEN));
+        if let Some(partial) = self.chunks.get_mut(end / CHUNK_LEN) {
+            partial.truncate(end % CHUNK_LEN);
         }
     }
 }
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn it_matches_a_vec_around_chunk_boundaries() {
-        let sizes = [0, 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK];
+        let sizes = [0, 1, CHUNK_LEN - 1, CHUNK_LEN, CHUNK_LEN + 1, 2 * CHUNK_LEN];
         let mut chunked = Chunked::new();
         let mut plain = Vec::new();
         let mut next = 0;
@@ -104,18 +104,18 @@ mod tests {
                     next += added;
                     chunked.remove_first(removed);
                     plain.drain(..removed.min(plain.len()));
-                    let kept = plain.len().saturating_sub(cut);
-                    chunked.truncate(kept);
-                    plain.truncate(kept);
+                    let new_len = plain.len().saturating_sub(cut);
+                    chunked.truncate(new_len);
+                    plain.truncate(new_len);
 
                     assert!(chunked.range(0..usize::MAX).eq(&plain));
                     assert_eq!(chunked.get(plain.len()), None);
-                    let is_early = |item: &usize| item + CHUNK < next;
+                    let is_early = |item: &usize| item + CHUNK_LEN < next;
                     assert_eq!(
                         chunked.partition_point(is_early),
                         plain.partition_point(is_early)
                     );
-                    assert!(chunked.chunks.len() <= plain.len() / CHUNK + 2);
+                    assert!(chunked.chunks.len() <= plain.len() / CHUNK_LEN + 2);
                 }
             }
         }

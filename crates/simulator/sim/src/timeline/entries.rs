@@ -33,31 +33,31 @@ impl Entries {
     /// Drains a model's recorded entries into the list.
     pub(super) fn take_from<M: Model>(&mut self, model: &mut M) {
         model.drain_entries(&mut self.scratch);
-        self.take_scratch();
+        self.append_scratch();
     }
 
     /// Appends `scratch`, whose ids must be consecutive.
-    fn take_scratch(&mut self) {
+    fn append_scratch(&mut self) {
         let Some(from) = self.scratch.first().map(|entry| entry.id.0) else {
             return;
         };
-        let mut known = 0;
+        let mut duplicates = 0;
         if let Some((first, end)) = self.ids() {
             if (first..=end).contains(&from) {
                 // Skip the entries that an earlier pass recorded.
-                known = ((end - from) as usize).min(self.scratch.len());
+                duplicates = ((end - from) as usize).min(self.scratch.len());
             } else {
                 // The new entries are not contiguous with the retained range, so start a new range.
                 self.list.truncate(0);
             }
         }
-        let fresh = self.scratch.len() - known;
+        let fresh = self.scratch.len() - duplicates;
         // A busy run records a thousand entries a frame, so evict the oldest in one batch.
         let skipped = fresh.saturating_sub(self.limit);
         let excess = (self.list.len() + fresh - skipped).saturating_sub(self.limit);
         self.list.remove_first(excess);
         self.list
-            .extend(self.scratch.drain(..).skip(known + skipped));
+            .extend(self.scratch.drain(..).skip(duplicates + skipped));
     }
 
     /// The first id that a model must record, given that its next id is `next`.

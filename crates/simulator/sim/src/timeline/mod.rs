@@ -202,19 +202,19 @@ impl<M: Model> Timeline<M> {
     /// Seeks towards a time, running at most `max_events` events so that the caller stays
     /// responsive. Call it again with the same time until it is done.
     pub fn seek_within(&mut self, time: Time, max_events: u64) -> Progress {
-        self.go(Destination::Time(time), max_events)
+        self.seek_to(Destination::Time(time), max_events)
     }
 
     /// Goes to the moment just after the `n`-th event (0 is the start), or to the end of a run
     /// that has fewer.
     pub fn seek_event(&mut self, n: u64) -> Progress {
-        self.go(Destination::Event(n), self.limits.seek_events)
+        self.seek_to(Destination::Event(n), self.limits.seek_events)
     }
 
     /// Runs the next event or command; false if there is none.
     pub fn step(&mut self) -> bool {
         let next = self.step_count() + 1;
-        self.go(Destination::Step(next), 1);
+        self.seek_to(Destination::Step(next), 1);
         self.step_count() == next
     }
 
@@ -223,7 +223,7 @@ impl<M: Model> Timeline<M> {
         let Some(previous) = self.step_count().checked_sub(1) else {
             return false;
         };
-        self.go(Destination::Step(previous), self.limits.seek_events)
+        self.seek_to(Destination::Step(previous), self.limits.seek_events)
             .done
     }
 
@@ -299,13 +299,13 @@ impl<M: Model> Timeline<M> {
             self.resume_recording();
             // At the cursor's own time, the command applies now if nothing else comes first.
             if self.model.now() == at && self.model.next_time().is_none_or(|next| next > at) {
-                self.go(Destination::Time(at), 0);
+                self.seek_to(Destination::Time(at), 0);
             }
         } else {
             self.restore(Destination::Time(at));
             self.entries.forget_from(self.model.next_entry());
             self.model.keep_entries_from(EntryId(0));
-            self.go(Destination::Time(at), self.limits.seek_events);
+            self.seek_to(Destination::Time(at), self.limits.seek_events);
         }
     }
 
@@ -323,14 +323,14 @@ impl<M: Model> Timeline<M> {
         self.model.keep_entries_from(from);
     }
 
-    fn go(&mut self, destination: Destination, max_events: u64) -> Progress {
-        self.approach(destination);
+    fn seek_to(&mut self, destination: Destination, max_events: u64) -> Progress {
+        self.restore_if_needed(destination);
         self.run(destination, max_events)
     }
 
     /// Restores the latest checkpoint before the destination, unless the cursor is also before the
     /// destination and at least as close.
-    fn approach(&mut self, destination: Destination) {
+    fn restore_if_needed(&mut self, destination: Destination) {
         let cursor_is_before = destination.is_at_or_after(&self.model, self.applied);
         let checkpoint = self.checkpoints.latest(destination);
         if !cursor_is_before || checkpoint.steps > self.step_count() {

@@ -7,7 +7,7 @@ use super::{Model, Progress, Timeline};
 use crate::{EntryId, Time};
 
 /// The number of events between two estimates of how far the destination is.
-const ESTIMATE_EVERY: u64 = 1_024;
+const EVENTS_PER_ESTIMATE: u64 = 1_024;
 
 impl<M: Model> Timeline<M> {
     /// A fork that keeps no trace, for a caller that only reads states.
@@ -24,18 +24,18 @@ impl<M: Model> Timeline<M> {
     #[doc(hidden)]
     pub fn skip_within(&mut self, time: Time, max_events: u64) -> Progress {
         let destination = Destination::Time(time);
-        self.approach(destination);
+        self.restore_if_needed(destination);
         let mut events = 0;
         loop {
             if self.is_far_from(time) {
                 self.has_skipped = true;
                 self.model.keep_entries_from(NEVER);
             }
-            let progress = self.run(destination, ESTIMATE_EVERY.min(max_events - events));
+            let progress = self.run(destination, EVENTS_PER_ESTIMATE.min(max_events - events));
             self.resume_recording();
             events += progress.events;
             if progress.done && std::mem::take(&mut self.has_skipped) {
-                self.refill(destination);
+                self.record_missing_entries(destination);
             }
             if progress.done || events >= max_events {
                 return Progress { events, ..progress };
@@ -56,7 +56,7 @@ impl<M: Model> Timeline<M> {
     /// Replays the last part of a skip to record any entries that are missing. That happens when
     /// the event rate drops, so that `is_far_from` overestimated how many entries were still to
     /// come.
-    fn refill(&mut self, destination: Destination) {
+    fn record_missing_entries(&mut self, destination: Destination) {
         let next = self.model.next_entry().0;
         let oldest = EntryId(next.saturating_sub(self.limits.entries as u64).max(1));
         if oldest.0 >= next

@@ -37,7 +37,7 @@ impl Recorded {
 }
 
 /// An entry without its payload.
-struct Bare {
+struct BareEntry {
     id: EntryId,
     cause: Cause,
     time: Time,
@@ -56,7 +56,7 @@ pub(crate) struct Recorder {
     next: u64,
     /// Entries with a smaller id are not kept, because the caller already has them.
     keep_from: u64,
-    entries: VecDeque<Bare>,
+    entries: VecDeque<BareEntry>,
     overflowed: u64,
     /// The number of stored payloads that the world must discard, oldest first, because their
     /// entries have been evicted.
@@ -118,7 +118,7 @@ impl Recorder {
 
     /// Bytes allocated for entries, including unused capacity but not payloads.
     pub(crate) fn size_bytes(&self) -> usize {
-        self.entries.capacity() * size_of::<Bare>()
+        self.entries.capacity() * size_of::<BareEntry>()
     }
 
     /// Whether the next entry will be kept.
@@ -180,7 +180,7 @@ impl Recorder {
         let has_payload =
             payload.is_some() || matches!(kind, Kind::Delivered { .. } | Kind::TimerFired { .. });
         if keep {
-            self.keep(Bare {
+            self.keep(BareEntry {
                 id,
                 cause,
                 time,
@@ -195,7 +195,7 @@ impl Recorder {
         }
     }
 
-    fn keep(&mut self, bare: Bare) {
+    fn keep(&mut self, bare: BareEntry) {
         if let Recording::Full { limit } = self.recording
             && self.entries.len() >= limit
             && let Some(oldest) = self.entries.pop_front()

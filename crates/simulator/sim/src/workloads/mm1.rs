@@ -12,8 +12,8 @@ const CUSTOMERS: u32 = 1_000_000;
 const LAMBDA: f64 = 0.9;
 /// Services per second.
 const MU: f64 = 1.0;
-const ARRIVALS: u32 = 1;
-const SERVICES: u32 = 2;
+const ARRIVAL_STREAM: u32 = 1;
+const SERVICE_STREAM: u32 = 2;
 
 #[derive(Clone)]
 struct Config {
@@ -47,7 +47,7 @@ struct Server {
     /// Arrival times of the customers in the system, the one in service first.
     queue: VecDeque<Time>,
     /// Customers still to come.
-    coming: u32,
+    remaining: u32,
     departed: u32,
     sum_s: f64,
 }
@@ -69,10 +69,10 @@ impl Process for Server {
 
     fn boot(config: &Config, _id: NodeId) -> Self {
         Self {
-            arrivals: Sfc32::new(config.seed, ARRIVALS),
-            services: Sfc32::new(config.seed, SERVICES),
+            arrivals: Sfc32::new(config.seed, ARRIVAL_STREAM),
+            services: Sfc32::new(config.seed, SERVICE_STREAM),
             queue: VecDeque::new(),
-            coming: config.customers,
+            remaining: config.customers,
             departed: 0,
             sum_s: 0.0,
         }
@@ -90,8 +90,8 @@ impl Process for Server {
     fn on_timer(&mut self, due: Due, out: &mut Outbox<'_, Self>) {
         match due {
             Due::Arrival => {
-                self.coming -= 1;
-                if self.coming > 0 {
+                self.remaining -= 1;
+                if self.remaining > 0 {
                     let gap = Span(self.arrivals.exp(LAMBDA));
                     out.set_timer(Due::Arrival, gap);
                 }
@@ -141,9 +141,9 @@ const DEPARTURE: u32 = 1;
 
 pub(super) fn bare(seed: u32, options: &Options, clock: &mut dyn FnMut() -> f64) -> Measured {
     let start = clock();
-    let mut coming = options.n.unwrap_or(CUSTOMERS);
-    let mut arrivals = Sfc32::new(seed, ARRIVALS);
-    let mut services = Sfc32::new(seed, SERVICES);
+    let mut remaining = options.n.unwrap_or(CUSTOMERS);
+    let mut arrivals = Sfc32::new(seed, ARRIVAL_STREAM);
+    let mut services = Sfc32::new(seed, SERVICE_STREAM);
     let mut queue: VecDeque<Time> = VecDeque::new();
     let mut heap = BinaryHeap::new();
     let mut sequence = 1;
@@ -162,8 +162,8 @@ pub(super) fn bare(seed: u32, options: &Options, clock: &mut dyn FnMut() -> f64)
         let kind;
         (now, _, kind) = bare_parts(event);
         if kind == ARRIVAL {
-            coming -= 1;
-            if coming > 0 {
+            remaining -= 1;
+            if remaining > 0 {
                 heap.push(at(now, arrivals.exp(LAMBDA), &mut sequence, ARRIVAL));
             }
             queue.push_back(now);

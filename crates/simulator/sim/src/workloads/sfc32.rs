@@ -10,7 +10,7 @@ pub struct Sfc32 {
     d: u32,
 }
 
-const DISCARDED: u32 = 12;
+const WARM_UP_DRAWS: u32 = 12;
 const TWO_TO_32: f64 = 4_294_967_296.0;
 
 impl Sfc32 {
@@ -22,7 +22,7 @@ impl Sfc32 {
             c: 0x9E37_79B9,
             d: 1,
         };
-        for _ in 0..DISCARDED {
+        for _ in 0..WARM_UP_DRAWS {
             sfc.next();
         }
         sfc

@@ -11,7 +11,7 @@ use crate::{Fingerprint, Network, NodeId, Outbox, Payload, Process, Span, Time, 
 const NODES: u32 = 10_000;
 const END: Time = Time::from_secs(10);
 const TIMEOUT: Span = Span::from_millis(300);
-const FIRST_MAX_NS: u64 = 99_999_999;
+const FIRST_HEARTBEAT_MAX_NS: u64 = 99_999_999;
 const LATENCY_NS: (u64, u64) = (5_000_000, 50_000_000);
 const PERIOD_NS: (u64, u64) = (90_000_000, 110_000_000);
 
@@ -68,7 +68,7 @@ impl Process for Node {
     }
 
     fn on_start(&mut self, out: &mut Outbox<'_, Self>) {
-        let first = Span(self.stream.range(0, FIRST_MAX_NS));
+        let first = Span(self.stream.range(0, FIRST_HEARTBEAT_MAX_NS));
         out.set_timer(Due::Heartbeat, first);
         self.timeout = Some(out.set_timer(Due::Timeout, TIMEOUT));
     }
@@ -152,7 +152,7 @@ pub(super) fn bare(seed: u32, options: &Options, clock: &mut dyn FnMut() -> f64)
         bare_entry(time, sequence, node << 2 | kind)
     };
     for (id, node) in (0..count).zip(&mut nodes) {
-        let first = Span(node.stream.range(0, FIRST_MAX_NS));
+        let first = Span(node.stream.range(0, FIRST_HEARTBEAT_MAX_NS));
         heap.push(at(Time::ZERO + first, HEARTBEAT, id));
         let timeout = at(Time::ZERO + TIMEOUT, TIMED_OUT, id);
         armed[id as usize] = bare_parts(timeout).1;
@@ -161,13 +161,13 @@ pub(super) fn bare(seed: u32, options: &Options, clock: &mut dyn FnMut() -> f64)
     let mut events = 0;
     let built = clock();
     while let Some(event) = heap.pop() {
-        let (now, sequence, what) = bare_parts(event);
+        let (now, sequence, encoded_event) = bare_parts(event);
         if now > END {
             break;
         }
-        let id = what >> 2;
+        let id = encoded_event >> 2;
         let node = &mut nodes[id as usize];
-        match what & 3 {
+        match encoded_event & 3 {
             HEARTBEAT => {
                 node.heartbeats += 1;
                 let to = node.stream.other(id, count);

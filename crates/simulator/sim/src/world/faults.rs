@@ -124,11 +124,11 @@ impl Kernel {
         let clock = before.at_speed(factor, now);
         self.clocks.insert(node, clock);
         // Each timer still fires at the clock reading that it was set for.
-        let waits = |&(_, owner, due): &(TimerId, NodeId, Time)| owner == node && due > now;
-        let mut timers: Vec<_> = self.timers.iter().filter(waits).collect();
+        let is_pending = |&(_, owner, due): &(TimerId, NodeId, Time)| owner == node && due > now;
+        let mut timers: Vec<_> = self.timers.iter().filter(is_pending).collect();
         timers.sort_by_key(|&(.., due)| due);
         for (id, _, due) in timers {
-            let due = clock.when(before.reading_at(due));
+            let due = clock.true_time_at(before.reading_at(due));
             let sequence = self.next_sequence();
             self.timers.reset(&mut self.queue, (due, sequence), id);
             self.record(Some(node), Kind::TimerSet { id, due }, None);

@@ -75,28 +75,28 @@ fn keep_order(queue: &mut Vec<Queued>, kernel: &mut Kernel, slot: u32, change: C
     let link = changed.link;
     queue.retain(|queued| kernel.packets.get(queued.slot).is_some());
 
-    let mut is_hurried = change == Some(MessageAction::DELIVER);
+    let mut is_flushing = change == Some(MessageAction::DELIVER);
     let mut is_blocked = false;
     let mut last: Option<Key> = None;
     for queued in queue.iter_mut().filter(|queued| queued.link == link) {
-        is_hurried &= queued.slot != slot;
+        is_flushing &= queued.slot != slot;
         let now = kernel.now;
         let is_held = kernel.held_since(queued.id).is_some();
-        is_blocked |= is_held && !queued.is_blocked && !is_hurried;
+        is_blocked |= is_held && !queued.is_blocked && !is_flushing;
         if is_blocked && !is_held {
             queued.is_blocked = true;
             kernel.held_back.push((queued.id, now));
             kernel.reschedule(queued.slot, None);
         }
-        let Some(own) = queued.key(kernel).filter(|_| !is_blocked) else {
+        let Some(arrival) = queued.key(kernel).filter(|_| !is_blocked) else {
             continue;
         };
-        if is_hurried || is_held || last.is_some_and(|last| own.is_before(&last)) {
+        if is_flushing || is_held || last.is_some_and(|last| arrival.is_before(&last)) {
             let earliest = last.map_or(now, |last| last.time.max(now));
-            let at = if is_hurried {
+            let at = if is_flushing {
                 now
             } else {
-                own.time.max(earliest)
+                arrival.time.max(earliest)
             };
             queued.is_blocked = false;
             kernel.held_back.retain(|(held, _)| *held != queued.id);

@@ -239,9 +239,9 @@ impl<P: Process> World<P> {
 
     /// The log lines after the first `count`, as far as they are still kept.
     pub fn log_after(&self, count: u64) -> vec_deque::Iter<'_, (Time, NodeId, P::Line)> {
-        let kept = self.core.log.len();
-        let new = kept.min((self.core.lines - count) as usize);
-        self.core.log.range(kept - new..)
+        let retained = self.core.log.len();
+        let new = retained.min((self.core.lines - count) as usize);
+        self.core.log.range(retained - new..)
     }
 
     /// The network, for configuring before the run. During a run, use a [`Fault`](crate::Fault) so

@@ -9,7 +9,7 @@ use litemap::LiteMap;
 
 use crate::clock::Clock;
 use crate::counts::{Counts, Summary};
-use crate::network::Fate;
+use crate::network::SendOutcome;
 use crate::operations::Operations;
 use crate::queue::{Key, Order, Queue, SLOTS_MAX, Subject};
 use crate::slab::Slab;
@@ -21,7 +21,7 @@ use crate::world::losses::{Loss, Losses};
 use crate::{EntryId, MessageId, Network, NodeId, Payload, Purpose, Span, Stream, Time};
 
 /// The fraction of its journey at which a message that the network drops is shown as lost.
-pub(super) const LOST_AT: f32 = 0.5;
+pub(super) const LOST_AT_FRACTION: f32 = 0.5;
 
 /// The kernel's record of a node, which excludes the process's state and its disk.
 #[derive(Clone)]
@@ -210,7 +210,7 @@ impl Kernel {
         };
         self.counts.sent += 1;
         if !self.network.is_plain() || to.index() >= self.hosts.len() {
-            return self.post_by_verdict(id, to, message, latency);
+            return self.post_slow_path(id, to, message, latency);
         }
         let latency = match latency {
             Some(latency) => latency,
@@ -227,7 +227,7 @@ impl Kernel {
     }
 
     #[inline(never)]
-    fn post_by_verdict(
+    fn post_slow_path(
         &mut self,
         id: MessageId,
         to: NodeId,
@@ -238,8 +238,11 @@ impl Kernel {
             let label = || message.label();
             let seed = self.seed;
             let now = self.now;
-            match self.network.fate(seed, now, id, to, &label, latency) {
-                Fate::Arrives { at, copy_at } => {
+            match self
+                .network
+                .send_outcome(seed, now, id, to, &label, latency)
+            {
+                SendOutcome::Arrives { at, copy_at } => {
                     let recorded = self.record_sent(id, to, Some(at), message);
                     let slot = self.schedule(id, to, at, recorded.cause);
                     self.keep_order(slot, None);
@@ -251,15 +254,15 @@ impl Kernel {
                         copy,
                     };
                 }
-                Fate::Cut => DropReason::Partition,
-                Fate::Ruled => DropReason::Rule,
-                Fate::Lost => DropReason::Loss,
+                SendOutcome::Cut => DropReason::Partition,
+                SendOutcome::DroppedByRule => DropReason::Rule,
+                SendOutcome::Lost => DropReason::Loss,
             }
         } else {
             DropReason::NoSuchNode
         };
         let recorded = self.record_sent(id, to, None, message);
-        self.record_drop(id, to, (id.from, LOST_AT), recorded.cause, why);
+        self.record_drop(id, to, (id.from, LOST_AT_FRACTION), recorded.cause, why);
         Posted {
             id,
             keep_payload: recorded.keep_payload,
@@ -295,9 +298,9 @@ impl Kernel {
         self.counts.dropped += 1;
         let at = self.now;
         self.losses.push(Loss { id, to, at, way });
-        let handling = std::mem::replace(&mut self.cause, cause);
+        let current_cause = std::mem::replace(&mut self.cause, cause);
         self.record(Some(node), Kind::Dropped { id, to, why }, None);
-        self.cause = handling;
+        self.cause = current_cause;
     }
 
     /// Makes a copy of a message, with an id and a slot of its own.
@@ -315,7 +318,7 @@ impl Kernel {
             number: MessageId::COPIES_ABOVE + host.copies,
         };
         self.counts.duplicated += 1;
-        let handling = std::mem::replace(&mut self.cause, cause);
+        let current_cause = std::mem::replace(&mut self.cause, cause);
         let kind = Kind::Duplicated {
             id,
             original,
@@ -323,7 +326,7 @@ impl Kernel {
             arrives: at,
         };
         let recorded = self.record(Some(id.from), kind, None);
-        self.cause = handling;
+        self.cause = current_cause;
         let slot = self.schedule(id, to, at, recorded.cause);
         self.keep_order(slot, None);
         slot

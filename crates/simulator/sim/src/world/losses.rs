@@ -24,7 +24,7 @@ pub struct Loss {
 impl Loss {
     /// Whether the network lost it as it was sent, so that it was never in flight.
     pub fn is_at_send(&self) -> bool {
-        self.way == super::kernel::LOST_AT
+        self.way == super::kernel::LOST_AT_FRACTION
     }
 }
 

@@ -88,8 +88,8 @@ pub struct PendingTimer<'a, T> {
 impl<T> PendingTimer<'_, T> {
     /// The fraction of its delay that is left, from 1 to 0.
     pub fn left(&self, now: Time) -> f32 {
-        let whole = self.due.since(self.since).as_nanos().max(1);
-        (self.due.since(now).as_nanos() as f64 / whole as f64) as f32
+        let total = self.due.since(self.since).as_nanos().max(1);
+        (self.due.since(now).as_nanos() as f64 / total as f64) as f32
     }
 }
 
@@ -177,7 +177,7 @@ impl<P: Process> World<P> {
         {
             events += u64::from(self.handle(time, order));
         }
-        self.core.kernel.pass(until, events, max_events)
+        self.core.kernel.finish_batch(until, events, max_events)
     }
 
     /// Handles a queue entry; false if it was stale.
@@ -187,7 +187,7 @@ impl<P: Process> World<P> {
             Subject::Message => match self.core.kernel.arrive(time, order) {
                 Arrival::Stale => return false,
                 Arrival::Handled => {}
-                Arrival::Take((id, to)) => {
+                Arrival::Dispatch((id, to)) => {
                     if let Some(message) = self.core.receive(to, id, order.slot()) {
                         let out = &mut Outbox::new(&mut self.core, to);
                         self.processes[to.index()].on_message(id.from, message, out);
@@ -197,7 +197,7 @@ impl<P: Process> World<P> {
             Subject::Timer => match self.core.kernel.fire(time, order) {
                 Arrival::Stale => return false,
                 Arrival::Handled => {}
-                Arrival::Take((id, node)) => {
+                Arrival::Dispatch((id, node)) => {
                     if let Some(timer) = self.core.expire(node, id) {
                         let out = &mut Outbox::new(&mut self.core, node);
                         self.processes[node.index()].on_timer(timer, out);
@@ -205,7 +205,7 @@ impl<P: Process> World<P> {
                 }
             },
             Subject::Command => {
-                if let Arrival::Take(node) = self.core.kernel.resume_command(time, order)
+                if let Arrival::Dispatch(node) = self.core.kernel.resume_command(time, order)
                     && let Some(command) = self.core.commands.take(order.slot())
                 {
                     self.deliver_command(node, command);

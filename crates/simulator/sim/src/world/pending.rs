@@ -14,7 +14,7 @@ pub(crate) enum Arrival<T> {
     /// An event that needs no handler: a loss, or something that waits for a paused node.
     Handled,
     /// An event for the node's handler.
-    Take(T),
+    Dispatch(T),
 }
 
 impl Kernel {
@@ -22,7 +22,7 @@ impl Kernel {
     pub(crate) const NO_TIMER: TimerId = TimerId::new(u32::MAX, u32::MAX);
 
     /// Ends a run of events: counts them and moves the clock, unless the budget ran out.
-    pub(super) fn pass(&mut self, until: Time, events: u64, max_events: u64) -> Outcome {
+    pub(super) fn finish_batch(&mut self, until: Time, events: u64, max_events: u64) -> Outcome {
         self.events += events;
         self.settle();
         let stop = if events == max_events {
@@ -42,10 +42,10 @@ impl Kernel {
     #[inline]
     pub(super) fn arrive(&mut self, time: Time, order: Order) -> Arrival<(MessageId, NodeId)> {
         if self.stopped > 0 || !self.network.is_plain() {
-            return self.arrive_among_faults(time, order);
+            return self.arrive_slow_path(time, order);
         }
-        let wanted = |packet: &Packet| packet.order == order;
-        match self.packets.remove_if(order.slot(), wanted) {
+        let is_live = |packet: &Packet| packet.order == order;
+        match self.packets.remove_if(order.slot(), is_live) {
             Some(packet) => {
                 self.now = time;
                 self.note_delivery(&packet)
@@ -56,7 +56,7 @@ impl Kernel {
 
     /// The slow path of `arrive`, for when the receiver may be down or paused, or the link cut.
     #[inline(never)]
-    fn arrive_among_faults(&mut self, time: Time, order: Order) -> Arrival<(MessageId, NodeId)> {
+    fn arrive_slow_path(&mut self, time: Time, order: Order) -> Arrival<(MessageId, NodeId)> {
         let Some(packet) = self.packets.get(order.slot()) else {
             return Arrival::Stale;
         };
@@ -89,7 +89,7 @@ impl Kernel {
     fn note_delivery(&mut self, packet: &Packet) -> Arrival<(MessageId, NodeId)> {
         self.counts.delivered += 1;
         self.cause = packet.cause;
-        Arrival::Take((packet.id, packet.to))
+        Arrival::Dispatch((packet.id, packet.to))
     }
 
     /// The true time at which a node's clock will have advanced by `after`.
@@ -105,7 +105,7 @@ impl Kernel {
     #[inline(never)]
     fn due_by_clock(&self, node: NodeId, after: Span) -> Time {
         let clock = self.clock(node);
-        clock.when(clock.reading_at(self.now) + after)
+        clock.true_time_at(clock.reading_at(self.now) + after)
     }
 
     /// Sets a timer. The caller stores its payload.
@@ -173,7 +173,10 @@ impl Kernel {
     #[cold]
     #[inline(never)]
     fn fire_or_put_back(&mut self, time: Time, order: Order) -> Arrival<(TimerId, NodeId)> {
-        let Some(node) = self.timers.surface(&mut self.queue, Key { time, order }) else {
+        let Some(node) = self
+            .timers
+            .check_popped(&mut self.queue, Key { time, order })
+        else {
             return Arrival::Stale;
         };
         self.now = time;
@@ -190,7 +193,7 @@ impl Kernel {
     #[inline]
     fn note_firing(&mut self, fired: &Fired) -> Arrival<(TimerId, NodeId)> {
         self.cause = fired.cause;
-        Arrival::Take((fired.id, fired.node))
+        Arrival::Dispatch((fired.id, fired.node))
     }
 
     /// Allocates a slot for a command that must wait until its paused node resumes.
@@ -223,7 +226,7 @@ impl Kernel {
         self.waiting.remove(order.slot());
         if up {
             self.cause = Cause::NONE;
-            Arrival::Take(node)
+            Arrival::Dispatch(node)
         } else {
             Arrival::Handled
         }
@@ -259,8 +262,8 @@ impl Kernel {
         for order in std::mem::take(&mut self.hosts[node.index()].held) {
             match order.subject() {
                 Subject::Message => {
-                    let wanted = |packet: &Packet| packet.order == order;
-                    if let Some(packet) = self.packets.remove_if(order.slot(), wanted) {
+                    let is_live = |packet: &Packet| packet.order == order;
+                    if let Some(packet) = self.packets.remove_if(order.slot(), is_live) {
                         let why = DropReason::NodeDown;
                         self.record_drop(packet.id, node, (node, 1.0), packet.cause, why);
                     }
@@ -291,7 +294,7 @@ impl Kernel {
                         return;
                     }
                     self.queue.pop_until(Time::MAX);
-                    self.timers.surface(&mut self.queue, key);
+                    self.timers.check_popped(&mut self.queue, key);
                 }
                 Subject::Command => return,
             }

@@ -97,12 +97,12 @@ impl Cuts {
         }
     }
 
-    fn separate(&self, from: NodeId, to: NodeId) -> bool {
-        let parted = self
+    fn separates(&self, from: NodeId, to: NodeId) -> bool {
+        let is_partitioned = self
             .groups
             .as_ref()
             .is_some_and(|groups| groups.get(&from) != groups.get(&to));
-        from != to && (parted || self.links.contains(&(from, to)))
+        from != to && (is_partitioned || self.links.contains(&(from, to)))
     }
 }
 
@@ -118,17 +118,17 @@ pub fn nothing_crosses_a_partition(trace: &Trace) -> Result<(), String> {
                 to,
                 arrives: Some(_),
                 ..
-            } if cuts.separate(id.from, *to) => {
+            } if cuts.separates(id.from, *to) => {
                 return Err(format!("sent across a partition: {entry}"));
             }
             Kind::Delivered { id, .. } => {
                 let to = entry.node.ok_or("delivered nowhere")?;
-                if cuts.separate(id.from, to) {
+                if cuts.separates(id.from, to) {
                     return Err(format!("crossed a partition: {entry}"));
                 }
             }
             Kind::Dropped { id, to, why }
-                if *why == DropReason::Partition && !cuts.separate(id.from, *to) =>
+                if *why == DropReason::Partition && !cuts.separates(id.from, *to) =>
             {
                 return Err(format!("no partition there: {entry}"));
             }
@@ -140,8 +140,9 @@ pub fn nothing_crosses_a_partition(trace: &Trace) -> Result<(), String> {
 
 /// sent + duplicated = delivered + dropped + in flight, and the world counts as the trace does.
 pub fn messages_are_conserved(trace: &Trace, counts: Counts) -> Result<(), String> {
-    let count =
-        |wanted: fn(&Kind) -> bool| trace.iter().filter(|entry| wanted(&entry.kind)).count() as u64;
+    let count = |predicate: fn(&Kind) -> bool| {
+        trace.iter().filter(|entry| predicate(&entry.kind)).count() as u64
+    };
     let traced = Counts {
         sent: count(|kind| matches!(kind, Kind::Sent { .. })),
         duplicated: count(|kind| matches!(kind, Kind::Duplicated { .. })),
@@ -152,10 +153,10 @@ pub fn messages_are_conserved(trace: &Trace, counts: Counts) -> Result<(), Strin
     if traced != counts {
         return Err(format!("the world counts {counts:?}, the trace {traced:?}"));
     }
-    let made = counts.sent + counts.duplicated;
+    let created = counts.sent + counts.duplicated;
     let ended = counts.delivered + counts.dropped + counts.in_flight;
-    if made != ended {
-        return Err(format!("{made} made, {ended} accounted for: {counts:?}"));
+    if created != ended {
+        return Err(format!("{created} made, {ended} accounted for: {counts:?}"));
     }
     Ok(())
 }
@@ -163,28 +164,30 @@ pub fn messages_are_conserved(trace: &Trace, counts: Counts) -> Result<(), Strin
 /// Every message is delivered or dropped at most once. A delivery happens at the announced time (or
 /// later, if the receiver was paused), and has the send as its cause.
 pub fn deliveries_were_sent(trace: &Trace) -> Result<(), String> {
-    let mut flying: BTreeMap<MessageId, (EntryId, Time)> = BTreeMap::new();
+    let mut in_flight_messages: BTreeMap<MessageId, (EntryId, Time)> = BTreeMap::new();
     let mut was_paused = BTreeSet::new();
     for entry in trace {
         match &entry.kind {
             Kind::Sent { id, arrives, .. } => {
                 let at = arrives.unwrap_or(entry.time);
-                if flying.insert(*id, (entry.id, at)).is_some() {
+                if in_flight_messages.insert(*id, (entry.id, at)).is_some() {
                     return Err(format!("sent twice: {entry}"));
                 }
             }
             Kind::Duplicated { id, arrives, .. } => {
-                let known = flying.insert(*id, (entry.id, *arrives));
+                let known = in_flight_messages.insert(*id, (entry.id, *arrives));
                 if known.is_some() {
                     return Err(format!("made twice: {entry}"));
                 }
             }
             Kind::Delayed { id, arrives, .. } => {
-                let flight = flying.get_mut(id).ok_or("delayed but not in flight")?;
+                let flight = in_flight_messages
+                    .get_mut(id)
+                    .ok_or("delayed but not in flight")?;
                 flight.1 = *arrives;
             }
             Kind::Delivered { id, .. } => {
-                let (cause, at) = flying
+                let (cause, at) = in_flight_messages
                     .remove(id)
                     .ok_or_else(|| format!("delivered but not in flight: {entry}"))?;
                 let late_allowed = entry.node.is_some_and(|node| was_paused.contains(&node));
@@ -196,7 +199,7 @@ pub fn deliveries_were_sent(trace: &Trace) -> Result<(), String> {
                 }
             }
             Kind::Dropped { id, .. } => {
-                let known = flying.remove(id);
+                let known = in_flight_messages.remove(id);
                 if known.is_none() {
                     return Err(format!("dropped but not in flight: {entry}"));
                 }

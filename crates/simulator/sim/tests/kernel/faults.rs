@@ -353,14 +353,14 @@ fn a_message_in_flight_can_be_dropped_delayed_or_duplicated() {
 
 #[test]
 fn a_loss_records_how_far_the_message_travelled() {
-    let ways = |world: &World<Chatter>| -> Vec<(Time, f32)> {
+    let loss_positions = |world: &World<Chatter>| -> Vec<(Time, f32)> {
         world.losses().map(|loss| (loss.at, loss.way)).collect()
     };
     let mut world = quiet(2, constant());
     world.apply(&Fault::Loss { percent: 100.0 }).unwrap();
     world.command(A, Ask::Shout(1));
     assert_eq!(
-        ways(&world),
+        loss_positions(&world),
         [(ms(0), 0.5)],
         "a loss on the link counts as halfway"
     );
@@ -369,7 +369,11 @@ fn a_loss_records_how_far_the_message_travelled() {
     world.apply(&Fault::Crash { node: B }).unwrap();
     world.command(A, Ask::Shout(1));
     run(&mut world, 50);
-    assert_eq!(ways(&world), [(ms(10), 1.0)], "at the node that is down");
+    assert_eq!(
+        loss_positions(&world),
+        [(ms(10), 1.0)],
+        "at the node that is down"
+    );
 
     let mut world = quiet(2, constant());
     world.command(A, Ask::Shout(1));
@@ -378,7 +382,7 @@ fn a_loss_records_how_far_the_message_travelled() {
     let action = MessageAction::Drop;
     world.apply(&Fault::Message { id, action }).unwrap();
     assert_eq!(
-        ways(&world),
+        loss_positions(&world),
         [(ms(4), 0.4)],
         "at its position when it was dropped"
     );
@@ -574,7 +578,7 @@ fn a_node_can_join() {
 }
 
 #[test]
-fn faults_are_data() {
+fn faults_survive_serialisation() {
     // Faults must survive serialisation, because shared links and lesson files store them.
     for fault in [
         Fault::Heal,
@@ -612,7 +616,7 @@ fn a_healed_link_follows_the_default_link() {
         ..*network.default_link()
     };
     let lossy = link(12.0);
-    let sound = link(0.0);
+    let lossless = link(0.0);
     let cut = LinkChange {
         cut: Some(true),
         ..LinkChange::default()
@@ -621,7 +625,7 @@ fn a_healed_link_follows_the_default_link() {
     network.change_link(A, B, &cut);
     assert!(network.is_cut(A, B) && !network.is_cut(B, A));
     network.heal();
-    network.set_default_link(sound);
+    network.set_default_link(lossless);
     assert!(!network.is_cut(A, B));
     assert_eq!(network.link(A, B).loss_percent, 0.0);
 }

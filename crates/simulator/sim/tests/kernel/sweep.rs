@@ -30,12 +30,12 @@ fn run(program: &Program, after: fn(&mut Cluster, &Fault)) -> (Vec<Entry>, Count
     (trace, world.counts())
 }
 
-fn healthy(_: &mut Cluster, _: &Fault) {}
+fn no_sabotage(_: &mut Cluster, _: &Fault) {}
 
 #[test]
 fn every_seed_passes_every_check() {
     for seed in seeds(20, 300) {
-        let (trace, counts) = run(&Program::random(seed), healthy);
+        let (trace, counts) = run(&Program::random(seed), no_sabotage);
         if let Err(problem) = checks::all(&trace, counts) {
             panic!("seed {seed}: {problem}");
         }
@@ -46,8 +46,8 @@ fn every_seed_passes_every_check() {
 fn every_seed_gives_the_same_run_twice() {
     for seed in seeds(20, 300) {
         let program = Program::random(seed);
-        let (first, counts) = run(&program, healthy);
-        let (second, again) = run(&program, healthy);
+        let (first, counts) = run(&program, no_sabotage);
+        let (second, again) = run(&program, no_sabotage);
         let divergence = first
             .iter()
             .zip(&second)
@@ -65,7 +65,7 @@ fn the_sweep_covers_every_kind_of_event() {
     // Checks that never see a fault prove nothing.
     let mut seen = std::collections::BTreeMap::new();
     for seed in 1..=300 {
-        for entry in run(&Program::random(seed), healthy).0 {
+        for entry in run(&Program::random(seed), no_sabotage).0 {
             *seen
                 .entry(match &entry.kind {
                     Kind::Dropped { why, .. } => why.as_str(),
@@ -124,8 +124,8 @@ fn canary_a_leaking_partition_is_caught() {
 }
 
 /// A valid trace that exercises every check, for the canaries to corrupt.
-fn sound() -> (Vec<Entry>, Counts) {
-    let (trace, counts) = run(&Program::random(3), healthy);
+fn valid_trace() -> (Vec<Entry>, Counts) {
+    let (trace, counts) = run(&Program::random(3), no_sabotage);
     checks::all(&trace, counts).expect("the run itself is sound");
     (trace, counts)
 }
@@ -155,7 +155,7 @@ fn insert(trace: &mut Vec<Entry>, index: usize, node: NodeId, kind: Kind) {
 
 #[test]
 fn canary_a_delivery_to_a_crashed_node_is_caught() {
-    let (mut trace, _) = sound();
+    let (mut trace, _) = valid_trace();
     let (index, _, node) = delivery(&trace);
     let fault = Fault::Crash { node };
     insert(&mut trace, index, node, Kind::Faulted { fault });
@@ -164,7 +164,7 @@ fn canary_a_delivery_to_a_crashed_node_is_caught() {
 
 #[test]
 fn canary_a_send_from_a_crashed_node_is_caught() {
-    let (mut trace, _) = sound();
+    let (mut trace, _) = valid_trace();
     let sent = trace
         .iter()
         .position(|entry| matches!(entry.kind, Kind::Sent { .. }));
@@ -177,7 +177,7 @@ fn canary_a_send_from_a_crashed_node_is_caught() {
 
 #[test]
 fn canary_a_lost_message_is_caught() {
-    let (mut trace, counts) = sound();
+    let (mut trace, counts) = valid_trace();
     let (index, ..) = delivery(&trace);
     trace.remove(index);
     assert!(checks::messages_are_conserved(&trace, counts).is_err());
@@ -186,7 +186,7 @@ fn canary_a_lost_message_is_caught() {
 
 #[test]
 fn canary_a_second_delivery_is_caught() {
-    let (mut trace, _) = sound();
+    let (mut trace, _) = valid_trace();
     let (index, ..) = delivery(&trace);
     let again = trace[index].clone();
     trace.insert(index, again);
@@ -195,7 +195,7 @@ fn canary_a_second_delivery_is_caught() {
 
 #[test]
 fn canary_a_late_delivery_is_caught() {
-    let (mut trace, _) = run(&Program::random(3), healthy);
+    let (mut trace, _) = run(&Program::random(3), no_sabotage);
     let (index, ..) = delivery(&trace);
     trace[index].time = Time(trace[index].time.0 + 1);
     assert!(checks::deliveries_were_sent(&trace).is_err());
@@ -203,7 +203,7 @@ fn canary_a_late_delivery_is_caught() {
 
 #[test]
 fn canary_a_cancelled_timer_that_fires_is_caught() {
-    let (mut trace, _) = sound();
+    let (mut trace, _) = valid_trace();
     let fired = trace
         .iter()
         .position(|e| matches!(e.kind, Kind::TimerFired { .. }));

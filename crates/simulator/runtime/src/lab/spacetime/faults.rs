@@ -76,7 +76,7 @@ pub fn stops(model: &SpaceTimeModel) -> LiteMap<u32, Vec<StatusSpan>> {
 
 /// A period in which the network was partitioned.
 #[derive(Clone, Debug)]
-pub struct Split {
+pub struct PartitionPeriod {
     pub from: Time,
     pub to: Option<Time>,
     pub label: Label,
@@ -85,8 +85,8 @@ pub struct Split {
 }
 
 /// All partitions, in time order.
-pub fn splits(model: &SpaceTimeModel) -> Vec<Split> {
-    let mut all: Vec<Split> = Vec::new();
+pub fn partition_periods(model: &SpaceTimeModel) -> Vec<PartitionPeriod> {
+    let mut all: Vec<PartitionPeriod> = Vec::new();
     for (at, text) in all_faults(model) {
         let kind = kind(text);
         if !matches!(kind, MarkKind::Partition | MarkKind::Heal) {
@@ -97,7 +97,7 @@ pub fn splits(model: &SpaceTimeModel) -> Vec<Split> {
         }
         if kind == MarkKind::Partition {
             let groups = subject(text).unwrap_or_default();
-            all.push(Split {
+            all.push(PartitionPeriod {
                 from: at,
                 to: None,
                 label: groups.into(),
@@ -115,8 +115,8 @@ fn sides(groups: &str, history: &History) -> Vec<u32> {
     let mut sides = vec![rest; history.names().0.len()];
     for (side, group) in (0..).zip(groups.split('|')) {
         for lane in group.split(',').filter_map(|name| history.lane(name)) {
-            if let Some(own) = sides.get_mut(lane as usize) {
-                *own = side;
+            if let Some(node_side) = sides.get_mut(lane as usize) {
+                *node_side = side;
             }
         }
     }
@@ -146,16 +146,15 @@ pub fn marks(model: &SpaceTimeModel, from: Time, to: Time) -> Vec<SpaceTimeMark>
             refused: command.refused.as_deref().map(Into::into),
         })
         .collect();
-    let placed = |at: Time, matches: &dyn Fn(&str) -> bool| {
+    let is_on_timeline = |at: Time, matches: &dyn Fn(&str) -> bool| {
         let start = model.commands.partition_point(|command| command.at < at);
         let here = model.commands[start..].iter();
         here.take_while(|command| command.at == at)
             .any(|command| matches(&command.text))
     };
-    let faults = history
-        .faults()
-        .iter()
-        .filter(|fault| within(fault.at) && !placed(fault.at, &|text| text == &*fault.text));
+    let faults = history.faults().iter().filter(|fault| {
+        within(fault.at) && !is_on_timeline(fault.at, &|text| text == &*fault.text)
+    });
     let faults = faults.map(|fault| {
         (
             fault.entry,
@@ -165,8 +164,8 @@ pub fn marks(model: &SpaceTimeModel, from: Time, to: Time) -> Vec<SpaceTimeMark>
         )
     });
     let node_commands = history.node_commands(from, to).filter(|local| {
-        let own = |text: &str| kind(text) == MarkKind::Command;
-        !placed(local.at, &own)
+        let is_command = |text: &str| kind(text) == MarkKind::Command;
+        !is_on_timeline(local.at, &is_command)
     });
     let node_commands = node_commands.map(|local| (local.entry, local.at, local.label(), None));
     let others = faults.chain(node_commands).take(MARKS_MAX);

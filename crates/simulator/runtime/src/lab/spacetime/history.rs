@@ -1,4 +1,4 @@
-//! An index of a run's trace: messages with their fates, faults, and nodes' local events.
+//! An index of a run's trace: messages with their outcomes, faults, and nodes' local events.
 //!
 //! Everything is in trace order, so discarding from a given time on truncates each list. Changes to
 //! older messages are journalled, so that they can be undone.
@@ -9,7 +9,9 @@ use faultline_sim::{Entry, EntryId, Kind, MessageId, NodeId, Time};
 use faultline_view::{Label, MessageFate, OTHERS};
 use litemap::LiteMap;
 
-use super::records::{Carried, Change, FaultRecord, Local, LocalKind, MessageRecord, lost};
+use super::records::{
+    Change, FaultRecord, LocalEvent, LocalKind, MessageRecord, OptionalPayload, lost,
+};
 use crate::commands::{Names, fault_text};
 
 /// How many of the latest distinct timestamps are kept.
@@ -17,15 +19,17 @@ const MOMENTS_MAX: usize = 1 << 16;
 /// How many messages are kept. Local events and commands each have the same limit.
 const MESSAGES_MAX: usize = 1 << 17;
 /// The minimum ranks of the sparse indexes, which sample about one message in 16, 64 and 256.
-const SPARSE: [u32; 3] = [4, 6, 8];
+const SPARSE_RANKS: [u32; 3] = [4, 6, 8];
 
 /// The retained part of a run's trace, indexed for drawing.
 #[derive(Clone, Debug)]
 pub struct History {
     names: Vec<Label>,
     lanes: LiteMap<Label, u32>,
+    /// When each node started, indexed by lane. A lane is a node's row, numbered by its ID.
     since: Vec<Time>,
     next_id: u64,
+    /// The time up to which the trace has been read.
     known: Time,
     /// The history is complete from this time on.
     kept_from: Time,
@@ -36,15 +40,15 @@ pub struct History {
     messages: VecDeque<MessageRecord>,
     /// The sequence number of the first retained message.
     first: u64,
-    /// For each rank in [`SPARSE`], the sequence numbers of the messages of at least that rank.
-    sparse: [VecDeque<u64>; SPARSE.len()],
+    /// For each rank in [`SPARSE_RANKS`], the sequence numbers of the messages of at least that rank.
+    sparse: [VecDeque<u64>; SPARSE_RANKS.len()],
     journal: VecDeque<Change>,
     /// An index per node, so that a diagram of ten nodes among a thousand reads only those ten.
     by_lane: Vec<Lane>,
     /// The lane of each local event, in trace order.
     locals: VecDeque<u32>,
     /// The commands that were given to nodes.
-    node_commands: VecDeque<Local>,
+    node_commands: VecDeque<LocalEvent>,
     faults: Vec<FaultRecord>,
     /// The longest time that any message has been in flight.
     longest_ns: u64,
@@ -56,7 +60,7 @@ struct Lane {
     /// The sequence numbers of the messages from or to this node.
     messages: VecDeque<u64>,
     /// Its local events.
-    locals: VecDeque<Local>,
+    locals: VecDeque<LocalEvent>,
 }
 
 impl Default for History {
@@ -120,7 +124,7 @@ impl History {
         *self = Self::default();
     }
 
-    pub fn know_until(&mut self, time: Time) {
+    pub fn mark_read_until(&mut self, time: Time) {
         self.known = self.known.max(time);
     }
 
@@ -136,12 +140,12 @@ impl History {
     /// give more than `enough`, or else all of them. Only the sampled messages are read.
     pub fn sample_messages(&self, from: Time, to: Time, enough: usize) -> Vec<&MessageRecord> {
         let all = self.count(from, to);
-        for (least, numbers) in SPARSE.iter().zip(&self.sparse).rev() {
-            if all >> least <= enough {
+        for (min_rank, numbers) in SPARSE_RANKS.iter().zip(&self.sparse).rev() {
+            if all >> min_rank <= enough {
                 continue;
             }
             let found = self.in_window(numbers, from, to);
-            let found = found.filter_map(|number| self.numbered(*number));
+            let found = found.filter_map(|number| self.by_number(*number));
             return found
                 .filter(|message| self.is_in_flight(message, from))
                 .collect();
@@ -164,7 +168,9 @@ impl History {
             .collect();
         found.sort_unstable();
         found.dedup();
-        let found = found.into_iter().filter_map(|number| self.numbered(number));
+        let found = found
+            .into_iter()
+            .filter_map(|number| self.by_number(number));
         found
             .filter(|message| self.is_in_flight(message, from))
             .collect()
@@ -179,7 +185,7 @@ impl History {
     ) -> impl Iterator<Item = &'n u64> + use<'n> {
         let earliest = Time(from.0.saturating_sub(self.longest_ns));
         let sent = |number: &u64| {
-            self.numbered(*number)
+            self.by_number(*number)
                 .map_or(Time::ZERO, |message| message.sent)
         };
         let start = numbers.partition_point(|number| sent(number) < earliest);
@@ -210,7 +216,7 @@ impl History {
         }
     }
 
-    fn numbered(&self, number: u64) -> Option<&MessageRecord> {
+    fn by_number(&self, number: u64) -> Option<&MessageRecord> {
         let index = number.checked_sub(self.first)?;
         self.messages.get(usize::try_from(index).ok()?)
     }
@@ -222,28 +228,28 @@ impl History {
     }
 
     /// The time of a trace entry, if it is within the retained history.
-    pub fn when(&self, entry: u64) -> Option<Time> {
+    pub fn time_of_entry(&self, entry: u64) -> Option<Time> {
         let after = self.moments.partition_point(|moment| moment.1 <= entry);
         let moment = self.moments.get(after.checked_sub(1)?)?;
         (entry < self.next_id).then_some(moment.0)
     }
 
     /// The commands that were given to nodes in a window.
-    pub fn node_commands(&self, from: Time, to: Time) -> impl Iterator<Item = &Local> {
+    pub fn node_commands(&self, from: Time, to: Time) -> impl Iterator<Item = &LocalEvent> {
         let start = self.node_commands.partition_point(|local| local.at < from);
         let end = self.node_commands.partition_point(|local| local.at <= to);
         self.node_commands.range(start..end.max(start))
     }
 
-    /// A node's local events in a window, grouped into intervals of `stretch_ns`. For each
+    /// A node's local events in a window, grouped into intervals of `interval_ns`. For each
     /// non-empty interval, returns its first event, the one that labels it (the first note, if any)
     /// and its last, with the number of events. The events in between are not visited.
     pub fn locals(
         &self,
         lane: u32,
         (from, to): (Time, Time),
-        stretch_ns: u64,
-    ) -> impl Iterator<Item = ([&Local; 3], usize)> {
+        interval_ns: u64,
+    ) -> impl Iterator<Item = ([&LocalEvent; 3], usize)> {
         let locals = self.by_lane.get(lane as usize).map(|lane| &lane.locals);
         let before = move |time: Time| {
             locals.map_or(0, |locals| locals.partition_point(|local| local.at < time))
@@ -252,24 +258,24 @@ impl History {
         core::iter::from_fn(move || {
             let locals = locals?;
             let first = locals.get(next).filter(|local| local.at <= to)?;
-            let stretch = first.at.as_nanos() / stretch_ns;
-            let end = (stretch + 1).saturating_mul(stretch_ns);
+            let interval = first.at.as_nanos() / interval_ns;
+            let end = (interval + 1).saturating_mul(interval_ns);
             let end = Time(end.min(to.as_nanos().saturating_add(1)));
             let start = next;
             next = before(end).max(start + 1);
             let last = locals.get(next - 1)?;
-            let noted = first.notes - u32::from(first.is_note());
-            let named = if last.notes > noted {
-                locals.get(locals.partition_point(|local| local.notes <= noted))?
+            let notes_before = first.notes - u32::from(first.is_note());
+            let representative = if last.notes > notes_before {
+                locals.get(locals.partition_point(|local| local.notes <= notes_before))?
             } else {
                 first
             };
-            Some(([first, named, last], next - start))
+            Some(([first, representative, last], next - start))
         })
     }
 
     /// Records the names of new nodes. Nodes are only ever added at the end.
-    pub fn learn_names(&mut self, names: &[Label]) {
+    pub fn add_names(&mut self, names: &[Label]) {
         for name in names.iter().skip(self.names.len()) {
             self.lanes.insert(name.clone(), self.names.len() as u32);
             self.names.push(name.clone());
@@ -279,12 +285,12 @@ impl History {
     }
 
     /// Adds the next trace entry.
-    pub fn take(&mut self, entry: &Entry) {
+    pub fn add_entry(&mut self, entry: &Entry) {
         if entry.id.0 != self.next_id {
             // There is a gap in the trace, so the history starts again here.
             let names = core::mem::take(&mut self.names);
             self.clear();
-            self.learn_names(&names);
+            self.add_names(&names);
             self.kept_from = entry.time;
             self.traced_from = entry.time;
         }
@@ -293,7 +299,7 @@ impl History {
         if self.moments.back().is_none_or(|last| last.0 != entry.time) {
             self.moments.push_back((entry.time, entry.id.0));
         }
-        let carries = || Carried(entry.payload.clone());
+        let payload = || OptionalPayload(entry.payload.clone());
         match &entry.kind {
             Kind::Started => {
                 let lane = entry.node.map(NodeId::index);
@@ -317,10 +323,10 @@ impl History {
                 // entry.
                 let fault = self.faults.last();
                 copy.by_fault = fault.is_some_and(|fault| fault.entry + 1 == entry.id.0);
-                if copy.carries.0.is_none() {
+                if copy.payload.0.is_none() {
                     let copied = entry.cause.and_then(|cause| self.by_entry(cause));
-                    copy.carries = copied
-                        .map(|message| message.carries.clone())
+                    copy.payload = copied
+                        .map(|message| message.payload.clone())
                         .unwrap_or_default();
                 }
                 self.push(copy);
@@ -337,17 +343,17 @@ impl History {
                 message.planned = message.planned.or(message.arrives);
                 message.arrives = Some(*arrives);
             }),
-            Kind::TimerFired { .. } => self.local(entry, LocalKind::Timer, carries()),
+            Kind::TimerFired { .. } => self.local(entry, LocalKind::Timer, payload()),
             Kind::Noted { text } => {
                 let note = LocalKind::Note(text.as_str().into());
-                self.local(entry, note, Carried::default());
+                self.local(entry, note, OptionalPayload::default());
             }
-            Kind::DiskWritten => self.local(entry, LocalKind::Disk, Carried::default()),
-            Kind::Commanded | Kind::Unheard => self.node_commands.push_back(Local {
+            Kind::DiskWritten => self.local(entry, LocalKind::Disk, OptionalPayload::default()),
+            Kind::Commanded | Kind::Unheard => self.node_commands.push_back(LocalEvent {
                 entry: entry.id.0,
                 at: entry.time,
                 kind: LocalKind::Command,
-                carries: carries(),
+                payload: payload(),
                 notes: 0,
             }),
             Kind::TimerSet { .. } | Kind::TimerCancelled { .. } => {}
@@ -357,13 +363,13 @@ impl History {
                 text: fault_text(fault, self.names()).into(),
             }),
         }
-        let crowded = |history: &Self| {
+        let is_over_limit = |history: &Self| {
             history.moments.len() > MOMENTS_MAX
                 || history.messages.len() > MESSAGES_MAX
                 || history.locals.len() > MESSAGES_MAX
                 || history.node_commands.len() > MESSAGES_MAX
         };
-        while crowded(self) && self.moments.len() > 1 {
+        while is_over_limit(self) && self.moments.len() > 1 {
             self.drop_oldest();
         }
     }
@@ -384,7 +390,7 @@ impl History {
             sent: entry.time,
             arrives,
             planned: None,
-            carries: Carried(entry.payload.clone()),
+            payload: OptionalPayload(entry.payload.clone()),
             fate: MessageFate::InFlight,
             original: None,
             by_fault: false,
@@ -394,8 +400,8 @@ impl History {
     fn push(&mut self, message: MessageRecord) {
         self.longest_ns = self.longest_ns.max(message.length_ns());
         let number = self.first + self.messages.len() as u64;
-        for (least, numbers) in SPARSE.iter().zip(&mut self.sparse) {
-            if message.rank() >= *least {
+        for (min_rank, numbers) in SPARSE_RANKS.iter().zip(&mut self.sparse) {
+            if message.rank() >= *min_rank {
                 numbers.push_back(number);
             }
         }
@@ -447,16 +453,16 @@ impl History {
         self.messages.iter().rposition(is_match)
     }
 
-    fn local(&mut self, entry: &Entry, kind: LocalKind, carries: Carried) {
+    fn local(&mut self, entry: &Entry, kind: LocalKind, payload: OptionalPayload) {
         let index = self.lane_of(entry.node);
         let Some(lane) = self.by_lane.get_mut(index as usize) else {
             return;
         };
-        let mut local = Local {
+        let mut local = LocalEvent {
             entry: entry.id.0,
             at: entry.time,
             kind,
-            carries,
+            payload,
             notes: lane.locals.back().map_or(0, |last| last.notes),
         };
         local.notes += u32::from(local.is_note());
@@ -542,8 +548,8 @@ impl History {
         // A busy run calls this function at every timestamp, so it touches only the front of each
         // list.
         while let Some(message) = self.messages.front() {
-            let crowded = self.messages.len() > MESSAGES_MAX;
-            if message.sent >= from || message.end() >= from && !crowded {
+            let is_over_limit = self.messages.len() > MESSAGES_MAX;
+            if message.sent >= from || message.end() >= from && !is_over_limit {
                 break;
             }
             for lane in lanes_of(message) {

@@ -19,11 +19,11 @@ const EVENTS_MAX: u64 = 2_000;
 const EVENTS_PER_LANE: u64 = 128;
 
 /// The busiest nodes are determined from a sample of at least this many messages.
-const SAMPLE: usize = 1_000;
+const MIN_SAMPLE_SIZE: usize = 1_000;
 
 /// State that one diagram carries over to the next.
 #[derive(Clone, Debug, Default)]
-pub struct Drawn {
+pub struct PreviousDiagram {
     /// The IDs of the nodes that had lanes, so that the choice among many nodes stays stable.
     lanes: Vec<u32>,
     /// The messages' labels, in trace order. Most are drawn again in the next frame, and formatting
@@ -45,22 +45,22 @@ struct Lanes {
     /// The IDs of the nodes that are shown.
     shown: Vec<u32>,
     /// Each node's position among those shown; [`OTHERS`] if it is not shown.
-    places: Vec<u32>,
+    positions: Vec<u32>,
 }
 
 impl Lanes {
-    fn place(&self, lane: u32) -> u32 {
-        self.places.get(lane as usize).copied().unwrap_or(OTHERS)
+    fn position(&self, lane: u32) -> u32 {
+        self.positions.get(lane as usize).copied().unwrap_or(OTHERS)
     }
 }
 
-pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime, Drawn) {
+pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime, PreviousDiagram) {
     let history = &model.history;
     let (from, to) = (window.from, window.to.max(window.from));
     let mut stops = faults::stops(model);
     let marks = faults::marks(model, from, to);
     let faulted: Vec<u32> = marks.iter().filter_map(|mark| mark.lane).collect();
-    let lanes = choose(model, window, &faulted);
+    let lanes = select_lanes(model, window, &faulted);
     let (messages, labels) = messages(model, window, &lanes);
     let all = history.count(from, to);
     let hidden = all.saturating_sub(messages.len()) as u64;
@@ -76,8 +76,8 @@ pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime
             name,
         }
     });
-    let splits = faults::splits(model).into_iter();
-    let partitions = splits.map(|split| PartitionSpan {
+    let partition_periods = faults::partition_periods(model).into_iter();
+    let partitions = partition_periods.map(|split| PartitionSpan {
         from_ns: split.from.as_nanos(),
         to_ns: split.to.map(Time::as_nanos),
         label: split.label,
@@ -101,8 +101,8 @@ pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime
         marks: marks
             .into_iter()
             .map(|mut mark| {
-                let place = mark.lane.map(|lane| lanes.place(lane));
-                mark.lane = place.filter(|place| *place != OTHERS);
+                let position = mark.lane.map(|lane| lanes.position(lane));
+                mark.lane = position.filter(|position| *position != OTHERS);
                 mark
             })
             .collect(),
@@ -112,18 +112,18 @@ pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime
         selected: window.selected.clone(),
     };
     let lanes = lanes.shown;
-    (diagram, Drawn { lanes, labels })
+    (diagram, PreviousDiagram { lanes, labels })
 }
 
 /// Chooses the lanes to show. If not all fit, selected nodes come first, then those with faults,
 /// then those shown before, then the busiest.
-fn choose(model: &SpaceTimeModel, window: &Window, faulted: &[u32]) -> Lanes {
-    const FAULTED: u32 = 1 << 30;
-    const SHOWN: u32 = 1 << 29;
+fn select_lanes(model: &SpaceTimeModel, window: &Window, faulted: &[u32]) -> Lanes {
+    const FAULTED_WEIGHT: u32 = 1 << 30;
+    const SHOWN_BEFORE_WEIGHT: u32 = 1 << 29;
     let history = &model.history;
     let count = history.names().0.len();
-    let most = window.lanes.max(1);
-    let chosen = if count <= most {
+    let max_lanes = window.lanes.max(1);
+    let chosen = if count <= max_lanes {
         vec![true; count]
     } else {
         let mut ranks = vec![(false, 0u32); count];
@@ -133,14 +133,14 @@ fn choose(model: &SpaceTimeModel, window: &Window, faulted: &[u32]) -> Lanes {
                 rank.1 = rank.1.saturating_add(by);
             }
         };
-        for lane in &model.drawn.lanes {
-            raise(*lane, false, SHOWN);
+        for lane in &model.previous.lanes {
+            raise(*lane, false, SHOWN_BEFORE_WEIGHT);
         }
         let mut seen = faulted.to_vec();
         seen.sort_unstable();
         seen.dedup();
         for lane in seen {
-            raise(lane, false, FAULTED);
+            raise(lane, false, FAULTED_WEIGHT);
         }
         match &window.selected {
             Selection::Node(name) => raise(history.lane(name).unwrap_or(OTHERS), true, 0),
@@ -154,25 +154,25 @@ fn choose(model: &SpaceTimeModel, window: &Window, faulted: &[u32]) -> Lanes {
         }
         // If these nodes fill the lanes exactly, there is no need to count traffic.
         let has_priority = |rank: &(bool, u32)| *rank != (false, 0);
-        if ranks.iter().filter(|rank| has_priority(rank)).count() == most {
+        if ranks.iter().filter(|rank| has_priority(rank)).count() == max_lanes {
             ranks.iter().map(has_priority).collect()
         } else {
-            for message in history.sample_messages(window.from, window.to, SAMPLE) {
+            for message in history.sample_messages(window.from, window.to, MIN_SAMPLE_SIZE) {
                 for lane in [message.from, message.to] {
                     if let Some(rank) = ranks.get_mut(lane as usize) {
                         rank.1 = rank.1.saturating_add(1);
                     }
                 }
             }
-            choose_lanes(&ranks, most)
+            choose_lanes(&ranks, max_lanes)
         }
     };
     let mut lanes = Lanes {
         shown: Vec::new(),
-        places: vec![OTHERS; count],
+        positions: vec![OTHERS; count],
     };
     for (lane, _) in chosen.iter().enumerate().filter(|(_, chosen)| **chosen) {
-        lanes.places[lane] = lanes.shown.len() as u32;
+        lanes.positions[lane] = lanes.shown.len() as u32;
         lanes.shown.push(lane as u32);
     }
     lanes
@@ -197,7 +197,7 @@ fn messages(
     let is_pinned =
         |message: &MessageRecord| selected == Some(message.id) || command(message).is_some();
     let is_shown = |message: &MessageRecord| {
-        lanes.place(message.from) != OTHERS || lanes.place(message.to) != OTHERS
+        lanes.position(message.from) != OTHERS || lanes.position(message.to) != OTHERS
     };
     let history = &model.history;
     let has_pinned = matches!(window.selected, Selection::Message(_)) || !edits.is_empty();
@@ -208,19 +208,19 @@ fn messages(
     } else {
         window.messages.saturating_mul(2)
     };
-    let mut seen = history.sample_messages(window.from, window.to, enough);
-    seen.retain(|message| is_shown(message));
-    if seen.len() <= window.messages {
-        seen = history.messages_of(&lanes.shown, window.from, window.to);
+    let mut candidates = history.sample_messages(window.from, window.to, enough);
+    candidates.retain(|message| is_shown(message));
+    if candidates.len() <= window.messages {
+        candidates = history.messages_of(&lanes.shown, window.from, window.to);
     }
-    let level = level(seen.iter().copied(), window.messages);
+    let min_rank = min_rank(candidates.iter().copied(), window.messages);
     let mut drawn = Vec::new();
     let mut labels = Vec::new();
-    // `seen` and the previous frame's labels are both in trace order, so one pass finds the labels
+    // `candidates` and the previous frame's labels are both in trace order, so one pass finds the labels
     // that can be reused.
-    let mut before = model.drawn.labels.iter().peekable();
-    for message in seen {
-        if message.rank() < level && !is_pinned(message) {
+    let mut before = model.previous.labels.iter().peekable();
+    for message in candidates {
+        if message.rank() < min_rank && !is_pinned(message) {
             continue;
         }
         while before.next_if(|text| text.entry < message.entry).is_some() {}
@@ -232,8 +232,8 @@ fn messages(
         });
         drawn.push(SpaceTimeMessage {
             id: text.id.clone(),
-            from: lanes.place(message.from),
-            to: lanes.place(message.to),
+            from: lanes.position(message.from),
+            to: lanes.position(message.to),
             sent_ns: message.sent.as_nanos(),
             arrives_ns: message.arrives.map(Time::as_nanos),
             planned_ns: message.planned.map(Time::as_nanos),
@@ -266,17 +266,17 @@ fn edits(model: &SpaceTimeModel) -> LiteMap<MessageId, u64> {
         .collect()
 }
 
-/// The lowest rank to draw, so that at most `most` messages are drawn.
-fn level<'a>(messages: impl Iterator<Item = &'a MessageRecord>, most: usize) -> u32 {
+/// The lowest rank to draw, so that at most `limit` messages are drawn.
+fn min_rank<'a>(messages: impl Iterator<Item = &'a MessageRecord>, limit: usize) -> u32 {
     let mut counts = [0usize; RANK_MAX as usize + 1];
     for message in messages {
         counts[message.rank() as usize] += 1;
     }
     let mut drawn = 0;
-    for level in (0..=RANK_MAX).rev() {
-        drawn += counts[level as usize];
-        if drawn > most {
-            return level + 1;
+    for min_rank in (0..=RANK_MAX).rev() {
+        drawn += counts[min_rank as usize];
+        if drawn > limit {
+            return min_rank + 1;
         }
     }
     0
@@ -287,19 +287,21 @@ fn level<'a>(messages: impl Iterator<Item = &'a MessageRecord>, most: usize) -> 
 fn events(history: &History, from: Time, to: Time, lanes: &Lanes) -> Vec<LaneEvent> {
     let count = (EVENTS_MAX / lanes.shown.len().max(1) as u64).clamp(8, EVENTS_PER_LANE);
     let length = to.as_nanos() - from.as_nanos();
-    let stretch = (length / count).max(1).next_power_of_two();
+    let interval_ns = (length / count).max(1).next_power_of_two();
     let mut events: Vec<LaneEvent> = Vec::new();
-    for (place, &lane) in (0..).zip(&lanes.shown) {
-        let stretches = history.locals(lane, (from, to), stretch);
-        events.extend(stretches.map(|([first, named, last], count)| LaneEvent {
-            id: first.entry,
-            lane: place,
-            from_ns: first.at.as_nanos(),
-            to_ns: last.at.as_nanos(),
-            count: count as u32,
-            label: named.label(),
-            note: named.is_note(),
-        }));
+    for (position, &lane) in (0..).zip(&lanes.shown) {
+        let groups = history.locals(lane, (from, to), interval_ns);
+        events.extend(
+            groups.map(|([first, representative, last], count)| LaneEvent {
+                id: first.entry,
+                lane: position,
+                from_ns: first.at.as_nanos(),
+                to_ns: last.at.as_nanos(),
+                count: count as u32,
+                label: representative.label(),
+                note: representative.is_note(),
+            }),
+        );
     }
     // In the order of the trace.
     events.sort_unstable_by_key(|event| event.id);

@@ -180,7 +180,7 @@ fn long_run(plan: Plan, arrivals: Arrivals, demand: Demand, requests: u32) -> Me
     let mut sojourn = 0.0;
     let mut work = 0.0;
     let mut left = requests;
-    let mut take = |station: &mut Station<()>, at: Time| {
+    let mut finish_due = |station: &mut Station<()>, at: Time| {
         while let Some(done) = station.finish(at) {
             sojourn += (at - done.job.arrived).as_secs_f64();
             work += done.job.work.as_secs_f64();
@@ -189,14 +189,14 @@ fn long_run(plan: Plan, arrivals: Arrivals, demand: Demand, requests: u32) -> Me
     while left > 0 {
         now += arrivals.gap(&mut random).unwrap_or_default();
         while let Some(at) = station.next().filter(|&at| at <= now) {
-            take(&mut station, at);
+            finish_due(&mut station, at);
         }
         let work = demand.draw(&mut random);
         assert_eq!(station.arrive(now, work, ()), Ok(()));
         left -= 1;
     }
     while let Some(at) = station.next() {
-        take(&mut station, at);
+        finish_due(&mut station, at);
     }
     let mean = |sum: f64| sum / f64::from(requests);
     Means {
@@ -205,12 +205,12 @@ fn long_run(plan: Plan, arrivals: Arrivals, demand: Demand, requests: u32) -> Me
     }
 }
 
-fn agrees(measured: f64, expected: f64, what: &str) {
-    let off = measured / expected - 1.0;
+fn assert_close(measured: f64, expected: f64, what: &str) {
+    let error = measured / expected - 1.0;
     assert!(
-        off.abs() < 0.03,
+        error.abs() < 0.03,
         "{what}: measured {measured:.4} s, expected {expected:.4} s, {:.1} % off",
-        off * 100.0
+        error * 100.0
     );
 }
 
@@ -227,10 +227,10 @@ fn one_worker_with_random_arrivals_agrees_with_m_m_1() {
         let demand = Demand::Exponential(MEAN);
         let fifo = long_run(plan(Discipline::Fifo, 1, 1), arrivals, demand, REQUESTS);
         let sharing = long_run(plan(Discipline::Sharing, 1, 1), arrivals, demand, REQUESTS);
-        agrees(fifo.sojourn, 1.0 / (MU - lambda), "M/M/1");
-        agrees(fifo.wait, load / (MU - lambda), "wait in M/M/1");
+        assert_close(fifo.sojourn, 1.0 / (MU - lambda), "M/M/1");
+        assert_close(fifo.wait, load / (MU - lambda), "wait in M/M/1");
         // Processor sharing changes which requests wait, but not the mean sojourn time.
-        agrees(sharing.sojourn, 1.0 / (MU - lambda), "M/M/1 with sharing");
+        assert_close(sharing.sojourn, 1.0 / (MU - lambda), "M/M/1 with sharing");
     }
 }
 
@@ -244,7 +244,7 @@ fn several_workers_agree_with_erlang_c() {
         let measured = long_run(plan, arrivals, demand, REQUESTS);
         let chance = erlang_c(servers, lambda / MU);
         let expected = chance / (f64::from(servers) * MU - lambda);
-        agrees(measured.wait, expected, &format!("M/M/{servers}"));
+        assert_close(measured.wait, expected, &format!("M/M/{servers}"));
     }
 }
 
@@ -256,15 +256,15 @@ fn constant_service_agrees_with_m_d_1() {
         let demand = Demand::Constant(MEAN);
         let measured = long_run(plan(Discipline::Fifo, 1, 1), arrivals, demand, REQUESTS);
         let expected = load / (2.0 * MU * (1.0 - load));
-        agrees(measured.wait, expected, "M/D/1");
+        assert_close(measured.wait, expected, "M/D/1");
     }
 }
 
 #[test]
-fn sharing_does_not_care_how_work_is_distributed() {
+fn the_mean_sojourn_under_sharing_ignores_the_demand_distribution() {
     // A property of processor sharing alone: the mean time in M/G/1-PS is that of M/M/1.
     let arrivals = Arrivals::poisson(8.0);
     let demand = Demand::Constant(MEAN);
     let measured = long_run(plan(Discipline::Sharing, 1, 1), arrivals, demand, REQUESTS);
-    agrees(measured.sojourn, 1.0 / (MU - 8.0), "M/D/1 with sharing");
+    assert_close(measured.sojourn, 1.0 / (MU - 8.0), "M/D/1 with sharing");
 }

@@ -30,17 +30,17 @@ fn entry(id: u64, at: u64, delivered: bool, message: u64) -> Entry {
 #[test]
 fn memory_is_bounded_and_gaps_are_survived() {
     let mut history = History::default();
-    history.learn_names(&["A".into(), "B".into()]);
+    history.add_names(&["A".into(), "B".into()]);
     let mut id = 0;
     for number in 0..150_000u64 {
         for delivered in [false, true] {
             id += 1;
-            history.take(&entry(id, number * 7, delivered, number));
+            history.add_entry(&entry(id, number * 7, delivered, number));
         }
     }
     let (from, to) = (Time::ZERO, history.known());
-    let kept = history.messages(from, to).count();
-    assert!((60_000..=65_600).contains(&kept), "{kept}");
+    let retained = history.messages(from, to).count();
+    assert!((60_000..=65_600).contains(&retained), "{retained}");
     assert!(history.kept_from() > Time(500_000));
     assert!(
         history
@@ -58,9 +58,9 @@ fn memory_is_bounded_and_gaps_are_survived() {
         (1, 0)
     );
     // After a gap in the trace, the history starts again.
-    history.learn_names(&["A".into(), "B".into()]);
-    history.take(&entry(1_000, 50, false, 1));
-    history.take(&entry(1_001, 60, true, 1));
+    history.add_names(&["A".into(), "B".into()]);
+    history.add_entry(&entry(1_000, 50, false, 1));
+    history.add_entry(&entry(1_001, 60, true, 1));
     assert_eq!(history.kept_from(), Time(50));
     assert_eq!(history.messages(from, to).count(), 1);
 }
@@ -68,32 +68,32 @@ fn memory_is_bounded_and_gaps_are_survived() {
 #[test]
 fn a_sample_has_exactly_the_messages_of_a_minimum_rank() {
     let mut history = History::default();
-    history.learn_names(&["A".into(), "B".into()]);
-    let take = |history: &mut History, from: u64, to: u64| {
+    history.add_names(&["A".into(), "B".into()]);
+    let add_messages = |history: &mut History, from: u64, to: u64| {
         for number in from..to {
-            history.take(&entry(2 * number + 1, number * 7, false, number));
-            history.take(&entry(2 * number + 2, number * 7, true, number));
+            history.add_entry(&entry(2 * number + 1, number * 7, false, number));
+            history.add_entry(&entry(2 * number + 2, number * 7, true, number));
         }
     };
-    let same = |history: &History| {
+    let check_sample = |history: &History| {
         let (from, to) = (Time(700), history.known());
-        let some = history.sample_messages(from, to, 50);
-        let some: Vec<u64> = some.into_iter().map(|message| message.entry).collect();
+        let sample = history.sample_messages(from, to, 50);
+        let sample: Vec<u64> = sample.into_iter().map(|message| message.entry).collect();
         let all = history
             .messages(from, to)
             .filter(|message| message.rank() >= 8);
-        assert_eq!(some, all.map(|message| message.entry).collect::<Vec<_>>());
-        assert!((50..300).contains(&some.len()), "{}", some.len());
+        assert_eq!(sample, all.map(|message| message.entry).collect::<Vec<_>>());
+        assert!((50..300).contains(&sample.len()), "{}", sample.len());
     };
-    take(&mut history, 0, 40_000);
-    same(&history);
+    add_messages(&mut history, 0, 40_000);
+    check_sample(&history);
     history.forget_from(Time(7 * 20_000));
-    same(&history);
-    take(&mut history, 20_000, 110_000);
+    check_sample(&history);
+    add_messages(&mut history, 20_000, 110_000);
     assert!(history.kept_from() > Time::ZERO);
     let few = history.sample_messages(Time(7 * 109_000), history.known(), 1_000);
     assert_eq!(few.len(), 1_000);
-    same(&history);
+    check_sample(&history);
 }
 
 /// A synthetic entry for a hundred nodes: one of them sends, logs a note or writes to its disk.
@@ -129,33 +129,34 @@ fn busy_entry(id: u64) -> Entry {
 fn lane_indexes_agree_with_a_full_scan() {
     let names: Vec<_> = (0..100).map(|node| node.to_string().into()).collect();
     let mut history = History::default();
-    history.learn_names(&names);
+    history.add_names(&names);
     let lanes = [3u32, 9, 21, 77];
     let mut all: Vec<Entry> = Vec::new();
     let check = |history: &History, all: &[Entry]| {
-        let kept = history.kept_from();
-        let known = history.known();
-        let middle = kept.0.midpoint(known.0);
-        for (from, to) in [(kept, known), (Time(middle), Time(middle + 40_000))] {
-            let of = |node: NodeId| lanes.contains(&node.0);
+        let start = history.kept_from();
+        let end = history.known();
+        let middle = start.0.midpoint(end.0);
+        for (from, to) in [(start, end), (Time(middle), Time(middle + 40_000))] {
+            let is_selected = |node: NodeId| lanes.contains(&node.0);
             let found = history.messages_of(&lanes, from, to);
             let found: Vec<u64> = found.into_iter().map(|message| message.entry).collect();
             let expected = history.messages(from, to);
-            let expected =
-                expected.filter(|message| of(NodeId(message.from)) || of(NodeId(message.to)));
+            let expected = expected.filter(|message| {
+                is_selected(NodeId(message.from)) || is_selected(NodeId(message.to))
+            });
             assert_eq!(
                 found,
                 expected.map(|message| message.entry).collect::<Vec<_>>()
             );
             for lane in lanes {
-                let mine = |entry: &&Entry| {
+                let is_in_lane = |entry: &&Entry| {
                     let local = matches!(entry.kind, Kind::Noted { .. } | Kind::DiskWritten);
                     local
                         && entry.node == Some(NodeId(lane))
                         && from <= entry.time
                         && entry.time <= to
                 };
-                let expected: Vec<&Entry> = all.iter().filter(mine).collect();
+                let expected: Vec<&Entry> = all.iter().filter(is_in_lane).collect();
                 let expected: Vec<_> = expected
                     .chunk_by(|entry, other| entry.time.0 / 8_192 == other.time.0 / 8_192)
                     .map(|part| {
@@ -180,18 +181,18 @@ fn lane_indexes_agree_with_a_full_scan() {
             }
         }
     };
-    let take = |history: &mut History, all: &mut Vec<Entry>, ids: core::ops::Range<u64>| {
+    let add_entries = |history: &mut History, all: &mut Vec<Entry>, ids: core::ops::Range<u64>| {
         for id in ids {
-            history.take(&busy_entry(id));
+            history.add_entry(&busy_entry(id));
             all.push(busy_entry(id));
         }
     };
-    take(&mut history, &mut all, 1..60_000);
+    add_entries(&mut history, &mut all, 1..60_000);
     check(&history, &all);
     history.forget_from(Time(400_000));
     all.retain(|message| message.time < Time(400_000));
     check(&history, &all);
-    take(&mut history, &mut all, 40_000..400_000);
+    add_entries(&mut history, &mut all, 40_000..400_000);
     assert!(history.kept_from() > Time::ZERO);
     check(&history, &all);
 }

@@ -22,7 +22,7 @@ use std::ops::RangeInclusive;
 /// If one of the environment variables has an invalid value.
 pub fn seeds(few: u64, all: u64) -> Seeds {
     let variable = |name| env::var(name).ok();
-    let seeds = choose(
+    let seeds = seed_range(
         few,
         all,
         variable("FAULTLINE_SWEEP"),
@@ -31,7 +31,12 @@ pub fn seeds(few: u64, all: u64) -> Seeds {
     Seeds { seeds, last: None }
 }
 
-fn choose(few: u64, all: u64, sweep: Option<String>, seed: Option<String>) -> RangeInclusive<u64> {
+fn seed_range(
+    few: u64,
+    all: u64,
+    sweep: Option<String>,
+    seed: Option<String>,
+) -> RangeInclusive<u64> {
     if let Some(seed) = seed {
         let seed = seed.parse().expect("FAULTLINE_SEED is a whole number");
         return seed..=seed;
@@ -75,19 +80,19 @@ impl Drop for Seeds {
 
 #[cfg(test)]
 mod tests {
-    use super::choose;
+    use super::seed_range;
 
     #[test]
     fn the_environment_selects_a_few_seeds_all_or_one() {
         let text = |text: &str| Some(text.to_owned());
-        assert_eq!(choose(20, 300, None, None), 1..=20);
-        assert_eq!(choose(20, 300, text("full"), None), 1..=300);
-        assert_eq!(choose(20, 300, text("full"), text("17")), 17..=17);
+        assert_eq!(seed_range(20, 300, None, None), 1..=20);
+        assert_eq!(seed_range(20, 300, text("full"), None), 1..=300);
+        assert_eq!(seed_range(20, 300, text("full"), text("17")), 17..=17);
     }
 
     #[test]
     #[should_panic(expected = "allowed: full")]
     fn an_unknown_sweep_value_panics() {
-        choose(20, 300, Some("ful".to_owned()), None);
+        seed_range(20, 300, Some("ful".to_owned()), None);
     }
 }

@@ -24,11 +24,11 @@ fn main() -> io::Result<()> {
         ] {
             for theme in [&Theme::LIGHT, &Theme::DARK] {
                 paint::paint(&panel, size, &mut list);
-                let words = svg::Description {
+                let accessible_text = svg::Description {
                     title: name,
                     description: "",
                 };
-                let text = svg::write(&list, size, theme, words);
+                let text = svg::write(&list, size, theme, accessible_text);
                 fs::write(
                     folder.join(format!("{name}-{label}-{}.svg", theme.name)),
                     text,
@@ -46,11 +46,11 @@ fn main() -> io::Result<()> {
         ] {
             for theme in Theme::ALL {
                 paint::space_time(&data, size, &mut list);
-                let words = svg::Description {
+                let accessible_text = svg::Description {
                     title: name,
                     description: "",
                 };
-                let text = svg::write(&list, size, theme, words);
+                let text = svg::write(&list, size, theme, accessible_text);
                 let file = format!("{name}-{label}-{}.svg", theme.name);
                 fs::write(folder.join(file), text)?;
             }

@@ -15,13 +15,13 @@ fn main() -> std::io::Result<()> {
     let mut list = DisplayList::new();
     for (name, picture) in sketches::all() {
         let panel = Panel::from(picture);
-        for (place, size) in [
+        for (device, size) in [
             ("desk", Size::new(1_352.0, 600.0)),
             ("phone", Size::new(358.0, 560.0)),
         ] {
             paint::paint_untitled(&panel, size, &mut list);
             let picture = svg::write(&list, size, &Theme::LIGHT, svg::Description::default());
-            std::fs::write(folder.join(format!("{name}-{place}.svg")), picture)?;
+            std::fs::write(folder.join(format!("{name}-{device}.svg")), picture)?;
         }
     }
     Ok(())

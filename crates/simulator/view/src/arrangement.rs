@@ -9,7 +9,7 @@ use crate::display::{Rect, Size};
 const MECHANISM_SHARE: f32 = 0.58;
 /// The smallest stage on which the mechanism and the results are legible side by side, in pixels at
 /// scale 1.
-const ROOM_FOR_BOTH: (f32, f32) = (1_080.0, 330.0);
+const MIN_SIZE_FOR_BOTH: (f32, f32) = (1_080.0, 330.0);
 /// The stage width in pixels below which the results of several runs are stacked vertically.
 pub const NARROW: f32 = 660.0;
 /// The gaps between columns and between rows.
@@ -31,7 +31,8 @@ pub enum Shown {
 /// Whether a stage is large enough for [`Shown::Both`].
 #[must_use]
 pub fn has_room_for_both(stage: Size) -> bool {
-    stage.width >= ROOM_FOR_BOTH.0 * stage.scale && stage.height >= ROOM_FOR_BOTH.1 * stage.scale
+    stage.width >= MIN_SIZE_FOR_BOTH.0 * stage.scale
+        && stage.height >= MIN_SIZE_FOR_BOTH.1 * stage.scale
 }
 
 /// The canvases of a stage.
@@ -47,12 +48,12 @@ impl Arrangement {
     /// Divides a stage. With `stacked`, results are never side by side.
     #[must_use]
     pub fn new(stage: Size, shown: Shown, panes: usize, stacked: bool) -> Self {
-        let whole = Rect::new(0.0, 0.0, stage.width, stage.height);
+        let canvas = Rect::new(0.0, 0.0, stage.width, stage.height);
         let (mechanism, rest) = match shown {
-            Shown::Mechanism => (Some(whole), None),
-            Shown::Result => (None, Some(whole)),
+            Shown::Mechanism => (Some(canvas), None),
+            Shown::Result => (None, Some(canvas)),
             Shown::Both => {
-                let (left, rest) = whole.split_left(stage.width * MECHANISM_SHARE);
+                let (left, rest) = canvas.split_left(stage.width * MECHANISM_SHARE);
                 (Some(left), Some(rest.split_left(GAP.0).1))
             }
         };

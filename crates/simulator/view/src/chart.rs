@@ -58,7 +58,7 @@ pub struct Chart {
     /// The bars of an earlier run, drawn in grey beside this run's.
     bars_before: Vec<Bar>,
     lanes: Vec<Lane>,
-    layer: Option<layer::Shared>,
+    layer: Option<layer::SharedLayer>,
     levels: Vec<(String, f64)>,
     /// Limits above the vertical axis, which are named at its top but not drawn.
     off_scale: Vec<OffScale>,
@@ -112,11 +112,11 @@ impl Chart {
 
     /// Adds a horizontal bar with its value in words at the end, for categories with long names.
     #[must_use]
-    pub fn row(mut self, label: &str, tone: Tone, value: f64, words: &str) -> Self {
+    pub fn row(mut self, label: &str, tone: Tone, value: f64, text: &str) -> Self {
         self.lanes.push(Lane {
             label: label.into(),
             states: vec![Stretch::new(0.0, value.max(0.0), "", tone)],
-            value: words.into(),
+            value: text.into(),
             ..Lane::default()
         });
         self
@@ -172,9 +172,13 @@ impl Chart {
 
     /// Emphasises a point, and writes a few words beside it if there is room.
     #[must_use]
-    pub fn note(mut self, at: (f64, f64), words: &str, tone: Tone) -> Self {
-        let words = words.into();
-        self.notes.push(Note { at, words, tone });
+    pub fn note(mut self, at: (f64, f64), text: &str, tone: Tone) -> Self {
+        let text = text.into();
+        self.notes.push(Note {
+            at,
+            words: text,
+            tone,
+        });
         self
     }
 
@@ -187,8 +191,8 @@ impl Chart {
 
     /// The text that the plot shows until it has data, such as "No request has finished yet".
     #[must_use]
-    pub fn placeholder(mut self, words: &str) -> Self {
-        self.placeholder = words.into();
+    pub fn placeholder(mut self, text: &str) -> Self {
+        self.placeholder = text.into();
         self
     }
 
@@ -207,8 +211,8 @@ impl Chart {
     /// Clears the list and paints the chart over a whole canvas; `None` if there is no room.
     pub fn paint(&self, size: Size, list: &mut DisplayList) -> Option<Plot> {
         list.clear();
-        let whole = Rect::new(0.0, 0.0, size.width, size.height).inset(2.0, 2.0);
-        self.paint_within(list, whole, Sizes::at(size), Margins::default())
+        let canvas = Rect::new(0.0, 0.0, size.width, size.height).inset(2.0, 2.0);
+        self.paint_within(list, canvas, Sizes::at(size), Margins::default())
     }
 
     /// The chart as a stand-alone SVG, with its text alternative.
@@ -216,11 +220,11 @@ impl Chart {
     pub fn svg(&self, size: Size, theme: &Theme) -> String {
         let mut list = DisplayList::new();
         self.paint(size, &mut list);
-        let words = Description {
+        let accessible_text = Description {
             title: self.title(),
             description: &self.describe().join(" "),
         };
-        svg::write(&list, size, theme, words)
+        svg::write(&list, size, theme, accessible_text)
     }
 
     /// The measured point nearest to a place on the canvas: the index of its line, its own index,
@@ -264,24 +268,26 @@ impl Chart {
 
     /// Whether one of its labels is exactly these words.
     #[must_use]
-    pub fn says(&self, words: &str) -> bool {
-        let is = |label: &String| label.eq_ignore_ascii_case(words);
+    pub fn says(&self, text: &str) -> bool {
+        let is_match = |label: &String| label.eq_ignore_ascii_case(text);
         let in_lane = |lane: &Lane| {
-            is(&lane.label) || is(&lane.value) || lane.states.iter().any(|state| is(&state.label))
+            is_match(&lane.label)
+                || is_match(&lane.value)
+                || lane.states.iter().any(|state| is_match(&state.label))
         };
-        is(&self.y.label)
-            || self.lines.iter().any(|line| is(&line.label))
-            || self.bars.iter().any(|bar| is(&bar.label))
-            || self.all_levels().any(|(label, _)| is(label))
-            || self.shades.iter().any(|shade| is(&shade.label))
-            || self.notes.iter().any(|note| is(&note.words))
+        is_match(&self.y.label)
+            || self.lines.iter().any(|line| is_match(&line.label))
+            || self.bars.iter().any(|bar| is_match(&bar.label))
+            || self.all_levels().any(|(label, _)| is_match(label))
+            || self.shades.iter().any(|shade| is_match(&shade.label))
+            || self.notes.iter().any(|note| is_match(&note.words))
             || self.lanes.iter().any(in_lane)
-            || self.layer.iter().any(|layer| layer.0.says(words))
+            || self.layer.iter().any(|layer| layer.0.says(text))
     }
 
     /// Highlights the labels that are exactly these words.
-    pub fn highlight(&mut self, words: &str) {
-        self.highlighted.push(words.into());
+    pub fn highlight(&mut self, text: &str) {
+        self.highlighted.push(text.into());
     }
 
     /// Widens the axes to cover another chart of the same quantity, so that the two can be

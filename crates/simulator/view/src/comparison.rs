@@ -22,7 +22,10 @@ pub fn add_before(view: &mut View, before: &View, circumstance: &str) {
         index += 1;
     });
     if let Some((now, then)) = Headline::of(view).zip(Headline::of(before)) {
-        add_note(&mut view.headline, &now.note_on(&then, circumstance));
+        add_note(
+            &mut view.headline,
+            &now.comparison_note(&then, circumstance),
+        );
     }
 }
 
@@ -77,7 +80,7 @@ impl Headline {
         format!("{} {}", self.figure, self.subject)
     }
 
-    fn note_on(&self, before: &Self, circumstance: &str) -> String {
+    fn comparison_note(&self, before: &Self, circumstance: &str) -> String {
         if !self.is_comparable(before) {
             return format!("before: {}", before.brief());
         }
@@ -154,8 +157,9 @@ fn add_note(block: &mut Block, note: &str) -> bool {
     // Set an explicit text alternative, so that a semicolon separates the note where the picture
     // has only a line break.
     if let Content::Figure(figure, words) = &block.content {
-        let said = || format!("{} {}", plain(&figure.runs), plain(&words.runs)).into();
-        block.says.get_or_insert_with(said);
+        let default_alternative =
+            || format!("{} {}", plain(&figure.runs), plain(&words.runs)).into();
+        block.says.get_or_insert_with(default_alternative);
     }
     if let Some(says) = &mut block.says {
         *says = format!("{says}; {note}").into();

@@ -19,7 +19,7 @@ pub use target::{Bounds, Target, TargetKind};
 use serde::{Deserialize, Serialize};
 
 use crate::chart::Chart;
-use crate::legibility::Speck;
+use crate::legibility::TinyDimension;
 use crate::panel::Tone;
 
 /// Shapes in painting order, the last on top, and the targets among them.
@@ -33,7 +33,7 @@ pub struct DisplayList {
     omitted: Vec<String>,
     /// The first dimension of the data that was drawn too small to see, if any.
     #[serde(skip)]
-    pub(crate) speck: Option<Speck>,
+    pub(crate) tiny_dimension: Option<TinyDimension>,
     /// The ascending indices of the shapes that plotters drew for a chart.
     #[serde(skip)]
     series: Vec<usize>,
@@ -76,7 +76,7 @@ impl DisplayList {
         self.text.clear();
         self.targets.clear();
         self.omitted.clear();
-        self.speck = None;
+        self.tiny_dimension = None;
         self.series.clear();
         self.pivot = None;
     }
@@ -93,9 +93,9 @@ impl DisplayList {
     }
 
     /// Records text that was left out or cut for lack of room, so that a test can fail on it.
-    pub fn omit(&mut self, words: &str) {
-        if !words.is_empty() {
-            self.omitted.push(words.to_owned());
+    pub fn omit(&mut self, text: &str) {
+        if !text.is_empty() {
+            self.omitted.push(text.to_owned());
         }
     }
 
@@ -170,7 +170,9 @@ impl DisplayList {
         for target in &self.targets {
             let distance = target.bounds.distance(at);
             // Later targets lie on top, so an equal distance goes to the later one.
-            if distance <= slop_px && best.is_none_or(|(_, least)| distance <= least) {
+            if distance <= slop_px
+                && best.is_none_or(|(_, best_distance)| distance <= best_distance)
+            {
                 best = Some((target, distance));
             }
         }
@@ -288,8 +290,8 @@ impl DisplayList {
     }
 
     /// Adds the shapes of another list, scaled by `scale` and moved to `origin`. Text that would be
-    /// smaller than `least` is omitted.
-    pub fn add_list(&mut self, other: &Self, origin: Point, scale: f32, least: f32) {
+    /// smaller than `min_text_size` is omitted.
+    pub fn add_list(&mut self, other: &Self, origin: Point, scale: f32, min_text_size: f32) {
         let place = |at: &Point| Point::new(origin.x + at.x * scale, origin.y + at.y * scale);
         for (index, shape) in other.shapes.iter().enumerate() {
             if other.is_series(index) {
@@ -331,7 +333,7 @@ impl DisplayList {
                 }
                 Geometry::Text(text) => {
                     text.size *= scale;
-                    if text.size < least {
+                    if text.size < min_text_size {
                         self.omit(other.str(text.content));
                         continue;
                     }
@@ -391,7 +393,7 @@ impl DisplayList {
     /// Adds line segments, each a pair of points.
     pub fn segments(&mut self, pairs: impl IntoIterator<Item = (Point, Point)>, stroke: Stroke) {
         let points = self.add_points(pairs.into_iter().flat_map(|(from, to)| [from, to]));
-        self.push_some(points, Geometry::Segments { points }, None, Some(stroke));
+        self.push_unless_empty(points, Geometry::Segments { points }, None, Some(stroke));
     }
 
     /// Adds a line through points; `closed` joins the last to the first.
@@ -403,7 +405,7 @@ impl DisplayList {
         stroke: Option<Stroke>,
     ) {
         let points = self.add_points(points);
-        self.push_some(points, Geometry::Polyline { points, closed }, fill, stroke);
+        self.push_unless_empty(points, Geometry::Polyline { points, closed }, fill, stroke);
     }
 
     /// Adds circles of one radius.
@@ -415,7 +417,7 @@ impl DisplayList {
         stroke: Option<Stroke>,
     ) {
         let centers = self.add_points(centers);
-        self.push_some(centers, Geometry::Circles { centers, radius }, fill, stroke);
+        self.push_unless_empty(centers, Geometry::Circles { centers, radius }, fill, stroke);
     }
 
     /// Adds one rectangle with rounded corners.
@@ -444,7 +446,7 @@ impl DisplayList {
             outer,
             spans,
         };
-        self.push_some(spans, geometry, Some(fill), None);
+        self.push_unless_empty(spans, geometry, Some(fill), None);
     }
 
     /// Adds arrow heads: pairs of the tip and the unit vector it points along.
@@ -455,12 +457,12 @@ impl DisplayList {
         fill: Paint,
     ) {
         let heads = self.add_points(heads.into_iter().flat_map(|(tip, along)| [tip, along]));
-        self.push_some(heads, Geometry::Arrows { heads, length }, Some(fill), None);
+        self.push_unless_empty(heads, Geometry::Arrows { heads, length }, Some(fill), None);
     }
 
     /// Adds text that `add_str` or `add_text` has stored.
     pub fn text_span(&mut self, text: Text, fill: Paint) {
-        self.push_some(text.content, Geometry::Text(text), Some(fill), None);
+        self.push_unless_empty(text.content, Geometry::Text(text), Some(fill), None);
     }
 
     /// Adds an arc as a stroked line, from and to in turns, clockwise from the top.
@@ -474,7 +476,7 @@ impl DisplayList {
         self.polyline(points, false, None, Some(stroke));
     }
 
-    fn push_some(
+    fn push_unless_empty(
         &mut self,
         span: Span,
         geometry: Geometry,

@@ -9,15 +9,15 @@ use crate::picture::Sizes;
 /// The minimum text size on a stage, in pixels at scale 1.
 pub const SMALLEST_TEXT: f32 = 13.0;
 /// Lines fainter than this, such as hatching, do not spoil the text over them.
-const FAINT: f32 = 0.29;
+const MAX_FAINT_OPACITY: f32 = 0.29;
 
 /// One sentence for each text that is omitted, cut, too small, off the canvas, overlapped or
 /// struck through.
 #[must_use]
 pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
     let omitted = list.omitted().iter();
-    let mut faults: Vec<_> = omitted
-        .map(|words| format!("{words:?} does not fit"))
+    let mut defects: Vec<_> = omitted
+        .map(|content| format!("{content:?} does not fit"))
         .collect();
     let canvas = Rect::new(0.0, 0.0, size.width, size.height).inset(-0.5, -0.5);
     let mut earlier: Vec<(&str, Rect)> = Vec::new();
@@ -25,25 +25,25 @@ pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
         let Geometry::Text(text) = &shape.geometry else {
             continue;
         };
-        let words = list.str(text.content);
+        let content = list.str(text.content);
         let bounds = list.text_bounds(text);
         if text.size < SMALLEST_TEXT * size.scale - 0.01 {
-            faults.push(format!("{words:?} is only {:.1} px high", text.size));
+            defects.push(format!("{content:?} is only {:.1} px high", text.size));
         }
         if !canvas.contains(&bounds) {
-            faults.push(format!("{words:?} leaves the canvas"));
+            defects.push(format!("{content:?} leaves the canvas"));
         }
         // Shrink the bounds to the letters themselves, without the blank space around them.
         let ink = bounds.inset(0.75, text.size * 0.14);
         for (other, _) in earlier.iter().filter(|(_, other)| other.overlaps(&ink)) {
-            faults.push(format!("{words:?} overlaps {other:?}"));
+            defects.push(format!("{content:?} overlaps {other:?}"));
         }
         if is_struck_through(list, index, text, ink) {
-            faults.push(format!("a line strikes through {words:?}"));
+            defects.push(format!("a line strikes through {content:?}"));
         }
-        earlier.push((words, ink));
+        earlier.push((content, ink));
     }
-    faults
+    defects
 }
 
 /// A sentence describing the first chart, or heap of dots, whose data is too small to see.
@@ -52,7 +52,7 @@ pub fn faults(list: &DisplayList, size: Size) -> Vec<String> {
 #[doc(hidden)]
 #[must_use]
 pub fn tiny_data(list: &DisplayList) -> Option<String> {
-    let Speck { dimension, pixels } = list.speck?;
+    let TinyDimension { dimension, pixels } = list.tiny_dimension?;
     let subject = match dimension {
         Dimension::PlotHeight => "the height of a plot",
         Dimension::LaneHeight => "the height of a chart's lanes",
@@ -79,7 +79,7 @@ pub(crate) enum Dimension {
 
 impl Dimension {
     /// The minimum visible length, in pixels at scale 1.
-    const fn least(self) -> f32 {
+    const fn min_pixels(self) -> f32 {
         match self {
             Self::PlotHeight => 32.0,
             Self::BarLength => 6.0,
@@ -93,7 +93,7 @@ impl Dimension {
 
 /// A dimension that is too small, with its length at scale 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Speck {
+pub(crate) struct TinyDimension {
     dimension: Dimension,
     pixels: f32,
 }
@@ -102,8 +102,9 @@ impl DisplayList {
     /// Records a length for [`tiny_data`] if it is too small.
     pub(crate) fn check_size(&mut self, dimension: Dimension, length: f32, sizes: &Sizes) {
         let pixels = length * SMALLEST_TEXT / sizes.smallest;
-        if pixels < dimension.least() {
-            self.speck.get_or_insert(Speck { dimension, pixels });
+        if pixels < dimension.min_pixels() {
+            self.tiny_dimension
+                .get_or_insert(TinyDimension { dimension, pixels });
         }
     }
 }
@@ -113,7 +114,9 @@ impl DisplayList {
 fn is_struck_through(list: &DisplayList, index: usize, text: &Text, ink: Rect) -> bool {
     let (beneath, over) = list.shapes().split_at(index);
     let crosses = |shape: &Shape| {
-        let is_visible = shape.stroke.is_some_and(|line| line.paint.opacity > FAINT);
+        let is_visible = shape
+            .stroke
+            .is_some_and(|line| line.paint.opacity > MAX_FAINT_OPACITY);
         is_visible && any_segment(list, shape, &|segment| ink.is_crossed_by(segment))
     };
     let mut showing = beneath

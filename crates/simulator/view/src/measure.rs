@@ -27,11 +27,11 @@ pub fn fit(text: &str, limit: f32, size: f32, weight: Weight, family: Family) ->
     if width(text, size, weight, family) <= limit {
         return (text, false);
     }
-    let room = limit - advance('…', weight, family) * size;
+    let available_width = limit - advance('…', weight, family) * size;
     let mut used = 0.0;
     for (index, c) in text.char_indices() {
         used += advance(c, weight, family) * size;
-        if used > room {
+        if used > available_width {
             return (text[..index].trim_end(), true);
         }
     }
@@ -76,15 +76,15 @@ mod tests {
     #[test]
     fn text_is_truncated_only_if_it_does_not_fit() {
         let text = "a rather long label";
-        let whole = width(text, 12.0, Weight::Regular, Family::Sans);
+        let full_width = width(text, 12.0, Weight::Regular, Family::Sans);
         assert_eq!(
-            fit(text, whole, 12.0, Weight::Regular, Family::Sans),
+            fit(text, full_width, 12.0, Weight::Regular, Family::Sans),
             (text, false)
         );
-        let (cut, shortened) = fit(text, whole / 2.0, 12.0, Weight::Regular, Family::Sans);
+        let (cut, shortened) = fit(text, full_width / 2.0, 12.0, Weight::Regular, Family::Sans);
         assert!(shortened && !cut.is_empty() && text.starts_with(cut));
-        let shown = width(cut, 12.0, Weight::Regular, Family::Sans) + 12.0;
-        assert!(shown <= whole / 2.0);
+        let truncated_width = width(cut, 12.0, Weight::Regular, Family::Sans) + 12.0;
+        assert!(truncated_width <= full_width / 2.0);
         assert_eq!(
             fit(text, 0.0, 12.0, Weight::Regular, Family::Sans),
             ("", true)

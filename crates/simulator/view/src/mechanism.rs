@@ -54,8 +54,8 @@ pub trait Diagram {
     /// Finds the key on a hash ring that the reader's move selects; `None` if the drawing cannot
     /// place it.
     #[doc(hidden)]
-    fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
-        let _ = wanted;
+    fn find_key(&self, key_move: &KeyMove) -> Option<FoundKey> {
+        let _ = key_move;
         None
     }
 
@@ -80,20 +80,24 @@ impl Mechanism {
     /// See [`Diagram::describe`].
     #[must_use]
     pub fn describe(&self) -> Vec<String> {
-        self.0.as_ref().map_or_else(Vec::new, |own| own.describe())
+        self.0
+            .as_ref()
+            .map_or_else(Vec::new, |diagram| diagram.describe())
     }
 
     /// See [`Diagram::parts`].
     #[must_use]
     pub fn parts(&self) -> &'static [&'static str] {
-        self.0.as_ref().map_or(&[], |own| own.parts())
+        self.0.as_ref().map_or(&[], |diagram| diagram.parts())
     }
 
     /// See [`Diagram::readings`].
     #[doc(hidden)]
     #[must_use]
     pub fn readings(&self) -> Vec<(Label, f64)> {
-        self.0.as_ref().map_or_else(Vec::new, |own| own.readings())
+        self.0
+            .as_ref()
+            .map_or_else(Vec::new, |diagram| diagram.readings())
     }
 
     /// See [`Diagram::with_before`].
@@ -106,8 +110,8 @@ impl Mechanism {
     /// See [`Diagram::find_key`].
     #[doc(hidden)]
     #[must_use]
-    pub fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
-        self.0.as_ref()?.find_key(wanted)
+    pub fn find_key(&self, key_move: &KeyMove) -> Option<FoundKey> {
+        self.0.as_ref()?.find_key(key_move)
     }
 
     /// See [`Diagram::with_key`].
@@ -145,8 +149,8 @@ pub struct Focus {
 /// Empties the list and paints a view's mechanism over a whole canvas.
 pub fn paint(view: &View, size: Size, focus: &Focus, list: &mut DisplayList) {
     list.clear();
-    let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    let Some(mut pen) = Pen::new(list, whole, size.scale, focus) else {
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height);
+    let Some(mut pen) = Pen::new(list, canvas, size.scale, focus) else {
         return;
     };
     match &view.mechanism.0 {

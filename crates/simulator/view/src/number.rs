@@ -2,19 +2,19 @@
 
 /// Rounds up to 1, 2 or 5 times a power of ten. Returns 1 if the value is not positive.
 #[must_use]
-pub fn next_round(least: f64) -> f64 {
-    if least <= 0.0 {
+pub fn next_round(minimum: f64) -> f64 {
+    if minimum <= 0.0 {
         return 1.0;
     }
     let mut unit = 1.0;
-    while unit > least {
+    while unit > minimum {
         unit /= 10.0;
     }
-    while unit * 10.0 <= least {
+    while unit * 10.0 <= minimum {
         unit *= 10.0;
     }
     let steps = [1.0, 2.0, 5.0].map(|count| unit * count);
-    let found = steps.into_iter().find(|step| *step >= least);
+    let found = steps.into_iter().find(|step| *step >= minimum);
     found.unwrap_or(unit * 10.0)
 }
 
@@ -52,23 +52,23 @@ pub fn push_readable(out: &mut String, value: f64) {
 }
 
 fn to_one_decimal(value: f64) -> f64 {
-    const LARGEST: f64 = 1e12;
+    const MAX_MAGNITUDE: f64 = 1e12;
     // The cast turns NaN into 0, and removes the sign of -0.
-    let tenths = libm::round(value.clamp(-LARGEST, LARGEST) * 10.0) as i64;
+    let tenths = libm::round(value.clamp(-MAX_MAGNITUDE, MAX_MAGNITUDE) * 10.0) as i64;
     tenths as f64 / 10.0
 }
 
-const MICRO: u64 = 1_000;
-const MILLI: u64 = 1_000_000;
-const SECOND: u64 = 1_000_000_000;
+const MICROSECOND_NS: u64 = 1_000;
+const MILLISECOND_NS: u64 = 1_000_000;
+const SECOND_NS: u64 = 1_000_000_000;
 
 /// Appends a time, given in nanoseconds, in its natural unit with at most `decimals` decimals and
 /// no trailing zeros, such as "1.002 s" or "12.5 ms".
 pub fn push_moment(out: &mut String, ns: u64, decimals: u32) {
     let unit = match ns {
-        0 | SECOND.. => SECOND,
-        MILLI.. => MILLI,
-        _ => MICRO,
+        0 | SECOND_NS.. => SECOND_NS,
+        MILLISECOND_NS.. => MILLISECOND_NS,
+        _ => MICROSECOND_NS,
     };
     // Limit the precision to a nanosecond.
     let (whole, part) = split(ns, unit, decimals.min(unit.ilog10()));
@@ -77,13 +77,13 @@ pub fn push_moment(out: &mut String, ns: u64, decimals: u32) {
     out.push_str(unit_name(unit));
 }
 
-/// Appends a tick label for an axis that extends to `most_ns` in steps of `step_ns`. All ticks use
+/// Appends a tick label for an axis that extends to `max_ns` in steps of `step_ns`. All ticks use
 /// one unit, with enough decimals to distinguish them.
-pub fn push_tick(out: &mut String, ns: u64, step_ns: u64, most_ns: u64) {
-    let unit = match most_ns {
-        SECOND.. => SECOND,
-        MILLI.. => MILLI,
-        _ => MICRO,
+pub fn push_tick(out: &mut String, ns: u64, step_ns: u64, max_ns: u64) {
+    let unit = match max_ns {
+        SECOND_NS.. => SECOND_NS,
+        MILLISECOND_NS.. => MILLISECOND_NS,
+        _ => MICROSECOND_NS,
     };
     let mut decimals = 0;
     let mut place = unit;
@@ -111,8 +111,8 @@ fn split(ns: u64, unit: u64, decimals: u32) -> (u64, String) {
 
 const fn unit_name(unit: u64) -> &'static str {
     match unit {
-        SECOND => " s",
-        MILLI => " ms",
+        SECOND_NS => " s",
+        MILLISECOND_NS => " ms",
         _ => " µs",
     }
 }
@@ -159,7 +159,7 @@ mod tests {
 
     #[test]
     fn ticks_have_enough_decimals_to_differ() {
-        for (ns, step, most, expected) in [
+        for (ns, step, max, expected) in [
             (2_000_000_000, 1_000_000_000, 9_000_000_000, "2 s"),
             (2_000_000_000, 500_000_000, 9_000_000_000, "2.0 s"),
             (1_002_000_000, 2_000_000, 1_100_000_000, "1.002 s"),
@@ -167,7 +167,7 @@ mod tests {
             (20_500, 500, 60_000, "20.5 µs"),
             (3, 1, 5, "0.003 µs"),
         ] {
-            assert_eq!(text(|out| push_tick(out, ns, step, most)), expected);
+            assert_eq!(text(|out| push_tick(out, ns, step, max)), expected);
         }
     }
 

@@ -23,8 +23,8 @@ use context::{PaintContext, TypeSizes};
 /// Empties the list and paints a panel, with its title, over a whole canvas.
 pub fn paint(panel: &Panel, size: Size, list: &mut DisplayList) {
     list.clear();
-    let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    paint_into(panel, whole, size.scale, list);
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height);
+    paint_into(panel, canvas, size.scale, list);
 }
 
 /// Adds a panel, with its title, within a rectangle of the list.
@@ -42,12 +42,12 @@ pub fn paint_into(panel: &Panel, within: Rect, scale: f32, list: &mut DisplayLis
 pub fn paint_untitled(panel: &Panel, size: Size, list: &mut DisplayList) {
     list.clear();
     if size.width >= 1.0 && size.height >= 1.0 {
-        let whole = Rect::new(0.0, 0.0, size.width, size.height);
+        let canvas = Rect::new(0.0, 0.0, size.width, size.height);
         match panel {
             // Skip the context's margin. A picture adds its own, and a legend is too short to fit
             // both.
-            Panel::Picture(picture) => crate::picture::paint(picture, whole, size.scale, list),
-            _ => paint_body(panel, &mut PaintContext::new(whole, size.scale, list)),
+            Panel::Picture(picture) => crate::picture::paint(picture, canvas, size.scale, list),
+            _ => paint_body(panel, &mut PaintContext::new(canvas, size.scale, list)),
         }
     }
 }
@@ -55,8 +55,8 @@ pub fn paint_untitled(panel: &Panel, size: Size, list: &mut DisplayList) {
 /// Empties the list and paints nodes, links and messages over a whole canvas.
 pub fn cluster(panel: &Topology, size: Size, list: &mut DisplayList) {
     list.clear();
-    let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    paint_cluster(panel, whole, size.scale, list);
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height);
+    paint_cluster(panel, canvas, size.scale, list);
 }
 
 /// The preferred height in pixels of a panel of this width beside a stage: enough for its rows of

@@ -25,7 +25,7 @@ pub fn view(view: &View) -> Vec<String> {
             title.push_str(", ");
             title.push_str(&view.term);
         }
-        out.push(picture::ended(title));
+        out.push(picture::with_full_stop(title));
     }
     out.extend(headline(view));
     picture::details(&view.stage, &mut out);
@@ -50,7 +50,7 @@ pub fn mechanism(view: &View) -> Vec<String> {
 #[must_use]
 pub fn headline(view: &View) -> Option<String> {
     let words = picture::block(&view.headline);
-    (!words.is_empty()).then(|| picture::ended(words))
+    (!words.is_empty()).then(|| picture::with_full_stop(words))
 }
 
 /// Describes one panel: its summary, then its details.

@@ -300,15 +300,15 @@ impl SpaceTime {
 
 /// Chooses which of many lanes to show: the required ones, then the busiest, then the earliest.
 ///
-/// Each entry of `lanes` says whether that lane is required, and how busy it is. At most `most` are
+/// Each entry of `lanes` says whether that lane is required, and how busy it is. At most `limit` are
 /// chosen, and the result has an entry for each lane.
 #[must_use]
-pub fn choose_lanes(lanes: &[(bool, u32)], most: usize) -> Vec<bool> {
+pub fn choose_lanes(lanes: &[(bool, u32)], limit: usize) -> Vec<bool> {
     let mut order: Vec<usize> = (0..lanes.len()).collect();
     // The sort is stable, so ties keep their order.
     order.sort_by_key(|&index| core::cmp::Reverse(lanes[index]));
     let mut chosen = vec![false; lanes.len()];
-    for index in order.into_iter().take(most) {
+    for index in order.into_iter().take(limit) {
         chosen[index] = true;
     }
     chosen

@@ -31,11 +31,11 @@ pub struct Description<'a> {
 pub fn view(view: &View, size: Size, theme: &Theme) -> String {
     let mut list = DisplayList::new();
     Stage::new([(view, size)], &[]).paint([&mut list]);
-    let words = Description {
+    let accessible_text = Description {
         title: &view.title,
         description: &sentences::view(view).join(" "),
     };
-    write(&list, size, theme, words)
+    write(&list, size, theme, accessible_text)
 }
 
 /// Writes the mechanism of a view as a stand-alone SVG, with its text alternative.
@@ -43,16 +43,21 @@ pub fn view(view: &View, size: Size, theme: &Theme) -> String {
 pub fn mechanism(view: &View, size: Size, focus: &Focus, theme: &Theme) -> String {
     let mut list = DisplayList::new();
     crate::mechanism::paint(view, size, focus, &mut list);
-    let words = Description {
+    let accessible_text = Description {
         title: "The cluster",
         description: &sentences::mechanism(view).join(" "),
     };
-    write(&list, size, theme, words)
+    write(&list, size, theme, accessible_text)
 }
 
 /// Writes a list as a stand-alone SVG of a size on the theme's paper.
 #[must_use]
-pub fn write(list: &DisplayList, size: Size, theme: &Theme, words: Description) -> String {
+pub fn write(
+    list: &DisplayList,
+    size: Size,
+    theme: &Theme,
+    accessible_text: Description,
+) -> String {
     // A shape takes about 100 bytes. Reserving them avoids repeated reallocation.
     let mut out = String::with_capacity(1024 + list.shapes().len() * 100);
     out.push_str("<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"img\" width=\"");
@@ -66,7 +71,10 @@ pub fn write(list: &DisplayList, size: Size, theme: &Theme, words: Description) 
     out.push_str("\" font-family=\"");
     out.push_str(SANS);
     out.push_str("\" style=\"font-kerning:none;text-rendering:geometricPrecision\" stroke-linejoin=\"round\">\n");
-    for (tag, text) in [("title", words.title), ("desc", words.description)] {
+    for (tag, text) in [
+        ("title", accessible_text.title),
+        ("desc", accessible_text.description),
+    ] {
         if !text.is_empty() {
             out.push('<');
             out.push_str(tag);

@@ -20,11 +20,11 @@ pub struct Swatch {
 }
 
 impl Swatch {
-    const fn one(colour: &'static str) -> Self {
-        Self::two(colour, colour)
+    const fn uniform(colour: &'static str) -> Self {
+        Self::with_text_colour(colour, colour)
     }
 
-    const fn two(graphic: &'static str, text: &'static str) -> Self {
+    const fn with_text_colour(graphic: &'static str, text: &'static str) -> Self {
         Self {
             graphic,
             text,
@@ -72,21 +72,21 @@ impl Theme {
         paper: "#ffffff",
         surface: "#f5f6f7",
         hair: "#dcdfe3",
-        ink: Swatch::one("#14171c"),
-        muted: Swatch::one("#5a616b"),
-        accent: Swatch::one("#14171c"),
-        ok: Swatch::one("#00734f"),
-        bad: Swatch::two("#d55e00", "#b03f00"),
+        ink: Swatch::uniform("#14171c"),
+        muted: Swatch::uniform("#5a616b"),
+        accent: Swatch::uniform("#14171c"),
+        ok: Swatch::uniform("#00734f"),
+        bad: Swatch::with_text_colour("#d55e00", "#b03f00"),
         mark: "#f0e442",
         series: [
-            Swatch::one("#0072b2").area("#005b8f"),
-            Swatch::two("#009e73", "#00704f"),
-            Swatch::two("#bd8200", "#805700").area("#e69f00"),
-            Swatch::one("#99446f"),
-            Swatch::two("#4795c1", "#1d6d9e").area("#56b4e9"),
-            Swatch::two("#968e00", "#746e00"),
-            Swatch::one("#5f646b").area("#9aa0a8"),
-            Swatch::one("#1d1f21"),
+            Swatch::uniform("#0072b2").area("#005b8f"),
+            Swatch::with_text_colour("#009e73", "#00704f"),
+            Swatch::with_text_colour("#bd8200", "#805700").area("#e69f00"),
+            Swatch::uniform("#99446f"),
+            Swatch::with_text_colour("#4795c1", "#1d6d9e").area("#56b4e9"),
+            Swatch::with_text_colour("#968e00", "#746e00"),
+            Swatch::uniform("#5f646b").area("#9aa0a8"),
+            Swatch::uniform("#1d1f21"),
         ],
     };
 
@@ -96,21 +96,21 @@ impl Theme {
         paper: "#14171c",
         surface: "#1c2026",
         hair: "#333942",
-        ink: Swatch::one("#eceef0"),
-        muted: Swatch::one("#a3a9b2"),
-        accent: Swatch::one("#eceef0"),
-        ok: Swatch::one("#4fd1a5"),
-        bad: Swatch::two("#f07b3f", "#ff9c6b"),
+        ink: Swatch::uniform("#eceef0"),
+        muted: Swatch::uniform("#a3a9b2"),
+        accent: Swatch::uniform("#eceef0"),
+        ok: Swatch::uniform("#4fd1a5"),
+        bad: Swatch::with_text_colour("#f07b3f", "#ff9c6b"),
         mark: "#f0e442",
         series: [
-            Swatch::one("#56a8e0"),
-            Swatch::one("#2fc79a"),
-            Swatch::one("#e6a817"),
-            Swatch::one("#e3a1c6"),
-            Swatch::one("#86cdf7"),
-            Swatch::one("#998a5c"),
-            Swatch::one("#a9aeb5"),
-            Swatch::one("#e8e6e1"),
+            Swatch::uniform("#56a8e0"),
+            Swatch::uniform("#2fc79a"),
+            Swatch::uniform("#e6a817"),
+            Swatch::uniform("#e3a1c6"),
+            Swatch::uniform("#86cdf7"),
+            Swatch::uniform("#998a5c"),
+            Swatch::uniform("#a9aeb5"),
+            Swatch::uniform("#e8e6e1"),
         ],
     };
 
@@ -121,21 +121,21 @@ impl Theme {
         paper: "#ffffff",
         surface: "#ffffff",
         hair: "#c4c8cd",
-        ink: Swatch::one("#000000"),
-        muted: Swatch::one("#454b54"),
-        accent: Swatch::one("#000000"),
-        ok: Swatch::one("#006546"),
-        bad: Swatch::two("#bd4b00", "#933600"),
+        ink: Swatch::uniform("#000000"),
+        muted: Swatch::uniform("#454b54"),
+        accent: Swatch::uniform("#000000"),
+        ok: Swatch::uniform("#006546"),
+        bad: Swatch::with_text_colour("#bd4b00", "#933600"),
         mark: "#f0e442",
         series: [
-            Swatch::one("#005d91"),
-            Swatch::two("#008561", "#006449").area("#009e73"),
-            Swatch::two("#9c6c00", "#6e4c00").area("#e69f00"),
-            Swatch::one("#8a3f68"),
-            Swatch::two("#3b7ba0", "#2c5d78").area("#56b4e9"),
-            Swatch::two("#7d7722", "#5e591a"),
-            Swatch::one("#4b4f55").area("#9aa0a8"),
-            Swatch::one("#000000"),
+            Swatch::uniform("#005d91"),
+            Swatch::with_text_colour("#008561", "#006449").area("#009e73"),
+            Swatch::with_text_colour("#9c6c00", "#6e4c00").area("#e69f00"),
+            Swatch::uniform("#8a3f68"),
+            Swatch::with_text_colour("#3b7ba0", "#2c5d78").area("#56b4e9"),
+            Swatch::with_text_colour("#7d7722", "#5e591a"),
+            Swatch::uniform("#4b4f55").area("#9aa0a8"),
+            Swatch::uniform("#000000"),
         ],
     };
 
@@ -158,17 +158,17 @@ impl Theme {
         match tone {
             Tone::Ink => self.ink,
             Tone::Muted => self.muted,
-            Tone::Hair => Swatch::one(self.hair),
+            Tone::Hair => Swatch::uniform(self.hair),
             Tone::Accent => self.accent,
             Tone::Ok => self.ok,
             Tone::Bad => self.bad,
-            Tone::Paper => Swatch::one(self.paper),
-            Tone::Surface => Swatch::one(self.surface),
-            Tone::Mark => Swatch::one(self.mark),
+            Tone::Paper => Swatch::uniform(self.paper),
+            Tone::Surface => Swatch::uniform(self.surface),
+            Tone::Mark => Swatch::uniform(self.mark),
             Tone::Series(index) => self.series[index as usize % self.series.len()],
             Tone::Area(index) => {
                 let of = self.series[index as usize % self.series.len()];
-                Swatch::two(of.area, of.text)
+                Swatch::with_text_colour(of.area, of.text)
             }
         }
     }
@@ -177,13 +177,13 @@ impl Theme {
     /// instead, whichever is more legible.
     #[must_use]
     pub fn letters(&self, tone: Tone, on: Option<Tone>) -> &'static str {
-        let Some(ground) = on else {
+        let Some(background) = on else {
             return self.text(tone);
         };
-        let [ground, ink, paper] = [self.graphic(ground), self.ink.text, self.paper]
+        let [background, ink, paper] = [self.graphic(background), self.ink.text, self.paper]
             .map(|colour| lightness(colour) + 0.05);
         // Use the darker of the two on a light area, and the lighter on a dark one.
-        let is_light = ground * ground > ink * paper;
+        let is_light = background * background > ink * paper;
         if is_light == (ink < paper) {
             self.ink.text
         } else {

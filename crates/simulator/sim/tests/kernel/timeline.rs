@@ -41,7 +41,7 @@ fn state(world: &Cluster) -> String {
 }
 
 /// Small limits, so that checkpoints are thinned often.
-fn tight() -> Limits {
+fn small_limits() -> Limits {
     Limits {
         checkpoint_bytes: 40_000,
         checkpoints: 5,
@@ -52,7 +52,7 @@ fn tight() -> Limits {
 }
 
 fn timeline_of<M: Model<Command = Action<Ask>>>(program: &Program, model: M) -> Timeline<M> {
-    let mut timeline = Timeline::with_limits(model, tight());
+    let mut timeline = Timeline::with_limits(model, small_limits());
     for (at, input) in &program.inputs {
         timeline.insert(*at, input.clone());
     }
@@ -76,10 +76,10 @@ fn seek_equals_straight<M: Model<Command = Action<Ask>>>(
             let _ = straight.apply(input);
         }
         straight.run_until(time, u64::MAX);
-        let sought = state(timeline.model());
+        let seeked = state(timeline.model());
         let expected = state(&straight);
-        if sought != expected {
-            return Err(format!("at {time}\n sought {sought}\nstraight {expected}"));
+        if seeked != expected {
+            return Err(format!("at {time}\n sought {seeked}\nstraight {expected}"));
         }
     }
     Ok(())
@@ -110,29 +110,29 @@ proptest! {
         budget in 1..40u64,
     ) {
         let time = Time::from_millis(time);
-        let mut sought = Timeline::with_limits(program.world(), Limits { entries: 20, ..tight() });
+        let mut seeked = Timeline::with_limits(program.world(), Limits { entries: 20, ..small_limits() });
         for (at, input) in &program.inputs {
-            sought.insert(*at, input.clone());
+            seeked.insert(*at, input.clone());
         }
-        let mut skipped = sought.clone();
-        let mut untraced = sought.untraced();
-        sought.seek(time);
+        let mut skipped = seeked.clone();
+        let mut untraced = seeked.untraced();
+        seeked.seek(time);
         untraced.seek(time);
         while !skipped.skip_within(time, budget).done {}
         let trace = |timeline: &Timeline<Cluster>| -> Vec<String> {
             timeline.entries_since(EntryId(0), usize::MAX).map(Entry::to_string).collect()
         };
-        prop_assert_eq!(trace(&skipped), trace(&sought));
-        prop_assert_eq!(state(skipped.model()), state(sought.model()));
-        prop_assert_eq!(state(untraced.model()), state(sought.model()));
+        prop_assert_eq!(trace(&skipped), trace(&seeked));
+        prop_assert_eq!(state(skipped.model()), state(seeked.model()));
+        prop_assert_eq!(state(untraced.model()), state(seeked.model()));
         prop_assert!(trace(&untraced).is_empty());
     }
 
     #[test]
     fn seeking_in_small_budgets_equals_one_seek(program in programs(), time in 0..=600u64, budget in 1..40u64) {
         let time = Time::from_millis(time);
-        let mut whole = program.timeline();
-        whole.seek(time);
+        let mut single_seek = program.timeline();
+        single_seek.seek(time);
         let mut incremental = program.timeline();
         incremental.seek(END);
         let mut calls = 0;
@@ -140,7 +140,7 @@ proptest! {
             calls += 1;
             prop_assert!(calls < 100_000);
         }
-        prop_assert_eq!(state(incremental.model()), state(whole.model()));
+        prop_assert_eq!(state(incremental.model()), state(single_seek.model()));
     }
 
     #[test]
@@ -180,7 +180,7 @@ proptest! {
         let mut original = program.timeline();
         original.seek(END);
         // The fork is made before the later commands are known, and gets them afterwards.
-        let mut early = Timeline::with_limits(program.world(), tight());
+        let mut early = Timeline::with_limits(program.world(), small_limits());
         for (at, input) in program.inputs.iter().filter(|(at, _)| *at <= split) {
             early.insert(*at, input.clone());
         }
@@ -251,7 +251,7 @@ proptest! {
         program.inputs.dedup_by_key(|input| input.0);
         let mut plain = program.timeline();
         plain.seek(END);
-        let mut backwards = Timeline::with_limits(program.world(), tight());
+        let mut backwards = Timeline::with_limits(program.world(), small_limits());
         backwards.seek(Time::from_millis(from));
         for (at, input) in program.inputs.iter().rev() {
             backwards.insert(*at, input.clone());
@@ -275,9 +275,9 @@ proptest! {
 }
 
 /// A deliberately broken world whose clones lose the partition, to simulate a checkpoint bug.
-struct Forgetful(Cluster);
+struct LosesPartitionOnClone(Cluster);
 
-impl Clone for Forgetful {
+impl Clone for LosesPartitionOnClone {
     fn clone(&self) -> Self {
         let mut world = self.0.clone();
         world.network_mut().heal();
@@ -285,7 +285,7 @@ impl Clone for Forgetful {
     }
 }
 
-impl Model for Forgetful {
+impl Model for LosesPartitionOnClone {
     type Command = Action<Ask>;
     type Refused = Refusal;
 
@@ -324,7 +324,7 @@ fn canary_a_checkpoint_that_forgets_is_caught() {
         .filter(|&seed| {
             let program = Program::random(seed);
             let times = [600, 250, 500, 400].map(Time::from_millis);
-            let model = Forgetful(program.world());
+            let model = LosesPartitionOnClone(program.world());
             seek_equals_straight(&program, &model, &times, |model| state(&model.0)).is_err()
         })
         .count();
@@ -377,17 +377,17 @@ fn entries_are_bounded_and_are_recorded_again_after_a_rewind() {
     let program = Program::random(2);
     let limits = Limits {
         entries: 50,
-        ..tight()
+        ..small_limits()
     };
     let mut timeline = Timeline::with_limits(program.world(), limits);
     timeline.seek(END);
     let last = timeline.model().next_entry();
-    let kept: Vec<_> = timeline
+    let retained: Vec<_> = timeline
         .entries_since(EntryId(0), 1_000)
         .map(|e| e.id)
         .collect();
-    assert_eq!(kept.len(), 50);
-    assert_eq!(kept.last().map(|id| id.0 + 1), Some(last.0));
+    assert_eq!(retained.len(), 50);
+    assert_eq!(retained.last().map(|id| id.0 + 1), Some(last.0));
     assert_eq!(timeline.entries_dropped(), last.0 - 51);
     let times: Vec<Time> = timeline
         .entries_between(END - Span::from_millis(20), END)
@@ -396,9 +396,13 @@ fn entries_are_bounded_and_are_recorded_again_after_a_rewind() {
     assert!(!times.is_empty() && times.is_sorted());
     // After a long rewind, the retained entries are those from before the cursor.
     timeline.seek(Time::from_millis(30));
-    let kept: Vec<_> = timeline.entries_since(EntryId(0), 1_000).collect();
-    assert!(!kept.is_empty());
-    assert!(kept.iter().all(|entry| entry.time <= Time::from_millis(30)));
+    let retained: Vec<_> = timeline.entries_since(EntryId(0), 1_000).collect();
+    assert!(!retained.is_empty());
+    assert!(
+        retained
+            .iter()
+            .all(|entry| entry.time <= Time::from_millis(30))
+    );
 }
 
 #[test]
@@ -447,9 +451,9 @@ fn an_empty_run_ends() {
 
 /// Two nodes that bounce a message with zero latency, so that time never advances.
 #[derive(Clone)]
-struct Frantic;
+struct ZeroLatencyEcho;
 
-impl Process for Frantic {
+impl Process for ZeroLatencyEcho {
     type Config = ();
     type Message = ();
     type Timer = ();
@@ -472,12 +476,12 @@ impl Process for Frantic {
 #[test]
 fn a_run_whose_time_never_advances_does_not_hang_a_seek() {
     let network = faultline_sim::Network::constant(Span::ZERO);
-    let world = World::<Frantic>::new((), 2, network, 1);
+    let world = World::<ZeroLatencyEcho>::new((), 2, network, 1);
     let mut timeline = Timeline::with_limits(
         world,
         Limits {
             seek_events: 1_000,
-            ..tight()
+            ..small_limits()
         },
     );
     let progress = timeline.seek(END);

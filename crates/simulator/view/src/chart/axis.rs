@@ -5,9 +5,9 @@ use crate::number::{next_round, push_readable};
 
 /// The largest value that an axis shows. Larger ones are clamped, which keeps the arithmetic
 /// finite.
-const LARGEST: f64 = 1e12;
+const MAX_MAGNITUDE: f64 = 1e12;
 /// A range narrower than this fraction of its upper end counts as a single value.
-const FINEST: f64 = 1e-9;
+const MIN_RELATIVE_RANGE: f64 = 1e-9;
 
 /// An axis with its label and unit.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -95,7 +95,7 @@ impl Axis {
         self
     }
 
-    pub(super) fn is_like(&self, other: &Self) -> bool {
+    pub(super) fn has_same_quantity(&self, other: &Self) -> bool {
         self.label == other.label && self.unit == other.unit
     }
 
@@ -146,7 +146,7 @@ impl Axis {
         steps: f32,
         rounded: bool,
     ) -> (Scale, Vec<(f64, String)>) {
-        let mut range = extent.or_unit();
+        let mut range = extent.non_degenerate();
         let logarithmic = self.logarithmic && range.low > 0.0;
         let rounded = rounded && !self.fixed;
         let steps = f64::from(steps.clamp(2.0, 10.0));
@@ -156,8 +156,8 @@ impl Axis {
         let values = if logarithmic {
             logarithmic_ticks(&mut range, steps, rounded)
         } else {
-            let least = if self.whole { 1.0 } else { 0.0 };
-            let step = next_round((range.high - range.low) / steps).max(least);
+            let min_step = if self.whole { 1.0 } else { 0.0 };
+            let step = next_round((range.high - range.low) / steps).max(min_step);
             linear_ticks(&mut range, step, rounded)
         };
         let tick = |value| (value, self.with_unit(significant(value, 10)));
@@ -169,13 +169,13 @@ impl Axis {
 }
 
 fn linear_ticks(range: &mut Extent, step: f64, rounded: bool) -> Vec<f64> {
-    const SLACK: f64 = 1e-6;
+    const TOLERANCE: f64 = 1e-6;
     if rounded {
-        range.low = libm::floor(range.low / step + SLACK) * step;
-        range.high = (libm::ceil(range.high / step - SLACK) * step).max(range.low + step);
+        range.low = libm::floor(range.low / step + TOLERANCE) * step;
+        range.high = (libm::ceil(range.high / step - TOLERANCE) * step).max(range.low + step);
     }
-    let first = libm::ceil(range.low / step - SLACK) as i64;
-    let last = libm::floor(range.high / step + SLACK) as i64;
+    let first = libm::ceil(range.low / step - TOLERANCE) as i64;
+    let last = libm::floor(range.high / step + TOLERANCE) as i64;
     (first..=last).map(|index| index as f64 * step).collect()
 }
 
@@ -210,8 +210,8 @@ pub fn number(value: f64) -> String {
 
 fn significant(value: f64, digits: u32) -> String {
     let mut factor = 1.0;
-    let least = 10_u64.pow(digits - 1) as f64;
-    while value.abs() * factor < least && factor < LARGEST {
+    let threshold = 10_u64.pow(digits - 1) as f64;
+    while value.abs() * factor < threshold && factor < MAX_MAGNITUDE {
         factor *= 10.0;
     }
     let rounded = libm::round(value * factor) / factor;
@@ -245,10 +245,10 @@ impl Extent {
         if !value.is_finite() {
             return self;
         }
-        let value = if value.abs() < 1.0 / LARGEST {
+        let value = if value.abs() < 1.0 / MAX_MAGNITUDE {
             0.0
         } else {
-            value.clamp(-LARGEST, LARGEST)
+            value.clamp(-MAX_MAGNITUDE, MAX_MAGNITUDE)
         };
         Self {
             low: self.low.min(value),
@@ -265,9 +265,9 @@ impl Extent {
     }
 
     /// This range, widened if it is empty or a single value.
-    fn or_unit(self) -> Self {
+    fn non_degenerate(self) -> Self {
         let Self { low, high } = self;
-        let (low, high) = if high - low > high.abs() * FINEST {
+        let (low, high) = if high - low > high.abs() * MIN_RELATIVE_RANGE {
             (low, high)
         } else if low > high || low == 0.0 {
             (0.0, 1.0)

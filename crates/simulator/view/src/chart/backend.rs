@@ -13,9 +13,9 @@ use crate::display::{DisplayList, Point, Rect, Stroke};
 /// pixels would make a growing line jitter.
 pub const SUBPIXELS: f32 = 16.0;
 /// Vertices closer than this many pixels are merged.
-const NEAREST: f32 = 0.4;
+const MERGE_DISTANCE: f32 = 0.4;
 
-type Drawn = Result<(), DrawingErrorKind<Infallible>>;
+type DrawResult = Result<(), DrawingErrorKind<Infallible>>;
 
 pub struct Backend<'a> {
     pub list: &'a mut DisplayList,
@@ -30,7 +30,7 @@ fn point((x, y): BackendCoord) -> Point {
 
 fn corners(path: impl IntoIterator<Item = BackendCoord>) -> Vec<Point> {
     let mut corners: Vec<Point> = path.into_iter().map(point).collect();
-    corners.dedup_by(|next, kept| next.distance(*kept) < NEAREST);
+    corners.dedup_by(|next, previous| next.distance(*previous) < MERGE_DISTANCE);
     corners
 }
 
@@ -42,15 +42,15 @@ impl DrawingBackend for Backend<'_> {
         (1 << 30, 1 << 30)
     }
 
-    fn ensure_prepared(&mut self) -> Drawn {
+    fn ensure_prepared(&mut self) -> DrawResult {
         Ok(())
     }
 
-    fn present(&mut self) -> Drawn {
+    fn present(&mut self) -> DrawResult {
         Ok(())
     }
 
-    fn draw_pixel(&mut self, at: BackendCoord, colour: BackendColor) -> Drawn {
+    fn draw_pixel(&mut self, at: BackendCoord, colour: BackendColor) -> DrawResult {
         self.draw_rect(at, (at.0 + 1, at.1 + 1), &colour, true)
     }
 
@@ -60,7 +60,7 @@ impl DrawingBackend for Backend<'_> {
         to: BackendCoord,
         _: &S,
         _: bool,
-    ) -> Drawn {
+    ) -> DrawResult {
         let (from, to) = (point(from), point(to));
         let rect = Rect::new(from.x, from.y, to.x - from.x, to.y - from.y);
         self.list
@@ -72,7 +72,7 @@ impl DrawingBackend for Backend<'_> {
         &mut self,
         path: I,
         _: &S,
-    ) -> Drawn {
+    ) -> DrawResult {
         self.list
             .polyline(corners(path), false, None, Some(self.style.get()));
         Ok(())
@@ -82,7 +82,7 @@ impl DrawingBackend for Backend<'_> {
         &mut self,
         path: I,
         _: &S,
-    ) -> Drawn {
+    ) -> DrawResult {
         self.list
             .polyline(corners(path), true, Some(self.style.get().paint), None);
         Ok(())

@@ -5,8 +5,8 @@ use super::{Bar, Chart, Line};
 use crate::comparison::without_numbers;
 use crate::panel::Tone;
 
-const BEFORE: &str = "Before";
-const THIS_RUN: &str = "This run";
+const BEFORE_LABEL: &str = "Before";
+const THIS_RUN_LABEL: &str = "This run";
 /// With more grey lines than this, only the highest has a label.
 const LABELLED_MAX: usize = 2;
 /// If an earlier line's name is longer than this, only the highest grey line has a label. A long
@@ -16,7 +16,7 @@ const NAME_CHARS_MAX: usize = 10;
 impl Chart {
     /// Whether both charts plot the same quantities.
     pub(crate) fn is_comparable(&self, other: &Self) -> bool {
-        self.y.is_like(&other.y) && self.x.is_like(&other.x)
+        self.y.has_same_quantity(&other.y) && self.x.has_same_quantity(&other.x)
     }
 
     /// Adds the data of a comparable chart in grey, and widens the axes to cover it.
@@ -31,13 +31,13 @@ impl Chart {
         if let ([line], [_]) = (&mut self.lines[..], &earlier[..])
             && line.label.is_empty()
         {
-            THIS_RUN.clone_into(&mut line.label);
+            THIS_RUN_LABEL.clone_into(&mut line.label);
         }
         self.lines.splice(..0, earlier);
         if before.bars != self.bars {
             let range = self.x_extent();
-            let is_in_sight = |bar: &&Bar| range.contains(bar.from.midpoint(bar.to));
-            self.bars_before = before.bars.iter().filter(is_in_sight).cloned().collect();
+            let is_visible = |bar: &&Bar| range.contains(bar.from.midpoint(bar.to));
+            self.bars_before = before.bars.iter().filter(is_visible).cloned().collect();
         }
         let counterparts = self.lanes.iter().map(|lane| self.counterpart(lane, before));
         let counterparts: Vec<Option<&Lane>> = counterparts.collect();
@@ -58,16 +58,16 @@ impl Chart {
     /// does not count.
     fn counterpart<'a>(&self, lane: &Lane, before: &'a Self) -> Option<&'a Lane> {
         let only_match = |is_match: &dyn Fn(&Lane) -> bool| {
-            let [own, earlier] = [self, before].map(|chart| {
+            let [current, earlier] = [self, before].map(|chart| {
                 let lanes = chart.lanes.iter();
                 lanes.filter(|other| is_match(other)).count()
             });
             let found = before.lanes.iter().find(|other| is_match(other));
-            found.filter(|_| own == 1 && earlier == 1)
+            found.filter(|_| current == 1 && earlier == 1)
         };
-        let words = without_numbers(&lane.label);
+        let stems = without_numbers(&lane.label);
         only_match(&|other| other.label == lane.label)
-            .or_else(|| only_match(&|other| without_numbers(&other.label) == words))
+            .or_else(|| only_match(&|other| without_numbers(&other.label) == stems))
     }
 
     /// Grey versions of the lines of `before` that differ from this chart's.
@@ -75,10 +75,15 @@ impl Chart {
         // Scatter series are included only if there are no joined lines, which they would clutter.
         // Failures are left out, because in grey they would look like successes.
         let is_joined = |line: &Line| !line.theory && line.join != Join::None;
-        let is_dotted = !before.lines.iter().any(is_joined);
-        let is_measured =
-            |line: &&Line| is_joined(line) || is_dotted && !line.theory && line.tone != Tone::Bad;
-        let is_repeated = |line: &Line| self.lines.iter().any(|own| own.points == line.points);
+        let is_scatter_only = !before.lines.iter().any(is_joined);
+        let is_measured = |line: &&Line| {
+            is_joined(line) || is_scatter_only && !line.theory && line.tone != Tone::Bad
+        };
+        let is_repeated = |line: &Line| {
+            self.lines
+                .iter()
+                .any(|current| current.points == line.points)
+        };
         let measured = before.lines.iter().filter(is_measured);
         let changed: Vec<&Line> = measured.clone().filter(|line| !is_repeated(line)).collect();
         let height = |line: &Line| line.end(self.x.range).map_or(f64::MIN, |(_, y)| y);
@@ -89,13 +94,13 @@ impl Chart {
         let highest = changed.iter().position(|line| height(line) == highest);
         let is_long = |line: &&Line| line.label.chars().count() > NAME_CHARS_MAX;
         let has_one_label =
-            is_dotted || changed.len() > LABELLED_MAX || changed.iter().any(is_long);
+            is_scatter_only || changed.len() > LABELLED_MAX || changed.iter().any(is_long);
         let label = |index: usize, line: &Line| {
             if has_one_label {
                 let is_labelled = Some(index) == highest;
-                if is_labelled { BEFORE } else { "" }.to_owned()
+                if is_labelled { BEFORE_LABEL } else { "" }.to_owned()
             } else if measured.clone().count() == 1 || line.label.is_empty() {
-                BEFORE.to_owned()
+                BEFORE_LABEL.to_owned()
             } else {
                 format!("{} before", line.label)
             }

@@ -38,16 +38,22 @@ impl Labels<'_, '_> {
     }
 
     /// Draws a required text. One that is too long is truncated and reported.
-    fn required(&mut self, words: &str, at: Point, style: TextStyle) {
+    fn draw_required(&mut self, text: &str, at: Point, style: TextStyle) {
         let within = self.layout.within;
-        let room = match style.anchor {
+        let available_width = match style.anchor {
             Anchor::End => at.x - within.x,
             _ => within.right() - at.x,
         };
-        match measure::fit(words, room + 0.1, style.size, style.weight, Family::Sans) {
-            (_, false) => _ = self.pen.text(words, at, style),
+        match measure::fit(
+            text,
+            available_width + 0.1,
+            style.size,
+            style.weight,
+            Family::Sans,
+        ) {
+            (_, false) => _ = self.pen.text(text, at, style),
             (start, true) => {
-                self.pen.list.omit(words);
+                self.pen.list.omit(text);
                 if !start.is_empty() {
                     self.pen.text(&format!("{start}…"), at, style);
                 }
@@ -57,28 +63,28 @@ impl Labels<'_, '_> {
 
     /// The rectangle for a text centred on a point; `None` if it would overlap another or does not
     /// fit.
-    fn room_for(&self, words: &str, middle: Point, style: TextStyle) -> Option<Rect> {
+    fn free_rect(&self, text: &str, middle: Point, style: TextStyle) -> Option<Rect> {
         let within = self.layout.within;
         let rect =
-            Rect::around(middle, style.width(words) / 2.0, style.size * 0.55).kept_within(within);
+            Rect::around(middle, style.width(text) / 2.0, style.size * 0.55).kept_within(within);
         let is_free = self.pen.is_free(rect.inset(-0.25 * style.size, 0.5));
-        (!words.is_empty() && is_free && rect.width <= within.width).then_some(rect)
+        (!text.is_empty() && is_free && rect.width <= within.width).then_some(rect)
     }
 
     /// Draws a text if there is room for it.
-    fn optional(&mut self, words: &str, middle: Point, style: TextStyle) {
-        if let Some(rect) = self.room_for(words, middle, style) {
-            self.pen.text(words, rect.at(0.0, 0.5), style);
+    fn draw_optional(&mut self, text: &str, middle: Point, style: TextStyle) {
+        if let Some(rect) = self.free_rect(text, middle, style) {
+            self.pen.text(text, rect.at(0.0, 0.5), style);
         }
     }
 
     /// Draws a text within the plot, at the first of `places` that is free.
-    fn over_plot(&mut self, words: &str, places: &[Point], style: TextStyle) {
+    fn draw_over_plot(&mut self, text: &str, places: &[Point], style: TextStyle) {
         if let Some(rect) = places
             .iter()
-            .find_map(|at| self.room_for(words, *at, style))
+            .find_map(|at| self.free_rect(text, *at, style))
         {
-            self.pen.haloed_text(words, rect.at(0.0, 0.5), style);
+            self.pen.haloed_text(text, rect.at(0.0, 0.5), style);
         }
     }
 
@@ -88,14 +94,14 @@ impl Labels<'_, '_> {
             .within
             .at(0.0, 0.0)
             .moved(0.0, layout.heading.size * 0.55);
-        self.required(&chart.y.label, at, layout.heading);
-        self.required(
+        self.draw_required(&chart.y.label, at, layout.heading);
+        self.draw_required(
             &chart.y.caption(layout.plot.y),
             layout.caption_at,
             layout.text,
         );
         for (key, at) in &layout.key {
-            self.required(
+            self.draw_required(
                 key.label,
                 at.moved(SAMPLE * layout.row, 0.0),
                 self.style(Tone::Ink),
@@ -116,7 +122,7 @@ impl Labels<'_, '_> {
                 .last()
                 .map_or(0.0, |tick| text.width(&tick.1));
             let x = plot.area.right() + last / 2.0 + 0.7 * text.size;
-            self.required(
+            self.draw_required(
                 label,
                 Point::new(x.min(within.right() - text.width(label)), y),
                 text,
@@ -126,18 +132,18 @@ impl Labels<'_, '_> {
             let caption = chart.x.caption(plot.x);
             let offset = bold.width(label) + 0.5 * text.size;
             let middle = Point::new(plot.area.center().x, y + 1.1 * layout.row);
-            let both = Rect::around(middle, (offset + text.width(&caption)) / 2.0, 0.0);
-            let start = both.kept_within(within).at(0.0, 0.0);
-            self.required(label, start, bold);
-            self.required(&caption, start.moved(offset, 0.0), text);
+            let label_rect = Rect::around(middle, (offset + text.width(&caption)) / 2.0, 0.0);
+            let start = label_rect.kept_within(within).at(0.0, 0.0);
+            self.draw_required(label, start, bold);
+            self.draw_required(&caption, start.moved(offset, 0.0), text);
         }
         let selected = layout
             .x_ticks
             .iter()
             .find(|tick| Some(tick.0) == chart.cursor);
-        if let Some((value, words)) = selected {
-            self.optional(
-                words,
+        if let Some((value, tick_label)) = selected {
+            self.draw_optional(
+                tick_label,
                 Point::new(plot.x_of(*value), y),
                 self.style(Tone::Ink).bold(),
             );
@@ -148,8 +154,8 @@ impl Labels<'_, '_> {
             .iter()
             .map(|tick| text.width(&tick.1) + 0.6 * text.size);
         let stride = 1 + (widths.sum::<f32>() / (plot.area.width + layout.row)) as usize;
-        for (value, words) in layout.x_ticks.iter().step_by(stride) {
-            self.optional(words, Point::new(plot.x_of(*value), y), text);
+        for (value, tick_label) in layout.x_ticks.iter().step_by(stride) {
+            self.draw_optional(tick_label, Point::new(plot.x_of(*value), y), text);
         }
     }
 
@@ -161,11 +167,11 @@ impl Labels<'_, '_> {
             ..
         } = self.layout;
         // Place the highest and lowest ticks first, since they show the scale.
-        for (value, words) in y_ticks.last().into_iter().chain(y_ticks) {
-            let x = plot.area.x - 0.5 * text.size - text.width(words) / 2.0;
+        for (value, tick_label) in y_ticks.last().into_iter().chain(y_ticks) {
+            let x = plot.area.x - 0.5 * text.size - text.width(tick_label) / 2.0;
             // Raise the lowest label clear of the horizontal axis's first tick.
             let y = plot.y_of(*value).min(plot.area.bottom() - 0.2 * text.size);
-            self.optional(words, Point::new(x, y), *text);
+            self.draw_optional(tick_label, Point::new(x, y), *text);
         }
     }
 
@@ -179,7 +185,7 @@ impl Labels<'_, '_> {
             let strip = Rect::new(layout.lanes.x, top, layout.lanes.width, layout.lane_height);
             let y = strip.center().y;
             if index % stride == stride / 2 {
-                self.required(&lane.label, Point::new(strip.x - gap, y), ink.right());
+                self.draw_required(&lane.label, Point::new(strip.x - gap, y), ink.right());
             }
             if !lane.value.is_empty() && chart.title().is_empty() {
                 self.pen.list.add_target(
@@ -197,7 +203,7 @@ impl Labels<'_, '_> {
                     self.pen.text(&state.label, rect.center(), ink.centered());
                 }
                 let x = rect.right() + 0.8 * gap + ink.bold().width(&lane.value) / 2.0;
-                self.over_plot(&lane.value, &[Point::new(x, y)], ink.bold());
+                self.draw_over_plot(&lane.value, &[Point::new(x, y)], ink.bold());
             }
         }
     }
@@ -209,7 +215,7 @@ impl Labels<'_, '_> {
         let size = layout.text.size;
         let mut labels: Vec<(Point, &str, TextStyle)> = Vec::new();
         // No label goes left of the latest measurement, where it would cover another line.
-        let mut front = plot.area.x;
+        let mut latest_x = plot.area.x;
         for line in &chart.lines {
             let Some(end) = line.end(plot.x.range) else {
                 continue;
@@ -217,7 +223,7 @@ impl Labels<'_, '_> {
             let end = plot.place(end);
             let style = self.style(line.tone);
             if !line.theory {
-                front = front.max(end.x);
+                latest_x = latest_x.max(end.x);
             }
             if chart.sample(line).is_line() {
                 labels.push((
@@ -240,18 +246,18 @@ impl Labels<'_, '_> {
         }
         labels.retain(|label| !label.1.is_empty());
         labels.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
-        let mut reach = 0.0_f32;
-        for (end, words, style) in &mut labels {
-            end.x = end.x.max(front) + 0.65 * size;
+        let mut labels_right = 0.0_f32;
+        for (end, text, style) in &mut labels {
+            end.x = end.x.max(latest_x) + 0.65 * size;
             if end.x < plot.area.right() {
-                reach = reach.max(end.x + style.width(words));
+                labels_right = labels_right.max(end.x + style.width(text));
             }
         }
         // Labels in the right margin cannot collide with those that end left of it, so lay out the
         // two groups separately.
         let (margin, inner) = labels
             .into_iter()
-            .partition(|label| reach < plot.area.right() && label.0.x > reach);
+            .partition(|label| labels_right < plot.area.right() && label.0.x > labels_right);
         self.column(inner);
         self.column(margin);
     }
@@ -277,29 +283,30 @@ impl Labels<'_, '_> {
             plot.area.bottom() - 0.55 * size,
         );
         let mut leaders = Vec::new();
-        for ((end, words, style), y) in labels.into_iter().zip(rows) {
+        for ((end, text, style), y) in labels.into_iter().zip(rows) {
             let at = Point::new(end.x, y);
             if at.x < plot.area.right() {
                 // Use an opaque background, since a halo would let a level's dashed line show
                 // between the letters.
-                let ground = Rect::new(at.x, y, style.width(words), 0.0).inset(-2.0, -0.5 * size);
+                let background =
+                    Rect::new(at.x, y, style.width(text), 0.0).inset(-2.0, -0.5 * size);
                 self.pen
                     .list
-                    .rect(ground, 3.0, Some(Tone::Paper.into()), None);
+                    .rect(background, 3.0, Some(Tone::Paper.into()), None);
             }
             if (y - end.y).abs() > 0.6 * size {
                 leaders.push((end.moved(-0.6 * size, 0.0), at.moved(-2.0, 0.0), style.tone));
             }
-            self.required(words, at, style);
+            self.draw_required(text, at, style);
         }
         for (from, to, tone) in leaders {
-            let way = Rect::new(
+            let leader_bounds = Rect::new(
                 from.x,
                 from.y.min(to.y),
                 to.x - from.x,
                 (to.y - from.y).abs(),
             );
-            if self.pen.is_free(way) {
+            if self.pen.is_free(leader_bounds) {
                 self.pen
                     .list
                     .segments([(from, to)], Stroke::new(tone, 1.0).faded(0.6));
@@ -350,7 +357,7 @@ impl Labels<'_, '_> {
                 .into_iter()
                 .filter(|at| at.x - beside >= plot.area.x - 0.5 * row && at.y < plot.area.bottom())
                 .filter(|place| !is_ambiguous(place))
-                .filter(|place| self.room_for(&note.words, *place, style).is_some());
+                .filter(|place| self.free_rect(&note.words, *place, style).is_some());
             let mut best = None;
             let mut fewest = usize::MAX;
             for place in free {
@@ -365,7 +372,7 @@ impl Labels<'_, '_> {
                     break;
                 }
             }
-            self.over_plot(&note.words, best.as_slice(), style);
+            self.draw_over_plot(&note.words, best.as_slice(), style);
         }
     }
 
@@ -376,7 +383,7 @@ impl Labels<'_, '_> {
         for bar in &chart.bars {
             let top = plot.place((bar.from.midpoint(bar.to), bar.value));
             let places = [top.moved(0.0, -0.55 * row), top.moved(0.0, 0.55 * row)];
-            self.over_plot(&bar.label, &places, self.style(Tone::Ink).bold());
+            self.draw_over_plot(&bar.label, &places, self.style(Tone::Ink).bold());
         }
         let mut previous = ("", 0.0);
         for shade in chart
@@ -407,14 +414,14 @@ impl Labels<'_, '_> {
             if !chart.shades.iter().any(is_beneath) {
                 places.push(start.moved(-half, -0.55 * row));
             }
-            self.over_plot(&shade.label, &places, style);
+            self.draw_over_plot(&shade.label, &places, style);
         }
         if chart.is_empty() {
             let middle = plot
                 .area
                 .at(0.5, 0.0)
                 .toward(layout.lanes.at(0.5, 1.0), 0.45);
-            self.over_plot(&chart.placeholder, &[middle], layout.text);
+            self.draw_over_plot(&chart.placeholder, &[middle], layout.text);
         }
     }
 }
@@ -430,16 +437,16 @@ fn spread(rows: &mut [f32], pitch: f32, top: f32, bottom: f32) {
     }
     // Averaging the push up and the push down centres a group of labels on its lines.
     let mut pushed_down = top;
-    let mut least = top;
+    let mut min_y = top;
     for (row, up) in rows.iter_mut().zip(up) {
         pushed_down = pushed_down.max(*row);
-        *row = pushed_down.midpoint(up).max(least);
+        *row = pushed_down.midpoint(up).max(min_y);
         pushed_down += pitch;
-        least = *row + pitch;
+        min_y = *row + pitch;
     }
-    let mut most = bottom.max(top + rows.len().saturating_sub(1) as f32 * pitch);
+    let mut max_y = bottom.max(top + rows.len().saturating_sub(1) as f32 * pitch);
     for row in rows.iter_mut().rev() {
-        *row = row.min(most);
-        most = *row - pitch;
+        *row = row.min(max_y);
+        max_y = *row - pitch;
     }
 }

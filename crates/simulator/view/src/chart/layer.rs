@@ -22,9 +22,9 @@ pub trait Layer: Debug + Send + Sync + RefUnwindSafe {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Shared(pub Arc<dyn Layer>);
+pub(super) struct SharedLayer(pub Arc<dyn Layer>);
 
-impl PartialEq for Shared {
+impl PartialEq for SharedLayer {
     fn eq(&self, other: &Self) -> bool {
         self.0.describe() == other.0.describe()
     }
@@ -34,7 +34,7 @@ impl Chart {
     /// Draws a layer on its lanes.
     #[must_use]
     pub fn layer(mut self, layer: impl Layer + 'static) -> Self {
-        self.layer = Some(Shared(Arc::new(layer)));
+        self.layer = Some(SharedLayer(Arc::new(layer)));
         self
     }
 }

@@ -13,11 +13,11 @@ use crate::picture::Sizes;
 const LABELS_SHARE: f32 = 0.31;
 /// The minimum height of a plot, and the height above which it can spare a row for labels. Both are
 /// in rows of text.
-const LEAST_PLOT: f32 = 1.5;
-const ROOMY_PLOT: f32 = 3.2;
+const MIN_PLOT_ROWS: f32 = 1.5;
+const HEADROOM_PLOT_ROWS: f32 = 3.2;
 /// The height of a lane beneath a plot, and the maximum height of a lane without a plot, in rows.
-const LANE: f32 = 1.35;
-const TALLEST_LANE: f32 = 4.4;
+const LANE_ROWS: f32 = 1.35;
+const MAX_LANE_ROWS: f32 = 4.4;
 /// The width of the line or colour sample in a key entry, including its gap, in rows of text.
 pub const SAMPLE: f32 = 1.3;
 
@@ -142,7 +142,7 @@ impl Chart {
         let are_lines_keyed = self.labels_width(text) > width * LABELS_SHARE;
         let has_key = self.layer.is_none() && self.lanes.iter().any(|lane| lane.value.is_empty());
         let keys = self
-            .named()
+            .named_entries()
             .into_iter()
             .filter(|key| are_lines_keyed || !key.sample.is_line());
         let key_width: f32 = keys
@@ -151,13 +151,13 @@ impl Chart {
         let key_rows = libm::ceilf(key_width / width).max(f32::from(has_key));
         let frame = 2.9 + f32::from(!self.x.is_time) + key_rows;
         let lanes = self.lanes.len().min(12) as f32;
-        let (least, preferred) = if self.has_values() {
-            (2.0 + lanes * LANE, 4.0 + lanes * LANE)
+        let (minimum, preferred) = if self.has_values() {
+            (2.0 + lanes * LANE_ROWS, 4.0 + lanes * LANE_ROWS)
         } else {
-            (lanes, lanes * LANE)
+            (lanes, lanes * LANE_ROWS)
         };
         let row = text.line_height();
-        ((frame + least) * row, (frame + preferred) * row)
+        ((frame + minimum) * row, (frame + preferred) * row)
     }
 
     /// The margins that this chart needs, which all time charts in a picture then share. They are
@@ -181,7 +181,7 @@ impl Chart {
     }
 
     /// An entry for each named line and level.
-    fn named(&self) -> Vec<Key<'_>> {
+    fn named_entries(&self) -> Vec<Key<'_>> {
         let lines = self.lines.iter().map(|line| Key {
             label: &line.label,
             tone: line.tone,
@@ -207,8 +207,11 @@ impl Chart {
     }
 
     fn labels_width(&self, text: TextStyle) -> f32 {
-        let lines = self.named().into_iter().filter(|key| key.sample.is_line());
-        lines.fold(0.0, |most, key| most.max(text.bold().width(key.label)))
+        let lines = self
+            .named_entries()
+            .into_iter()
+            .filter(|key| key.sample.is_line());
+        lines.fold(0.0, |widest, key| widest.max(text.bold().width(key.label)))
     }
 }
 
@@ -243,7 +246,7 @@ impl<'a> Layout<'a> {
         };
         layout.divide(chart, shared);
         let labels = chart
-            .named()
+            .named_entries()
             .iter()
             .filter(|key| key.sample.is_line())
             .count();
@@ -252,7 +255,7 @@ impl<'a> Layout<'a> {
             layout.divide(chart, shared);
         }
         let is_high_enough = if chart.has_values() {
-            layout.plot.area.height >= LEAST_PLOT * layout.row
+            layout.plot.area.height >= MIN_PLOT_ROWS * layout.row
         } else {
             layout.lanes.height >= text.size
         };
@@ -275,23 +278,23 @@ impl<'a> Layout<'a> {
     fn divide(&mut self, chart: &'a Chart, shared: Margins) {
         let within = self.within;
         let row = self.row;
-        let own = self.margins(chart);
+        let required = self.margins(chart);
         let Margins { left, right } = if chart.x.is_time {
-            own.and(shared)
+            required.and(shared)
         } else {
-            own
+            required
         };
         self.plot.area = within.split_left(left).1.split_right(right).0;
 
         let mut keys = self.keys(chart);
-        let foot = self.place_lanes_key(chart, &mut keys);
+        let content_bottom = self.place_lanes_key(chart, &mut keys);
         let mut top = self.place_heading(chart, keys);
         // A time axis is named at the end of its ticks, and any other in a row of its own.
         let has_label_row = !chart.x.is_time && !chart.x.label.is_empty();
-        let bottom = foot - row * if has_label_row { 2.35 } else { 1.25 };
+        let bottom = content_bottom - row * if has_label_row { 2.35 } else { 1.25 };
         let lanes = chart.lanes.len() as f32;
         let needed = if chart.has_values() {
-            ROOMY_PLOT + lanes * LANE
+            HEADROOM_PLOT_ROWS + lanes * LANE_ROWS
         } else {
             1.1 + lanes
         };
@@ -303,20 +306,20 @@ impl<'a> Layout<'a> {
         self.has_headroom = wants_headroom && bottom - top >= needed * row;
         top += row * if self.has_headroom { 1.1 } else { 0.5 };
 
-        let room = (bottom - top).max(0.0);
+        let available_height = (bottom - top).max(0.0);
         self.lane_height = if chart.has_values() {
-            LANE * row
+            LANE_ROWS * row
         } else if chart.layer.is_some() {
-            (room / lanes).min(2.0 * TALLEST_LANE * row)
+            (available_height / lanes).min(2.0 * MAX_LANE_ROWS * row)
         } else {
-            (room / lanes).min(TALLEST_LANE * row)
+            (available_height / lanes).min(MAX_LANE_ROWS * row)
         };
         let lanes_height = lanes * self.lane_height;
         let (height, gap) = if chart.has_values() {
             if lanes > 0.0 {
-                (room - lanes_height - 0.3 * row, 0.3 * row)
+                (available_height - lanes_height - 0.3 * row, 0.3 * row)
             } else {
-                (room, 0.0)
+                (available_height, 0.0)
             }
         } else {
             (0.0, 0.0)
@@ -362,7 +365,7 @@ impl<'a> Layout<'a> {
             self.key.push((*key, at));
             at.x += (SAMPLE + 0.7) * row + self.text.width(key.label);
         }
-        let needed = 4.0 + ROOMY_PLOT + chart.lanes.len() as f32 * LANE;
+        let needed = 4.0 + HEADROOM_PLOT_ROWS + chart.lanes.len() as f32 * LANE_ROWS;
         let fits = at.x <= within.right() && within.height >= needed * row;
         if self.key.is_empty() || !fits || !chart.has_values() {
             self.key.clear();
@@ -379,7 +382,7 @@ impl<'a> Layout<'a> {
         let text = self.text;
         let start = Point::new(within.x, within.y + self.heading.size * 0.55);
         let mut next = start;
-        let mut take = |width: f32, gap: f32| {
+        let mut allocate = |width: f32, gap: f32| {
             if next.x > within.x && next.x + width > within.right() {
                 next = Point::new(within.x, next.y + row);
             }
@@ -387,11 +390,13 @@ impl<'a> Layout<'a> {
             next.x += if width > 0.0 { width + gap } else { 0.0 };
             at
         };
-        take(self.heading.width(&chart.y.label), 0.5 * row);
-        self.caption_at = take(text.width(&chart.y.caption(self.plot.y)), row);
+        allocate(self.heading.width(&chart.y.label), 0.5 * row);
+        self.caption_at = allocate(text.width(&chart.y.caption(self.plot.y)), row);
         for key in keys {
-            self.key
-                .push((key, take(SAMPLE * row + text.width(key.label), 0.7 * row)));
+            self.key.push((
+                key,
+                allocate(SAMPLE * row + text.width(key.label), 0.7 * row),
+            ));
         }
         if next == start {
             within.y
@@ -402,7 +407,7 @@ impl<'a> Layout<'a> {
 
     /// The key's entries: everything that cannot be labelled where it is drawn.
     fn keys(&self, chart: &'a Chart) -> Vec<Key<'a>> {
-        let mut keys = chart.named();
+        let mut keys = chart.named_entries();
         keys.retain(|key| !key.sample.is_line() || !self.has_direct_labels);
         let states = chart.lanes.iter().flat_map(|lane| &lane.states);
         let states: Vec<&Stretch> = states

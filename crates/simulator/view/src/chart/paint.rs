@@ -17,11 +17,11 @@ use crate::display::{Dash, DisplayList, Paint, Point, Rect, Stroke};
 use crate::panel::Tone;
 
 /// The opacity of areas and spreads, and of shaded stretches.
-const TINT: f32 = 0.15;
-const SHADE: f32 = 0.08;
+const TINT_OPACITY: f32 = 0.15;
+const SHADE_OPACITY: f32 = 0.08;
 /// The opacities of an earlier run, and of the part of this run that is after the cursor.
-const BEFORE: f32 = 0.55;
-const FUTURE: f32 = 0.7;
+const BEFORE_OPACITY: f32 = 0.55;
+const FUTURE_OPACITY: f32 = 0.7;
 /// The fraction of a bar's width, or of a lane's height, that an earlier run gets.
 const BEFORE_SHARE: f64 = 0.25;
 /// The most colours in one swatch of the key. More could not be told apart.
@@ -51,7 +51,12 @@ pub(super) fn shapes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
             Sample::Marker => markers(list, vec![sample.at(0.7, 0.0)], layout.row * 0.22, key.tone),
             Sample::Before => {
                 let swatch = sample.inset(0.0, -0.2 * layout.row);
-                list.rect(swatch, 1.0, Some(Paint::new(key.tone, BEFORE)), None);
+                list.rect(
+                    swatch,
+                    1.0,
+                    Some(Paint::new(key.tone, BEFORE_OPACITY)),
+                    None,
+                );
             }
             Sample::State => {
                 let swatch = sample.inset(0.0, -0.33 * layout.row);
@@ -82,7 +87,7 @@ fn tones_of(chart: &Chart, label: &str, range: Extent) -> Vec<Tone> {
 fn backdrop(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     let plot = &layout.plot;
     let (top, bottom) = (plot.area.y, layout.lanes.bottom());
-    let upright = |x: f32| [(Point::new(x, top), Point::new(x, bottom))];
+    let vertical_line = |x: f32| [(Point::new(x, top), Point::new(x, bottom))];
     for shade in chart
         .shades
         .iter()
@@ -90,15 +95,18 @@ fn backdrop(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
     {
         let (left, right) = (plot.x_of(shade.from), plot.x_of(shade.to));
         let rect = Rect::new(left, top, right - left, bottom - top);
-        list.rect(rect, 0.0, Some(Paint::new(shade.tone, SHADE)), None);
+        list.rect(rect, 0.0, Some(Paint::new(shade.tone, SHADE_OPACITY)), None);
         if plot.x.range.contains(shade.from) {
-            list.segments(upright(left), Stroke::new(shade.tone, 1.0).faded(0.7));
+            list.segments(vertical_line(left), Stroke::new(shade.tone, 1.0).faded(0.7));
         }
     }
     if let Some(x) = chart.cursor.map(|value| plot.x_of(value)) {
         let strip = Rect::new(x, top, 0.0, bottom - top).inset(-0.4 * layout.row, 0.0);
         list.rect(strip, 0.0, Some(Paint::new(Tone::Mark, 0.3)), None);
-        list.segments(upright(x), Stroke::new(Tone::Ink, 1.0).dashed(Dash::Dotted));
+        list.segments(
+            vertical_line(x),
+            Stroke::new(Tone::Ink, 1.0).dashed(Dash::Dotted),
+        );
     }
 }
 
@@ -114,10 +122,10 @@ struct Plotter<'a> {
 impl<'a> Plotter<'a> {
     fn new(list: &'a mut DisplayList, style: &'a Cell<Stroke>, layout: &'a Layout<'a>) -> Self {
         let Plot { area, x, y } = layout.plot;
-        let fine = |pixels: f32| (pixels * SUBPIXELS) as i32;
+        let to_subpixels = |pixels: f32| (pixels * SUBPIXELS) as i32;
         let pixels = (
-            fine(area.x)..fine(area.right()),
-            fine(area.bottom())..fine(area.y),
+            to_subpixels(area.x)..to_subpixels(area.right()),
+            to_subpixels(area.bottom())..to_subpixels(area.y),
         );
         let coordinates = Cartesian2d::new(x.linear_range(), y.linear_range(), pixels);
         let area = Backend { list, style }
@@ -143,7 +151,7 @@ impl<'a> Plotter<'a> {
             BEFORE_SHARE
         };
         for bar in &chart.bars_before {
-            let grey = Stroke::new(Tone::Muted, 0.0).faded(BEFORE);
+            let grey = Stroke::new(Tone::Muted, 0.0).faded(BEFORE_OPACITY);
             self.bar(bar, 0.04..split, grey);
         }
         for bar in &chart.bars {
@@ -162,10 +170,10 @@ impl<'a> Plotter<'a> {
                 }
             };
             match chart.present {
-                _ if line.is_before => draw(range, stroke.faded(BEFORE)),
+                _ if line.is_before => draw(range, stroke.faded(BEFORE_OPACITY)),
                 Some(now) if !line.theory => {
                     let now = now.max(range.low);
-                    draw(Extent { low: now, ..range }, stroke.faded(FUTURE));
+                    draw(Extent { low: now, ..range }, stroke.faded(FUTURE_OPACITY));
                     draw(Extent { high: now, ..range }, stroke);
                 }
                 _ => draw(range, stroke),
@@ -217,7 +225,7 @@ impl<'a> Plotter<'a> {
     }
 
     fn fill(&self, points: &[(f64, f64)], tone: Tone) {
-        self.style.set(Stroke::new(tone, 0.0).faded(TINT));
+        self.style.set(Stroke::new(tone, 0.0).faded(TINT_OPACITY));
         _ = self.area.draw(&Polygon::new(self.linear(points), BLACK));
     }
 
@@ -241,7 +249,12 @@ fn lanes(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
             if state.is_within(layout.plot.x.range) {
                 let rect = layout.state(index, state);
                 let strip = rect.split_bottom(rect.height * earlier * 0.8).1;
-                list.rect(strip, 1.0, Some(Paint::new(Tone::Muted, BEFORE)), None);
+                list.rect(
+                    strip,
+                    1.0,
+                    Some(Paint::new(Tone::Muted, BEFORE_OPACITY)),
+                    None,
+                );
             }
         }
         for state in lane
@@ -332,7 +345,7 @@ fn points(chart: &Chart, layout: &Layout, list: &mut DisplayList) {
         let points = line.points.iter();
         let points = points.filter(|(x, y)| plot.x.range.contains(*x) && y.is_finite());
         let places = points.map(|point| plot.place(*point));
-        let grey = Some(Paint::new(line.tone, BEFORE));
+        let grey = Some(Paint::new(line.tone, BEFORE_OPACITY));
         list.circles(places, layout.row * 0.13, grey, None);
     }
     for line in chart.lines.iter().filter(|line| line.is_measured_now()) {

@@ -138,18 +138,22 @@ impl Line {
     pub(super) fn trace(&self, range: Extent, visit: &mut dyn FnMut(Option<(f64, f64)>)) {
         let mut before: Option<(f64, f64)> = None;
         for &(x, y) in self.points.iter().filter(|point| point.0.is_finite()) {
-            if let Some((from, was)) = before.filter(|_| self.join != Join::None) {
-                let until = if self.join == Join::Steps { was } else { y };
+            if let Some((from, previous_y)) = before.filter(|_| self.join != Join::None) {
+                let end_y = if self.join == Join::Steps {
+                    previous_y
+                } else {
+                    y
+                };
                 for edge in [range.low, range.high] {
-                    if from < edge && edge < x && until.is_finite() {
+                    if from < edge && edge < x && end_y.is_finite() {
                         visit(Some((
                             edge,
-                            was + (until - was) * (edge - from) / (x - from),
+                            previous_y + (end_y - previous_y) * (edge - from) / (x - from),
                         )));
                     }
                 }
-                if self.join == Join::Steps && was != y && range.contains(x) {
-                    visit(Some((x, was)));
+                if self.join == Join::Steps && previous_y != y && range.contains(x) {
+                    visit(Some((x, previous_y)));
                 }
             }
             before = y.is_finite().then_some((x, y));

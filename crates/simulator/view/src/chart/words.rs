@@ -4,7 +4,7 @@ use super::parts::Join;
 use super::{Axis, Chart, Line, Stretch};
 
 /// The most items to list individually. Longer lists are summarised.
-const LISTED: usize = 12;
+const MAX_LISTED: usize = 12;
 
 impl Chart {
     /// Describes the chart in sentences, for a screen reader.
@@ -26,7 +26,7 @@ impl Chart {
             self.lines
                 .iter()
                 .filter(|line| !(line.is_before && line.label.is_empty()))
-                .filter_map(|line| self.line_in_words(line)),
+                .filter_map(|line| self.describe_line(line)),
         );
         let bars: Vec<_> = self
             .bars
@@ -34,27 +34,27 @@ impl Chart {
             .map(|bar| (bar.from.midpoint(bar.to), bar.value))
             .collect();
         if !bars.is_empty() {
-            out.push(format!("Bars: {}.", self.points_in_words(&bars, true)));
+            out.push(format!("Bars: {}.", self.describe_points(&bars, true)));
         }
         for (label, value) in self.all_levels() {
             out.push(format!("{label} is at {}.", self.y.text(*value)));
         }
         out.extend(self.layer.iter().flat_map(|layer| layer.0.describe()));
-        for lane in self.lanes.iter().take(LISTED) {
-            let words = self.stretches(&lane.states).join(", ") + &lane.value;
-            if !words.is_empty() {
-                out.push(format!("{}: {words}.", lane.label));
+        for lane in self.lanes.iter().take(MAX_LISTED) {
+            let description = self.describe_stretches(&lane.states).join(", ") + &lane.value;
+            if !description.is_empty() {
+                out.push(format!("{}: {description}.", lane.label));
             }
         }
         out.extend(
-            self.stretches(&self.shades)
+            self.describe_stretches(&self.shades)
                 .into_iter()
-                .map(|words| words + "."),
+                .map(|description| description + "."),
         );
         out
     }
 
-    fn line_in_words(&self, line: &Line) -> Option<String> {
+    fn describe_line(&self, line: &Line) -> Option<String> {
         let points = line.pieces(self.x_extent()).concat();
         let last = points.last()?;
         let label = match &*line.label {
@@ -62,15 +62,15 @@ impl Chart {
             "" => self.title(),
             label => label,
         };
-        let words = match line.join {
+        let description = match line.join {
             Join::None => format!("{} shown, the latest {}", points.len(), self.point(last)),
-            _ => self.points_in_words(&points, line.markers),
+            _ => self.describe_points(&points, line.markers),
         };
-        Some(format!("{label}: {words}."))
+        Some(format!("{label}: {description}."))
     }
 
-    fn points_in_words(&self, points: &[(f64, f64)], each_matters: bool) -> String {
-        if each_matters && points.len() <= LISTED || points.len() < 3 {
+    fn describe_points(&self, points: &[(f64, f64)], each_matters: bool) -> String {
+        if each_matters && points.len() <= MAX_LISTED || points.len() < 3 {
             let each: Vec<String> = points.iter().map(|point| self.point(point)).collect();
             return each.join(", ");
         }
@@ -88,22 +88,27 @@ impl Chart {
     fn point(&self, (x, y): &(f64, f64)) -> String {
         // Rounding errors can put the middle of a category's bar just off a whole number. Snap it,
         // so that the category's name is found.
-        let whole = libm::round(*x);
-        let x = if (x - whole).abs() < 1e-9 { whole } else { *x };
+        let rounded = libm::round(*x);
+        let x = if (x - rounded).abs() < 1e-9 {
+            rounded
+        } else {
+            *x
+        };
         format!("{} at {}", self.y.text(*y), self.x.text(x))
     }
 
     /// Describes the latest labelled stretches in the visible range.
-    fn stretches(&self, all: &[Stretch]) -> Vec<String> {
+    fn describe_stretches(&self, all: &[Stretch]) -> Vec<String> {
         let range = self.x_extent();
-        let shown = all
+        let visible = all
             .iter()
             .filter(|stretch| !stretch.label.is_empty() && stretch.is_within(range));
-        let words = |stretch: &Stretch| match [stretch.from, stretch.to].map(|at| self.x.text(at)) {
-            [from, to] if from == to => format!("{} at {from}", stretch.label),
-            [from, to] => format!("{} from {from} to {to}", stretch.label),
-        };
-        let mut latest: Vec<String> = shown.rev().take(LISTED).map(words).collect();
+        let describe =
+            |stretch: &Stretch| match [stretch.from, stretch.to].map(|at| self.x.text(at)) {
+                [from, to] if from == to => format!("{} at {from}", stretch.label),
+                [from, to] => format!("{} from {from} to {to}", stretch.label),
+            };
+        let mut latest: Vec<String> = visible.rev().take(MAX_LISTED).map(describe).collect();
         latest.reverse();
         latest
     }

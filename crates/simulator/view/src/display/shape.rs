@@ -383,22 +383,22 @@ pub enum Geometry {
 }
 
 impl Geometry {
-    /// Splits a batch of segments, circles or arrows: keeps the first `most` points, and returns
-    /// the rest if there are any. `most` should be even, since some points come in pairs.
-    pub fn split_off(&mut self, most: u32) -> Option<Self> {
+    /// Splits a batch of segments, circles or arrows: keeps the first `limit` points, and returns
+    /// the rest if there are any. `limit` should be even, since some points come in pairs.
+    pub fn split_off(&mut self, limit: u32) -> Option<Self> {
         let mut others = *self;
-        let ((Self::Segments { points: own }, Self::Segments { points: rest })
-        | (Self::Circles { centers: own, .. }, Self::Circles { centers: rest, .. })
-        | (Self::Arrows { heads: own, .. }, Self::Arrows { heads: rest, .. })) =
+        let ((Self::Segments { points: first }, Self::Segments { points: rest })
+        | (Self::Circles { centers: first, .. }, Self::Circles { centers: rest, .. })
+        | (Self::Arrows { heads: first, .. }, Self::Arrows { heads: rest, .. })) =
             (self, &mut others)
         else {
             return None;
         };
-        let middle = own.start.saturating_add(most);
-        if middle >= own.end {
+        let middle = first.start.saturating_add(limit);
+        if middle >= first.end {
             return None;
         }
-        own.end = middle;
+        first.end = middle;
         rest.start = middle;
         Some(others)
     }

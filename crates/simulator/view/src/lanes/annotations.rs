@@ -61,7 +61,7 @@ impl Annotations {
     }
 
     /// Draws the labels. An arrow's label appears once the arrow has reached its position by `now`.
-    pub(super) fn paint_words(&self, grid: Grid, now: f64, pen: &mut Pen) {
+    pub(super) fn paint_labels(&self, grid: Grid, now: f64, pen: &mut Pen) {
         let mut crowded_out = Vec::new();
         for cut in &self.cuts {
             let beside = cut.half_width(pen) + pen.unit * 0.4;
@@ -100,9 +100,9 @@ impl Annotations {
         }
     }
 
-    pub(super) fn says(&self, words: &str) -> bool {
+    pub(super) fn says(&self, text: &str) -> bool {
         let mut paths = self.cuts.iter().chain(&self.arrow_labels);
-        paths.any(|path| path.words.eq_ignore_ascii_case(words))
+        paths.any(|path| path.words.eq_ignore_ascii_case(text))
     }
 
     pub(super) fn describe(&self, lanes: &[Lane]) -> Vec<String> {
@@ -137,8 +137,8 @@ impl Path {
         let mut rects = places
             .iter()
             .map(|at| Rect::around(*at, half, style.size * 0.56).kept_within(within));
-        let is_wanted = !self.words.is_empty() && 2.0 * half < within.width;
-        let free = rects.find(|rect| is_wanted && pen.is_free(*rect));
+        let can_fit = !self.words.is_empty() && 2.0 * half < within.width;
+        let free = rects.find(|rect| can_fit && pen.is_free(*rect));
         if let Some(rect) = free {
             pen.opaque_text(&self.words, rect.center(), style);
         }

@@ -4,7 +4,7 @@ use super::{Arrow, Lane, LaneDiagram, Moment};
 use crate::picture::{Block, Line, Link, TextSize, either, grid, link, text, track};
 
 /// The fraction of its journey at which a lost message ends.
-const LOST_AT: f32 = 0.5;
+const LOST_AT_FRACTION: f32 = 0.5;
 
 impl LaneDiagram<Block> {
     /// The lanes between two times in seconds, and the links to add to their picture. Messages are
@@ -12,8 +12,8 @@ impl LaneDiagram<Block> {
     #[must_use]
     pub fn blocks(&self, (from, to): (f64, f64), now: f64) -> (Block, Vec<Link>) {
         let row = |(index, lane): (usize, &Lane)| {
-            let own = self.events.iter().filter(|event| event.lane == index);
-            let spans = own.map(|event| {
+            let lane_events = self.events.iter().filter(|event| event.lane == index);
+            let spans = lane_events.map(|event| {
                 (
                     event.at,
                     event.until.unwrap_or(event.at),
@@ -26,8 +26,8 @@ impl LaneDiagram<Block> {
             [name.node(&*lane.name), track.high(1.0)]
         };
         let lanes = grid(self.lanes.iter().enumerate().map(row));
-        let shown = self.arrows.iter().filter(|arrow| arrow.from.1 >= from);
-        let links = shown.map(|arrow| link_of(arrow, now));
+        let visible = self.arrows.iter().filter(|arrow| arrow.from.1 >= from);
+        let links = visible.map(|arrow| link_of(arrow, now));
         (lanes.gap(0.6).high(1.0), links.collect())
     }
 }
@@ -43,7 +43,7 @@ fn link_of(arrow: &Arrow, now: f64) -> Link {
     let (sent, arrives) = (arrow.from.1, arrow.to.1);
     let progress = ((now - sent) / (arrives - sent).max(1e-9)) as f32;
     match (arrow.is_lost, progress) {
-        (true, LOST_AT..) => line.lost(LOST_AT),
+        (true, LOST_AT_FRACTION..) => line.lost(LOST_AT_FRACTION),
         (_, ..1.0) => line.message(&*arrow.id, progress),
         _ => line,
     }

@@ -7,7 +7,7 @@ use crate::mechanism::Pen;
 use crate::panel::Tone;
 
 /// The text alternative lists this many of a lane's latest events.
-const DESCRIBED: usize = 12;
+const MAX_DESCRIBED: usize = 12;
 
 /// An event's caption. It is drawn in a small box (a *chip*) if the event is an instant, and
 /// otherwise in a bar.
@@ -95,13 +95,13 @@ impl Layer for LaneLayer {
         };
         painter.place_chips();
         painter.paint();
-        self.annotations.paint_words(grid, self.now, pen);
+        self.annotations.paint_labels(grid, self.now, pen);
     }
 
-    fn says(&self, words: &str) -> bool {
+    fn says(&self, text: &str) -> bool {
         let mut events = self.diagram.events.iter();
-        events.any(|event| event.mark.words.eq_ignore_ascii_case(words))
-            || self.annotations.says(words)
+        events.any(|event| event.mark.words.eq_ignore_ascii_case(text))
+            || self.annotations.says(text)
     }
 
     fn describe(&self) -> Vec<String> {
@@ -115,14 +115,14 @@ impl LaneDiagram<Caption> {
     fn describe(&self) -> Vec<String> {
         let mut sentences = Vec::new();
         for (lane, Lane { name, .. }) in self.lanes.iter().enumerate() {
-            let own = self.events.iter().filter(|event| event.lane == lane);
-            let own: Vec<String> = own.map(Event::describe).collect();
-            if !own.is_empty() {
-                let latest = &own[own.len().saturating_sub(DESCRIBED)..];
+            let lane_events = self.events.iter().filter(|event| event.lane == lane);
+            let lane_events: Vec<String> = lane_events.map(Event::describe).collect();
+            if !lane_events.is_empty() {
+                let latest = &lane_events[lane_events.len().saturating_sub(MAX_DESCRIBED)..];
                 sentences.push(format!("{name}: {}.", latest.join(", ")));
             }
         }
-        for arrow in &self.arrows[self.arrows.len().saturating_sub(DESCRIBED)..] {
+        for arrow in &self.arrows[self.arrows.len().saturating_sub(MAX_DESCRIBED)..] {
             let (from, to) = (&self.lanes[arrow.from.0].name, &self.lanes[arrow.to.0].name);
             let what = if arrow.is_lost {
                 "lost message"
@@ -141,9 +141,9 @@ impl LaneDiagram<Caption> {
 impl Caption {
     /// Draws the caption's box and words. Even a solid box is only tinted, since small text is hard
     /// to read on a full colour.
-    fn paint_box(&self, pen: &mut Pen, rect: Rect, words: &str) {
+    fn paint_box(&self, pen: &mut Pen, rect: Rect, text: &str) {
         if !self.is_solid {
-            return pen.entry(rect, &[words, ""], self.tone, false);
+            return pen.entry(rect, &[text, ""], self.tone, false);
         }
         let radius = rect.height.min(rect.width) * 0.22;
         let tint = Paint::new(self.tone.area(), 0.25);
@@ -151,21 +151,21 @@ impl Caption {
         pen.list.rect(rect, radius, Some(Tone::Paper.into()), None);
         pen.list.rect(rect, radius, Some(tint), Some(edge));
         let style = pen.small(Tone::Ink).bold().centered();
-        pen.text_within(&[words, ""], rect.center(), style, rect.width - 3.0);
+        pen.text_within(&[text, ""], rect.center(), style, rect.width - 3.0);
         pen.reserve(rect);
     }
 }
 
 impl Event<Caption> {
     fn describe(&self) -> String {
-        let words = match (&*self.mark.words, self.mark.tone) {
+        let text = match (&*self.mark.words, self.mark.tone) {
             ("", Tone::Bad) => "a failure",
             ("", _) => "an event",
-            (words, _) => words,
+            (text, _) => text,
         };
         match self.until {
-            Some(until) => format!("{words} from {} s to {} s", number(self.at), number(until)),
-            None => format!("{words} at {} s", number(self.at)),
+            Some(until) => format!("{text} from {} s to {} s", number(self.at), number(until)),
+            None => format!("{text} at {} s", number(self.at)),
         }
     }
 }
@@ -184,18 +184,18 @@ struct Painter<'a, 'p> {
 
 impl Painter<'_, '_> {
     /// The rectangle for a chip centred on a point; `None` if it does not fit or overlaps another.
-    fn room_for(&self, words: &str, middle: Point) -> Option<Rect> {
+    fn free_rect(&self, text: &str, middle: Point) -> Option<Rect> {
         let style = self.pen.small(Tone::Ink).bold();
         let width = self.pen.area.right() - self.grid.area.x;
         let bounds = Rect {
             width,
             ..self.grid.area
         };
-        let rect = Rect::around(middle, style.width(words) / 2.0 + 4.0, self.height / 2.0);
+        let rect = Rect::around(middle, style.width(text) / 2.0 + 4.0, self.height / 2.0);
         let rect = rect.kept_within(bounds);
         let fits = rect.width <= width && self.height >= style.size;
         let is_free = !self.chips.iter().any(|(_, other)| other.overlaps(&rect));
-        (!words.is_empty() && fits && is_free).then_some(rect)
+        (!text.is_empty() && fits && is_free).then_some(rect)
     }
 
     /// Places the chips, starting with failures and those that the narration mentions. In a tall
@@ -215,9 +215,9 @@ impl Painter<'_, '_> {
                 {
                     let at = self.grid.place((event.lane, event.at));
                     let mut shifts = [0.0, -step, step].into_iter().take(rows);
-                    let room =
-                        shifts.find_map(|by| self.room_for(&event.mark.words, at.moved(0.0, by)));
-                    self.chips.extend(room.map(|rect| (event, rect)));
+                    let chip =
+                        shifts.find_map(|by| self.free_rect(&event.mark.words, at.moved(0.0, by)));
+                    self.chips.extend(chip.map(|rect| (event, rect)));
                 }
             }
         }
@@ -250,9 +250,9 @@ impl Painter<'_, '_> {
     fn bar(&mut self, event: &Event<Caption>, start: Point, width: f32) {
         let top = start.y - self.height / 2.0;
         let rect = Rect::new(start.x, top, (width - 1.0).max(3.5), self.height);
-        let room = self.room_for(&event.mark.words, rect.center());
-        let words = room.map_or("", |_| &event.mark.words);
-        event.mark.paint_box(self.pen, rect, words);
+        let chip = self.free_rect(&event.mark.words, rect.center());
+        let text = chip.map_or("", |_| &event.mark.words);
+        event.mark.paint_box(self.pen, rect, text);
     }
 
     fn dot(&mut self, at: Point, tone: Tone) {
@@ -289,14 +289,14 @@ impl Painter<'_, '_> {
         let has_bar = self.diagram.events.iter().any(is_beneath);
         // Shorten the arrow, so that a lost message's cross comes before the receiver's lane, and
         // an arrowhead stops at the edge of the receiver's chip or bar.
-        let short = match (arrow.is_lost, has_chip || has_bar) {
+        let shortening = match (arrow.is_lost, has_chip || has_bar) {
             (true, _) => self.grid.pitch / 2.0,
             (_, true) => self.height / 2.0,
             _ => 0.0,
         };
-        let whole = f64::from(1.0 - short / (bottom - top).abs().max(self.grid.pitch));
+        let end_fraction = f64::from(1.0 - shortening / (bottom - top).abs().max(self.grid.pitch));
         let first = ((self.from - sent) / length).max(0.0);
-        let last = ((self.now - sent) / length).min(whole);
+        let last = ((self.now - sent) / length).min(end_fraction);
         let (start, end) = (point(first), point(last));
         if last <= first || start.distance(end) < self.pen.unit * 0.4 {
             return;

@@ -9,8 +9,8 @@ use crate::mechanism::{Badge, Pen};
 use crate::panel::Tone;
 
 /// The widths of the columns for event names and times, as multiples of the font size.
-const NAMES: f32 = 6.0;
-const TIMES: f32 = 3.8;
+const NAME_COLUMN_WIDTH: f32 = 6.0;
+const TIME_COLUMN_WIDTH: f32 = 3.8;
 /// The maximum number of steps shown, which are the latest.
 const ROWS_MAX: usize = 14;
 
@@ -41,7 +41,7 @@ pub enum Symbol {
 /// The minimum width of a step diagram with this number of lanes, as a multiple of the font size.
 #[must_use]
 pub fn steps_width(lanes: usize) -> f32 {
-    NAMES + 1.4 + 1.25 * lanes as f32
+    NAME_COLUMN_WIDTH + 1.4 + 1.25 * lanes as f32
 }
 
 impl LaneDiagram<Step> {
@@ -50,15 +50,19 @@ impl LaneDiagram<Step> {
         let unit = pen.unit;
         let count = self.lanes.len() as f32;
         let (header, body) = area.split_top(1.9 * unit);
-        let has_times = body.width >= (NAMES + TIMES + 2.0 * count) * unit;
-        let times = if has_times { TIMES * unit } else { 0.0 };
-        let lanes = body.split_left(times + NAMES * unit).1;
+        let has_times = body.width >= (NAME_COLUMN_WIDTH + TIME_COLUMN_WIDTH + 2.0 * count) * unit;
+        let times = if has_times {
+            TIME_COLUMN_WIDTH * unit
+        } else {
+            0.0
+        };
+        let lanes = body.split_left(times + NAME_COLUMN_WIDTH * unit).1;
         let x = |lane: usize| lanes.x + (lane as f32 + 0.5) * lanes.width / count;
 
         let title = pen.small(Tone::Ink).bold();
         let y = header.center().y;
-        let room = x(0) - header.x - unit;
-        pen.text_within(titles, Point::new(header.x, y), title, room);
+        let available_width = x(0) - header.x - unit;
+        pen.text_within(titles, Point::new(header.x, y), title, available_width);
         for (index, lane) in self.lanes.iter().enumerate() {
             lifeline(lane, Point::new(x(index), y), body, pen);
         }
@@ -71,10 +75,15 @@ impl LaneDiagram<Step> {
             let y = body.y + (row as f32 + 0.5) * pitch;
             if has_times {
                 let time = step.seconds;
-                let room = times - 0.6 * unit;
+                let available_width = times - 0.6 * unit;
                 let wordings = [&*format!("{time:.2} s"), &format!("{time:.0} s"), ""];
                 let at = Point::new(body.x + times - 0.6 * unit, y);
-                pen.text_within(&wordings, at, pen.small(Tone::Muted).right(), room);
+                pen.text_within(
+                    &wordings,
+                    at,
+                    pen.small(Tone::Muted).right(),
+                    available_width,
+                );
             }
             let style = match step.symbol {
                 Some(Symbol::Clock) => pen.small(step.tone),
@@ -91,7 +100,7 @@ impl LaneDiagram<Step> {
     /// arrives or, if it is lost, a cross on the other node's lifeline. A message from another node
     /// starts at a small ring.
     fn paint_arrows(&self, event: &Event<Step>, place: impl Fn(usize) -> Point, pen: &mut Pen) {
-        let own = place(event.lane);
+        let origin = place(event.lane);
         let size = symbol_size(pen);
         let arrows = self.arrows.iter().filter(|arrow| arrow.from.1 == event.at);
         let peer = |arrow: &Arrow| {
@@ -102,11 +111,13 @@ impl LaneDiagram<Step> {
             }
         };
         let ends = arrows.clone().map(|arrow| place(peer(arrow)).x);
-        let (left, right) = ends.fold((own.x, own.x), |span, x| (span.0.min(x), span.1.max(x)));
+        let (left, right) = ends.fold((origin.x, origin.x), |span, x| {
+            (span.0.min(x), span.1.max(x))
+        });
         if let Some(first) = arrows.clone().next().filter(|_| left < right) {
             let shaft = (
-                Point::new(left + 2.0, own.y),
-                Point::new(right - 2.0, own.y),
+                Point::new(left + 2.0, origin.y),
+                Point::new(right - 2.0, origin.y),
             );
             pen.list.segments([shaft], Stroke::new(first.tone, 1.6));
         }

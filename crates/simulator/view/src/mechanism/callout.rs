@@ -43,7 +43,7 @@ const DIRECTIONS: [(f32, f32); 8] = [
 const GAPS: [(f32, f32); 2] = [(0.25, 0.0), (1.1, 2.5)];
 /// The cost of a position that covers a line. For comparison, the side opposite the preferred one
 /// costs 2.
-const COVERS_A_LINE: f32 = 3.0;
+const COVERED_LINE_COST: f32 = 3.0;
 
 /// A label of one or more lines, placed automatically beside its subject. It never overlaps other
 /// text or a reserved rectangle.
@@ -72,10 +72,10 @@ impl Callout {
 
     /// Adds a line, unless it is empty.
     #[must_use]
-    pub fn line(mut self, words: impl Into<Label>, style: TextStyle) -> Self {
-        let words = words.into();
-        if !words.is_empty() {
-            self.lines.push((words, style));
+    pub fn line(mut self, caption: impl Into<Label>, style: TextStyle) -> Self {
+        let caption = caption.into();
+        if !caption.is_empty() {
+            self.lines.push((caption, style));
         }
         self
     }
@@ -97,7 +97,10 @@ impl Callout {
     }
 
     fn size(&self, unit: f32) -> (f32, f32) {
-        let widths = self.lines.iter().map(|(words, style)| style.width(words));
+        let widths = self
+            .lines
+            .iter()
+            .map(|(caption, style)| style.width(caption));
         let width = widths.fold(0.0, f32::max);
         let height: f32 = self.lines.iter().map(|line| line.1.line_height()).sum();
         match self.action {
@@ -150,10 +153,10 @@ impl Pen<'_> {
         while !callout.lines.is_empty() {
             let beside = self.best_place(callout, callout.around);
             if let Some(best) = beside.or_else(|| self.place_elsewhere(callout)) {
-                return self.set(callout, &best);
+                return self.draw_callout(callout, &best);
             }
-            if let Some((words, _)) = callout.lines.pop().filter(|_| !callout.optional) {
-                self.list.omit(&words);
+            if let Some((caption, _)) = callout.lines.pop().filter(|_| !callout.optional) {
+                self.list.omit(&caption);
             }
         }
     }
@@ -203,7 +206,7 @@ impl Pen<'_> {
                     continue;
                 }
                 let covers_a_line = self.lines.iter().any(|line| rect.is_crossed_by(*line));
-                cost += f32::from(u8::from(covers_a_line)) * COVERS_A_LINE;
+                cost += f32::from(u8::from(covers_a_line)) * COVERED_LINE_COST;
                 if best.as_ref().is_none_or(|best| cost < best.cost) {
                     let anchor = match dx {
                         0.0 => Anchor::Middle,
@@ -222,10 +225,10 @@ impl Pen<'_> {
         best
     }
 
-    fn set(&mut self, callout: &Callout, place: &Candidate) {
+    fn draw_callout(&mut self, callout: &Callout, place: &Candidate) {
         let rect = place.rect;
-        if let (Some(command), Some((words, style))) = (callout.action, callout.lines.first()) {
-            return self.button(rect, words, style.tone, command);
+        if let (Some(command), Some((caption, style))) = (callout.action, callout.lines.first()) {
+            return self.button(rect, caption, style.tone, command);
         }
         if place.covers_a_line || self.moving.iter().any(|message| message.overlaps(&rect)) {
             self.list
@@ -237,10 +240,10 @@ impl Pen<'_> {
             Anchor::End => rect.right() - 2.0,
         };
         let mut y = rect.y;
-        for (words, style) in &callout.lines {
+        for (caption, style) in &callout.lines {
             let anchor = place.anchor;
             let middle = Point::new(x, y + style.line_height() / 2.0);
-            self.text(words, middle, TextStyle { anchor, ..*style });
+            self.text(caption, middle, TextStyle { anchor, ..*style });
             y += style.line_height();
         }
         self.reserve(rect);

@@ -17,7 +17,7 @@ use partition::Split;
 /// The command that a click on any drawn cut gives.
 const HEAL: &str = "heal";
 /// With more links than this, labels no longer try to avoid them.
-const AVOIDED_LINKS: usize = 70;
+const MAX_AVOIDED_LINKS: usize = 70;
 
 impl Pen<'_> {
     /// Lays a cluster out in a rectangle and draws it. To draw beneath it, or to place the nodes
@@ -60,11 +60,11 @@ impl ClusterLayout {
                 Side::Right
             };
             let around = Rect::around(at, pen.unit * 0.4, pen.unit * 0.4);
-            let words = match (cluster.sides.is_empty(), pen.is_narrow()) {
+            let caption = match (cluster.sides.is_empty(), pen.is_narrow()) {
                 (false, false) => "Heal the partition",
                 _ => "Heal",
             };
-            let heal = Callout::new(around, side).line(words, pen.small(Tone::Bad).bold());
+            let heal = Callout::new(around, side).line(caption, pen.small(Tone::Bad).bold());
             pen.callout(heal.action(HEAL).optional(true));
         }
     }
@@ -95,7 +95,7 @@ impl ClusterLayout {
                 stroke.faded(0.3)
             };
             pen.list.segments(routes.iter().copied(), stroke);
-            if cluster.links.len() <= AVOIDED_LINKS {
+            if cluster.links.len() <= MAX_AVOIDED_LINKS {
                 pen.lines.extend(routes);
             }
         }
@@ -124,9 +124,9 @@ impl ClusterLayout {
             pen.heal_target(from, to);
         }
         let corner = Point::new(inner.right(), inner.y + pen.unit);
-        let unseen = (!cluster.sides.is_empty()).then_some(corner);
+        let fallback = (!cluster.sides.is_empty()).then_some(corner);
         let near_the_top =
             |&(from, to): &(Point, Point)| from.along(from.direction_to(to), pen.unit);
-        zigzags.first().map(near_the_top).or(unseen)
+        zigzags.first().map(near_the_top).or(fallback)
     }
 }

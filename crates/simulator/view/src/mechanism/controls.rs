@@ -14,7 +14,7 @@ pub const FAULT_BUTTONS: &str = "fault-buttons";
 
 impl Pen<'_> {
     /// A button that places a command on the timeline, such as `recover`.
-    pub fn button(&mut self, rect: Rect, words: &str, tone: Tone, command: &str) {
+    pub fn button(&mut self, rect: Rect, label: &str, tone: Tone, command: &str) {
         if !self.shows(CONTROLS) || !self.shows(FAULT_BUTTONS) {
             return;
         }
@@ -22,12 +22,12 @@ impl Pen<'_> {
         self.list
             .rect(rect, self.unit * 0.4, Some(Tone::Paper.into()), Some(edge));
         let style = self.small(tone).bold().centered();
-        self.text_within(&[words], rect.center(), style, rect.width);
+        self.text_within(&[label], rect.center(), style, rect.width);
         self.reserve(rect);
         let bounds = Bounds::Rect(rect);
         self.list
             .add_target(TargetKind::Action, bounds, command, |out| {
-                out.push_str(words);
+                out.push_str(label);
             });
     }
 
@@ -64,8 +64,8 @@ impl Pen<'_> {
         let top = rect.y + unit * 0.6;
         let figure = self.body(Tone::Ink).bold().right();
         let figure = self.text(&value.to_string(), Point::new(rect.right(), top), figure);
-        let room = figure.x - rect.x - 4.0;
-        self.text_within(&[title], Point::new(rect.x, top), heading, room);
+        let title_width = figure.x - rect.x - 4.0;
+        self.text_within(&[title], Point::new(rect.x, top), heading, title_width);
 
         let track = rect.inset(unit, 0.0);
         let pitch = track.width / (stops.len().max(2) - 1) as f32;

@@ -24,7 +24,7 @@ pub enum Badge {
 pub(super) const TINT: f32 = 0.16;
 
 /// The smallest radius at which a message's disc has room for an arrow.
-const ARROW_RADIUS: f32 = 5.0;
+const MIN_ARROW_RADIUS: f32 = 5.0;
 
 impl Pen<'_> {
     /// An outline of the standard width.
@@ -35,8 +35,9 @@ impl Pen<'_> {
 
     /// A light panel behind a group of things.
     pub fn panel(&mut self, rect: Rect) {
-        let ground = Paint::new(Tone::Muted, 0.07);
-        self.list.rect(rect, self.unit * 0.8, Some(ground), None);
+        let background = Paint::new(Tone::Muted, 0.07);
+        self.list
+            .rect(rect, self.unit * 0.8, Some(background), None);
     }
 
     /// A disc with a sign in it.
@@ -79,9 +80,14 @@ impl Pen<'_> {
     }
 
     /// Draws a message as a disc with an arrow and a tail. `size` is the disc's radius and the
-    /// tail's length. `look` is the tone and whether the message is a reply, which is hollow.
-    pub fn message(&mut self, (at, heading): (Point, Point), size: (f32, f32), look: (Tone, bool)) {
-        let ((radius, tail), (tone, is_reply)) = (size, look);
+    /// tail's length. `appearance` is the tone and whether the message is a reply, which is hollow.
+    pub fn message(
+        &mut self,
+        (at, heading): (Point, Point),
+        size: (f32, f32),
+        appearance: (Tone, bool),
+    ) {
+        let ((radius, tail), (tone, is_reply)) = (size, appearance);
         let across = heading.perpendicular();
         let corners = [
             at.along(across, radius * 0.75),
@@ -90,16 +96,16 @@ impl Pen<'_> {
         ];
         let faint = Some(Paint::new(tone, 0.19));
         self.list.polyline(corners, true, faint, None);
-        let (ground, sign) = if is_reply {
+        let (background, sign) = if is_reply {
             (Tone::Paper, tone)
         } else {
             (tone, Tone::Paper)
         };
         let edge = Stroke::new(tone, radius * 0.2);
         self.list
-            .circles([at], radius * 0.9, Some(ground.into()), Some(edge));
+            .circles([at], radius * 0.9, Some(background.into()), Some(edge));
         self.moving.push(Rect::around(at, radius, radius));
-        if radius >= ARROW_RADIUS {
+        if radius >= MIN_ARROW_RADIUS {
             let tip = at.along(heading, radius * 0.5);
             let barb = |side: f32| (at.along(across, side * radius * 0.45), tip);
             let shaft = (at.along(heading, -radius * 0.5), tip);
@@ -123,10 +129,10 @@ impl Pen<'_> {
         if waiting > slots {
             let count = waiting.to_string();
             let style = self.small(Tone::Ink).bold();
-            let room = style.width(&count) + 4.0;
-            if room <= tray.width && style.size <= tray.height + 1.0 {
+            let count_width = style.width(&count) + 4.0;
+            if count_width <= tray.width && style.size <= tray.height + 1.0 {
                 self.text(&count, Point::new(left + 1.0, tray.center().y), style);
-                slots = ((tray.width - room - pitch * 0.3) / pitch) as u32;
+                slots = ((tray.width - count_width - pitch * 0.3) / pitch) as u32;
             }
         }
         let filled = waiting.min(slots);
@@ -205,10 +211,10 @@ impl Pen<'_> {
         let (rest, row) = self.area.split_bottom(unit * 1.5);
         self.area = rest;
         let mut at = Point::new(row.x, row.center().y + 2.0);
-        for (words, is_reply) in [("request", false), ("reply", true)] {
+        for (caption, is_reply) in [("request", false), ("reply", true)] {
             let disc = (at.moved(unit * 1.2, 0.0), Point::new(1.0, 0.0));
             self.message(disc, (unit * 0.45, unit * 1.2), (Tone::Muted, is_reply));
-            at.x = self.text(words, at.moved(unit * 2.0, 0.0), style).right() + unit * 0.8;
+            at.x = self.text(caption, at.moved(unit * 2.0, 0.0), style).right() + unit * 0.8;
         }
         let timer = &cluster.timer_name;
         if !timer.is_empty() && at.x + unit * 1.4 + style.width(timer) <= row.right() {

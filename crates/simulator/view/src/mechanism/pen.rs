@@ -48,15 +48,15 @@ impl TextStyle {
 
     /// Sets the solid colour behind the text.
     #[must_use]
-    pub const fn on(mut self, ground: Tone) -> Self {
-        self.on = Some(ground);
+    pub const fn on(mut self, background: Tone) -> Self {
+        self.on = Some(background);
         self
     }
 
     /// The width of a text in this style.
     #[must_use]
-    pub fn width(&self, words: &str) -> f32 {
-        measure::width(words, self.size, self.weight, Family::Sans)
+    pub fn width(&self, content: &str) -> f32 {
+        measure::width(content, self.size, self.weight, Family::Sans)
     }
 
     /// The distance from one line to the next.
@@ -137,9 +137,9 @@ impl<'a> Pen<'a> {
     /// Whether the narration mentions exactly these words. [`Pen::text`] highlights such words
     /// automatically.
     #[must_use]
-    pub fn is_marked(&self, words: &str) -> bool {
+    pub fn is_marked(&self, content: &str) -> bool {
         let mut marks = self.focus.marks.iter();
-        marks.any(|mark| mark.eq_ignore_ascii_case(words))
+        marks.any(|mark| mark.eq_ignore_ascii_case(content))
     }
 
     /// Whether the canvas is as narrow as a phone's.
@@ -176,13 +176,13 @@ impl<'a> Pen<'a> {
     }
 
     /// Draws one line of text, vertically centred on a point, and returns its bounds.
-    pub fn text(&mut self, words: &str, at: Point, style: TextStyle) -> Rect {
-        self.set_text(words, at, style, false)
+    pub fn text(&mut self, content: &str, at: Point, style: TextStyle) -> Rect {
+        self.draw_text(content, at, style, false)
     }
 
     /// Like [`text`](Self::text), with a halo that hides any lines beneath it.
-    pub fn haloed_text(&mut self, words: &str, at: Point, style: TextStyle) {
-        self.set_text(words, at, style, !self.is_marked(words));
+    pub fn haloed_text(&mut self, content: &str, at: Point, style: TextStyle) {
+        self.draw_text(content, at, style, !self.is_marked(content));
     }
 
     /// Whether a rectangle is clear of all text and reserved room.
@@ -191,12 +191,12 @@ impl<'a> Pen<'a> {
         !self.taken.iter().any(|taken| taken.overlaps(&rect))
     }
 
-    fn set_text(&mut self, words: &str, at: Point, style: TextStyle, halo: bool) -> Rect {
-        if words.is_empty() {
+    fn draw_text(&mut self, content: &str, at: Point, style: TextStyle, halo: bool) -> Rect {
+        if content.is_empty() {
             return Rect::new(at.x, at.y, 0.0, 0.0);
         }
         let mut text = Text {
-            content: self.list.add_str(words),
+            content: self.list.add_str(content),
             at: at.moved(0.0, style.size * 0.35),
             anchor: style.anchor,
             size: style.size,
@@ -206,7 +206,7 @@ impl<'a> Pen<'a> {
             on: style.on,
         };
         let bounds = self.list.text_bounds(&text);
-        if self.is_marked(words) {
+        if self.is_marked(content) {
             let highlight = bounds.inset(-2.0, -1.0);
             self.list
                 .rect(highlight, 3.0, Some(Tone::Mark.into()), None);
@@ -220,8 +220,11 @@ impl<'a> Pen<'a> {
     /// Draws the first wording that fits a width. If none does, the first is reported as omitted;
     /// end with `""` to make the text optional.
     pub fn text_within(&mut self, wordings: &[&str], at: Point, style: TextStyle, width: f32) {
-        match wordings.iter().find(|words| style.width(words) <= width) {
-            Some(words) => _ = self.text(words, at, style),
+        match wordings
+            .iter()
+            .find(|content| style.width(content) <= width)
+        {
+            Some(content) => _ = self.text(content, at, style),
             None => self.list.omit(wordings.first().unwrap_or(&"")),
         }
     }
@@ -229,8 +232,8 @@ impl<'a> Pen<'a> {
     /// Draws text on an opaque background, for places where a link, a message or a partition may
     /// pass beneath it.
     #[doc(hidden)]
-    pub fn opaque_text(&mut self, words: &str, at: Point, style: TextStyle) -> Rect {
-        let half = style.width(words) / 2.0;
+    pub fn opaque_text(&mut self, content: &str, at: Point, style: TextStyle) -> Rect {
+        let half = style.width(content) / 2.0;
         let middle = match style.anchor {
             Anchor::Start => at.moved(half, 0.0),
             Anchor::Middle => at,
@@ -238,13 +241,13 @@ impl<'a> Pen<'a> {
         };
         let patch = Rect::around(middle, half + 1.0, style.size * 0.56);
         self.list.rect(patch, 3.0, Some(Tone::Paper.into()), None);
-        self.text(words, at, style)
+        self.text(content, at, style)
     }
 
     /// Draws a chart in a rectangle.
     pub fn chart(&mut self, mut chart: Chart, within: Rect) {
-        for words in &self.focus.marks {
-            chart.highlight(words);
+        for content in &self.focus.marks {
+            chart.highlight(content);
         }
         let mut sizes = Sizes::at(Size::new(within.width, within.height));
         sizes.unit = self.unit;

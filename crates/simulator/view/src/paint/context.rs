@@ -20,8 +20,8 @@ impl TypeSizes {
     /// fills a screen of 1080 lines, 31 on one of 2160.
     pub fn at(width: f32, height: f32, scale: f32) -> Self {
         let side = width.min(height * 1.25);
-        let room = (side - 220.0) * 0.0055 + (side - 750.0).max(0.0) * 0.0045;
-        let body = (11.5 + room).clamp(12.0, 36.0) * scale.clamp(0.5, 4.0);
+        let growth = (side - 220.0) * 0.0055 + (side - 750.0).max(0.0) * 0.0045;
+        let body = (11.5 + growth).clamp(12.0, 36.0) * scale.clamp(0.5, 4.0);
         Self {
             small: body * 0.92,
             body,

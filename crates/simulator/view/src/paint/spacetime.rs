@@ -29,8 +29,8 @@ pub fn space_time(data: &SpaceTime, size: Size, list: &mut DisplayList) -> Space
     if size.width < 1.0 || size.height < 1.0 {
         return SpaceTimeFrame::default();
     }
-    let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    let mut context = PaintContext::new(whole, size.scale, list);
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height);
+    let mut context = PaintContext::new(canvas, size.scale, list);
     context.title(&data.title);
     let frame = SpaceTimeFrame::new(data, context.area, &context.sizes);
     if data.lanes.is_empty() {
@@ -48,7 +48,7 @@ pub fn space_time(data: &SpaceTime, size: Size, list: &mut DisplayList) -> Space
 
 fn picture(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     let arrows = Arrows::new(data, frame, context.sizes.small);
-    axis::unknown(data, context, frame);
+    axis::grey_unknown(data, context, frame);
     lanes::lines(data, context, frame);
     faults::boxes(data, context, frame);
     faults::partitions(data, context, frame);
@@ -56,16 +56,16 @@ fn picture(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame)
     lanes::names(data, context, frame);
     arrows.targets(context);
     marks::events(data, context, frame);
-    axis::veil(data, context, frame);
+    axis::fade_future(data, context, frame);
     axis::cursor(data, context, frame);
     arrows.dots(context);
-    axis::hidden(data, context, frame);
+    axis::hidden_count(data, context, frame);
     answer::unexplained(data, context, frame);
     labels::selected(&arrows, context, frame);
     faults::box_labels(&arrows, data, context, frame);
     faults::partition_labels(data, context, frame);
     marks::flags(data, context, frame);
-    labels::rest(&arrows, data, context, frame);
+    labels::unselected(&arrows, data, context, frame);
     axis::ticks(data, context, frame);
     axis::cursor_target(data, context, frame);
 }

@@ -395,7 +395,7 @@ impl Block {
         self
     }
 
-    fn last_words(mut self, change: impl FnOnce(&mut Run)) -> Self {
+    fn style_last_run(mut self, change: impl FnOnce(&mut Run)) -> Self {
         let run = match &mut self.content {
             Content::Text(text) => text.runs.last_mut(),
             Content::Figure(value, text) => text.runs.last_mut().or(value.runs.last_mut()),
@@ -410,19 +410,19 @@ impl Block {
     /// Makes the last words bold.
     #[must_use]
     pub fn strong(self) -> Self {
-        self.last_words(|run| run.strong = true)
+        self.style_last_run(|run| run.strong = true)
     }
 
     /// Highlights the last words in yellow. Use it only for something that the narration mentions.
     #[must_use]
     pub fn marked(self) -> Self {
-        self.last_words(|run| (run.marked, run.strong) = (true, true))
+        self.style_last_run(|run| (run.marked, run.strong) = (true, true))
     }
 
     /// Sets the colour of the last words.
     #[must_use]
     pub fn tone(self, tone: Tone) -> Self {
-        self.last_words(|run| run.tone = tone)
+        self.style_last_run(|run| run.tone = tone)
     }
 
     /// Makes the last words grey, for secondary text.
@@ -434,20 +434,20 @@ impl Block {
     /// Sets the size of the last words.
     #[must_use]
     pub fn size(self, size: TextSize) -> Self {
-        self.last_words(|run| run.size = size)
+        self.style_last_run(|run| run.size = size)
     }
 
     /// Sets its weight in sharing the free width.
     #[must_use]
-    pub fn wide(self, parts: f32) -> Self {
-        let wide = Some(parts);
+    pub fn wide(self, weight: f32) -> Self {
+        let wide = Some(weight);
         Self { wide, ..self }
     }
 
     /// Sets its weight in sharing the free height.
     #[must_use]
-    pub fn high(self, parts: f32) -> Self {
-        let high = Some(parts);
+    pub fn high(self, weight: f32) -> Self {
+        let high = Some(weight);
         Self { high, ..self }
     }
 

@@ -19,9 +19,9 @@ const QUEUE_HEIGHT_MIN: f32 = 1.2;
 /// The limit on a heap's preferred height, as a multiple of the font size.
 const HEAP_HEIGHT_PREFERRED_MAX: f32 = 8.0;
 /// A dot's diameter as a fraction of the pitch.
-const DOT: f32 = 0.78;
+const DOT_DIAMETER: f32 = 0.78;
 /// The height of a group's label, as a multiple of its font size.
-const LABEL: f32 = 1.2;
+const LABEL_HEIGHT: f32 = 1.2;
 
 impl Dots {
     /// The number of items.
@@ -58,18 +58,18 @@ impl Dots {
             let pitch = (width / self.places() as f32).min(PITCH_MAX * sizes.unit);
             return (pitch.min(QUEUE_HEIGHT_MIN * sizes.unit), pitch);
         }
-        let bare = self.height(width, PITCH_MIN * sizes.unit);
+        let minimum = self.height(width, PITCH_MIN * sizes.unit);
         let preferred =
             self.height(width, PITCH_PREFERRED * sizes.unit) + self.labels(width, sizes);
         (
-            bare,
+            minimum,
             preferred
                 .min(HEAP_HEIGHT_PREFERRED_MAX * sizes.unit)
-                .max(bare),
+                .max(minimum),
         )
     }
 
-    fn shown(&self) -> impl Iterator<Item = &Group> {
+    fn non_empty_groups(&self) -> impl Iterator<Item = &Group> {
         self.groups.iter().filter(|group| group.count > 0)
     }
 
@@ -77,7 +77,7 @@ impl Dots {
     fn height(&self, width: f32, pitch: f32) -> f32 {
         let columns = (width / pitch + 0.001).max(1.0) as u32;
         let rows: u32 = self
-            .shown()
+            .non_empty_groups()
             .map(|group| group.count.div_ceil(columns))
             .sum();
         rows.max(self.room.div_ceil(columns)) as f32 * pitch
@@ -86,7 +86,10 @@ impl Dots {
     /// The total height of a heap's labels; 0 if any is too wide for it.
     fn labels(&self, width: f32, sizes: &Sizes) -> f32 {
         let size = sizes.of(TextSize::Small, sizes.unit);
-        let labels = || self.shown().filter(|group| !group.label.is_empty());
+        let labels = || {
+            self.non_empty_groups()
+                .filter(|group| !group.label.is_empty())
+        };
         let fits = |group: &Group| {
             measure::width(&group.label, size, Weight::Strong, Family::Sans) <= width
         };
@@ -119,7 +122,7 @@ impl Dots {
         let labelled = labelled.filter(|pitch| *pitch >= PITCH_VISIBLE * sizes.unit);
         // The last resort, if no pitch that divides the width fits the height: give each group one
         // row, even though the rows then do not fill the width.
-        let flat = rect.height / self.shown().count().max(1) as f32;
+        let flat = rect.height / self.non_empty_groups().count().max(1) as f32;
         labelled.or_else(|| widest(rect.height)).unwrap_or(flat)
     }
 
@@ -130,7 +133,7 @@ impl Dots {
 
     /// The diameter of dots at a pitch.
     pub(super) fn diameter(pitch: f32) -> f32 {
-        pitch * DOT
+        pitch * DOT_DIAMETER
     }
 
     /// Paints the dots at this pitch, and calls `named` with the position of each named one.
@@ -146,7 +149,7 @@ impl Dots {
             return self.paint_bar(list, rect, pitch, sizes);
         }
         let mut each = |list: &mut DisplayList, group: &'a Group, centers: &[Point]| {
-            signs(list, centers, pitch * DOT / 2.0, group);
+            signs(list, centers, pitch * DOT_DIAMETER / 2.0, group);
             // All dots of a group are alike, so the name goes to the one that is easiest to point
             // at.
             let middle = centers
@@ -172,8 +175,9 @@ impl Dots {
             };
             let mut centers = (0..places).map(|index| Point::new(first - index as f32 * pitch, y));
             for group in &self.groups {
-                let own: Vec<Point> = centers.by_ref().take(group.count as usize).collect();
-                each(list, group, &own);
+                let group_centers: Vec<Point> =
+                    centers.by_ref().take(group.count as usize).collect();
+                each(list, group, &group_centers);
             }
             let free = Paint::new(Tone::Muted, 0.4);
             list.circles(centers, pitch * 0.11, Some(free), None);
@@ -185,7 +189,7 @@ impl Dots {
         let labels = self.labels(rect.width, sizes);
         let has_labels =
             labels > 0.0 && self.height(rect.width, pitch) + labels <= rect.height + 0.01;
-        for group in self.shown() {
+        for group in self.non_empty_groups() {
             let center = |index: u32| {
                 let (column, row) = (index % columns, index / columns);
                 let x = left + column as f32 * pitch;
@@ -218,7 +222,7 @@ impl Dots {
             return list.omit(&format!("{} dots", self.count()));
         }
         let mut top = rect.bottom();
-        for group in self.shown() {
+        for group in self.non_empty_groups() {
             let height = group.count as f32 * pitch * pitch / rect.width;
             top -= height;
             let fill = Paint::new(group.tone.area(), if group.hollow { 0.4 } else { 1.0 });
@@ -229,7 +233,7 @@ impl Dots {
 }
 
 fn label(sizes: &Sizes) -> f32 {
-    sizes.of(TextSize::Small, sizes.unit) * LABEL
+    sizes.of(TextSize::Small, sizes.unit) * LABEL_HEIGHT
 }
 
 /// Draws a group's label above it.

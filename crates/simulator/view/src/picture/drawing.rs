@@ -33,8 +33,8 @@ impl Drawing {
     /// The minimum and preferred heights at this width.
     pub(super) fn heights(&self, width: f32, sizes: &Sizes) -> (f32, f32) {
         let scale = (width / self.width.max(1.0)).min(sizes.unit / FONT_SIZE);
-        let least = scale.min(SCALE_MIN * sizes.unit / FONT_SIZE);
-        (self.height * least, self.height * scale)
+        let min_scale = scale.min(SCALE_MIN * sizes.unit / FONT_SIZE);
+        (self.height * min_scale, self.height * scale)
     }
 
     /// Paints the drawing centred in a rectangle, as large as fits.

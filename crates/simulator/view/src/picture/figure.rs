@@ -9,14 +9,14 @@ use crate::measure;
 use crate::panel::Tone;
 
 /// The figure's maximum and minimum font size, as multiples of the picture's.
-const LARGEST: f32 = 2.6;
-const SMALLEST: f32 = 2.0;
+const MAX_FONT_SIZE: f32 = 2.6;
+const MIN_FONT_SIZE: f32 = 2.0;
 /// The figure's height, and the part of it above the baseline, as fractions of its font size.
 /// Digits have no descenders.
 const HEIGHT: f32 = 0.86;
-const ABOVE: f32 = 0.8;
+const ASCENT: f32 = 0.8;
 /// The caption's font size as a fraction of the figure's.
-const WORDS: f32 = 0.22;
+const CAPTION_RATIO: f32 = 0.22;
 /// The gap between the figure and a caption beside it.
 const GAP: f32 = 0.28;
 /// The caption stays beside the figure unless that shrinks the figure below this fraction of the
@@ -28,7 +28,7 @@ pub struct Fitted {
     pub size: f32,
     /// Whether the caption is beside the figure rather than beneath it.
     beside: bool,
-    words_height: f32,
+    caption_height: f32,
 }
 
 /// A figure and its caption.
@@ -43,7 +43,7 @@ pub struct Figure<'a> {
 impl<'a> Figure<'a> {
     /// The caption's text settings. It grows with the figure.
     fn letters(&self, size: f32) -> Letters<'a> {
-        let ordinary = (size * WORDS).max(self.sizes.unit);
+        let ordinary = (size * CAPTION_RATIO).max(self.sizes.unit);
         Letters {
             sizes: self.sizes,
             ordinary,
@@ -77,8 +77,8 @@ impl<'a> Figure<'a> {
         let letters = self.letters(0.0);
         let words = letters.widths(self.words).1;
         let small = (width - words) / (self.em() + GAP);
-        if small * WORDS > letters.ordinary {
-            width / (self.em() + GAP + WORDS * words / letters.ordinary)
+        if small * CAPTION_RATIO > letters.ordinary {
+            width / (self.em() + GAP + CAPTION_RATIO * words / letters.ordinary)
         } else {
             small.max(1.0)
         }
@@ -87,51 +87,51 @@ impl<'a> Figure<'a> {
     /// The minimum and preferred widths.
     pub fn widths(&self) -> (f32, f32) {
         let unit = self.sizes.unit;
-        let least = self.em() * SMALLEST * unit;
+        let minimum = self.em() * MIN_FONT_SIZE * unit;
         let word = self.letters(0.0).widths(self.words).0;
-        (least.max(word), self.width_beside(LARGEST * unit))
+        (minimum.max(word), self.width_beside(MAX_FONT_SIZE * unit))
     }
 
     /// The minimum and preferred heights at this width.
     pub fn heights(&self, width: f32) -> (f32, f32) {
         let best = self.fit(width, f32::INFINITY);
-        let least = SMALLEST * self.sizes.unit;
-        let least = if self.width_beside(least) <= width {
-            let room = width - (self.em() + GAP) * least;
-            let words = self.letters(least).height(self.words, room);
-            words.max(HEIGHT * least)
+        let minimum = MIN_FONT_SIZE * self.sizes.unit;
+        let minimum = if self.width_beside(minimum) <= width {
+            let caption_width = width - (self.em() + GAP) * minimum;
+            let words = self.letters(minimum).height(self.words, caption_width);
+            words.max(HEIGHT * minimum)
         } else {
-            HEIGHT * least + self.letters(least).height(self.words, width)
+            HEIGHT * minimum + self.letters(minimum).height(self.words, width)
         };
         let preferred = if best.beside {
             HEIGHT * best.size
         } else {
-            HEIGHT * best.size + best.words_height
+            HEIGHT * best.size + best.caption_height
         };
-        (least, preferred.max(least))
+        (minimum, preferred.max(minimum))
     }
 
     /// The largest layout that fits an area.
     pub fn fit(&self, width: f32, height: f32) -> Fitted {
-        let largest = (LARGEST * self.sizes.unit)
+        let largest = (MAX_FONT_SIZE * self.sizes.unit)
             .min(self.largest)
             .min(width / self.em());
         let beside = largest.min(height / HEIGHT).min(self.largest_beside(width));
-        let words_height = self.letters(largest).height(self.words, width);
+        let caption_height = self.letters(largest).height(self.words, width);
         // Keep the figure larger than its caption, however little room there is.
-        let beneath = largest.min((height - words_height) / HEIGHT);
+        let beneath = largest.min((height - caption_height) / HEIGHT);
         let beneath = beneath.max(1.6 * self.sizes.unit);
         if self.words.is_empty() || beside >= beneath * BESIDE_RATIO_MIN {
             return Fitted {
                 size: beside,
                 beside: true,
-                words_height: 0.0,
+                caption_height: 0.0,
             };
         }
         Fitted {
             size: beneath,
             beside: false,
-            words_height,
+            caption_height,
         }
     }
 
@@ -139,7 +139,7 @@ impl<'a> Figure<'a> {
     pub fn paint(&self, list: &mut DisplayList, rect: Rect, on: Option<Tone>) {
         let fitted = self.fit(rect.width, rect.height);
         let size = fitted.size;
-        let base = rect.y + size * ABOVE;
+        let base = rect.y + size * ASCENT;
         let is_marked = self.value.runs.first().is_some_and(|run| run.marked);
         if is_marked {
             let mark = Rect::new(

@@ -65,7 +65,7 @@ pub enum Fill {
 }
 
 /// The opacity of the muted grey in a soft background.
-const SOFT: f32 = 0.08;
+const SOFT_OPACITY: f32 = 0.08;
 
 impl Line {
     /// The stroke for this style, in a tone and at a font size.
@@ -110,15 +110,15 @@ impl Frame {
         // Inset the outline so that it stays within the rectangle.
         let half = outline.map_or(0.0, |stroke| stroke.width / 2.0);
         let rect = rect.inset(half, half);
-        let least = rect.width.min(rect.height) / 2.0;
+        let max_radius = rect.width.min(rect.height) / 2.0;
         let radius = match self.shape {
-            FrameShape::Round => least,
-            _ => (unit * 0.45).min(least * 0.4),
+            FrameShape::Round => max_radius,
+            _ => (unit * 0.45).min(max_radius * 0.4),
         };
         match self.fill {
             Fill::None => {}
             Fill::Soft => {
-                let paint = Paint::new(Tone::Muted, SOFT);
+                let paint = Paint::new(Tone::Muted, SOFT_OPACITY);
                 list.rect(rect, radius, Some(paint), None);
             }
             Fill::Solid(tone) => list.rect(rect, radius, Some(tone.area().into()), None),

@@ -16,19 +16,19 @@ use crate::panel::Tone;
 
 /// A block's size requirements along one axis.
 #[derive(Clone, Copy, Debug, Default)]
-struct Need {
-    least: f32,
+struct Requirement {
+    minimum: f32,
     preferred: f32,
     /// Its weight in sharing free space. With 0, it never exceeds its preferred length.
     share: f32,
     optional: bool,
 }
 
-impl Need {
-    fn fixed((least, preferred): (f32, f32)) -> Self {
+impl Requirement {
+    fn fixed((minimum, preferred): (f32, f32)) -> Self {
         Self {
-            least,
-            preferred: preferred.max(least),
+            minimum,
+            preferred: preferred.max(minimum),
             ..Self::default()
         }
     }
@@ -47,7 +47,7 @@ impl Need {
 
     fn padded(self, length: f32) -> Self {
         Self {
-            least: self.least + length,
+            minimum: self.minimum + length,
             preferred: self.preferred + length,
             ..self
         }
@@ -55,107 +55,141 @@ impl Need {
 
     /// The combined requirements of blocks that share the same extent along the axis, such as the
     /// heights of the blocks in one row.
-    fn of_all(needs: impl Iterator<Item = Self>) -> Self {
+    fn of_all(requirements: impl Iterator<Item = Self>) -> Self {
         let none = Self {
             optional: true,
             ..Self::default()
         };
-        needs.fold(none, |all, need| Self {
-            least: all.least.max(need.least),
-            preferred: all.preferred.max(need.preferred),
-            share: all.share.max(need.share),
-            optional: all.optional && need.optional,
+        requirements.fold(none, |all, requirement| Self {
+            minimum: all.minimum.max(requirement.minimum),
+            preferred: all.preferred.max(requirement.preferred),
+            share: all.share.max(requirement.share),
+            optional: all.optional && requirement.optional,
         })
     }
 
     /// The total requirements of blocks in sequence along the axis.
-    fn sum(needs: &[Self], gap: f32) -> Self {
-        let gaps = gap * needs.len().saturating_sub(1) as f32;
-        let needed = needs.iter().filter(|need| !need.optional);
+    fn sum(requirements: &[Self], gap: f32) -> Self {
+        let gaps = gap * requirements.len().saturating_sub(1) as f32;
+        let needed = requirements
+            .iter()
+            .filter(|requirement| !requirement.optional);
         Self {
-            least: needed.map(|need| need.least).sum::<f32>() + gaps,
-            preferred: needs.iter().map(|need| need.preferred).sum::<f32>() + gaps,
-            share: f32::from(needs.iter().any(Self::grows)),
+            minimum: needed.map(|requirement| requirement.minimum).sum::<f32>() + gaps,
+            preferred: requirements
+                .iter()
+                .map(|requirement| requirement.preferred)
+                .sum::<f32>()
+                + gaps,
+            share: f32::from(requirements.iter().any(Self::grows)),
             optional: false,
         }
     }
 }
 
-/// Divides `room` among blocks along one axis. Every block first gets its minimum. Next, space is
+/// Divides `available` among blocks along one axis. Every block first gets its minimum. Next, space is
 /// reserved for the growing blocks' preferred lengths, and then the fixed blocks expand to theirs.
 /// The growing blocks share whatever is left. An optional block that is left out gets `None`.
-fn share_out(needs: &[Need], gap: f32, room: f32) -> Vec<Option<f32>> {
-    let mut kept: Vec<bool> = vec![true; needs.len()];
-    let sum = |kept: &[bool], of: fn(&Need) -> f32| -> f32 {
-        let all = needs.iter().zip(kept).filter(|(_, kept)| **kept);
-        all.map(|(need, _)| of(need)).sum()
+fn distribute(requirements: &[Requirement], gap: f32, available: f32) -> Vec<Option<f32>> {
+    let mut included: Vec<bool> = vec![true; requirements.len()];
+    let sum = |included: &[bool], of: fn(&Requirement) -> f32| -> f32 {
+        let all = requirements
+            .iter()
+            .zip(included)
+            .filter(|(_, included)| **included);
+        all.map(|(requirement, _)| of(requirement)).sum()
     };
-    let gaps = |kept: &[bool]| {
-        let count = kept.iter().filter(|kept| **kept).count();
+    let gaps = |included: &[bool]| {
+        let count = included.iter().filter(|included| **included).count();
         gap * count.saturating_sub(1) as f32
     };
-    let wanted: fn(&Need) -> f32 = |need| {
-        if need.grows() {
-            need.preferred
+    let target_length: fn(&Requirement) -> f32 = |requirement| {
+        if requirement.grows() {
+            requirement.preferred
         } else {
-            need.least
+            requirement.minimum
         }
     };
-    for index in (0..needs.len()).rev() {
-        if needs[index].optional && sum(&kept, wanted) + gaps(&kept) > room + 0.01 {
-            kept[index] = false;
+    for index in (0..requirements.len()).rev() {
+        if requirements[index].optional
+            && sum(&included, target_length) + gaps(&included) > available + 0.01
+        {
+            included[index] = false;
         }
     }
-    let room = (room - gaps(&kept)).max(0.0);
-    let least = sum(&kept, |need| need.least);
-    let shares = |need: &Need, least: f32| if need.grows() { 0.0 } else { least };
-    if least > room {
+    let available = (available - gaps(&included)).max(0.0);
+    let minimum = sum(&included, |requirement| requirement.minimum);
+    let unless_growing =
+        |requirement: &Requirement, minimum: f32| if requirement.grows() { 0.0 } else { minimum };
+    if minimum > available {
         // Text cannot shrink, so growing blocks shrink first.
-        let fixed = sum(&kept, |need| if need.grows() { 0.0 } else { need.least });
-        let growing = least - fixed;
-        let (words, others) = if fixed < room {
-            (1.0, (room - fixed) / growing)
+        let fixed = sum(&included, |requirement| {
+            if requirement.grows() {
+                0.0
+            } else {
+                requirement.minimum
+            }
+        });
+        let growing = minimum - fixed;
+        let (fixed_scale, growing_scale) = if fixed < available {
+            (1.0, (available - fixed) / growing)
         } else {
-            (room / fixed, 0.0)
+            (available / fixed, 0.0)
         };
-        let length = |need: &Need| need.least * if need.grows() { others } else { words };
-        let lengths = needs.iter().map(length).zip(kept);
+        let length = |requirement: &Requirement| {
+            requirement.minimum
+                * if requirement.grows() {
+                    growing_scale
+                } else {
+                    fixed_scale
+                }
+        };
+        let lengths = requirements.iter().map(length).zip(included);
         return lengths
-            .map(|(length, kept)| kept.then_some(length))
+            .map(|(length, included)| included.then_some(length))
             .collect();
     }
-    let reserved = sum(&kept, |need| {
-        if need.grows() {
-            need.preferred - need.least
+    let reserved = sum(&included, |requirement| {
+        if requirement.grows() {
+            requirement.preferred - requirement.minimum
         } else {
             0.0
         }
     });
-    let mut spare = (room - least - reserved).max(0.0);
-    let mut free = room;
-    let mut lengths: Vec<Option<f32>> = Vec::with_capacity(needs.len());
-    for (need, kept) in needs.iter().zip(&kept) {
-        let more = shares(need, need.preferred - need.least).min(spare);
+    let mut spare = (available - minimum - reserved).max(0.0);
+    let mut free = available;
+    let mut lengths: Vec<Option<f32>> = Vec::with_capacity(requirements.len());
+    for (requirement, included) in requirements.iter().zip(&included) {
+        let more =
+            unless_growing(requirement, requirement.preferred - requirement.minimum).min(spare);
         spare -= more;
-        let length = need.least + more;
-        free -= if *kept { shares(need, length) } else { 0.0 };
-        lengths.push(kept.then_some(length));
+        let length = requirement.minimum + more;
+        free -= if *included {
+            unless_growing(requirement, length)
+        } else {
+            0.0
+        };
+        lengths.push(included.then_some(length));
     }
     // Share the free space by weight. A block that would get less than its minimum keeps the
     // minimum instead.
-    let mut open: Vec<usize> = (0..needs.len())
-        .filter(|at| kept[*at] && needs[*at].grows())
+    let mut unresolved: Vec<usize> = (0..requirements.len())
+        .filter(|at| included[*at] && requirements[*at].grows())
         .collect();
     loop {
-        let part = free / open.iter().map(|at| needs[*at].share).sum::<f32>();
-        let short = |at: &usize| needs[*at].share * part < needs[*at].least;
-        let Some(place) = open.iter().position(short) else {
-            for at in open {
-                lengths[at] = Some(needs[at].share * part);
+        let part = free
+            / unresolved
+                .iter()
+                .map(|at| requirements[*at].share)
+                .sum::<f32>();
+        let short = |at: &usize| requirements[*at].share * part < requirements[*at].minimum;
+        let Some(place) = unresolved.iter().position(short) else {
+            for at in unresolved {
+                lengths[at] = Some(requirements[at].share * part);
             }
             return lengths;
         };
-        free -= needs[open.swap_remove(place)].least;
+        free -= requirements[unresolved.swap_remove(place)].minimum;
     }
 }
 
@@ -176,7 +210,7 @@ pub struct Layout<'a> {
     pub sizes: Sizes,
     pub placed: Vec<Placed<'a>>,
     /// Memoises width requirements by the block's address, since each is needed many times.
-    widths: RefCell<BTreeMap<*const Block, Need>>,
+    widths: RefCell<BTreeMap<*const Block, Requirement>>,
 }
 
 impl<'a> Layout<'a> {
@@ -214,34 +248,34 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn width(&self, block: &'a Block) -> Need {
+    fn width(&self, block: &'a Block) -> Requirement {
         let known = self
             .widths
             .borrow()
             .get(&std::ptr::from_ref(block))
             .copied();
         known.unwrap_or_else(|| {
-            let need = self.measured(block);
-            self.widths.borrow_mut().insert(block, need);
-            need
+            let requirement = self.measure_width(block);
+            self.widths.borrow_mut().insert(block, requirement);
+            requirement
         })
     }
 
-    fn measured(&self, block: &'a Block) -> Need {
+    fn measure_width(&self, block: &'a Block) -> Requirement {
         let unit = self.sizes.unit;
-        let need = match &block.content {
-            Content::Nothing => Need::default(),
-            Content::Text(text) => Need::fixed(Letters::of(&self.sizes).widths(text)),
-            Content::Figure(value, words) => Need::fixed(self.figure(value, words).widths()),
-            Content::Dots(dots) if dots.is_one() => Need::fixed((unit, 1.6 * unit)),
-            Content::Dots(dots) => Need::growing(dots.widths(&self.sizes)),
+        let requirement = match &block.content {
+            Content::Nothing => Requirement::default(),
+            Content::Text(text) => Requirement::fixed(Letters::of(&self.sizes).widths(text)),
+            Content::Figure(value, words) => Requirement::fixed(self.figure(value, words).widths()),
+            Content::Dots(dots) if dots.is_one() => Requirement::fixed((unit, 1.6 * unit)),
+            Content::Dots(dots) => Requirement::growing(dots.widths(&self.sizes)),
             Content::Grid(grid) => {
                 let columns = self.columns(grid, grid.columns as usize);
-                let mut need = Need::sum(&columns, grid.gap * unit);
+                let mut requirement = Requirement::sum(&columns, grid.gap * unit);
                 if grid.wraps {
-                    need.least = Need::of_all(columns.into_iter()).least;
+                    requirement.minimum = Requirement::of_all(columns.into_iter()).minimum;
                 }
-                need
+                requirement
             }
             Content::Track(track) => {
                 // Prefer a width at which the text in its boxes fits.
@@ -253,85 +287,96 @@ impl<'a> Layout<'a> {
                     self.width(block).preferred / (track.part(*to) - track.part(*from))
                 });
                 let preferred = needed.fold(14.0 * unit, f32::max).min(30.0 * unit);
-                Need::growing((8.0 * unit, preferred))
+                Requirement::growing((8.0 * unit, preferred))
             }
-            Content::Places(_) | Content::Cluster(_) => Need::growing((10.0 * unit, 20.0 * unit)),
+            Content::Places(_) | Content::Cluster(_) => {
+                Requirement::growing((10.0 * unit, 20.0 * unit))
+            }
             Content::Either(blocks) => {
-                let least = blocks
+                let minimum = blocks
                     .iter()
-                    .map(|alternative| self.width(alternative).least);
-                let least = least.fold(f32::INFINITY, f32::min);
+                    .map(|alternative| self.width(alternative).minimum);
+                let minimum = minimum.fold(f32::INFINITY, f32::min);
                 let first = blocks.first().map(|alternative| self.width(alternative));
-                first.map_or(Need::default(), |first| Need { least, ..first })
+                first.map_or(Requirement::default(), |first| Requirement {
+                    minimum,
+                    ..first
+                })
             }
             Content::Drawing(_) if block.as_chart().is_some() => {
-                Need::growing((15.0 * unit, 24.0 * unit))
+                Requirement::growing((15.0 * unit, 24.0 * unit))
             }
-            Content::Drawing(drawing) => Need::fixed(drawing.widths(&self.sizes)),
+            Content::Drawing(drawing) => Requirement::fixed(drawing.widths(&self.sizes)),
         };
-        let mut need = need.padded(2.0 * self.padding(block).0);
+        let mut requirement = requirement.padded(2.0 * self.padding(block).0);
         if block.frame.shape == FrameShape::Round {
             // A circle is as wide as high.
-            let height = self.height(block, need.preferred).preferred;
-            need = Need {
-                least: need.least.max(height),
-                preferred: need.preferred.max(height),
-                ..need
+            let height = self.height(block, requirement.preferred).preferred;
+            requirement = Requirement {
+                minimum: requirement.minimum.max(height),
+                preferred: requirement.preferred.max(height),
+                ..requirement
             };
         }
-        Need {
-            share: block.wide.unwrap_or(need.share),
+        Requirement {
+            share: block.wide.unwrap_or(requirement.share),
             optional: block.optional,
-            ..need
+            ..requirement
         }
     }
 
     /// A block's height requirements at a given width.
-    fn height(&self, block: &'a Block, width: f32) -> Need {
+    fn height(&self, block: &'a Block, width: f32) -> Requirement {
         let (unit, (dx, dy)) = (self.sizes.unit, self.padding(block));
         let inner = (width - 2.0 * dx).max(1.0);
-        let need = match &block.content {
-            Content::Nothing => Need::default(),
+        let requirement = match &block.content {
+            Content::Nothing => Requirement::default(),
             Content::Text(text) => {
                 let height = Letters::of(&self.sizes).height(text, inner);
-                Need::fixed((height, height))
+                Requirement::fixed((height, height))
             }
-            Content::Figure(value, words) => Need::fixed(self.figure(value, words).heights(inner)),
-            Content::Dots(dots) if dots.queue => Need::fixed(dots.heights(inner, &self.sizes)),
+            Content::Figure(value, words) => {
+                Requirement::fixed(self.figure(value, words).heights(inner))
+            }
+            Content::Dots(dots) if dots.queue => {
+                Requirement::fixed(dots.heights(inner, &self.sizes))
+            }
             Content::Dots(dots) => {
-                let (least, preferred) = dots.heights(inner, &self.sizes);
+                let (minimum, preferred) = dots.heights(inner, &self.sizes);
                 // A nearly empty box still shows room for more.
-                let room = if block.frame.encloses() { 4.0 } else { 0.0 };
-                Need::growing((least, preferred.max(room * unit)))
+                let min_rows = if block.frame.encloses() { 4.0 } else { 0.0 };
+                Requirement::growing((minimum, preferred.max(min_rows * unit)))
             }
             Content::Grid(grid) => {
                 let (_, rows) = self.rows(grid, inner);
-                Need::sum(&rows, grid.gap * unit)
+                Requirement::sum(&rows, grid.gap * unit)
             }
             Content::Track(track) => self.track_height(track, inner),
-            Content::Places(_) | Content::Cluster(_) => Need::growing((10.0 * unit, 16.0 * unit)),
+            Content::Places(_) | Content::Cluster(_) => {
+                Requirement::growing((10.0 * unit, 16.0 * unit))
+            }
             Content::Either(blocks) => {
-                let least = blocks
+                let minimum = blocks
                     .iter()
-                    .map(|alternative| self.height(alternative, inner).least);
-                let least = least.fold(f32::INFINITY, f32::min);
+                    .map(|alternative| self.height(alternative, inner).minimum);
+                let minimum = minimum.fold(f32::INFINITY, f32::min);
                 match self.choose(blocks, inner, f32::INFINITY) {
-                    Some(block) => Need {
-                        least,
+                    Some(block) => Requirement {
+                        minimum,
                         ..self.height(block, inner)
                     },
-                    None => Need::default(),
+                    None => Requirement::default(),
                 }
             }
             Content::Drawing(drawing) => match block.as_chart() {
-                Some(chart) => Need::growing(chart.heights(inner, self.sizes)),
-                None => Need::fixed(drawing.heights(inner, &self.sizes)),
+                Some(chart) => Requirement::growing(chart.heights(inner, self.sizes)),
+                None => Requirement::fixed(drawing.heights(inner, &self.sizes)),
             },
         };
-        Need {
-            share: block.high.unwrap_or(need.share),
+        Requirement {
+            share: block.high.unwrap_or(requirement.share),
             optional: block.optional,
-            ..need.padded(2.0 * dy)
+            ..requirement.padded(2.0 * dy)
         }
     }
 
@@ -348,38 +393,38 @@ impl<'a> Layout<'a> {
     /// The first block for which there is room, or the last.
     fn choose(&self, blocks: &'a [Block], width: f32, height: f32) -> Option<&'a Block> {
         let fits = |block: &&'a Block| {
-            self.width(block).least <= width + 0.01
-                && self.height(block, width).least <= height + 0.01
+            self.width(block).minimum <= width + 0.01
+                && self.height(block, width).minimum <= height + 0.01
         };
         blocks.iter().find(fits).or(blocks.last())
     }
 
-    fn columns(&self, grid: &'a Grid, columns: usize) -> Vec<Need> {
+    fn columns(&self, grid: &'a Grid, columns: usize) -> Vec<Requirement> {
         let column = |column: usize| {
             let blocks = grid.blocks.iter().skip(column).step_by(columns.max(1));
-            Need::of_all(blocks.map(|block| self.width(block)))
+            Requirement::of_all(blocks.map(|block| self.width(block)))
         };
         (0..columns).map(column).collect()
     }
 
     /// A grid's column widths and its rows' height requirements, at a given width.
-    fn rows(&self, grid: &'a Grid, width: f32) -> (Vec<Option<f32>>, Vec<Need>) {
+    fn rows(&self, grid: &'a Grid, width: f32) -> (Vec<Option<f32>>, Vec<Requirement>) {
         let gap = grid.gap * self.sizes.unit;
         let mut columns = self.columns(grid, grid.columns as usize);
-        if grid.wraps && Need::sum(&columns, gap).least > width + 0.01 {
+        if grid.wraps && Requirement::sum(&columns, gap).minimum > width + 0.01 {
             columns = self.columns(grid, 1);
         }
         let widths = match columns.len() {
             // A single column gets the whole width.
             1 => vec![Some(width)],
-            _ => self.with_even_heaps(grid, share_out(&columns, gap, width)),
+            _ => self.with_even_heaps(grid, distribute(&columns, gap, width)),
         };
         let rows = grid.blocks.chunks(widths.len().max(1)).map(|row| {
             let heights = row.iter().zip(&widths).filter_map(|(block, width)| {
-                let width = self.taken(block, (*width)?);
+                let width = self.width_in_cell(block, (*width)?);
                 Some(self.height(block, width))
             });
-            Need::of_all(heights)
+            Requirement::of_all(heights)
         });
         let rows = rows.collect();
         (widths, rows)
@@ -401,7 +446,7 @@ impl<'a> Layout<'a> {
         let total: f32 = heaps.iter().filter_map(|index| widths[*index]).sum();
         let even = total / heaps.len().max(1) as f32;
         let mut blocks = heaps.iter().flat_map(|index| column(*index));
-        if blocks.all(|block| is_heap(block) || self.width(block).least <= even) {
+        if blocks.all(|block| is_heap(block) || self.width(block).minimum <= even) {
             for index in heaps {
                 widths[index] = Some(even);
             }
@@ -411,16 +456,16 @@ impl<'a> Layout<'a> {
 
     /// The width that a block takes in a cell. Unframed text takes all of it, and aligns itself
     /// within it.
-    fn taken(&self, block: &'a Block, width: f32) -> f32 {
-        let is_words = matches!(block.content, Content::Text(_) | Content::Figure(..));
-        let need = self.width(block);
-        if need.grows() || is_words && !block.frame.encloses() {
+    fn width_in_cell(&self, block: &'a Block, width: f32) -> f32 {
+        let is_text = matches!(block.content, Content::Text(_) | Content::Figure(..));
+        let requirement = self.width(block);
+        if requirement.grows() || is_text && !block.frame.encloses() {
             return width;
         }
-        need.preferred.min(width)
+        requirement.preferred.min(width)
     }
 
-    fn track_height(&self, track: &'a Track, width: f32) -> Need {
+    fn track_height(&self, track: &'a Track, width: f32) -> Requirement {
         let heights = track.spans.iter().map(|(from, to, block)| {
             let across = (track.part(*to) - track.part(*from)) * width;
             let width = if from < to {
@@ -428,19 +473,19 @@ impl<'a> Layout<'a> {
             } else {
                 self.width(block).preferred
             };
-            let need = self.height(block, width);
+            let requirement = self.height(block, width);
             // A framed block over an interval is as high as the track.
-            let share = f32::from(from < to && block.frame.encloses() || need.grows());
-            let preferred = need.preferred.max(share * 2.6 * self.sizes.unit);
-            Need {
+            let share = f32::from(from < to && block.frame.encloses() || requirement.grows());
+            let preferred = requirement.preferred.max(share * 2.6 * self.sizes.unit);
+            Requirement {
                 share,
                 preferred,
-                ..need
+                ..requirement
             }
         });
-        Need {
+        Requirement {
             optional: false,
-            ..Need::of_all(heights)
+            ..Requirement::of_all(heights)
         }
     }
 
@@ -500,7 +545,7 @@ impl<'a> Layout<'a> {
     fn place_grid(&mut self, grid: &'a Grid, place: Rect, on: Option<Tone>) {
         let gap = grid.gap * self.sizes.unit;
         let (widths, rows) = self.rows(grid, place.width);
-        let heights = share_out(&rows, gap, place.height);
+        let heights = distribute(&rows, gap, place.height);
         let mut y = place.y;
         for (row, height) in grid.blocks.chunks(widths.len().max(1)).zip(&heights) {
             let Some(height) = *height else { continue };
@@ -517,12 +562,12 @@ impl<'a> Layout<'a> {
 
     /// A block's rectangle in a cell of a grid.
     fn within(&self, block: &'a Block, cell: Rect) -> Rect {
-        let width = self.taken(block, cell.width);
-        let need = self.height(block, width);
-        let height = if need.grows() {
+        let width = self.width_in_cell(block, cell.width);
+        let requirement = self.height(block, width);
+        let height = if requirement.grows() {
             cell.height
         } else {
-            need.preferred.min(cell.height)
+            requirement.preferred.min(cell.height)
         };
         let x = cell.x + (cell.width - width) * part(block.across);
         let y = cell.y + (cell.height - height) * part(block.down);
@@ -540,14 +585,14 @@ impl<'a> Layout<'a> {
             if block.frame.encloses() || matches!(block.content, Content::Grid(_)) {
                 return rect;
             }
-            let need = self.height(block, rect.width);
-            let height = if need.grows() {
+            let requirement = self.height(block, rect.width);
+            let height = if requirement.grows() {
                 rect.height
             } else {
-                need.preferred.min(rect.height)
+                requirement.preferred.min(rect.height)
             };
             // An underline runs through the middle of the track, with its text above it.
-            let y = if is_line && !need.grows() {
+            let y = if is_line && !requirement.grows() {
                 (place.center().y - height).max(place.y)
             } else {
                 place.y + (place.height - height) * part(block.down)
@@ -555,11 +600,11 @@ impl<'a> Layout<'a> {
             return Rect::new(rect.x, y, rect.width, height);
         }
         let width = self.width(block).preferred.min(place.width);
-        let need = self.height(block, width);
-        let height = if need.grows() {
+        let requirement = self.height(block, width);
+        let height = if requirement.grows() {
             place.height
         } else {
-            need.preferred.min(place.height)
+            requirement.preferred.min(place.height)
         };
         let x = (left - width / 2.0).min(place.right() - width).max(place.x);
         let y = place.y + (place.height - height) * part(block.down);
@@ -591,24 +636,24 @@ mod tests {
 
     #[test]
     fn growing_blocks_share_the_free_space() {
-        let fixed = Need::fixed((10.0, 30.0));
-        let grows = Need::growing((20.0, 50.0));
-        let optional = Need {
+        let fixed = Requirement::fixed((10.0, 30.0));
+        let grows = Requirement::growing((20.0, 50.0));
+        let optional = Requirement {
             optional: true,
             ..fixed
         };
-        let lengths = |needs: &[Need], room| -> Vec<f32> {
-            let lengths = share_out(needs, 10.0, room);
+        let lengths = |requirements: &[Requirement], available| -> Vec<f32> {
+            let lengths = distribute(requirements, 10.0, available);
             lengths
                 .into_iter()
                 .map(|length| length.unwrap_or(-1.0))
                 .collect()
         };
-        let wide = Need {
+        let wide = Requirement {
             share: 3.0,
             ..grows
         };
-        for (needs, room, expected) in [
+        for (requirements, available, expected) in [
             (&[fixed, grows][..], 200.0, &[30.0, 160.0][..]),
             // Growing blocks get their preferred length before the others do.
             (&[fixed, grows], 75.0, &[15.0, 50.0]),
@@ -622,14 +667,14 @@ mod tests {
             (&[grows, optional], 60.0, &[60.0, -1.0]),
             (&[], 60.0, &[]),
         ] {
-            let found = lengths(needs, room);
+            let found = lengths(requirements, available);
             let near = found
                 .iter()
                 .zip(expected)
                 .all(|(a, b)| (a - b).abs() < 0.01);
             assert!(
                 near && found.len() == expected.len(),
-                "{room}: {found:?}, not {expected:?}"
+                "{available}: {found:?}, not {expected:?}"
             );
         }
     }

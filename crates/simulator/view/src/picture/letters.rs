@@ -9,7 +9,7 @@ use crate::panel::Tone;
 /// The distance between baselines, as a multiple of the font size.
 const LEADING: f32 = 1.25;
 /// The part of that distance above the baseline.
-const ABOVE: f32 = 0.93;
+const ASCENT: f32 = 0.93;
 
 /// Words of one style on one line.
 struct Piece<'a> {
@@ -95,12 +95,12 @@ impl<'s> Letters<'s> {
             }
             let words = rest.trim_start_matches(' ');
             let space = self.width(run, &rest[..rest.len() - words.len()]);
-            let room = limit - line.width - space;
-            let fitting = self.fitting(run, words, room);
+            let available_width = limit - line.width - space;
+            let fitting_len = self.fitting_len(run, words, available_width);
             // The separating space may also be at the end of the previous run.
-            let is_parted = |last: &Piece| space > 0.0 || last.x + last.width < line.width;
-            let may_break = line.pieces.last().is_some_and(is_parted);
-            let taken = match fitting {
+            let is_separated = |last: &Piece| space > 0.0 || last.x + last.width < line.width;
+            let may_break = line.pieces.last().is_some_and(is_separated);
+            let taken = match fitting_len {
                 0 if may_break => {
                     lines.push(LineOfText::default());
                     continue;
@@ -134,12 +134,12 @@ impl<'s> Letters<'s> {
     }
 
     /// The length in bytes of the longest prefix of whole words that fits a width.
-    fn fitting(&self, run: &Run, words: &str, room: f32) -> usize {
-        if self.width(run, words.trim_end()) <= room + 0.01 {
+    fn fitting_len(&self, run: &Run, words: &str, available_width: f32) -> usize {
+        if self.width(run, words.trim_end()) <= available_width + 0.01 {
             return words.trim_end().len();
         }
         let ends = words.match_indices(' ').map(|(at, _)| at);
-        let fits = ends.take_while(|at| self.width(run, &words[..*at]) <= room);
+        let fits = ends.take_while(|at| self.width(run, &words[..*at]) <= available_width);
         fits.last().unwrap_or(0)
     }
 
@@ -158,14 +158,17 @@ impl<'s> Letters<'s> {
             height += line.size * LEADING;
             height <= rect.height + 1.0
         };
-        let shown = lines.iter().take_while(fits).count();
-        for piece in lines[shown..].iter().flat_map(|line| &line.pieces) {
+        let visible_lines = lines.iter().take_while(fits).count();
+        for piece in lines[visible_lines..].iter().flat_map(|line| &line.pieces) {
             list.omit(piece.words);
         }
-        let height: f32 = lines[..shown].iter().map(|line| line.size * LEADING).sum();
+        let height: f32 = lines[..visible_lines]
+            .iter()
+            .map(|line| line.size * LEADING)
+            .sum();
         let mut y = rect.y + (rect.height - height) * part(down);
-        for line in &lines[..shown] {
-            let base = y + line.size * ABOVE;
+        for line in &lines[..visible_lines] {
+            let base = y + line.size * ASCENT;
             self.line(list, line, rect, base, across, on);
             y += line.size * LEADING;
         }
@@ -191,9 +194,14 @@ impl<'s> Letters<'s> {
         for piece in &line.pieces {
             let size = self.size(piece.run);
             let run = piece.run;
-            let room = rect.right() - left - piece.x;
-            let (words, cut) =
-                measure::fit(piece.words, room + 0.1, size, weight(run), family(run));
+            let available_width = rect.right() - left - piece.x;
+            let (words, cut) = measure::fit(
+                piece.words,
+                available_width + 0.1,
+                size,
+                weight(run),
+                family(run),
+            );
             if cut {
                 list.omit(piece.words);
             }
@@ -201,13 +209,13 @@ impl<'s> Letters<'s> {
                 continue;
             }
             let x = left + piece.x;
-            let mut ground = on;
+            let mut background = on;
             if run.marked {
-                let width = piece.width.min(room);
+                let width = piece.width.min(available_width);
                 let pad = size * 0.14;
                 let mark = Rect::new(x - pad, base - size * 0.85, width + 2.0 * pad, size * 1.1);
                 list.rect(mark, 2.0, Some(Tone::Mark.into()), None);
-                ground = Some(Tone::Mark);
+                background = Some(Tone::Mark);
             }
             let anchor = if cut { Anchor::Start } else { anchor };
             let content = list.add_text(|out| {
@@ -218,13 +226,13 @@ impl<'s> Letters<'s> {
             });
             let text = crate::display::Text {
                 content,
-                at: Point::new(x + piece.width * part_of(anchor), base),
+                at: Point::new(x + piece.width * anchor_fraction(anchor), base),
                 anchor,
                 size,
                 weight: weight(run),
                 family: family(run),
                 halo: false,
-                on: ground,
+                on: background,
             };
             list.text_span(text, Paint::from(run.tone));
         }
@@ -255,7 +263,7 @@ pub fn part(align: Align) -> f32 {
     }
 }
 
-fn part_of(anchor: Anchor) -> f32 {
+fn anchor_fraction(anchor: Anchor) -> f32 {
     match anchor {
         Anchor::Start => 0.0,
         Anchor::Middle => 0.5,

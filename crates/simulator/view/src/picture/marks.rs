@@ -6,7 +6,7 @@ use super::{Block, Content, Picture, Run, Text, TextSize};
 /// on their own, plus 1 if the text is already bold or large.
 type Score = u8;
 /// The score for a match with a chart's label, which can only match as a whole.
-const CHART_LABEL: Score = 3;
+const CHART_LABEL_SCORE: Score = 3;
 
 impl Picture {
     /// The best score for these words among the picture's texts; 0 if none contains them.
@@ -22,20 +22,20 @@ impl Picture {
             .iter()
             .for_each(|band| each_text(&band.block, &mut visit));
         if self.charts().iter().any(|chart| chart.says(words)) {
-            best.max(CHART_LABEL)
+            best.max(CHART_LABEL_SCORE)
         } else {
             best
         }
     }
 
-    /// Highlights the words wherever they match with exactly the score `as_well_as`; see
+    /// Highlights the words wherever they match with exactly the score `target_score`; see
     /// [`Picture::says`].
-    pub fn mark(&mut self, words: &str, as_well_as: u8) {
-        if as_well_as == CHART_LABEL {
+    pub fn mark(&mut self, words: &str, target_score: u8) {
+        if target_score == CHART_LABEL_SCORE {
             self.root.change_charts(&mut |chart| chart.highlight(words));
         }
-        if as_well_as > 0 {
-            let mut change = |text: &mut Text| mark(text, words, as_well_as);
+        if target_score > 0 {
+            let mut change = |text: &mut Text| mark(text, words, target_score);
             each_text_mut(&mut self.root, &mut change);
             let bands = self.bands.iter_mut();
             bands.for_each(|band| each_text_mut(&mut band.block, &mut change));
@@ -43,8 +43,8 @@ impl Picture {
     }
 }
 
-fn score(run: &Run, words: &str) -> Score {
-    let Some((before, after)) = find(&run.words, words) else {
+fn score(run: &Run, phrase: &str) -> Score {
+    let Some((before, after)) = find(&run.words, phrase) else {
         return 0;
     };
     let rest = [&run.words[..before], &run.words[after..]];
@@ -56,22 +56,24 @@ fn score(run: &Run, words: &str) -> Score {
 }
 
 /// The byte range of the first case-insensitive, whole-word match in a text.
-fn find(text: &str, words: &str) -> Option<(usize, usize)> {
+fn find(text: &str, phrase: &str) -> Option<(usize, usize)> {
     let is_letter = |c: Option<char>| c.is_some_and(char::is_alphanumeric);
     let starts = text.char_indices().map(|(at, _)| at);
-    starts.map(|at| (at, at + words.len())).find(|&(from, to)| {
-        let same = text
-            .get(from..to)
-            .is_some_and(|part| part.eq_ignore_ascii_case(words));
-        same && !is_letter(text[..from].chars().next_back())
-            && !is_letter(text[to..].chars().next())
-    })
+    starts
+        .map(|at| (at, at + phrase.len()))
+        .find(|&(from, to)| {
+            let same = text
+                .get(from..to)
+                .is_some_and(|part| part.eq_ignore_ascii_case(phrase));
+            same && !is_letter(text[..from].chars().next_back())
+                && !is_letter(text[to..].chars().next())
+        })
 }
 
-fn mark(text: &mut Text, words: &str, as_well_as: Score) {
+fn mark(text: &mut Text, words: &str, target_score: Score) {
     let mut runs = Vec::with_capacity(text.runs.len());
     for run in std::mem::take(&mut text.runs) {
-        let place = find(&run.words, words).filter(|_| score(&run, words) == as_well_as);
+        let place = find(&run.words, words).filter(|_| score(&run, words) == target_score);
         let Some((from, to)) = place else {
             runs.push(run);
             continue;

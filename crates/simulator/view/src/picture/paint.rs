@@ -22,14 +22,14 @@ use crate::sentences;
 const CURVE_SEGMENTS: u32 = 24;
 /// The fraction along a link at which its label goes. It is nearer the start, so that the labels of
 /// a request and its response do not collide.
-const LABEL_AT: f32 = 0.3;
+const LABEL_FRACTION: f32 = 0.3;
 /// How far along its link a label may move to find room, the nearest first.
 const LABEL_SHIFTS: [f32; 9] = [0.0, 0.12, -0.12, 0.25, -0.25, 0.4, -0.4, 0.55, -0.55];
 /// The costs of a label covering a link or a block, in the same unit as a shift along its link.
-const COVERS_A_LINK: f32 = 0.7;
-const COVERS_A_BLOCK: f32 = 2.0;
+const COVERED_LINK_COST: f32 = 0.7;
+const COVERED_BLOCK_COST: f32 = 2.0;
 /// A heap counts as nearly empty if its dots fill less than this share of its height.
-const NEARLY_EMPTY: f32 = 0.33;
+const NEARLY_EMPTY_FILL: f32 = 0.33;
 
 /// A link's label, which is placed once everything that it must avoid is drawn.
 struct LinkLabel<'a> {
@@ -40,7 +40,7 @@ struct LinkLabel<'a> {
 }
 
 /// A dot that has a name.
-struct Named<'a> {
+struct NamedDot<'a> {
     name: &'a str,
     rect: Rect,
     /// The frame of its heap.
@@ -52,7 +52,7 @@ struct Named<'a> {
 #[derive(Clone, Copy, Debug)]
 struct SharedSizes {
     heaps: f32,
-    lines: f32,
+    queues: f32,
     figures: f32,
     charts: Margins,
 }
@@ -61,7 +61,7 @@ impl Default for SharedSizes {
     fn default() -> Self {
         Self {
             heaps: f32::INFINITY,
-            lines: f32::INFINITY,
+            queues: f32::INFINITY,
             figures: f32::INFINITY,
             charts: Margins::default(),
         }
@@ -72,7 +72,7 @@ impl SharedSizes {
     fn and(self, other: Self) -> Self {
         Self {
             heaps: self.heaps.min(other.heaps),
-            lines: self.lines.min(other.lines),
+            queues: self.queues.min(other.queues),
             figures: self.figures.min(other.figures),
             charts: self.charts.and(other.charts),
         }
@@ -85,7 +85,7 @@ struct Painter<'a, 'l> {
     scale: f32,
     shared: SharedSizes,
     list: &'l mut DisplayList,
-    named: Vec<Named<'a>>,
+    named: Vec<NamedDot<'a>>,
     /// The segments of all links.
     lines: Vec<(Point, Point)>,
     /// The bounds of the messages and crosses on the links.
@@ -108,9 +108,9 @@ pub(super) fn paint_alike<'l>(
     pictures: &[(Picture, Size)],
     lists: impl IntoIterator<Item = &'l mut DisplayList>,
 ) {
-    let whole = |size: &Size| Rect::new(0.0, 0.0, size.width, size.height);
+    let canvas = |size: &Size| Rect::new(0.0, 0.0, size.width, size.height);
     let layouts = pictures.iter();
-    let layouts = layouts.map(|(picture, size)| laid_out(picture, whole(size), size.scale));
+    let layouts = layouts.map(|(picture, size)| laid_out(picture, canvas(size), size.scale));
     let layouts: Vec<Option<Layout>> = layouts.collect();
     let shared = layouts
         .iter()
@@ -121,7 +121,7 @@ pub(super) fn paint_alike<'l>(
     for (((picture, size), layout), list) in pictures.iter().zip(layouts).zip(lists) {
         list.clear();
         if let Some(layout) = layout {
-            paint_layout(picture, layout, whole(size), size.scale, shared, list);
+            paint_layout(picture, layout, canvas(size), size.scale, shared, list);
         }
     }
 }
@@ -154,7 +154,7 @@ fn shared_sizes(layout: &Layout) -> SharedSizes {
             Content::Dots(dots) if !dots.is_one() => {
                 let pitch = dots.pitch(placed.inner, sizes);
                 let all = if dots.queue {
-                    &mut shared.lines
+                    &mut shared.queues
                 } else {
                     &mut shared.heaps
                 };
@@ -219,7 +219,7 @@ fn check_dots(layout: &Layout, shared: SharedSizes, list: &mut DisplayList) {
         match &placed.block.content {
             Content::Dots(dots) if dots.count() == 0 || dots.is_one() => {}
             Content::Dots(dots) if dots.queue => {
-                let diameter = Dots::diameter(shared.lines);
+                let diameter = Dots::diameter(shared.queues);
                 list.check_size(Dimension::QueueDot, diameter, &layout.sizes);
             }
             Content::Dots(dots) => {
@@ -229,7 +229,7 @@ fn check_dots(layout: &Layout, shared: SharedSizes, list: &mut DisplayList) {
             _ => {}
         }
     }
-    if fullest.is_some_and(|fill| fill < NEARLY_EMPTY) {
+    if fullest.is_some_and(|fill| fill < NEARLY_EMPTY_FILL) {
         let diameter = Dots::diameter(shared.heaps);
         list.check_size(Dimension::HeapDot, diameter, &layout.sizes);
     }
@@ -313,13 +313,13 @@ impl<'a> Painter<'a, '_> {
             Content::Dots(dots) => {
                 let pitch = match (dots.is_one(), dots.queue) {
                     (true, _) => dots.pitch(inner, &sizes),
-                    (false, true) => shared.lines,
+                    (false, true) => shared.queues,
                     (false, false) => shared.heaps,
                 };
                 let named = &mut self.named;
                 dots.paint(self.list, inner, pitch, &sizes, |name, rect| {
                     let frame = placed.rect;
-                    named.push(Named { name, rect, frame });
+                    named.push(NamedDot { name, rect, frame });
                 });
             }
             Content::Drawing(drawing) => match block.as_chart() {
@@ -369,8 +369,8 @@ impl<'a> Painter<'a, '_> {
         let Some((tone, line)) = placed.block.frame.outline else {
             return;
         };
-        let (_, words) = Letters::of(&sizes).widths(text);
-        let half = words / 2.0 + sizes.unit * 0.5;
+        let (_, text_width) = Letters::of(&sizes).widths(text);
+        let half = text_width / 2.0 + sizes.unit * 0.5;
         let middle = rect.center();
         let drop = sizes.unit * 0.35;
         let stroke = line.stroke(tone, sizes.unit);
@@ -410,7 +410,7 @@ impl<'a> Painter<'a, '_> {
     /// Lays a block over others.
     fn band(&mut self, band: &'a Band) {
         let rects = band.over.iter().filter_map(|name| self.find(name));
-        let Some(all) = rects.reduce(around) else {
+        let Some(all) = rects.reduce(bounding_box) else {
             return;
         };
         let sizes = self.sizes();
@@ -428,7 +428,7 @@ impl<'a> Painter<'a, '_> {
             let (left, right) = (track.x(from, place), track.x(to, place));
             rect = Rect::new(left, rect.y, right - left, rect.height);
         }
-        let rect = within(rect, self.place);
+        let rect = intersection(rect, self.place);
         if let (true, Some((tone, line))) = (rect.width <= 0.0, band.block.frame.outline) {
             let ends = (
                 Point::new(rect.x, rect.y),
@@ -448,7 +448,7 @@ impl<'a> Painter<'a, '_> {
     fn level(&mut self, level: &Level) {
         let placed = level.over.iter().filter_map(|name| self.layout.find(name));
         let placed: Vec<Placed> = placed.copied().collect();
-        let Some(all) = placed.iter().map(|item| item.inner).reduce(around) else {
+        let Some(all) = placed.iter().map(|item| item.inner).reduce(bounding_box) else {
             return;
         };
         let pitch = self.shared.heaps.min(all.width);
@@ -468,8 +468,8 @@ impl<'a> Painter<'a, '_> {
         let size = self.sizes().of(TextSize::Small, unit);
         let content = self.list.add_str(&level.label);
         // Put the label at the right end, unless a heap reaches it there.
-        let wide = measure::width(&level.label, size, Weight::Strong, Family::Sans);
-        let place = Rect::new(all.right() - wide, y - size * 1.2, wide, size);
+        let label_width = measure::width(&level.label, size, Weight::Strong, Family::Sans);
+        let place = Rect::new(all.right() - label_width, y - size * 1.2, label_width, size);
         let heaps = self
             .layout
             .placed
@@ -517,7 +517,7 @@ impl<'a> Painter<'a, '_> {
             .map(|part| if part > 0.0 { part.min(1.0) } else { 0.0 });
         if !link.label.is_empty() {
             let path = path.clone();
-            let part = progress.unwrap_or(LABEL_AT);
+            let part = progress.unwrap_or(LABEL_FRACTION);
             self.labels.push(LinkLabel { link, path, part });
         }
         let (at, along) = along(&path, progress.unwrap_or(0.5));
@@ -618,19 +618,19 @@ impl<'a> Painter<'a, '_> {
                     let mut cost = shift.abs() + distance_cost + side_cost;
                     let middle = at.moved(dx * (half.0 + gap), dy * (half.1 + gap));
                     let rect = Rect::around(middle, half.0, half.1).kept_within(self.place);
-                    if best.is_some_and(|(least, _)| least <= cost)
+                    if best.is_some_and(|(best_cost, _)| best_cost <= cost)
                         || !self.place.inset(-0.5, -0.5).contains(&rect)
                         || taken.iter().any(|other| other.overlaps(&rect))
                     {
                         continue;
                     }
                     if self.is_crossed(rect) {
-                        cost += COVERS_A_LINK;
+                        cost += COVERED_LINK_COST;
                     }
                     if blocks.clone().any(|placed| placed.rect.overlaps(&rect)) {
-                        cost += COVERS_A_BLOCK;
+                        cost += COVERED_BLOCK_COST;
                     }
-                    if best.is_none_or(|(least, _)| cost < least) {
+                    if best.is_none_or(|(best_cost, _)| cost < best_cost) {
                         best = Some((cost, rect));
                     }
                 }
@@ -729,10 +729,10 @@ impl<'a> Painter<'a, '_> {
             let name = &placed.block.name;
             self.list.add_target(kind, bounds, name, |out| {
                 push_node_name(out, name);
-                let words = sentences::block(placed.block);
-                if !words.is_empty() && words != **name {
+                let description = sentences::block(placed.block);
+                if !description.is_empty() && description != **name {
                     out.push_str(", ");
-                    out.push_str(&words);
+                    out.push_str(&description);
                 }
             });
         }
@@ -756,7 +756,7 @@ fn text_bounds(list: &DisplayList, first_shape: usize) -> impl Iterator<Item = R
 }
 
 /// The smallest rectangle that holds two.
-fn around(first: Rect, second: Rect) -> Rect {
+fn bounding_box(first: Rect, second: Rect) -> Rect {
     let (x, y) = (first.x.min(second.x), first.y.min(second.y));
     let (right, bottom) = (
         first.right().max(second.right()),
@@ -766,7 +766,7 @@ fn around(first: Rect, second: Rect) -> Rect {
 }
 
 /// The intersection of two rectangles.
-fn within(rect: Rect, place: Rect) -> Rect {
+fn intersection(rect: Rect, place: Rect) -> Rect {
     let (x, y) = (rect.x.max(place.x), rect.y.max(place.y));
     let (right, bottom) = (
         rect.right().min(place.right()),

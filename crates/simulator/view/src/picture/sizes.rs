@@ -4,7 +4,7 @@ use super::TextSize;
 use crate::display::Size;
 
 /// The minimum font size, in pixels at scale 1.
-const SMALLEST: f32 = 13.0;
+const MIN_FONT_SIZE: f32 = 13.0;
 
 /// Lengths in pixels for a picture of a size.
 #[derive(Clone, Copy, Debug)]
@@ -23,10 +23,10 @@ impl Sizes {
     pub fn at(size: Size) -> Self {
         let scale = size.scale.clamp(0.5, 4.0);
         let side = size.width.min(size.height * 1.7);
-        let room = (side - 360.0).clamp(0.0, 600.0) * 0.0042 + (side - 1_050.0).max(0.0) * 0.006;
+        let growth = (side - 360.0).clamp(0.0, 600.0) * 0.0042 + (side - 1_050.0).max(0.0) * 0.006;
         Self {
-            unit: (13.5 + room).min(36.0) * scale,
-            smallest: SMALLEST * scale,
+            unit: (13.5 + growth).min(36.0) * scale,
+            smallest: MIN_FONT_SIZE * scale,
             narrow: size.width < 45.0 * 13.5 * scale,
         }
     }

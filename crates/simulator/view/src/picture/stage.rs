@@ -7,15 +7,16 @@ use super::{Align, Block, Picture, TextSize, column, row, space, text};
 use crate::display::{DisplayList, Size};
 use crate::panel::{Panel, View};
 
-/// A pane that is shorter than `LOW` and wider than `WIDE`, as multiples of the font size, has its
-/// headline to the left of its picture. `HEAD` is the headline's width relative to the picture's.
-const LOW: f32 = 23.0;
-const WIDE: f32 = 33.0;
-const HEAD: f32 = 0.34;
-/// A pane no wider than `WIDE` has its headline on the left only if it is shorter than `LOWEST`.
-/// The headline's relative width is then `NARROW_HEAD`.
-const LOWEST: f32 = 9.5;
-const NARROW_HEAD: f32 = 0.6;
+/// A pane that is shorter than `SHORT_PANE_HEIGHT` and wider than `WIDE_PANE_WIDTH`, as multiples
+/// of the font size, has its headline to the left of its picture. `HEADLINE_RATIO` is the
+/// headline's width relative to the picture's.
+const SHORT_PANE_HEIGHT: f32 = 23.0;
+const WIDE_PANE_WIDTH: f32 = 33.0;
+const HEADLINE_RATIO: f32 = 0.34;
+/// A pane no wider than `WIDE_PANE_WIDTH` has its headline on the left only if it is shorter than
+/// `VERY_SHORT_PANE_HEIGHT`. The headline's relative width is then `NARROW_HEADLINE_RATIO`.
+const VERY_SHORT_PANE_HEIGHT: f32 = 9.5;
+const NARROW_HEADLINE_RATIO: f32 = 0.6;
 
 /// Panes that are painted together, so that comparable things have the same size in all of them.
 #[derive(Default)]
@@ -73,16 +74,16 @@ pub fn legend(view: &View) -> Option<Panel> {
 fn pane(view: &View, size: Size) -> Picture {
     let mut picture = view.stage.clone();
     let unit = Sizes::at(size).unit;
-    let beside = if size.width > WIDE * unit {
-        (size.height < LOW * unit).then_some(HEAD)
+    let beside = if size.width > WIDE_PANE_WIDTH * unit {
+        (size.height < SHORT_PANE_HEIGHT * unit).then_some(HEADLINE_RATIO)
     } else {
-        (size.height < LOWEST * unit).then_some(NARROW_HEAD)
+        (size.height < VERY_SHORT_PANE_HEIGHT * unit).then_some(NARROW_HEADLINE_RATIO)
     };
     let title = (!view.title.is_empty()).then(|| {
         let title = text(view.title.clone()).strong().size(TextSize::Large);
         let term = if view.term.is_empty() {
             String::new()
-        } else if beside == Some(HEAD) {
+        } else if beside == Some(HEADLINE_RATIO) {
             format!("\n{}", view.term)
         } else {
             format!("  {}", view.term)

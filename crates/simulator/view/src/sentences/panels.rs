@@ -1,4 +1,4 @@
-//! Each kind of panel in words.
+//! Writes the text alternative of each kind of panel: a summary, and then sentences on its items.
 
 use super::words::{NAMED, Sentence, list, sentence};
 use crate::panel::{
@@ -12,14 +12,14 @@ pub fn summary(panel: &Panel, out: &mut Vec<String>) {
         Panel::Topology(topology) => topology_summary(topology, out),
         Panel::Bars(bars) => bars_summary(bars, out),
         Panel::Table(table) => {
-            let begin = sentence().say(titled(&table.title, "Table")).say(": ");
-            out.push(begin.count(table.rows.len(), "row").end());
+            let phrase = sentence().say(title_or(&table.title, "Table")).say(": ");
+            out.push(phrase.count(table.rows.len(), "row").end());
         }
         Panel::Series(series) => {
-            let begin = sentence().say(titled(&series.title, "Chart")).say(": ");
-            let begin = begin.count(series.lines.len(), "line").say(", ");
+            let phrase = sentence().say(title_or(&series.title, "Chart")).say(": ");
+            let phrase = phrase.count(series.lines.len(), "line").say(", ");
             out.push(
-                begin
+                phrase
                     .say(&series.y_label)
                     .say(" over ")
                     .say(&series.x_label)
@@ -41,7 +41,7 @@ pub fn details(panel: &Panel, out: &mut Vec<String>) {
     }
 }
 
-fn titled<'t>(title: &'t str, otherwise: &'t str) -> &'t str {
+fn title_or<'t>(title: &'t str, otherwise: &'t str) -> &'t str {
     if title.is_empty() { otherwise } else { title }
 }
 
@@ -55,23 +55,23 @@ pub fn cluster(topology: &Topology) -> String {
 
 fn topology_summary(topology: &Topology, out: &mut Vec<String>) {
     let nodes = &topology.nodes;
-    let mut begin = sentence();
+    let mut phrase = sentence();
     if !topology.title.is_empty() {
-        begin = begin.say(&topology.title).say(": ");
+        phrase = phrase.say(&topology.title).say(": ");
     }
-    begin = begin.count(nodes.len(), "node").say(", ");
+    phrase = phrase.count(nodes.len(), "node").say(", ");
     let up = nodes.iter().filter(|node| node.status == NodeStatus::Up);
-    begin = match up.count() {
-        up if up == nodes.len() => begin.say("all up"),
-        up => begin.number(up).say(" up"),
+    phrase = match up.count() {
+        up if up == nodes.len() => phrase.say("all up"),
+        up => phrase.number(up).say(" up"),
     };
-    begin = begin.say(", ").count(topology.messages.len(), "message");
-    out.push(begin.say(" in flight").end());
+    phrase = phrase.say(", ").count(topology.messages.len(), "message");
+    out.push(phrase.say(" in flight").end());
     for (status, state) in [
         (NodeStatus::Down, "crashed"),
         (NodeStatus::Paused, "paused"),
     ] {
-        say_names(nodes, state, |node| node.status == status, out);
+        push_node_states(nodes, state, |node| node.status == status, out);
     }
     for node in nodes.iter().filter(|node| node.lead) {
         out.push(sentence().node(&node.name).say(" is the leader").end());
@@ -106,35 +106,39 @@ pub fn split(topology: &Topology) -> Option<String> {
         }
     };
     let sides: Vec<String> = sides.iter().map(members).collect();
-    let begin = sentence().say("The network is partitioned: ");
-    Some(begin.say(&sides.join(" / ")).end())
+    let phrase = sentence().say("The network is partitioned: ");
+    Some(phrase.say(&sides.join(" / ")).end())
 }
 
 /// "Node C and Node J are crashed." More than [`NAMED`] nodes are counted instead.
-fn say_names(
+fn push_node_states(
     nodes: &[TopologyNode],
     state: &str,
-    which: impl Fn(&TopologyNode) -> bool,
+    predicate: impl Fn(&TopologyNode) -> bool,
     out: &mut Vec<String>,
 ) {
     let names: Vec<String> = nodes
         .iter()
-        .filter(|node| which(node))
+        .filter(|node| predicate(node))
         .map(|node| crate::paint::node_name(&node.name))
         .collect();
-    let begin = match names.len() {
+    let phrase = match names.len() {
         0 => return,
         1 => sentence().say(&names[0]).say(" is "),
         2..=NAMED => sentence().say(&list(&names)).say(" are "),
         many => sentence().count(many, "node").say(" are "),
     };
-    out.push(begin.say(state).end());
+    out.push(phrase.say(state).end());
 }
 
 /// "The link between Node A and Node C is cut."
 pub fn cut(nodes: &[TopologyNode], a: u32, b: u32) -> String {
-    let begin = sentence().say("The link between ").node(name(nodes, a));
-    begin.say(" and ").node(name(nodes, b)).say(" is cut").end()
+    let phrase = sentence().say("The link between ").node(name(nodes, a));
+    phrase
+        .say(" and ")
+        .node(name(nodes, b))
+        .say(" is cut")
+        .end()
 }
 
 fn name(nodes: &[TopologyNode], index: u32) -> &str {
@@ -155,8 +159,8 @@ fn topology_details(topology: &Topology, out: &mut Vec<String>) {
                 parts.push(&held);
             }
             if !parts.is_empty() {
-                let begin = sentence().node(&node.name).say(": ");
-                out.push(begin.say(&parts.join(", ")).end());
+                let phrase = sentence().node(&node.name).say(": ");
+                out.push(phrase.say(&parts.join(", ")).end());
             }
         }
     }
@@ -167,42 +171,42 @@ fn topology_details(topology: &Topology, out: &mut Vec<String>) {
 }
 
 fn message(topology: &Topology, message: &TopologyMessage) -> String {
-    let begin = sentence()
-        .say(titled(&message.label, "A message"))
+    let phrase = sentence()
+        .say(title_or(&message.label, "A message"))
         .say(" from ");
-    let begin = begin.node(name(&topology.nodes, message.from)).say(" to ");
-    begin.node(name(&topology.nodes, message.to)).end()
+    let phrase = phrase.node(name(&topology.nodes, message.from)).say(" to ");
+    phrase.node(name(&topology.nodes, message.to)).end()
 }
 
 fn bars_summary(bars: &Bars, out: &mut Vec<String>) {
-    let begin = sentence().say(titled(&bars.title, "Bars")).say(": ");
+    let phrase = sentence().say(title_or(&bars.title, "Bars")).say(": ");
     let by_value = |a: &&crate::Bar, b: &&crate::Bar| a.value.total_cmp(&b.value);
-    let (Some(most), Some(least)) = (
+    let (Some(highest), Some(lowest)) = (
         bars.bars.iter().max_by(by_value),
         bars.bars.iter().min_by(by_value),
     ) else {
-        out.push(begin.say("nothing yet").end());
+        out.push(phrase.say("nothing yet").end());
         return;
     };
-    let begin = begin.say("highest ").node(&most.label).say(" with ");
-    let begin = with_unit(begin.say(&most.text), &bars.unit);
-    let begin = begin.say(", lowest ").node(&least.label).say(" with ");
-    let begin = begin.say(&least.text);
+    let phrase = phrase.say("highest ").node(&highest.label).say(" with ");
+    let phrase = with_unit(phrase.say(&highest.text), &bars.unit);
+    let phrase = phrase.say(", lowest ").node(&lowest.label).say(" with ");
+    let phrase = phrase.say(&lowest.text);
     let expected = bars.bars[0].expected;
     let same = bars.bars.iter().all(|bar| bar.expected == expected);
-    let begin = match expected {
-        Some(value) if same => begin.say(", expected ").value(value).say(" each"),
-        _ => begin,
+    let phrase = match expected {
+        Some(value) if same => phrase.say(", expected ").value(value).say(" each"),
+        _ => phrase,
     };
-    out.push(begin.end());
+    out.push(phrase.end());
 }
 
 /// Adds a unit where there is one.
-fn with_unit(begin: Sentence, unit: &str) -> Sentence {
+fn with_unit(phrase: Sentence, unit: &str) -> Sentence {
     if unit.is_empty() {
-        begin
+        phrase
     } else {
-        begin.say(" ").say(unit)
+        phrase.say(" ").say(unit)
     }
 }
 
@@ -210,13 +214,13 @@ fn bars_details(bars: &Bars, out: &mut Vec<String>) {
     let first = bars.bars.first().and_then(|bar| bar.expected);
     let same = bars.bars.iter().all(|bar| bar.expected == first);
     for bar in &bars.bars {
-        let begin = sentence().node(&bar.label).say(": ").say(&bar.text);
-        let begin = with_unit(begin, &bars.unit);
-        let begin = match bar.expected {
-            Some(value) if !same => begin.say(", expected ").value(value),
-            _ => begin,
+        let phrase = sentence().node(&bar.label).say(": ").say(&bar.text);
+        let phrase = with_unit(phrase, &bars.unit);
+        let phrase = match bar.expected {
+            Some(value) if !same => phrase.say(", expected ").value(value),
+            _ => phrase,
         };
-        out.push(begin.end());
+        out.push(phrase.end());
     }
 }
 
@@ -242,8 +246,8 @@ fn series_details(series: &Series, out: &mut Vec<String>) {
         out.extend(line(series_line));
     }
     for mark in series.marks.iter().take(NAMED) {
-        let begin = sentence().say(&mark.label).say(" at ").value(mark.x);
-        out.push(begin.end());
+        let phrase = sentence().say(&mark.label).say(" at ").value(mark.x);
+        out.push(phrase.end());
     }
 }
 
@@ -251,19 +255,19 @@ fn series_details(series: &Series, out: &mut Vec<String>) {
 fn line(line: &SeriesLine) -> Option<String> {
     let (first, last) = (line.points.first()?.1, line.points.last()?.1);
     let values = || line.points.iter().map(|point| point.1);
-    let least = values().fold(first, f64::min);
-    let most = values().fold(first, f64::max);
-    let begin = sentence().say(titled(&line.label, "A line")).say(": ");
-    if least == most {
-        return Some(begin.value(first).say(" throughout").end());
+    let lowest = values().fold(first, f64::min);
+    let highest = values().fold(first, f64::max);
+    let phrase = sentence().say(title_or(&line.label, "A line")).say(": ");
+    if lowest == highest {
+        return Some(phrase.value(first).say(" throughout").end());
     }
-    let begin = begin.say("from ").value(first).say(" to ").value(last);
+    let phrase = phrase.say("from ").value(first).say(" to ").value(last);
     Some(
-        begin
+        phrase
             .say(", between ")
-            .value(least)
+            .value(lowest)
             .say(" and ")
-            .value(most)
+            .value(highest)
             .end(),
     )
 }

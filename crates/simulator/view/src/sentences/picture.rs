@@ -1,4 +1,4 @@
-//! Pictures that systems compose, in words: their texts in reading order.
+//! Writes the text alternative of a composed picture, which is its texts in reading order.
 
 use super::words::{list, sentence};
 use crate::chart::Chart;
@@ -10,7 +10,7 @@ pub fn details(picture: &Picture, out: &mut Vec<String>) {
     push_parts(&picture.root, &mut parts);
     let links = picture.links.iter().filter(|link| !link.label.is_empty());
     parts.extend(links.map(link));
-    out.extend(parts.into_iter().map(ended));
+    out.extend(parts.into_iter().map(with_full_stop));
 }
 
 /// One block in words, e.g. "A, 230 keys".
@@ -26,12 +26,12 @@ pub fn link(link: &Link) -> String {
         "" => "A message",
         label => label,
     };
-    let begin = sentence().say(what).say(" from ").say(&link.from.name);
-    let begin = begin.say(" to ").say(&link.to.name);
-    begin.say(if link.lost { ", lost" } else { "" }).0
+    let phrase = sentence().say(what).say(" from ").say(&link.from.name);
+    let phrase = phrase.say(" to ").say(&link.to.name);
+    phrase.say(if link.lost { ", lost" } else { "" }).0
 }
 
-pub(super) fn ended(words: String) -> String {
+pub(super) fn with_full_stop(words: String) -> String {
     if words.ends_with(['.', '!', '?', '…']) {
         words
     } else {
@@ -41,7 +41,7 @@ pub(super) fn ended(words: String) -> String {
 
 /// A block's children. For an `either` block only the first alternative is returned, because they
 /// all have the same meaning.
-fn within(block: &Block) -> Box<dyn Iterator<Item = &Block> + '_> {
+fn children(block: &Block) -> Box<dyn Iterator<Item = &Block> + '_> {
     match &block.content {
         Content::Grid(grid) => Box::new(grid.blocks.iter()),
         Content::Track(track) => Box::new(track.spans.iter().map(|(.., child)| child)),
@@ -56,11 +56,11 @@ fn push_parts(block: &Block, out: &mut Vec<String>) {
         (Some(says), _) => says.to_string(),
         (None, Content::Text(text)) => plain(text),
         (None, Content::Figure(value, words)) => format!("{} {}", plain(value), plain(words)),
-        (None, Content::Dots(dots)) => counted(dots),
+        (None, Content::Dots(dots)) => describe_dots(dots),
         (None, Content::Cluster(topology)) => super::panels::cluster(topology),
         _ => {
             out.extend(block.as_chart().map(Chart::describe).unwrap_or_default());
-            within(block).for_each(|child| push_parts(child, out));
+            children(block).for_each(|child| push_parts(child, out));
             return;
         }
     };
@@ -76,7 +76,7 @@ fn plain(text: &Text) -> String {
 }
 
 /// "82 stayed, 76 from B and 72 from C". Groups without a label are left out.
-fn counted(dots: &Dots) -> String {
+fn describe_dots(dots: &Dots) -> String {
     let groups = dots
         .groups
         .iter()

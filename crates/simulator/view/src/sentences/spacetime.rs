@@ -1,60 +1,68 @@
-//! A space-time diagram in words.
+//! Writes the text alternative of a space-time diagram.
 
 use super::words::{NAMED, Sentence, sentence};
 use crate::number::push_moment;
 use crate::panel::NodeStatus;
 use crate::spacetime::{LaneEvent, MessageFate, SpaceTime, SpaceTimeMark, SpaceTimeMessage};
 
-/// The number of decimals in a time: `FINE` for a message that takes less than a millisecond, and
-/// otherwise `COARSE`.
-const COARSE: u32 = 3;
-const FINE: u32 = 6;
+/// The number of decimals in a time: `FINE_DECIMALS` for a message that takes less than a
+/// millisecond, and otherwise `DECIMALS`.
+const DECIMALS: u32 = 3;
+const FINE_DECIMALS: u32 = 6;
 
 /// Describes the diagram: its extent, the selection, any failures, and then marks and messages if
 /// there are few.
 #[must_use]
 pub fn space_time(data: &SpaceTime) -> Vec<String> {
     let mut out = Vec::new();
-    let begin = sentence().say(if data.title.is_empty() {
+    let phrase = sentence().say(if data.title.is_empty() {
         "Space-time diagram"
     } else {
         &data.title
     });
     let nodes = data.lanes.len() + data.others as usize;
-    let begin = begin.say(": ").count(nodes, "node").say(" from ");
-    let begin = moment(begin, data.from_ns).say(" to ");
-    let begin = moment(begin, data.to_ns).say(", ");
+    let phrase = phrase.say(": ").count(nodes, "node").say(" from ");
+    let phrase = moment(phrase, data.from_ns).say(" to ");
+    let phrase = moment(phrase, data.to_ns).say(", ");
     let messages = data.messages.len() as u64 + data.hidden;
-    let begin = begin.count(messages as usize, "message");
-    out.push(moment(begin.say(", cursor at "), data.cursor_ns).end());
+    let phrase = phrase.count(messages as usize, "message");
+    out.push(moment(phrase.say(", cursor at "), data.cursor_ns).end());
     if data.hidden > 0 {
-        let begin = sentence().count(data.hidden as usize, "message");
-        out.push(begin.say(" not drawn").end());
+        let phrase = sentence().count(data.hidden as usize, "message");
+        out.push(phrase.say(" not drawn").end());
     }
     if let Some(message) = data.selected_message() {
-        out.push(whole(|out| push_space_time_message(out, data, message)));
+        out.push(as_sentence(|out| {
+            push_space_time_message(out, data, message)
+        }));
     }
     if let Some(mark) = data.selected_mark() {
-        out.push(whole(|out| push_space_time_mark(out, mark)));
+        out.push(as_sentence(|out| push_space_time_mark(out, mark)));
     }
     if let Some(response) = &data.unexplained {
-        let begin = sentence()
+        let phrase = sentence()
             .say("Not linearizable: no valid order of operations explains the response to ");
-        let begin = begin.say(data.lane_name(response.lane));
-        out.push(extent(begin, response.from_ns, Some(response.to_ns)));
+        let phrase = phrase.say(data.lane_name(response.lane));
+        out.push(end_with_interval(
+            phrase,
+            response.from_ns,
+            Some(response.to_ns),
+        ));
     }
     stops(data, &mut out);
     for span in data.partitions.iter().take(NAMED) {
-        let begin = sentence().say("Partition ").say(&span.label);
-        out.push(extent(begin, span.from_ns, span.to_ns));
+        let phrase = sentence().say("Partition ").say(&span.label);
+        out.push(end_with_interval(phrase, span.from_ns, span.to_ns));
     }
     if data.marks.len() <= NAMED {
         let marks = data.marks.iter();
-        out.extend(marks.map(|mark| whole(|out| push_space_time_mark(out, mark))));
+        out.extend(marks.map(|mark| as_sentence(|out| push_space_time_mark(out, mark))));
     }
     if data.messages.len() <= NAMED {
         for message in &data.messages {
-            out.push(whole(|out| push_space_time_message(out, data, message)));
+            out.push(as_sentence(|out| {
+                push_space_time_message(out, data, message)
+            }));
         }
     }
     out
@@ -71,28 +79,28 @@ fn stops(data: &SpaceTime, out: &mut Vec<String>) {
             NodeStatus::Down => " is down",
             NodeStatus::Paused | NodeStatus::Up => " is paused",
         };
-        let begin = sentence().node(&lane.name).say(state);
-        out.push(extent(begin, stop.from_ns, stop.to_ns));
+        let phrase = sentence().node(&lane.name).say(state);
+        out.push(end_with_interval(phrase, stop.from_ns, stop.to_ns));
     }
 }
 
-fn extent(begin: Sentence, from: u64, to: Option<u64>) -> String {
-    let begin = moment(begin.say(" from "), from);
+fn end_with_interval(phrase: Sentence, from: u64, to: Option<u64>) -> String {
+    let phrase = moment(phrase.say(" from "), from);
     match to {
-        Some(to) => moment(begin.say(" to "), to).end(),
-        None => begin.say(" onwards").end(),
+        Some(to) => moment(phrase.say(" to "), to).end(),
+        None => phrase.say(" onwards").end(),
     }
 }
 
-fn moment(mut begin: Sentence, ns: u64) -> Sentence {
-    push_moment(&mut begin.0, ns, COARSE);
-    begin
+fn moment(mut phrase: Sentence, ns: u64) -> Sentence {
+    push_moment(&mut phrase.0, ns, DECIMALS);
+    phrase
 }
 
-fn whole(write: impl FnOnce(&mut String)) -> String {
-    let mut begin = sentence();
-    write(&mut begin.0);
-    begin.end()
+fn as_sentence(write: impl FnOnce(&mut String)) -> String {
+    let mut phrase = sentence();
+    write(&mut phrase.0);
+    phrase.end()
 }
 
 /// Appends "Transfer key_7 from Node A to Node D, sent at 1.002 s, arrives at 1.034 s".
@@ -109,8 +117,8 @@ pub fn push_space_time_message(out: &mut String, data: &SpaceTime, message: &Spa
     push_lane(out, data, message.from);
     out.push_str(" to ");
     push_lane(out, data, message.to);
-    let brief = message.end_ns().saturating_sub(message.sent_ns) < 1_000_000;
-    let decimals = if brief { FINE } else { COARSE };
+    let is_brief = message.end_ns().saturating_sub(message.sent_ns) < 1_000_000;
+    let decimals = if is_brief { FINE_DECIMALS } else { DECIMALS };
     out.push_str(", sent at ");
     push_moment(out, message.sent_ns, decimals);
     match &message.fate {
@@ -151,7 +159,7 @@ pub fn push_space_time_message(out: &mut String, data: &SpaceTime, message: &Spa
 pub fn push_space_time_mark(out: &mut String, mark: &SpaceTimeMark) {
     out.push_str(&mark.label);
     out.push_str(" at ");
-    push_moment(out, mark.at_ns, COARSE);
+    push_moment(out, mark.at_ns, DECIMALS);
     if let Some(why) = &mark.refused {
         out.push_str(", had no effect: ");
         out.push_str(why);
@@ -169,7 +177,7 @@ pub fn push_space_time_event(out: &mut String, lane: &str, event: &LaneEvent) {
     out.push_str(" on ");
     out.push_str(&crate::paint::node_name(lane));
     out.push_str(" at ");
-    push_moment(out, event.from_ns, COARSE);
+    push_moment(out, event.from_ns, DECIMALS);
 }
 
 fn push_lane(out: &mut String, data: &SpaceTime, lane: u32) {

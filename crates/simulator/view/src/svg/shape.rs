@@ -1,4 +1,4 @@
-//! One shape as SVG.
+//! Writes one shape of a display list as an SVG element.
 
 use super::push_escaped;
 use crate::display::{
@@ -12,7 +12,7 @@ use crate::theme::Theme;
 const MONO: &str = "ui-monospace,'JetBrains Mono','Noto Sans Mono',monospace";
 /// Text of at least this size in pixels is stretched to its laid-out width in any font, because the
 /// positions of its neighbours depend on that width.
-const FITTED: f32 = 18.0;
+const MIN_STRETCHED_SIZE: f32 = 18.0;
 
 pub(super) fn write(out: &mut String, list: &DisplayList, shape: &Shape, theme: &Theme) {
     match &shape.geometry {
@@ -126,7 +126,7 @@ fn write_text(out: &mut String, content: &str, text: &Text, shape: &Shape, theme
     if text.tracking() != 0.0 {
         attribute(out, " letter-spacing", text.tracking() * text.size);
     }
-    if text.size >= FITTED {
+    if text.size >= MIN_STRETCHED_SIZE {
         let width = measure::width(content, text.size, text.weight, text.family);
         attribute(out, " textLength", width);
         out.push_str(" lengthAdjust=\"spacingAndGlyphs\"");

@@ -157,12 +157,12 @@ fn a_line_is_clipped_to_its_axis_and_broken_at_a_gap() {
         &[(0.0, 10.0), (5.0, 10.0), (5.0, 20.0), (8.0, 20.0)],
         &[(12.0, 5.0), (20.0, 5.0)],
     ];
-    let drawn = lines(&list, Tone::Ok);
+    let pieces = lines(&list, Tone::Ok);
     assert_eq!(
-        drawn.iter().map(|piece| piece.len()).collect::<Vec<_>>(),
+        pieces.iter().map(|piece| piece.len()).collect::<Vec<_>>(),
         [4, 2]
     );
-    for (corner, point) in drawn.concat().into_iter().zip(expected.concat()) {
+    for (corner, point) in pieces.concat().into_iter().zip(expected.concat()) {
         assert!(corner.distance(plot.place(point)) < 0.3, "{point:?}");
     }
     assert!(
@@ -234,8 +234,8 @@ fn extreme_values_and_markup_still_give_a_valid_picture() {
 
 #[test]
 fn numbers_keep_three_digits() {
-    let shown = [0.012_46, 24.649, 1_204.4, -0.0, 999.7].map(number);
-    assert_eq!(shown, ["0.0125", "24.6", "1,204", "0", "1,000"]);
+    let formatted = [0.012_46, 24.649, 1_204.4, -0.0, 999.7].map(number);
+    assert_eq!(formatted, ["0.0125", "24.6", "1,204", "0", "1,000"]);
 }
 
 #[test]
@@ -260,12 +260,14 @@ fn a_note_is_nearer_to_its_own_point_than_to_another() {
     let mut written = 0;
     for shape in list.shapes() {
         if let Geometry::Text(text) = shape.geometry
-            && let Ok(own) = list.str(text.content).parse::<f64>()
+            && let Ok(labelled_value) = list.str(text.content).parse::<f64>()
         {
             let distance = |value| (plot.y_of(value) - list.text_bounds(&text).center().y).abs();
             assert!(
-                values.iter().all(|other| distance(own) <= distance(*other)),
-                "{own}"
+                values
+                    .iter()
+                    .all(|other| distance(labelled_value) <= distance(*other)),
+                "{labelled_value}"
             );
             written += 1;
         }

@@ -171,8 +171,8 @@ fn a_line_is_paler_after_the_cursor() {
         let shapes = list.shapes().iter();
         let lines = shapes.filter(|shape| !matches!(shape.geometry, Geometry::Circles { .. }));
         let paints = lines.filter_map(|shape| Some(shape.stroke?.paint));
-        let own = paints.filter(|paint| paint.tone == Tone::Series(0));
-        own.map(|paint| paint.opacity).collect()
+        let series_paints = paints.filter(|paint| paint.tone == Tone::Series(0));
+        series_paints.map(|paint| paint.opacity).collect()
     };
     assert!(matches!(opacities(4.0)[..], [future, 1.0] if future < 1.0));
     assert_eq!(opacities(10.0), [1.0]);

@@ -35,10 +35,10 @@ fn contrast(a: Rgb, b: Rgb) -> f64 {
     (a.max(b) + 0.05) / (a.min(b) + 0.05)
 }
 
-fn over(paint: Paint, colour: &str, ground: Rgb) -> Rgb {
+fn over(paint: Paint, colour: &str, background: Rgb) -> Rgb {
     let top = rgb(colour);
     let share = f64::from(paint.opacity);
-    [0, 1, 2].map(|part| top[part] * share + ground[part] * (1.0 - share))
+    [0, 1, 2].map(|part| top[part] * share + background[part] * (1.0 - share))
 }
 
 fn tones() -> impl Iterator<Item = Tone> {
@@ -59,11 +59,11 @@ fn every_tone_stands_out_on_paper_and_surface() {
             "projector" => (7.0, 4.5),
             _ => (4.5, 3.0),
         };
-        for ground in [theme.paper, theme.surface] {
+        for background in [theme.paper, theme.surface] {
             for tone in tones() {
-                let found = contrast(rgb(theme.text(tone)), rgb(ground));
+                let found = contrast(rgb(theme.text(tone)), rgb(background));
                 assert!(found >= text, "{} text {tone:?}: {found}", theme.name);
-                let found = contrast(rgb(theme.graphic(tone)), rgb(ground));
+                let found = contrast(rgb(theme.graphic(tone)), rgb(background));
                 assert!(found >= graphic, "{} graphic {tone:?}: {found}", theme.name);
             }
         }
@@ -73,17 +73,17 @@ fn every_tone_stands_out_on_paper_and_surface() {
 #[test]
 fn text_on_a_coloured_shape_has_the_stronger_contrast() {
     for theme in Theme::ALL {
-        for ground in tones().chain((0..8).map(Tone::Area)) {
-            let against = |text| contrast(rgb(text), rgb(theme.graphic(ground)));
+        for background in tones().chain((0..8).map(Tone::Area)) {
+            let against = |text| contrast(rgb(text), rgb(theme.graphic(background)));
             let best = against(theme.ink.text).max(against(theme.paper));
-            let found = against(theme.letters(Tone::Ink, Some(ground)));
-            assert!(found >= best, "{} on {ground:?}: {found}", theme.name);
+            let found = against(theme.letters(Tone::Ink, Some(background)));
+            assert!(found >= best, "{} on {background:?}: {found}", theme.name);
         }
     }
 }
 
 #[test]
-fn series_can_be_told_apart() {
+fn series_colours_are_distinct() {
     for theme in Theme::ALL {
         for (index, swatch) in theme.series.iter().enumerate() {
             for other in &theme.series[..index] {
@@ -96,7 +96,7 @@ fn series_can_be_told_apart() {
 
 /// Matrices that simulate colour vision deficiencies on linear RGB: Machado, Oliveira and
 /// Fernandes, 2009, at full severity.
-const EYES: [(&str, [[f64; 3]; 3]); 4] = [
+const VISION_MATRICES: [(&str, [[f64; 3]; 3]); 4] = [
     (
         "with all cones",
         [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]],
@@ -132,13 +132,13 @@ fn by_matrix(matrix: [[f64; 3]; 3], colour: [f64; 3]) -> [f64; 3] {
 }
 
 /// Converts to CIELAB, in which distance approximates perceived difference; 2.3 is just noticeable.
-fn lab(colour: Rgb, eye: [[f64; 3]; 3]) -> [f64; 3] {
+fn lab(colour: Rgb, vision: [[f64; 3]; 3]) -> [f64; 3] {
     const XYZ: [[f64; 3]; 3] = [
         [0.412_456_4, 0.357_576_1, 0.180_437_5],
         [0.212_672_9, 0.715_152_2, 0.072_175_0],
         [0.019_333_9, 0.119_192_0, 0.950_304_1],
     ];
-    let seen = by_matrix(eye, colour.map(linear)).map(|part| part.clamp(0.0, 1.0));
+    let seen = by_matrix(vision, colour.map(linear)).map(|part| part.clamp(0.0, 1.0));
     let [x, y, z] = by_matrix(XYZ, seen);
     let [x, y, z] = [x / 0.950_47, y, z / 1.088_83].map(|part| {
         if part > 216.0 / 24_389.0 {
@@ -150,8 +150,8 @@ fn lab(colour: Rgb, eye: [[f64; 3]; 3]) -> [f64; 3] {
     [116.0 * y - 16.0, 500.0 * (x - y), 200.0 * (y - z)]
 }
 
-fn distance(first: &str, second: &str, eye: [[f64; 3]; 3]) -> f64 {
-    let (first, second) = (lab(rgb(first), eye), lab(rgb(second), eye));
+fn distance(first: &str, second: &str, vision: [[f64; 3]; 3]) -> f64 {
+    let (first, second) = (lab(rgb(first), vision), lab(rgb(second), vision));
     let squares = [0, 1, 2].map(|part| (first[part] - second[part]) * (first[part] - second[part]));
     squares.iter().sum::<f64>().sqrt()
 }
@@ -159,10 +159,10 @@ fn distance(first: &str, second: &str, eye: [[f64; 3]; 3]) -> f64 {
 /// Failures are also shown by crosses, dashes and words, but their colour must still be unique.
 #[test]
 fn no_series_colour_resembles_the_failure_colour() {
-    let (_, eye) = EYES[0];
+    let (_, vision) = VISION_MATRICES[0];
     for theme in Theme::ALL {
         for swatch in theme.series {
-            let found = distance(swatch.graphic, theme.bad.graphic, eye);
+            let found = distance(swatch.graphic, theme.bad.graphic, vision);
             assert!(
                 found >= 25.0,
                 "{}: {} is {found} from the failure colour",
@@ -178,10 +178,10 @@ fn no_series_colour_resembles_the_failure_colour() {
 #[test]
 fn the_first_four_series_colours_differ_under_every_colour_deficiency() {
     for theme in Theme::ALL {
-        for (name, eye) in EYES {
+        for (name, vision) in VISION_MATRICES {
             for (index, swatch) in theme.series[..4].iter().enumerate() {
                 for other in &theme.series[..index] {
-                    let found = distance(swatch.graphic, other.graphic, eye);
+                    let found = distance(swatch.graphic, other.graphic, vision);
                     assert!(
                         found >= 10.0,
                         "{}, {name}: {} is {found} from {}",
@@ -214,25 +214,25 @@ fn painted_shapes_have_enough_contrast() {
 fn check_painted(name: &str, list: &DisplayList) {
     let ground_tones = [Tone::Hair, Tone::Paper, Tone::Surface];
     for theme in Theme::ALL {
-        let ground = rgb(theme.paper);
+        let background = rgb(theme.paper);
         for shape in list.shapes() {
             let is_text = matches!(shape.geometry, Geometry::Text(_));
-            let is_way = matches!(shape.geometry, Geometry::Segments { .. });
+            let is_segment = matches!(shape.geometry, Geometry::Segments { .. });
             let is_area = matches!(shape.geometry, Geometry::Polyline { closed: true, .. });
             let paints = [shape.fill, shape.stroke.map(|stroke| stroke.paint)];
             for paint in paints.into_iter().flatten() {
-                let is_faint = is_way && paint.opacity < 0.5 || is_area && paint.opacity < 0.2;
+                let is_faint = is_segment && paint.opacity < 0.5 || is_area && paint.opacity < 0.2;
                 if ground_tones.contains(&paint.tone) || is_faint {
                     continue;
                 }
-                let (colour, least) = if is_text {
+                let (colour, minimum) = if is_text {
                     (theme.text(paint.tone), 4.5)
                 } else {
                     (theme.graphic(paint.tone), 3.0)
                 };
-                let found = contrast(over(paint, colour, ground), ground);
+                let found = contrast(over(paint, colour, background), background);
                 assert!(
-                    found >= least,
+                    found >= minimum,
                     "{name}, {}: {shape:?} has {found}",
                     theme.name
                 );

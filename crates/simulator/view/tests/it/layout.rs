@@ -1,13 +1,13 @@
 //! At every size from a phone to a 4K screen, nothing leaves the canvas, no label covers another,
 //! and no text is too small to read.
 
-use crate::common::check::{SIZES, stray_shape, text_faults};
+use crate::common::check::{SIZES, stray_shape, text_defects};
 use faultline_view::display::{DisplayList, Geometry, Point, Rect, Size};
 use faultline_view::{Panel, paint};
 
 use crate::common;
 
-fn each(mut check: impl FnMut(&str, Size, &DisplayList)) {
+fn for_each_painting(mut check: impl FnMut(&str, Size, &DisplayList)) {
     let mut list = DisplayList::new();
     for (name, panel) in common::gallery() {
         for (width, height) in SIZES {
@@ -27,19 +27,19 @@ fn each(mut check: impl FnMut(&str, Size, &DisplayList)) {
 
 #[test]
 fn texts_are_inside_apart_and_readable() {
-    let mut faults = Vec::new();
-    each(|name, size, list| {
-        for fault in text_faults(list, size) {
-            faults.push(format!("{name} at {size:?}: {fault}"));
+    let mut defects = Vec::new();
+    for_each_painting(|name, size, list| {
+        for defect in text_defects(list, size) {
+            defects.push(format!("{name} at {size:?}: {defect}"));
         }
     });
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
 #[test]
 fn long_texts_are_inside_and_apart() {
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut defects = Vec::new();
     for text in [
         "warehouse-eu-west-1",
         "倉庫 東京第一データセンター",
@@ -51,13 +51,13 @@ fn long_texts_are_inside_and_apart() {
             for (width, height) in SIZES {
                 let size = Size::new(width, height);
                 paint::paint(&panel, size, &mut list);
-                for fault in text_faults(&list, size) {
-                    faults.push(format!("{name} at {width} x {height}: {fault}"));
+                for defect in text_defects(&list, size) {
+                    defects.push(format!("{name} at {width} x {height}: {defect}"));
                 }
             }
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
 #[test]
@@ -77,13 +77,13 @@ fn canary_the_text_check_finds_each_fault() {
         };
         list.text_span(text, faultline_view::Tone::Ink.into());
     }
-    let faults = text_faults(&list, Size::new(300.0, 220.0));
-    assert_eq!(faults.len(), 5, "{faults:?}");
+    let defects = text_defects(&list, Size::new(300.0, 220.0));
+    assert_eq!(defects.len(), 5, "{defects:?}");
 }
 
 #[test]
 fn shapes_stay_on_the_canvas() {
-    each(|name, size, list| {
+    for_each_painting(|name, size, list| {
         let stray = stray_shape(list, size);
         assert!(stray.is_none(), "{name} at {size:?}: {stray:?}");
     });
@@ -92,12 +92,12 @@ fn shapes_stay_on_the_canvas() {
 /// The drawing reaches at least two opposite sides of its pane.
 #[test]
 fn pictures_fill_their_pane() {
-    each(|name, size, list| {
+    for_each_painting(|name, size, list| {
         if size.scale != 1.0 || name == "topology-two" || name.starts_with("table") {
             return;
         }
         let mut reach = (f32::MAX, f32::MAX, 0.0f32, 0.0f32);
-        let mut take = |rect: Rect| {
+        let mut include = |rect: Rect| {
             reach.0 = reach.0.min(rect.x);
             reach.1 = reach.1.min(rect.y);
             reach.2 = reach.2.max(rect.right());
@@ -107,7 +107,7 @@ fn pictures_fill_their_pane() {
             match &shape.geometry {
                 Geometry::Circles { centers, radius } => {
                     for center in list.points(*centers) {
-                        take(Rect::new(
+                        include(Rect::new(
                             center.x - radius,
                             center.y - radius,
                             2.0 * radius,
@@ -117,18 +117,18 @@ fn pictures_fill_their_pane() {
                 }
                 Geometry::Segments { points } | Geometry::Polyline { points, .. } => {
                     for point in list.points(*points) {
-                        take(Rect::new(point.x, point.y, 0.0, 0.0));
+                        include(Rect::new(point.x, point.y, 0.0, 0.0));
                     }
                 }
-                Geometry::Rect { rect, .. } => take(*rect),
-                Geometry::Sectors { center, outer, .. } => take(Rect::new(
+                Geometry::Rect { rect, .. } => include(*rect),
+                Geometry::Sectors { center, outer, .. } => include(Rect::new(
                     center.x - outer,
                     center.y - outer,
                     2.0 * outer,
                     2.0 * outer,
                 )),
                 Geometry::Arrows { .. } => {}
-                Geometry::Text(text) => take(list.text_bounds(text)),
+                Geometry::Text(text) => include(list.text_bounds(text)),
             }
         }
         let across = (reach.2 - reach.0) / size.width;
@@ -150,7 +150,7 @@ fn invalid_data_is_painted_without_panicking() {
         Panel::Table(Table::default()),
         Panel::Series(Series::default()),
     ];
-    let mut odd = empty.to_vec();
+    let mut invalid = empty.to_vec();
     let mut topology = common::topology(3, 4);
     topology.messages[0].to = 99;
     topology.messages[1].progress = f32::NAN;
@@ -164,22 +164,22 @@ fn invalid_data_is_painted_without_panicking() {
         age: f32::INFINITY,
         ..TopologyLoss::default()
     });
-    odd.push(Panel::Topology(topology));
+    invalid.push(Panel::Topology(topology));
     let mut bars = common::bars(3);
     bars.bars[0].value = f64::NAN;
     bars.bars[1].value = -5.0;
     bars.bars[2].expected = Some(f64::INFINITY);
-    odd.push(Panel::Bars(bars));
+    invalid.push(Panel::Bars(bars));
     let mut series = common::series();
     series.lines[0].points[3] = (f64::NAN, f64::INFINITY);
     series.lines[1].points.clear();
     series.marks[0].x = f64::NEG_INFINITY;
-    odd.push(Panel::Series(series));
+    invalid.push(Panel::Series(series));
     let mut table = common::table(2);
     table.rows[0].truncate(1);
     table.rows[1].push("one too many".into());
-    odd.push(Panel::Table(table));
-    for panel in &odd {
+    invalid.push(Panel::Table(table));
+    for panel in &invalid {
         for (width, height) in [(0.0, 0.0), (1.0, 1.0), (20.0, 9.0), (300.0, 220.0)] {
             paint::paint(panel, Size::new(width, height), &mut list);
             paint::paint_untitled(panel, Size::new(width, height), &mut list);

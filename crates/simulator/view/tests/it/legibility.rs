@@ -44,9 +44,9 @@ fn the_table_of_advances_is_that_of_the_font() {
     );
 }
 
-struct Drawn(fn(&mut Pen));
+struct ClosureDiagram(fn(&mut Pen));
 
-impl Diagram for Drawn {
+impl Diagram for ClosureDiagram {
     fn paint(&self, _: &Topology, pen: &mut Pen) {
         (self.0)(pen);
     }
@@ -58,7 +58,7 @@ impl Diagram for Drawn {
 
 fn faults(draw: fn(&mut Pen)) -> Vec<String> {
     let view = View {
-        mechanism: Mechanism::new(Drawn(draw)),
+        mechanism: Mechanism::new(ClosureDiagram(draw)),
         ..View::default()
     };
     let mut list = DisplayList::new();
@@ -70,7 +70,7 @@ fn write(pen: &mut Pen, words: &str, x: f32) {
     pen.text(words, Point::new(x, 100.0), pen.body(Tone::Ink));
 }
 
-fn rule(pen: &mut Pen) {
+fn horizontal_line(pen: &mut Pen) {
     let stroke = Stroke::new(Tone::Ink, 1.0);
     pen.line(Point::new(0.0, 100.0), Point::new(300.0, 100.0), stroke);
 }
@@ -85,7 +85,7 @@ fn every_kind_of_illegible_text_is_found() {
     let outside = faults(|pen| write(pen, "edge", 290.0));
     assert_eq!(outside, [r#""edge" leaves the canvas"#]);
     let struck = faults(|pen| {
-        rule(pen);
+        horizontal_line(pen);
         write(pen, "label", 10.0);
     });
     assert_eq!(struck, [r#"a line strikes through "label""#]);
@@ -121,7 +121,7 @@ fn free_labels_keep_clear_of_each_other_or_are_reported() {
     fn crowd(pen: &mut Pen, count: usize) {
         let node = Rect::around(Point::new(150.0, 100.0), 20.0, 20.0);
         pen.reserve(node);
-        rule(pen);
+        horizontal_line(pen);
         for _ in 0..count {
             pen.callout(Callout::new(node, Side::Right).line("Follower", pen.body(Tone::Ink)));
         }

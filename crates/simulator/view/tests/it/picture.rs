@@ -1,7 +1,7 @@
 //! Composed pictures have no overlaps or stray shapes, from a phone to a projector, and their text
 //! alternatives match what they show.
 
-use crate::common::check::{stray_shape, text_faults, texts};
+use crate::common::check::{stray_shape, text_defects, texts};
 use crate::common::sketches;
 use faultline_view::display::{DisplayList, Geometry, Size, TargetKind};
 use faultline_view::picture::*;
@@ -24,7 +24,7 @@ fn painted(picture: Picture, size: Size) -> DisplayList {
 
 #[test]
 fn nothing_overlaps_or_leaves_the_canvas() {
-    let mut faults = Vec::new();
+    let mut defects = Vec::new();
     for (width, height, scale) in SIZES {
         let size = Size {
             width,
@@ -33,16 +33,16 @@ fn nothing_overlaps_or_leaves_the_canvas() {
         };
         for (name, picture) in sketches::all() {
             let list = painted(picture, size);
-            let found = text_faults(&list, size).into_iter();
-            faults.extend(found.map(|fault| format!("{name} at {width} x {height}: {fault}")));
+            let found = text_defects(&list, size).into_iter();
+            defects.extend(found.map(|defect| format!("{name} at {width} x {height}: {defect}")));
             if let Some(shape) = stray_shape(&list, size) {
-                faults.push(format!(
+                defects.push(format!(
                     "{name} at {width} x {height}: {shape:?} is outside"
                 ));
             }
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
 /// Heaps are proportional to their counts, even in boxes of different widths.
@@ -108,8 +108,8 @@ fn a_low_heap_has_one_row_for_each_group() {
 fn dots_that_cannot_be_drawn_are_illegible() {
     let size = Size::new(200.0, 60.0);
     let list = painted(Picture::new(queue(900, [group(900, Tone::Bad)])), size);
-    let faults = legibility::faults(&list, size);
-    assert_eq!(faults, ["\"900 dots\" does not fit"]);
+    let defects = legibility::faults(&list, size);
+    assert_eq!(defects, ["\"900 dots\" does not fit"]);
 }
 
 #[test]
@@ -204,7 +204,7 @@ fn pictures_are_described_in_reading_order() {
 
 #[test]
 fn invalid_pictures_are_painted_without_panicking() {
-    let odd = [
+    let invalid = [
         Picture::default(),
         Picture::new(row([])),
         Picture::new(either([])),
@@ -217,7 +217,7 @@ fn invalid_pictures_are_painted_without_panicking() {
             .band(band(["A", "C"], space().soft()).span(2.0, 1.0)),
         Picture::new(text("nothing to see").points_to("nobody")),
     ];
-    for picture in odd {
+    for picture in invalid {
         for (width, height) in [(0.0, 0.0), (5.0, 400.0), (400.0, 5.0), (400.0, 300.0)] {
             let size = Size::new(width, height);
             let list = painted(picture.clone(), size);

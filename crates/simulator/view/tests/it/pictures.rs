@@ -19,11 +19,11 @@ fn samples() -> Vec<(&'static str, Panel)> {
 fn picture(panel: &Panel, size: Size, theme: &Theme) -> String {
     let mut list = DisplayList::new();
     paint::paint(panel, size, &mut list);
-    let words = svg::Description {
+    let accessible_text = svg::Description {
         title: "Sample",
         description: "A sample picture.",
     };
-    svg::write(&list, size, theme, words)
+    svg::write(&list, size, theme, accessible_text)
 }
 
 #[test]
@@ -150,6 +150,6 @@ fn splitting_a_geometry_keeps_every_point() {
         None,
         Some(Stroke::new(Tone::Ink, 1.0)),
     );
-    let mut whole = list.shapes()[0].geometry;
-    assert_eq!(whole.split_off(64), None);
+    let mut polyline = list.shapes()[0].geometry;
+    assert_eq!(polyline.split_off(64), None);
 }

@@ -1,7 +1,7 @@
 //! Space-time diagrams fit their canvas, show their data, and support dragging.
 
-use crate::common::check::{SIZES, stray_shape, text_faults};
-use crate::common::spacetime::{calm, space_time, space_times, taken_back};
+use crate::common::check::{SIZES, stray_shape, text_defects};
+use crate::common::spacetime::{calm, rewound, space_time, space_times};
 use faultline_view::display::{Dash, DisplayList, Geometry, Point, Size, TargetKind};
 use faultline_view::theme::Theme;
 use faultline_view::*;
@@ -14,7 +14,7 @@ fn picture(data: &SpaceTime, size: Size, theme: &Theme) -> String {
 
 #[test]
 fn pictures_are_as_they_were() {
-    for (name, data) in [("calm", calm()), ("back", taken_back())] {
+    for (name, data) in [("calm", calm()), ("back", rewound())] {
         let phone = picture(&data, Size::new(360.0, 260.0), &Theme::DARK);
         insta::assert_snapshot!(format!("{name}-phone-dark"), phone);
         let strip = picture(&data, Size::new(770.0, 145.0), &Theme::LIGHT);
@@ -25,7 +25,7 @@ fn pictures_are_as_they_were() {
 #[test]
 fn every_diagram_fits_its_canvas() {
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut defects = Vec::new();
     let strips = [(770.0, 145.0), (360.0, 140.0), (1600.0, 200.0)];
     for (name, data) in space_times() {
         for (width, height) in SIZES.into_iter().chain(strips) {
@@ -37,18 +37,18 @@ fn every_diagram_fits_its_canvas() {
                 };
                 paint::space_time(&data, size, &mut list);
                 assert!(!list.shapes().is_empty(), "{name} at {size:?} is empty");
-                let found = text_faults(&list, size);
-                faults.extend(
+                let found = text_defects(&list, size);
+                defects.extend(
                     found
                         .iter()
-                        .map(|fault| format!("{name} at {size:?}: {fault}")),
+                        .map(|defect| format!("{name} at {size:?}: {defect}")),
                 );
                 let stray = stray_shape(&list, size);
                 assert!(stray.is_none(), "{name} at {size:?}: {stray:?}");
             }
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
 /// Gives every text of a diagram the same words.
@@ -80,7 +80,7 @@ fn relabel(data: &mut SpaceTime, label: &Label) {
 #[test]
 fn long_texts_are_inside_and_apart() {
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut defects = Vec::new();
     for text in [
         "warehouse-eu-west-1",
         "倉庫 東京第一データセンター",
@@ -88,21 +88,21 @@ fn long_texts_are_inside_and_apart() {
         "W",
         "",
     ] {
-        for (name, mut data) in [("calm", calm()), ("back", taken_back())] {
+        for (name, mut data) in [("calm", calm()), ("back", rewound())] {
             relabel(&mut data, &text.repeat(1 + text.len() % 3).into());
             for (width, height) in SIZES {
                 let size = Size::new(width, height);
                 paint::space_time(&data, size, &mut list);
-                let found = text_faults(&list, size);
-                faults.extend(
+                let found = text_defects(&list, size);
+                defects.extend(
                     found
                         .iter()
-                        .map(|fault| format!("{name} at {size:?}: {fault}")),
+                        .map(|defect| format!("{name} at {size:?}: {defect}")),
                 );
             }
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(defects.is_empty(), "{}", defects.join("\n"));
 }
 
 #[test]
@@ -117,23 +117,23 @@ fn hostile_text_stays_text() {
 #[test]
 fn invalid_data_is_painted_without_panicking() {
     let mut list = DisplayList::new();
-    let mut odd = vec![SpaceTime::default()];
+    let mut invalid = vec![SpaceTime::default()];
     let mut backwards = space_time(4, 40);
     (backwards.from_ns, backwards.to_ns) = (backwards.to_ns, backwards.from_ns);
-    odd.push(backwards);
+    invalid.push(backwards);
     let mut huge = space_time(4, 40);
     huge.to_ns = u64::MAX;
     huge.messages[0].arrives_ns = Some(u64::MAX);
     huge.messages[0].fate = MessageFate::InFlight;
-    odd.push(huge);
+    invalid.push(huge);
     let mut late = space_time(4, 40);
     late.from_ns = u64::MAX - 5;
     late.to_ns = u64::MAX;
     late.cursor_ns = u64::MAX;
-    odd.push(late);
+    invalid.push(late);
     let mut tiny = space_time(4, 40);
     tiny.to_ns = tiny.from_ns;
-    odd.push(tiny);
+    invalid.push(tiny);
     let mut stray = space_time(4, 40);
     stray.messages[0].from = 99;
     stray.messages[1].to = OTHERS;
@@ -151,8 +151,8 @@ fn invalid_data_is_painted_without_panicking() {
         to_ns: Some(0),
         status: NodeStatus::Paused,
     });
-    odd.push(stray);
-    for data in &odd {
+    invalid.push(stray);
+    for data in &invalid {
         for (width, height) in [
             (0.0, 0.0),
             (1.0, 1.0),
@@ -384,24 +384,24 @@ fn a_message_in_words() {
         label: "Transfer key_7".into(),
         ..SpaceTimeMessage::default()
     };
-    let say = |message: &SpaceTimeMessage| {
+    let describe = |message: &SpaceTimeMessage| {
         let mut out = String::new();
         sentences::push_space_time_message(&mut out, &data, message);
         out
     };
-    let begin = "Transfer key_7 from Node A to client, sent at 1.002 s";
-    assert_eq!(say(&message), format!("{begin}, arrives at 1.034 s"));
+    let prefix = "Transfer key_7 from Node A to client, sent at 1.002 s";
+    assert_eq!(describe(&message), format!("{prefix}, arrives at 1.034 s"));
     let delivered = |at_ns| SpaceTimeMessage {
         fate: MessageFate::Delivered { at_ns },
         ..message.clone()
     };
     assert_eq!(
-        say(&delivered(1_009_000_000)),
-        format!("{begin}, arrived at 1.009 s")
+        describe(&delivered(1_009_000_000)),
+        format!("{prefix}, arrived at 1.009 s")
     );
     assert_eq!(
-        say(&delivered(1_034_000_000)),
-        format!("{begin}, arrives at 1.034 s")
+        describe(&delivered(1_034_000_000)),
+        format!("{prefix}, arrives at 1.034 s")
     );
     let brief = SpaceTimeMessage {
         fate: MessageFate::Dropped {
@@ -413,12 +413,15 @@ fn a_message_in_words() {
         ..message.clone()
     };
     assert_eq!(
-        say(&brief),
-        format!("{begin}, lost at 1.002 s: lost on the link, delayed from 1.02 s")
+        describe(&brief),
+        format!("{prefix}, lost at 1.002 s: lost on the link, delayed from 1.02 s")
     );
     let waiting = SpaceTimeMessage {
         arrives_ns: Some(1_005_000_000),
         ..message.clone()
     };
-    assert_eq!(say(&waiting), format!("{begin}, waiting since 1.005 s"));
+    assert_eq!(
+        describe(&waiting),
+        format!("{prefix}, waiting since 1.005 s")
+    );
 }

@@ -6,9 +6,9 @@ use crate::mechanism::pen::Pen;
 use crate::panel::{NodeKind, Topology, TopologyNode};
 
 /// Up to this many nodes are placed on a ring; more fill an ellipse.
-const RING_NODES: usize = 16;
+const MAX_RING_NODES: usize = 16;
 /// The largest radius of a node, as a multiple of the font size.
-const RADIUS: f32 = 2.0;
+const MAX_RADIUS: f32 = 2.0;
 /// The golden angle in turns. As with a sunflower's seeds, it spreads any number of points evenly.
 const GOLDEN_TURN: f32 = 0.381_966;
 
@@ -74,8 +74,8 @@ impl ClusterLayout {
         let nodes = &cluster.nodes;
         let unit = pen.unit;
         let is_placed = nodes.iter().any(|node| node.place.is_some());
-        let largest = (RADIUS * unit).min(area.height.min(area.width) * 0.105);
-        let is_crowd = nodes.len() > RING_NODES;
+        let largest = (MAX_RADIUS * unit).min(area.height.min(area.width) * 0.105);
+        let is_crowd = nodes.len() > MAX_RING_NODES;
         let beside = !is_placed && area.width > 30.0 * unit;
         let rim = largest * 1.3 + 2.0;
         let (across, above, below) = match (is_crowd, is_placed, beside) {
@@ -101,7 +101,7 @@ impl ClusterLayout {
         let spacing = if is_crowd && !is_placed {
             (inner.width * inner.height * 0.6 / nodes.len() as f32).sqrt()
         } else {
-            least_distance(&places)
+            min_distance(&places)
         };
         let radius = largest.min(spacing * 0.36).max(1.2);
         let mut layout = Self::at(cluster, pen, area, &places, radius);
@@ -206,12 +206,12 @@ fn outward(place: Point, middle: Point, beside: bool) -> Side {
 
 /// The minimum distance between two points. Each is compared only with the next 64, to bound the
 /// cost.
-fn least_distance(places: &[Point]) -> f32 {
-    let mut least = f32::MAX;
+fn min_distance(places: &[Point]) -> f32 {
+    let mut minimum = f32::MAX;
     for (index, place) in places.iter().enumerate() {
         for other in places.iter().skip(index + 1).take(64) {
-            least = least.min(place.distance(*other));
+            minimum = minimum.min(place.distance(*other));
         }
     }
-    least
+    minimum
 }

@@ -9,19 +9,23 @@ use crate::mechanism::pen::Pen;
 use crate::panel::{Tone, Topology, TopologyMessage, push_message_id};
 
 /// About the maximum number of messages drawn. Beyond it, a stable sample is drawn.
-const DRAWN: usize = 160;
+const MAX_DRAWN: usize = 160;
 /// Up to this many messages have their full size.
-const LARGE: usize = 20;
+const MAX_FULL_SIZE: usize = 20;
 /// Up to this many messages each have a label. Beyond that, one of each kind does.
-const ALL_LABELLED: usize = 5;
-const LABELS: usize = 8;
+const MAX_ALL_LABELLED: usize = 5;
+const MAX_LABELS: usize = 8;
 /// The fraction of its time on screen that a lost message spends travelling to where it is dropped.
-const TRAVEL: f32 = 0.2;
+const TRAVEL_FRACTION: f32 = 0.2;
 
 pub(super) fn paint(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
     // Draw every `stride`th message. The stride is a power of two, so that a message tends to stay
     // in the sample as the amount of traffic varies.
-    let stride = cluster.messages.len().div_ceil(DRAWN).next_power_of_two() as u32;
+    let stride = cluster
+        .messages
+        .len()
+        .div_ceil(MAX_DRAWN)
+        .next_power_of_two() as u32;
     let is_drawn = |message: &&TopologyMessage| {
         message
             .number
@@ -41,13 +45,13 @@ pub(super) fn paint(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
             pen.badge(center, radius * 1.1, Badge::Pause, Tone::Muted);
         }
         target(cluster, message, Bounds::Circle { center, radius }, pen);
-        let is_wanted = count <= ALL_LABELLED || !labelled.contains(&&*message.name);
+        let needs_label = count <= MAX_ALL_LABELLED || !labelled.contains(&&*message.name);
         let around = Rect::around(center, radius, radius);
-        if is_wanted && labelled.len() < LABELS && !layout.is_crowd(pen) {
+        if needs_label && labelled.len() < MAX_LABELS && !layout.is_crowd(pen) {
             labelled.push(&message.name);
             let mut label = Callout::new(around, right_of(heading))
                 .line(&*message.name, pen.small(message.tone).bold());
-            if count <= ALL_LABELLED {
+            if count <= MAX_ALL_LABELLED {
                 label = label.line(message.detail.clone(), pen.small(Tone::Muted));
             }
             pen.callout(label.optional(true));
@@ -62,7 +66,7 @@ pub(super) fn paint(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
 }
 
 fn disc_radius(layout: &ClusterLayout, count: usize, pen: &Pen) -> f32 {
-    let crowding = (LARGE as f32 / count.max(LARGE) as f32).sqrt();
+    let crowding = (MAX_FULL_SIZE as f32 / count.max(MAX_FULL_SIZE) as f32).sqrt();
     let largest = (pen.unit * 0.6).min(layout.radius * 0.6);
     (largest * crowding).max(pen.unit * 0.2)
 }
@@ -137,16 +141,19 @@ pub(super) fn losses(layout: &ClusterLayout, cluster: &Topology, splits: &[Split
         else {
             continue;
         };
-        let way = partition::crossing(splits, from, to).filter(|_| loss.at_send);
-        let way = way.unwrap_or(loss.way).min(1.0);
-        if loss.at_send && loss.age < TRAVEL {
-            let progress = way * loss.age / TRAVEL;
+        let lost_at = partition::crossing(splits, from, to).filter(|_| loss.at_send);
+        let lost_at = lost_at.unwrap_or(loss.way).min(1.0);
+        if loss.at_send && loss.age < TRAVEL_FRACTION {
+            let progress = lost_at * loss.age / TRAVEL_FRACTION;
             draw_in_flight((from, to), progress, radius, (Tone::Muted, false), pen);
             continue;
         }
-        let at = from.toward(to, way.min(1.0 - radius / from.distance(to).max(radius)));
-        let left = (3.0 * (1.0 - loss.age)).clamp(0.1, 1.0);
-        pen.badge(at, radius * left, Badge::Cross, loss.tone);
+        let at = from.toward(
+            to,
+            lost_at.min(1.0 - radius / from.distance(to).max(radius)),
+        );
+        let scale = (3.0 * (1.0 - loss.age)).clamp(0.1, 1.0);
+        pen.badge(at, radius * scale, Badge::Cross, loss.tone);
         pen.moving.push(Rect::around(at, radius, radius));
         if !std::mem::replace(&mut is_labelled, true) {
             let label = Callout::new(Rect::around(at, radius, radius), Side::Below);

@@ -9,9 +9,9 @@ use crate::paint::push_node_name;
 use crate::panel::{NodeKind, NodeStatus, Tone, Topology, TopologyNode};
 
 /// With more nodes than this, a label is shown only if there happens to be room.
-const LABELLED_NODES: usize = 12;
+const MAX_ALWAYS_LABELLED: usize = 12;
 /// With more nodes than this, none has a label beside it.
-const CAPTIONED_NODES: usize = 24;
+const MAX_LABELLED: usize = 24;
 
 pub(super) fn paint(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
     let nodes = || cluster.nodes.iter().zip(&layout.spots);
@@ -25,12 +25,12 @@ pub(super) fn paint(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
         dots(layout, cluster, pen);
     } else {
         for (node, spot) in nodes() {
-            let is_named = figure(node, spot, pen);
+            let is_named = paint_node(node, spot, pen);
             let around = decorations(node, spot, layout.radius, pen);
             pen.reserve(around);
-            if count <= CAPTIONED_NODES {
+            if count <= MAX_LABELLED {
                 let label = label(node, Callout::new(around, spot.side), is_named, pen);
-                pen.callout(label.optional(count > LABELLED_NODES));
+                pen.callout(label.optional(count > MAX_ALWAYS_LABELLED));
             }
         }
     }
@@ -99,7 +99,7 @@ fn dots(layout: &ClusterLayout, cluster: &Topology, pen: &mut Pen) {
 }
 
 /// Draws a node's shape, with its name inside if that fits; returns whether it did.
-fn figure(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
+fn paint_node(node: &TopologyNode, spot: &Spot, pen: &mut Pen) -> bool {
     let is_up = node.status == NodeStatus::Up;
     let tone = match node.status {
         NodeStatus::Up => node.tone,
@@ -271,9 +271,9 @@ fn label(node: &TopologyNode, callout: Callout, is_named: bool, pen: &Pen) -> Ca
         NodeStatus::Up => node.tone,
         _ => Tone::Muted,
     };
-    let held: Vec<&str> = node.cells.iter().map(|cell| &*cell.label).collect();
+    let cell_labels: Vec<&str> = node.cells.iter().map(|cell| &*cell.label).collect();
     callout
         .line(node.state.clone(), pen.small(tone))
         .line(node.caption.clone(), pen.small(Tone::Muted))
-        .line(held.join(" "), pen.small(tone))
+        .line(cell_labels.join(" "), pen.small(tone))
 }

@@ -7,7 +7,7 @@ use crate::display::{Point, Rect};
 /// two neighbours: one turn divided by the number of nodes on a circle, and less on an ellipse.
 const DIRECTIONS: (usize, usize, usize) = (48, 256, 4);
 /// How much a vertical line is preferred to a horizontal one with the same gap.
-const UPRIGHT: f32 = 0.6;
+const VERTICAL_BONUS: f32 = 0.6;
 /// The maximum number of sides that get their own line.
 const LINES_MAX: usize = 4;
 
@@ -33,16 +33,16 @@ pub(super) fn find(sides: &[u32], places: &[Point], large: bool) -> Vec<Split> {
         distinct.truncate(1);
     }
     for side in distinct.into_iter().take(LINES_MAX) {
-        found.extend(between(sides, places, side));
+        found.extend(best_split(sides, places, side));
     }
     found
 }
 
 /// The line with the widest gap between this side and the others.
-fn between(sides: &[u32], places: &[Point], side: u32) -> Option<Split> {
+fn best_split(sides: &[u32], places: &[Point], side: u32) -> Option<Split> {
     let mut best: Option<(f32, Split)> = None;
-    let (least, most, each) = DIRECTIONS;
-    let directions = (each * places.len()).clamp(least, most);
+    let (min_count, max_count, per_node) = DIRECTIONS;
+    let directions = (per_node * places.len()).clamp(min_count, max_count);
     for direction in 0..directions {
         let across = Point::default().at_turn(1.0, direction as f32 / directions as f32);
         let (mut inner, mut outer) = (f32::MIN, f32::MAX);
@@ -56,7 +56,7 @@ fn between(sides: &[u32], places: &[Point], side: u32) -> Option<Split> {
         }
         let gap = outer - inner;
         let upright = across.x * across.x;
-        let score = gap * (1.0 + UPRIGHT * upright * upright);
+        let score = gap * (1.0 + VERTICAL_BONUS * upright * upright);
         // The comparison also rejects a NaN score.
         if score > best.as_ref().map_or(0.0, |(score, _)| *score) && gap < f32::MAX {
             let offset = inner + gap / 2.0;
@@ -85,11 +85,11 @@ impl Split {
     /// The part of the line within a rectangle, its upper end first.
     pub(super) fn within(&self, area: Rect) -> Option<(Point, Point)> {
         let origin = Point::new(self.across.x * self.offset, self.across.y * self.offset);
-        let way = Point::new(-self.across.y, self.across.x);
+        let direction = Point::new(-self.across.y, self.across.x);
         let (mut from, mut to) = (f32::MIN, f32::MAX);
         for (start, step, low, high) in [
-            (origin.x, way.x, area.x, area.right()),
-            (origin.y, way.y, area.y, area.bottom()),
+            (origin.x, direction.x, area.x, area.right()),
+            (origin.y, direction.y, area.y, area.bottom()),
         ] {
             if step.abs() < 1e-4 {
                 if start < low || start > high {
@@ -101,7 +101,7 @@ impl Split {
             from = from.max(first.min(second));
             to = to.min(first.max(second));
         }
-        let at = |t: f32| origin.moved(way.x * t, way.y * t);
+        let at = |t: f32| origin.moved(direction.x * t, direction.y * t);
         let (first, second) = (at(from), at(to));
         let ends = if first.y <= second.y {
             (first, second)
@@ -135,10 +135,10 @@ mod tests {
                     let beyond = along(splits[0].across, *place) > splits[0].offset;
                     assert_eq!(beyond, *side == 1, "{cut} of {count}");
                 }
-                let way = crossing(&splits, places[0], places[count - 1]);
-                let way = way.expect("the link crosses the line");
-                let met = places[0].toward(places[count - 1], way);
-                let off = along(splits[0].across, met) - splits[0].offset;
+                let fraction = crossing(&splits, places[0], places[count - 1]);
+                let fraction = fraction.expect("the link crosses the line");
+                let intersection = places[0].toward(places[count - 1], fraction);
+                let off = along(splits[0].across, intersection) - splits[0].offset;
                 assert!(
                     off.abs() < 0.01,
                     "a link is cut on the line, not {off} beside it"

@@ -6,7 +6,7 @@ use crate::paint::context::{PaintContext, Style, baseline, cross};
 use crate::panel::Tone;
 use crate::spacetime::SpaceTime;
 
-const WORDS: &str = "not linearizable";
+const LABEL: &str = "not linearizable";
 
 /// Draws the box on the client's lane, a cross at the response, and a label if there is room.
 pub(super) fn unexplained(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
@@ -30,14 +30,14 @@ pub(super) fn unexplained(data: &SpaceTime, context: &mut PaintContext, frame: &
         .list
         .segments(cross(Point::new(to, y), small * 0.45), stroke);
     let style = Style::new(small, Tone::Bad).strong().halo();
-    let width = style.width(WORDS);
+    let width = style.width(LABEL);
     let left = (around.x).min(frame.plot().right() - width);
     let places = [around.bottom() + small * 0.2, around.y - small * 1.3];
     for top in places {
         let place = Rect::new(left, top, width, small * 1.1);
         if context.claim(place) {
             let at = Point::new(left, baseline(place.center().y, small));
-            return context.label(WORDS, at, style, width + 0.1);
+            return context.label(LABEL, at, style, width + 0.1);
         }
     }
 }

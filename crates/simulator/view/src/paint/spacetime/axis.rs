@@ -8,33 +8,33 @@ use crate::panel::Tone;
 use crate::spacetime::SpaceTime;
 
 /// The opacity of the overlay that fades events after the cursor.
-const VEIL: f32 = 0.62;
+const FUTURE_OVERLAY_OPACITY: f32 = 0.62;
 /// The opacity of the grey over times that are not known.
-const UNKNOWN: f32 = 0.38;
+const UNKNOWN_OPACITY: f32 = 0.38;
 /// The maximum number of ticks, whatever the width.
-const TICKS: u64 = 40;
+const MAX_TICKS: u64 = 40;
 
 /// Greys the parts of the window that have not been computed, or are not kept.
-pub(super) fn unknown(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
+pub(super) fn grey_unknown(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     let plot = frame.plot();
     let known = frame.x_of(data.known_ns.max(data.cursor_ns));
     let since = frame.x_of(data.since_ns);
     for (from, to) in [(plot.x, since), (known, plot.right())] {
         if to - from >= 1.0 {
             let rect = Rect::new(from, plot.y, to - from, plot.height);
-            let fill = Paint::new(Tone::Hair, UNKNOWN);
+            let fill = Paint::new(Tone::Hair, UNKNOWN_OPACITY);
             context.list.rect(rect, 0.0, Some(fill), None);
         }
     }
 }
 
 /// Fades the events after the cursor, when the run has been rewound.
-pub(super) fn veil(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
+pub(super) fn fade_future(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     let plot = frame.plot();
     let (from, to) = (frame.x_of(data.cursor_ns), frame.x_of(data.known_ns));
     if to - from >= 1.0 {
         let rect = Rect::new(from, plot.y, to - from, plot.height);
-        let fill = Paint::new(Tone::Paper, VEIL);
+        let fill = Paint::new(Tone::Paper, FUTURE_OVERLAY_OPACITY);
         context.list.rect(rect, 0.0, Some(fill), None);
     }
 }
@@ -95,7 +95,7 @@ pub(super) fn cursor_target(data: &SpaceTime, context: &mut PaintContext, frame:
 pub(super) fn ticks(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     let plot = frame.plot();
     let small = context.sizes.small;
-    let quiet = Style::new(small, Tone::Muted).anchor(Anchor::Middle);
+    let tick_style = Style::new(small, Tone::Muted).anchor(Anchor::Middle);
     let y = plot.bottom() + small * 1.45;
     let (from, to) = frame.window();
     if frame.is_in_window(data.cursor_ns) {
@@ -119,13 +119,13 @@ pub(super) fn ticks(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceT
         let text = context
             .list
             .add_text(|out| push_tick(out, to - to % step, step, to));
-        let width = quiet.width(context.list.str(text)) + small * 1.8;
+        let width = tick_style.width(context.list.str(text)) + small * 1.8;
         (plot.width / width) as u64
     });
     let first = from.div_ceil(step);
     let last = to / step;
     let times = (first..=last)
-        .take(TICKS as usize)
+        .take(MAX_TICKS as usize)
         .map(|index| index * step);
     let marks = times.clone().map(|ns| {
         let at = Point::new(frame.x_of(ns), plot.bottom());
@@ -136,11 +136,11 @@ pub(super) fn ticks(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceT
         .segments(marks, Stroke::new(Tone::Muted, (small * 0.08).max(1.0)));
     for ns in times {
         let content = context.list.add_text(|out| push_tick(out, ns, step, to));
-        let width = quiet.width(context.list.str(content));
+        let width = tick_style.width(context.list.str(content));
         let x = frame.x_of(ns);
         let place = Rect::new(x - width / 2.0, y - small, width, small);
         if context.claim(place.inset(-small * 0.3, 0.0)) {
-            context.span(content, Point::new(x, y), quiet);
+            context.span(content, Point::new(x, y), tick_style);
         }
     }
 }
@@ -151,15 +151,15 @@ fn clamped_center(x: f32, width: f32, area: Rect) -> f32 {
     x.min(area.right() - half).max(area.x + half)
 }
 
-/// The smallest tick step out of 1, 2, 5, 10, 20, 50 ... nanoseconds whose ticks fit. `room` gives
+/// The smallest tick step out of 1, 2, 5, 10, 20, 50 ... nanoseconds whose ticks fit. `ticks_that_fit` gives
 /// the number of ticks that fit for a step.
-fn step_ns(length: u64, mut room: impl FnMut(u64) -> u64) -> u64 {
+fn step_ns(length: u64, mut ticks_that_fit: impl FnMut(u64) -> u64) -> u64 {
     let mut step: u64 = 1;
-    // `room` is called only once there are at most `TICKS` ticks.
+    // `ticks_that_fit` is called only once there are at most `MAX_TICKS` ticks.
     let mut factors = [2u64, 5, 10].into_iter().cycle();
     let mut factor = factors.next().unwrap_or(2);
     let mut decade: u64 = 1;
-    while length / step > TICKS || length / step > room(step) {
+    while length / step > MAX_TICKS || length / step > ticks_that_fit(step) {
         let Some(next) = decade.checked_mul(factor) else {
             break;
         };
@@ -173,7 +173,7 @@ fn step_ns(length: u64, mut room: impl FnMut(u64) -> u64) -> u64 {
 }
 
 /// Writes the number of messages that are not drawn, at the upper right.
-pub(super) fn hidden(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
+pub(super) fn hidden_count(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     if data.hidden == 0 {
         return;
     }

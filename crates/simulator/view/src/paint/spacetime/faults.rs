@@ -23,10 +23,10 @@ fn stops<'d>(
             let until = stop.to_ns.unwrap_or(data.known_ns);
             let (from, to) = (frame.x_of(stop.from_ns), frame.x_of(until));
             let (first, last) = frame.window();
-            let seen = stop.from_ns <= last && until >= first;
+            let is_visible = stop.from_ns <= last && until >= first;
             let rect = Rect::new(from, y - height / 2.0, (to - from).max(1.5), height);
             let inside = rect.right() <= frame.plot().right() + 2.0;
-            (seen && inside).then_some((lane, stop, rect))
+            (is_visible && inside).then_some((lane, stop, rect))
         })
     })
 }
@@ -102,22 +102,22 @@ fn box_label(
         NodeStatus::Paused | NodeStatus::Up => " paused",
     };
     let style = Style::new(small, tone(status)).strong().halo();
-    let before = small * 1.05;
-    let room = rect.width - small;
-    let whole = before + style.width(&lane.label) + style.width(state);
-    let named = whole <= room;
-    let width = if named {
-        whole
+    let sign_width = small * 1.05;
+    let available_width = rect.width - small;
+    let full_width = sign_width + style.width(&lane.label) + style.width(state);
+    let includes_name = full_width <= available_width;
+    let width = if includes_name {
+        full_width
     } else {
-        before + style.width(&state[1..])
+        sign_width + style.width(&state[1..])
     };
-    if rect.height < small * 1.1 || width > room {
+    if rect.height < small * 1.1 || width > available_width {
         return false;
     }
     let y = rect.center().y;
     // Use the leftmost position that covers no lost message, or else the left end.
     let first = rect.x + small * 0.5;
-    let steps = ((room - width) / small) as u32;
+    let steps = ((available_width - width) / small) as u32;
     let place = |step: u32| {
         let left = first + step as f32 * small;
         Rect::new(left, y - small * 0.55, width, small * 1.1)
@@ -144,14 +144,14 @@ fn box_label(
         context,
     );
     let content = context.list.add_text(|out| {
-        if named {
+        if includes_name {
             out.push_str(&lane.label);
             out.push_str(state);
         } else {
             out.push_str(&state[1..]);
         }
     });
-    let at = Point::new(place.x + before, baseline(y, small));
+    let at = Point::new(place.x + sign_width, baseline(y, small));
     context.span(content, at, style);
     true
 }
@@ -194,22 +194,22 @@ fn cuts<'d>(span: &'d PartitionSpan, frame: &'d SpaceTimeFrame) -> impl Iterator
 /// A line between the sides of each partition while it lasted.
 pub(super) fn partitions(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceTimeFrame) {
     let stroke = Stroke::new(Tone::Bad, (context.sizes.small * 0.15).max(1.6));
-    for (span, from, to) in splits(data, frame) {
+    for (span, from, to) in visible_partitions(data, frame) {
         let lines = cuts(span, frame).map(|y| (Point::new(from, y), Point::new(to, y)));
         context.list.segments(lines, stroke);
     }
 }
 
 /// The partitions in the window, each with its range of x.
-fn splits<'d>(
+fn visible_partitions<'d>(
     data: &'d SpaceTime,
     frame: &'d SpaceTimeFrame,
 ) -> impl Iterator<Item = (&'d PartitionSpan, f32, f32)> {
     data.partitions.iter().filter_map(|span| {
         let until = span.to_ns.unwrap_or(data.known_ns);
         let (first, last) = frame.window();
-        let seen = span.from_ns <= last && until >= first;
-        seen.then(|| (span, frame.x_of(span.from_ns), frame.x_of(until)))
+        let is_visible = span.from_ns <= last && until >= first;
+        is_visible.then(|| (span, frame.x_of(span.from_ns), frame.x_of(until)))
     })
 }
 
@@ -224,7 +224,7 @@ pub(super) fn partition_labels(
         .strong()
         .halo()
         .anchor(Anchor::Start);
-    for (span, from, to) in splits(data, frame) {
+    for (span, from, to) in visible_partitions(data, frame) {
         for y in cuts(span, frame) {
             let limit = (to - from - small * 0.4).max(style.width("partition"));
             let width = style.width("partition").min(limit);

@@ -41,7 +41,7 @@ impl SpaceTimeFrame {
     /// The x coordinate of a time, clamped to the window.
     #[must_use]
     pub fn x_of(&self, ns: u64) -> f32 {
-        self.x_beyond(ns).clamp(self.plot.x, self.plot.right())
+        self.x_unclamped(ns).clamp(self.plot.x, self.plot.right())
     }
 
     /// The time at an x coordinate, clamped to the window.
@@ -100,7 +100,7 @@ impl SpaceTimeFrame {
             rows: vec![OTHERS; data.lanes.len()],
             ..Self::default()
         };
-        frame.choose(data, fit);
+        frame.assign_rows(data, fit);
         let gutter = (Style::new(sizes.body, Tone::Ink).strong())
             .widest(frame.labels(data), area.width * 0.24)
             + small * 0.8;
@@ -111,7 +111,7 @@ impl SpaceTimeFrame {
     }
 
     /// Assigns rows to as many lanes as fit, keeping their order.
-    fn choose(&mut self, data: &SpaceTime, fit: usize) {
+    fn assign_rows(&mut self, data: &SpaceTime, fit: usize) {
         let count = data.lanes.len();
         let all = count + usize::from(data.others > 0) <= fit;
         let chosen = if all {
@@ -150,14 +150,14 @@ impl SpaceTimeFrame {
     /// count.
     fn labels<'d>(&self, data: &'d SpaceTime) -> impl Iterator<Item = &'d str> {
         let others = self.others > 0;
-        let shown = |lane: &&u32| **lane != OTHERS;
-        let own: Vec<&str> = self
+        let has_own_row = |lane: &&u32| **lane != OTHERS;
+        let names: Vec<&str> = self
             .lanes
             .iter()
-            .filter(shown)
+            .filter(has_own_row)
             .map(|lane| &*data.lanes[*lane as usize].label)
             .collect();
-        own.into_iter().chain(others.then_some("+ 1,000"))
+        names.into_iter().chain(others.then_some("+ 1,000"))
     }
 
     /// Whether there is room for anything.
@@ -173,8 +173,8 @@ impl SpaceTimeFrame {
 
     /// The row of a lane, or the shared row if it has none of its own.
     pub(super) fn row_of(&self, lane: u32) -> Option<u32> {
-        let own = self.rows.get(lane as usize).copied();
-        let row = own.filter(|row| *row != OTHERS).unwrap_or_else(|| {
+        let own_row = self.rows.get(lane as usize).copied();
+        let row = own_row.filter(|row| *row != OTHERS).unwrap_or_else(|| {
             let last = self.lanes.len() as u32;
             match self.lanes.last() {
                 Some(&OTHERS) => last - 1,
@@ -195,7 +195,7 @@ impl SpaceTimeFrame {
     }
 
     /// The distance from a y coordinate to the nearest lane.
-    pub(super) fn lane_near(&self, y: f32) -> f32 {
+    pub(super) fn distance_to_lane(&self, y: f32) -> f32 {
         let rows = (y - self.plot.y) / self.pitch.max(1e-3);
         ((rows - libm::floorf(rows)) - 0.5).abs() * self.pitch
     }
@@ -210,7 +210,7 @@ impl SpaceTimeFrame {
     }
 
     /// Like `x_of`, but not clamped to the window.
-    pub(super) fn x_beyond(&self, ns: u64) -> f32 {
+    pub(super) fn x_unclamped(&self, ns: u64) -> f32 {
         let offset = if ns >= self.from_ns {
             (ns - self.from_ns) as f64
         } else {
@@ -262,8 +262,8 @@ fn flag_rows(area: Rect, small: f32) -> u32 {
 #[must_use]
 pub fn lanes_that_fit(size: crate::display::Size) -> usize {
     let sizes = TypeSizes::at(size.width, size.height, size.scale);
-    let whole = Rect::new(0.0, 0.0, size.width, size.height);
-    let area = whole.inset(sizes.margin, sizes.margin);
+    let canvas = Rect::new(0.0, 0.0, size.width, size.height);
+    let area = canvas.inset(sizes.margin, sizes.margin);
     let small = sizes.small;
     let taken = HANDLE + flag_rows(area, small) as f32 * FLAG_ROW + AXIS_ROW;
     (((area.height - taken * small) / (small * PITCH_MIN)) as usize).max(1)

@@ -8,31 +8,31 @@ use crate::paint::context::{PaintContext, Style, baseline};
 use crate::spacetime::{SpaceTime, SpaceTimeMessage};
 
 /// The maximum number of messages for which labels are drawn.
-const LABELS: usize = 40;
+const MAX_LABELLED_MESSAGES: usize = 40;
 /// The fractions along an arrow at which its label may go, in order of preference.
-const SHARES: [f32; 5] = [0.5, 0.35, 0.65, 0.2, 0.8];
+const LABEL_FRACTIONS: [f32; 5] = [0.5, 0.35, 0.65, 0.2, 0.8];
 
 /// Labels the selected message, however many messages there are.
 pub(super) fn selected(arrows: &Arrows, context: &mut PaintContext, frame: &SpaceTimeFrame) {
-    for (message, way) in arrows.selected() {
-        label(arrows, (message, way), &[], context, frame);
+    for (message, path) in arrows.selected() {
+        label(arrows, (message, path), &[], context, frame);
     }
 }
 
 /// Labels the unselected messages, if there are few.
-pub(super) fn rest(
+pub(super) fn unselected(
     arrows: &Arrows,
     data: &SpaceTime,
     context: &mut PaintContext,
     frame: &SpaceTimeFrame,
 ) {
-    if data.messages.len() > LABELS || frame.pitch() < context.sizes.small * 2.2 {
+    if data.messages.len() > MAX_LABELLED_MESSAGES || frame.pitch() < context.sizes.small * 2.2 {
         return;
     }
     let mut lines = core::mem::take(&mut context.list.scratch.places);
     arrows.lines(&mut lines);
-    for (message, way) in arrows.unselected() {
-        label(arrows, (message, way), &lines, context, frame);
+    for (message, path) in arrows.unselected() {
+        label(arrows, (message, path), &lines, context, frame);
     }
     context.list.scratch.places = lines;
 }
@@ -41,7 +41,7 @@ pub(super) fn rest(
 /// pairs of points.
 fn label(
     arrows: &Arrows,
-    (message, way): (&SpaceTimeMessage, &Way),
+    (message, path): (&SpaceTimeMessage, &Way),
     lines: &[Point],
     context: &mut PaintContext,
     frame: &SpaceTimeFrame,
@@ -52,23 +52,23 @@ fn label(
     let style = if selected { style.strong() } else { style };
     let width = style.width(&message.label).min(frame.plot().width * 0.4);
     // A slanting line needs more room beside it, for the height of the text.
-    let lean = (way.along.x / way.along.y).abs().min(4.0);
+    let lean = (path.along.x / path.along.y).abs().min(4.0);
     let gap = size * (0.4 + 0.5 * lean);
-    let places = SHARES.into_iter().flat_map(|share| {
-        let middle = way.start.toward(way.end, share);
+    let places = LABEL_FRACTIONS.into_iter().flat_map(|share| {
+        let middle = path.start.toward(path.end, share);
         let top = middle.y - size * 0.55;
         [middle.x + gap, middle.x - gap - width].map(|left| Rect::new(left, top, width, size * 1.1))
     });
     let within = frame.plot();
     for place in places {
         let inside = place.y >= within.y && place.bottom() <= within.bottom();
-        let on_lane = frame.lane_near(place.center().y) < size * 0.6;
+        let on_lane = frame.distance_to_lane(place.center().y) < size * 0.6;
         let covers = || {
             lines
                 .as_chunks::<2>()
                 .0
                 .iter()
-                .any(|line| meets(line[0], line[1], place))
+                .any(|line| crosses_rect(line[0], line[1], place))
         };
         // The selected message's label must be seen, whatever lies beneath it.
         let clear = selected || !on_lane && !covers();
@@ -82,7 +82,7 @@ fn label(
 
 /// Whether a line passes through a rectangle: the part of it between the rectangle's sides also
 /// lies between its top and bottom (Liang and Barsky, 1984).
-fn meets(from: Point, to: Point, rect: Rect) -> bool {
+fn crosses_rect(from: Point, to: Point, rect: Rect) -> bool {
     let (mut first, mut last) = (0.0f32, 1.0f32);
     let axes = [
         (from.x, to.x - from.x, rect.x, rect.right()),

@@ -18,14 +18,16 @@ pub(super) fn lines(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceT
         context.list.rect(band, small * 0.25, Some(fill), None);
     }
     let width = (small * 0.09).max(1.0);
-    let own = frame.rows().filter_map(|(lane, y)| {
+    let node_lines = frame.rows().filter_map(|(lane, y)| {
         let since = data.lanes.get(lane as usize)?.since_ns;
         Some((
             Point::new(frame.x_of(since), y),
             Point::new(plot.right(), y),
         ))
     });
-    context.list.segments(own, Stroke::new(Tone::Hair, width));
+    context
+        .list
+        .segments(node_lines, Stroke::new(Tone::Hair, width));
     let others = frame
         .rows()
         .filter(|(lane, _)| data.lanes.get(*lane as usize).is_none());

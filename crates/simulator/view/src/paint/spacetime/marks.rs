@@ -8,7 +8,7 @@ use crate::sentences;
 use crate::spacetime::{LaneEvent, Selection, SpaceTime, SpaceTimeMark};
 
 /// The suffix for the label of a command that was refused.
-const REFUSED: &str = " (no effect)";
+const REFUSED_SUFFIX: &str = " (no effect)";
 
 fn tone(mark: &SpaceTimeMark) -> Tone {
     if mark.command.is_some() && mark.refused.is_none() {
@@ -40,7 +40,11 @@ pub(super) fn flags(data: &SpaceTime, context: &mut PaintContext, frame: &SpaceT
         }
         let x = frame.x_of(mark.at_ns);
         let style = Style::new(small, tone(mark)).strong().halo();
-        let extra = if mark.refused.is_some() { REFUSED } else { "" };
+        let extra = if mark.refused.is_some() {
+            REFUSED_SUFFIX
+        } else {
+            ""
+        };
         let width = (style.width(&mark.label) + style.width(extra)).min(limit);
         let gap = small * if mark.command.is_some() { 0.85 } else { 0.4 };
         let mut top = frame.plot().y - small * 0.3;
@@ -108,8 +112,8 @@ fn pole(
             .circles(foot, small * 0.22, Some(tone.into()), None);
     }
     if mark.command.is_some() {
-        let cloth = [(0.0, 0.15), (0.62, 0.5), (0.0, 0.85)];
-        let corners = cloth.map(|(dx, dy)| Point::new(x + dx * small, top + dy * small));
+        let pennant = [(0.0, 0.15), (0.62, 0.5), (0.0, 0.85)];
+        let corners = pennant.map(|(dx, dy)| Point::new(x + dx * small, top + dy * small));
         context
             .list
             .polyline(corners, true, Some(tone.into()), None);
@@ -131,8 +135,8 @@ pub(super) fn events(data: &SpaceTime, context: &mut PaintContext, frame: &Space
     let small = context.sizes.small;
     let reach = (frame.pitch() * 0.2).clamp(1.6, small * 0.34);
     let places = |note: bool| {
-        let own = data.events.iter().filter(move |event| event.note == note);
-        own.filter_map(|event| {
+        let matching = data.events.iter().filter(move |event| event.note == note);
+        matching.filter_map(|event| {
             let middle = event.from_ns + event.to_ns.saturating_sub(event.from_ns) / 2;
             let y = frame
                 .y_of(event.lane)

@@ -9,13 +9,13 @@ use crate::sentences;
 use crate::spacetime::{MessageFate, SpaceTime, SpaceTimeMessage};
 
 /// The opacity of anything that is uncertain or only hinted at.
-const HINT: f32 = 0.45;
+const HINT_OPACITY: f32 = 0.45;
 /// Up to this many messages, a lost one has a dotted line to its intended destination.
-const AIMS: usize = 80;
+const MAX_INTENDED_PATHS: usize = 80;
 
 /// An arrow in a batch: (style, index of its first point, 0, index of its message). Sorting groups
 /// the arrows by style.
-type Drawn = (u32, u32, u32, u32);
+type BatchEntry = (u32, u32, u32, u32);
 
 /// The messages of a diagram, to be drawn.
 pub struct Arrows<'a> {
@@ -24,23 +24,23 @@ pub struct Arrows<'a> {
     /// The path of each message; `None` if none of it is visible.
     ways: Vec<Option<Way>>,
     /// The originally scheduled paths of messages that were held back.
-    plans: Vec<Way>,
+    original_paths: Vec<Way>,
     /// The line width, which shrinks as the number of messages grows.
     width: f32,
     head: f32,
     /// The lines' opacity. With very many messages, only highlighted ones are opaque.
-    strength: f32,
+    opacity: f32,
 }
 
 impl<'a> Arrows<'a> {
     pub fn new(data: &'a SpaceTime, frame: &'a SpaceTimeFrame, small: f32) -> Self {
-        let (width, head, strength) = match data.messages.len() {
+        let (width, head, opacity) = match data.messages.len() {
             0..=60 => (0.115, 0.72, 1.0),
             61..=400 => (0.095, 0.58, 1.0),
-            _ => (0.075, 0.42, HINT),
+            _ => (0.075, 0.42, HINT_OPACITY),
         };
         let ways = Ways::new(data, frame);
-        let plans = data.messages.iter().filter_map(|message| {
+        let original_paths = data.messages.iter().filter_map(|message| {
             let planned = message.planned_ns?;
             ways.of(&SpaceTimeMessage {
                 arrives_ns: Some(planned),
@@ -51,7 +51,7 @@ impl<'a> Arrows<'a> {
         Self {
             data,
             frame,
-            plans: plans.collect(),
+            original_paths: original_paths.collect(),
             ways: data
                 .messages
                 .iter()
@@ -59,17 +59,17 @@ impl<'a> Arrows<'a> {
                 .collect(),
             width: (small * width).max(0.75),
             head: (small * head).max(4.0),
-            strength,
+            opacity,
         }
     }
 
     pub fn paint(&self, context: &mut PaintContext) {
-        self.plans(context);
-        self.aims(context);
+        self.original_paths(context);
+        self.intended_paths(context);
         self.paint_batched(context);
-        for (message, way) in self.visible() {
-            if self.is_drawn_alone(message, way) {
-                self.paint_single(message, way, context);
+        for (message, path) in self.visible() {
+            if self.is_drawn_alone(message, path) {
+                self.paint_single(message, path, context);
             }
         }
         self.losses(context);
@@ -79,7 +79,7 @@ impl<'a> Arrows<'a> {
     /// The messages that are at least partly visible.
     fn visible(&self) -> impl Iterator<Item = (&SpaceTimeMessage, &Way)> {
         let pairs = self.data.messages.iter().zip(&self.ways);
-        pairs.filter_map(|(message, way)| Some((message, way.as_ref()?)))
+        pairs.filter_map(|(message, path)| Some((message, path.as_ref()?)))
     }
 
     /// The selected message with its path, if it is visible.
@@ -102,16 +102,16 @@ impl<'a> Arrows<'a> {
     /// The lines of all arrows, as pairs of points.
     pub fn lines(&self, out: &mut Vec<Point>) {
         out.clear();
-        for (_, way) in self.visible() {
-            match way.bow {
-                Some(bow) => out.extend([way.start, bow, bow, way.end]),
-                None => out.extend([way.start, way.end]),
+        for (_, path) in self.visible() {
+            match path.bow {
+                Some(bow) => out.extend([path.start, bow, bow, path.end]),
+                None => out.extend([path.start, path.end]),
             }
         }
     }
 
-    fn is_drawn_alone(&self, message: &SpaceTimeMessage, way: &Way) -> bool {
-        self.stands_out(message) || way.bow.is_some()
+    fn is_drawn_alone(&self, message: &SpaceTimeMessage, path: &Way) -> bool {
+        self.stands_out(message) || path.bow.is_some()
     }
 
     /// The tone of a message's arrow and label.
@@ -129,30 +129,30 @@ impl<'a> Arrows<'a> {
         let mut points = core::mem::take(&mut context.list.scratch.places);
         order.clear();
         points.clear();
-        for (index, way) in self.ways.iter().enumerate() {
+        for (index, path) in self.ways.iter().enumerate() {
             let message = &self.data.messages[index];
-            if let Some(way) = way.filter(|way| !self.is_drawn_alone(message, way)) {
+            if let Some(path) = path.filter(|path| !self.is_drawn_alone(message, path)) {
                 let style = tone_number(message.tone) * 2 + u32::from(message.copy);
                 order.push((style, points.len() as u32, 0, index as u32));
-                let tip = tip(message, &way).unwrap_or(Point::new(f32::NAN, f32::NAN));
-                points.extend([way.start, way.certain, way.end, tip, way.along]);
+                let tip = tip(message, &path).unwrap_or(Point::new(f32::NAN, f32::NAN));
+                points.extend([path.start, path.certain, path.end, tip, path.along]);
             }
         }
         order.sort_unstable();
         for group in order.chunk_by(|first, other| first.0 == other.0) {
             let first = &self.data.messages[group[0].3 as usize];
-            let at = |drawn: &Drawn, part: usize| points[drawn.1 as usize + part];
+            let at = |entry: &BatchEntry, part: usize| points[entry.1 as usize + part];
             let stroke = Stroke::new(first.tone, self.width);
-            let hints = group.iter().map(|drawn| (at(drawn, 1), at(drawn, 2)));
+            let hints = group.iter().map(|entry| (at(entry, 1), at(entry, 2)));
             let hints = hints.filter(|(from, to)| from != to);
             context
                 .list
-                .segments(hints, stroke.faded(HINT).dashed(Dash::Dotted));
-            let lines = group.iter().map(|drawn| (at(drawn, 0), at(drawn, 1)));
+                .segments(hints, stroke.faded(HINT_OPACITY).dashed(Dash::Dotted));
+            let lines = group.iter().map(|entry| (at(entry, 0), at(entry, 1)));
             context
                 .list
-                .segments(lines, stroke.faded(self.strength).dashed(dash(first)));
-            let heads = group.iter().map(|drawn| (at(drawn, 3), at(drawn, 4)));
+                .segments(lines, stroke.faded(self.opacity).dashed(dash(first)));
+            let heads = group.iter().map(|entry| (at(entry, 3), at(entry, 4)));
             let heads = heads.filter(|(tip, _)| tip.x.is_finite());
             context.list.arrows(heads, self.head, first.tone.into());
         }
@@ -161,7 +161,7 @@ impl<'a> Arrows<'a> {
     }
 
     /// Draws a highlighted message, or one from a node to itself.
-    fn paint_single(&self, message: &SpaceTimeMessage, way: &Way, context: &mut PaintContext) {
+    fn paint_single(&self, message: &SpaceTimeMessage, path: &Way, context: &mut PaintContext) {
         let selected = self.data.selected.is_message(&message.id);
         let tone = self.tone(message);
         let (thicker, larger) = match (selected, self.stands_out(message)) {
@@ -171,65 +171,72 @@ impl<'a> Arrows<'a> {
         };
         let width = self.width * thicker;
         let stroke = Stroke::new(tone, width).dashed(dash(message));
-        if let Some(bow) = way.bow {
-            let corners = [way.start, bow, way.end];
+        if let Some(bow) = path.bow {
+            let corners = [path.start, bow, path.end];
             context.list.polyline(corners, false, None, Some(stroke));
         } else {
-            if way.certain != way.end {
-                let hint = stroke.faded(HINT).dashed(Dash::Dotted);
-                context.list.segments([(way.certain, way.end)], hint);
+            if path.certain != path.end {
+                let hint = stroke.faded(HINT_OPACITY).dashed(Dash::Dotted);
+                context.list.segments([(path.certain, path.end)], hint);
             }
-            context.list.segments([(way.start, way.certain)], stroke);
+            context.list.segments([(path.start, path.certain)], stroke);
         }
-        if let Some(tip) = tip(message, way) {
-            let heads = [(tip, way.along)];
+        if let Some(tip) = tip(message, path) {
+            let heads = [(tip, path.along)];
             context.list.arrows(heads, self.head * larger, tone.into());
         }
         if selected {
             let fill = Some(tone.into());
-            context.list.circles([way.start], width * 1.3, fill, None);
+            context.list.circles([path.start], width * 1.3, fill, None);
         }
     }
 
     /// Draws the original path of each message that a command held back.
-    fn plans(&self, context: &mut PaintContext) {
-        let plans = self.plans.iter().map(|way| (way.start, way.end));
-        let stroke = Stroke::new(Tone::Accent, self.width).faded(HINT);
-        context.list.segments(plans, stroke.dashed(Dash::Dotted));
+    fn original_paths(&self, context: &mut PaintContext) {
+        let original_paths = self
+            .original_paths
+            .iter()
+            .map(|path| (path.start, path.end));
+        let stroke = Stroke::new(Tone::Accent, self.width).faded(HINT_OPACITY);
+        context
+            .list
+            .segments(original_paths, stroke.dashed(Dash::Dotted));
     }
 
     /// The paths of the messages that were lost within the window.
     fn lost(&self) -> impl Iterator<Item = Way> {
         let lost = self.visible().filter(|(message, _)| is_lost(message));
-        lost.map(|(_, way)| *way).filter(|way| way.ends_inside)
+        lost.map(|(_, path)| *path).filter(|path| path.ends_inside)
     }
 
     /// Collects the points at which messages were lost on arrival at a node.
     pub fn losses_at_nodes(&self, out: &mut Vec<Point>) {
         out.clear();
-        if self.strength >= 1.0 {
+        if self.opacity >= 1.0 {
             out.extend(
                 self.lost()
-                    .filter(|way| way.end == way.aim)
-                    .map(|way| way.end),
+                    .filter(|path| path.end == path.aim)
+                    .map(|path| path.end),
             );
         }
     }
 
     /// Continues each lost message as a dotted line to its intended destination.
-    fn aims(&self, context: &mut PaintContext) {
-        if self.data.messages.len() > AIMS {
+    fn intended_paths(&self, context: &mut PaintContext) {
+        if self.data.messages.len() > MAX_INTENDED_PATHS {
             return;
         }
-        let aims = self.lost().map(|way| (way.end, way.aim));
-        let stroke = Stroke::new(Tone::Bad, self.width).faded(HINT * 0.7);
-        context.list.segments(aims, stroke.dashed(Dash::Dotted));
+        let intended_paths = self.lost().map(|path| (path.end, path.aim));
+        let stroke = Stroke::new(Tone::Bad, self.width).faded(HINT_OPACITY * 0.7);
+        context
+            .list
+            .segments(intended_paths, stroke.dashed(Dash::Dotted));
     }
 
     /// A cross where a message was lost.
     fn losses(&self, context: &mut PaintContext) {
         let arm = (self.head * 0.5).max(2.6);
-        let crosses = self.lost().flat_map(|way| cross(way.end, arm));
+        let crosses = self.lost().flat_map(|path| cross(path.end, arm));
         let stroke = Stroke::new(Tone::Bad, (arm * 0.42).max(1.3));
         context.list.segments(crosses, stroke);
     }
@@ -264,15 +271,15 @@ impl<'a> Arrows<'a> {
         }
         let x = self.frame.x_of(cursor);
         let radius = self.head * 0.42;
-        let places = self.visible().filter_map(|(message, way)| {
+        let places = self.visible().filter_map(|(message, path)| {
             let arrives = message.arrives_ns?.min(message.end_ns());
-            let flies = (message.sent_ns..arrives).contains(&cursor);
-            let width = way.end.x - way.start.x;
-            if !flies || way.bow.is_some() || width < 1.0 {
+            let is_in_flight = (message.sent_ns..arrives).contains(&cursor);
+            let width = path.end.x - path.start.x;
+            if !is_in_flight || path.bow.is_some() || width < 1.0 {
                 return None;
             }
-            let share = ((x - way.start.x) / width).clamp(0.0, 1.0);
-            Some(way.start.toward(way.end, share))
+            let share = ((x - path.start.x) / width).clamp(0.0, 1.0);
+            Some(path.start.toward(path.end, share))
         });
         let ring = Stroke::new(Tone::Paper, radius * 0.5);
         let fill = Some(Tone::Ink.into());
@@ -281,20 +288,20 @@ impl<'a> Arrows<'a> {
 
     /// Adds a target for every message, and a draggable one for every arrowhead.
     pub fn targets(&self, context: &mut PaintContext) {
-        for (message, way) in self.visible() {
+        for (message, path) in self.visible() {
             let line = Bounds::Line {
-                from: way.bow.unwrap_or(way.start),
-                to: way.end,
+                from: path.bow.unwrap_or(path.start),
+                to: path.end,
             };
             context
                 .list
                 .add_target(TargetKind::Message, line, &message.id, |out| {
                     sentences::push_space_time_message(out, self.data, message);
                 });
-            if let Some(tip) = tip(message, way) {
+            if let Some(tip) = tip(message, path) {
                 let back = self.head * 0.5;
                 let bounds = Bounds::Circle {
-                    center: tip.moved(-way.along.x * back, -way.along.y * back),
+                    center: tip.moved(-path.along.x * back, -path.along.y * back),
                     radius: self.head * 0.6,
                 };
                 context
@@ -318,6 +325,6 @@ fn is_lost(message: &SpaceTimeMessage) -> bool {
 }
 
 /// The position of the arrowhead; `None` for a message that is lost, or ends outside the window.
-fn tip(message: &SpaceTimeMessage, way: &Way) -> Option<Point> {
-    (way.ends_inside && !is_lost(message)).then_some(way.end)
+fn tip(message: &SpaceTimeMessage, path: &Way) -> Option<Point> {
+    (path.ends_inside && !is_lost(message)).then_some(path.end)
 }

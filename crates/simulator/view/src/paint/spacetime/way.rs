@@ -6,7 +6,7 @@ use crate::spacetime::{DropPlace, MessageFate, SpaceTime, SpaceTimeMessage};
 
 /// How far along its path a message is drawn if the network dropped it on sending, as a fraction of
 /// the typical latency.
-const LOST_AFTER: f32 = 0.42;
+const LOST_AT_FRACTION: f32 = 0.42;
 
 /// The visible part of a message's path.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +32,7 @@ pub struct Ways<'a> {
     pub data: &'a SpaceTime,
     pub frame: &'a SpaceTimeFrame,
     /// A typical latency, for messages that never had an arrival time.
-    usual_ns: u64,
+    typical_latency_ns: u64,
 }
 
 impl<'a> Ways<'a> {
@@ -42,15 +42,15 @@ impl<'a> Ways<'a> {
             Some(u128::from(flight))
         });
         let (sum, count) = flights.fold((0, 0), |(sum, count), flight| (sum + flight, count + 1));
-        let most = frame.length_ns() / 6;
-        let usual_ns = match count {
+        let max_ns = frame.length_ns() / 6;
+        let typical_latency_ns = match count {
             0 => frame.length_ns() / 16,
-            count => ((sum / count) as u64).min(most),
+            count => ((sum / count) as u64).min(max_ns),
         };
         Self {
             data,
             frame,
-            usual_ns,
+            typical_latency_ns,
         }
     }
 
@@ -66,11 +66,11 @@ impl<'a> Ways<'a> {
         }
         let due = match message.arrives_ns {
             Some(arrives) => arrives.max(message.sent_ns),
-            None => message.sent_ns.saturating_add(self.usual_ns),
+            None => message.sent_ns.saturating_add(self.typical_latency_ns),
         };
-        let start = Point::new(frame.x_beyond(message.sent_ns), frame.y_of_row(from));
-        let aim = Point::new(frame.x_beyond(due), frame.y_of_row(to));
-        let share = self.share(message, (from, to), due);
+        let start = Point::new(frame.x_unclamped(message.sent_ns), frame.y_of_row(from));
+        let aim = Point::new(frame.x_unclamped(due), frame.y_of_row(to));
+        let share = self.travelled_fraction(message, (from, to), due);
         let end = start.toward(aim, share);
         let certain = match message.fate {
             MessageFate::InFlight => fraction(message.sent_ns, due, data.known_ns),
@@ -121,22 +121,33 @@ impl<'a> Ways<'a> {
     }
 
     /// The fraction of its path that a message travels.
-    fn share(&self, message: &SpaceTimeMessage, (from, to): (u32, u32), due: u64) -> f32 {
+    fn travelled_fraction(
+        &self,
+        message: &SpaceTimeMessage,
+        (from, to): (u32, u32),
+        due: u64,
+    ) -> f32 {
         let MessageFate::Dropped { at_ns, place, .. } = &message.fate else {
             return 1.0;
         };
         match place {
             DropPlace::AtTheReceiver => 1.0,
-            DropPlace::OnTheWay if message.arrives_ns.is_none() => LOST_AFTER,
+            DropPlace::OnTheWay if message.arrives_ns.is_none() => LOST_AT_FRACTION,
             DropPlace::OnTheWay => fraction(message.sent_ns, due, *at_ns),
-            DropPlace::AtTheCut => self.cut(message, (from, to), due, *at_ns),
+            DropPlace::AtTheCut => self.fraction_at_partition(message, (from, to), due, *at_ns),
         }
     }
 
     /// The fraction of its path at which a message meets a partition. That is the first line
     /// between two sides, unless the message had already passed that line when the partition began,
     /// in which case it is the message's position at that time.
-    fn cut(&self, message: &SpaceTimeMessage, (from, to): (u32, u32), due: u64, at: u64) -> f32 {
+    fn fraction_at_partition(
+        &self,
+        message: &SpaceTimeMessage,
+        (from, to): (u32, u32),
+        due: u64,
+        at: u64,
+    ) -> f32 {
         let covers = |from_ns: u64, to_ns: Option<u64>| {
             from_ns <= at && to_ns.is_none_or(|until| until >= at)
         };

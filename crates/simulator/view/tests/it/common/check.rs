@@ -30,19 +30,19 @@ pub fn texts(list: &DisplayList) -> Vec<(String, Rect, f32)> {
 }
 
 /// One sentence for each text that is too small, leaves the canvas or overlaps another.
-pub fn text_faults(list: &DisplayList, size: Size) -> Vec<String> {
-    let mut faults = Vec::new();
+pub fn text_defects(list: &DisplayList, size: Size) -> Vec<String> {
+    let mut defects = Vec::new();
     let texts = texts(list);
     for (index, (text, bounds, height)) in texts.iter().enumerate() {
         if *height < 11.0 * size.scale {
-            faults.push(format!("{text:?} is set at {height}"));
+            defects.push(format!("{text:?} is set at {height}"));
         }
         if bounds.x < -0.5
             || bounds.y < -0.5
             || bounds.right() > size.width + 0.5
             || bounds.bottom() > size.height + 0.5
         {
-            faults.push(format!("{text:?} leaves the canvas: {bounds:?}"));
+            defects.push(format!("{text:?} leaves the canvas: {bounds:?}"));
         }
         for (other, other_bounds, _) in &texts[..index] {
             // Bounds include the line height, so a slight overlap does not make letters touch.
@@ -50,11 +50,11 @@ pub fn text_faults(list: &DisplayList, size: Size) -> Vec<String> {
                 .inset(0.5, 1.0)
                 .overlaps(&other_bounds.inset(0.5, 1.0))
             {
-                faults.push(format!("{text:?} covers {other:?}"));
+                defects.push(format!("{text:?} covers {other:?}"));
             }
         }
     }
-    faults
+    defects
 }
 
 /// The first shape that extends beyond the canvas.

@@ -43,64 +43,69 @@ fn head(words: &str, term: &str) -> Block {
 
 /// Requests and responses on tracks. The third request gets no response.
 fn nodes() -> Picture {
-    let machine = |name: &str, seconds: &str, words: &str| {
+    let server = |name: &str, seconds: &str, words: &str| {
         let name = text(format!("Machine {name}"))
             .strong()
             .size(TextSize::Large);
         column([name, figure(seconds).and(words)]).gap(0.2)
     };
-    let answered = |name: &str, asked: f64, answered: f64, tone: Tone| {
+    let answered = |name: &str, request_at: f64, answered: f64, tone: Tone| {
         let fine = text("“Fine.”").strong().tone(tone).size(TextSize::Large);
-        let you = [at(0.0, sign(Sign::Dot, Ink)), at(answered + 0.25, fine)];
-        let it = [at(
-            asked,
+        let client_events = [at(0.0, sign(Sign::Dot, Ink)), at(answered + 0.25, fine)];
+        let server_events = [at(
+            request_at,
             text(name).strong().round().filled(tone).node(name),
         )];
         column([
-            track(0.0, 3.0, you).named(format!("you {name}")),
-            track(0.0, 3.0, it).named(format!("at {name}")),
+            track(0.0, 3.0, client_events).named(format!("you {name}")),
+            track(0.0, 3.0, server_events).named(format!("at {name}")),
         ])
         .gap(2.5)
     };
     let silence = text("silence").size(TextSize::Huge).marked().centred();
     let silence = track(0.0, 3.0, [(0.0, 3.0, silence.hatched(Muted))]).high(1.0);
-    let there = |name: &str, asked: f64| {
-        link((format!("you {name}"), 0.0), (format!("at {name}"), asked)).line(Line::Thick)
-    };
-    let back = |name: &str, asked: f64, answered: f64| {
+    let request_link = |name: &str, request_at: f64| {
         link(
-            (format!("at {name}"), asked),
+            (format!("you {name}"), 0.0),
+            (format!("at {name}"), request_at),
+        )
+        .line(Line::Thick)
+    };
+    let response_link = |name: &str, request_at: f64, answered: f64| {
+        link(
+            (format!("at {name}"), request_at),
             (format!("you {name}"), answered),
         )
         .line(Line::Thick)
     };
     Picture::new(grid([
         [
-            machine("A", "0.6 s", "until it answered"),
+            server("A", "0.6 s", "until it answered"),
             answered("A", 0.42, 0.62, BLUE),
         ],
         [
-            machine("B", "1.1 s", "until it answered"),
+            server("B", "1.1 s", "until it answered"),
             answered("B", 0.5, 1.08, GREEN),
         ],
-        [machine("C", "3.0 s", "and no answer"), silence],
+        [server("C", "3.0 s", "and no answer"), silence],
         [text(""), track(0.0, 3.0, ticks(1, 3, " s"))],
     ]))
-    .link(there("A", 0.42).label("question"))
-    .link(back("A", 0.42, 0.62).tone(BLUE).label("answer"))
-    .link(there("B", 0.5).label("question"))
-    .link(back("B", 0.5, 1.08).tone(GREEN).label("answer"))
+    .link(request_link("A", 0.42).label("question"))
+    .link(response_link("A", 0.42, 0.62).tone(BLUE).label("answer"))
+    .link(request_link("B", 0.5).label("question"))
+    .link(response_link("B", 0.5, 1.08).tone(GREEN).label("answer"))
 }
 
 /// Servers' queues under two load-balancing policies.
 fn balancing() -> Picture {
-    let people = |name: &str, tone: Tone, waiting: u32, gone: u32, share: f32| {
-        let waiting_here = group(waiting, tone).sign(Sign::Person);
-        let gone_here = group(gone, Bad).sign(Sign::Cross).hollow();
+    let clients = |name: &str, tone: Tone, waiting: u32, timed_out: u32, share: f32| {
+        let waiting_group = group(waiting, tone).sign(Sign::Person);
+        let timed_out_group = group(timed_out, Bad).sign(Sign::Cross).hollow();
         let name = text(name).strong().size(TextSize::Large);
         column([
-            dots([gone_here, waiting_here]).boxed().high(1.0),
-            name.and(format!("  {} in line", waiting + gone)).quiet(),
+            dots([timed_out_group, waiting_group]).boxed().high(1.0),
+            name.and(format!("  {} in line", waiting + timed_out))
+                .quiet(),
             row([
                 Block::default().filled(tone).wide(share).high(1.0),
                 text(format!("{:.0} %", share * 100.0)),
@@ -119,14 +124,14 @@ fn balancing() -> Picture {
             .wide(1.0)
     };
     let unfair = [
-        people("A", BLUE, 1, 0, 0.34),
-        people("B", GREEN, 0, 0, 0.33),
-        people("C", ORANGE, 37, 10, 0.33),
+        clients("A", BLUE, 1, 0, 0.34),
+        clients("B", GREEN, 0, 0, 0.33),
+        clients("C", ORANGE, 37, 10, 0.33),
     ];
     let fair = [
-        people("A", BLUE, 3, 0, 0.49),
-        people("B", GREEN, 3, 0, 0.44),
-        people("C", ORANGE, 3, 0, 0.07),
+        clients("A", BLUE, 3, 0, 0.49),
+        clients("B", GREEN, 3, 0, 0.44),
+        clients("C", ORANGE, 3, 0, 0.07),
     ];
     Picture::new(
         row([
@@ -177,7 +182,7 @@ fn rate_limiting() -> Picture {
 
 /// Which replicas have the new value, and which answer a read.
 fn quorums() -> Picture {
-    let machine = |name: &str, new: bool| {
+    let server = |name: &str, new: bool| {
         let value = text(if new { "new" } else { "old" })
             .size(TextSize::Huge)
             .strong();
@@ -189,7 +194,7 @@ fn quorums() -> Picture {
         };
         framed.wide(1.0).high(1.0).node(name)
     };
-    let machines = row([machine("1", false), machine("2", true), machine("3", true)]);
+    let servers = row([server("1", false), server("2", true), server("3", true)]);
     Picture::new(
         column([
             head("Wait for two", "W = 2, R = 2"),
@@ -198,7 +203,7 @@ fn quorums() -> Picture {
                 .strong()
                 .tone(BLUE)
                 .across(Align::End),
-            machines.gap(1.3).high(1.0),
+            servers.gap(1.3).high(1.0),
             text("2 answer the read, the newer counts")
                 .strong()
                 .points_to("1"),
@@ -392,16 +397,16 @@ fn breaker() -> Picture {
 
 /// The time since each node's last heartbeat.
 fn discovery() -> Picture {
-    let heard = |name: &str, ago: f64, people: &[f64]| {
+    let heard = |name: &str, ago: f64, clients: &[f64]| {
         let bar = (0.0, ago, Block::default().filled(Hair));
-        let people = people
+        let clients = clients
             .iter()
             .map(|moment| at(*moment, sign(Sign::Person, BLUE)));
         let words = at(
             ago + 0.45,
             text(format!("{ago:.1} s ago")).size(TextSize::Large),
         );
-        let spans: Vec<_> = [bar].into_iter().chain(people).chain([words]).collect();
+        let spans: Vec<_> = [bar].into_iter().chain(clients).chain([words]).collect();
         [
             text(name).strong().size(TextSize::Large),
             text("✓ alive"),
@@ -579,14 +584,14 @@ fn raft() -> Picture {
         ("lunch?", 2),
         ("at noon", 2),
     ];
-    let node = |name: &str, role: &str, term: usize, last: &[(&str, usize)], sure: bool| {
+    let node = |name: &str, role: &str, term: usize, last: &[(&str, usize)], is_committed: bool| {
         let entries = agreed
             .iter()
             .chain(last)
             .zip(1..)
             .map(|((words, term), place)| {
                 let entry = text(*words).strong();
-                let entry = match (place > 4, sure) {
+                let entry = match (place > 4, is_committed) {
                     (true, false) => text(*words)
                         .marked()
                         .outlined(TERMS[*term])

@@ -179,7 +179,7 @@ pub fn unexplained() -> SpaceTime {
 }
 
 /// A rewound run of five nodes, whose cursor is in its past.
-pub fn taken_back() -> SpaceTime {
+pub fn rewound() -> SpaceTime {
     let mut data = space_time(5, 60);
     data.cursor_ns = 1_430 * MS;
     data.since_ns = 1_020 * MS;
@@ -207,7 +207,7 @@ pub fn space_times() -> Vec<(&'static str, SpaceTime)> {
         ("space-time", space_time(4, 40)),
         ("space-time-calm", calm()),
         ("space-time-wrong", unexplained()),
-        ("space-time-back", taken_back()),
+        ("space-time-back", rewound()),
         ("space-time-two", space_time(2, 12)),
         ("space-time-dense", dense),
         ("space-time-fifty", space_time(50, 400)),

@@ -234,7 +234,7 @@ impl Exploration {
     pub fn trials(&mut self) -> Vec<Trial> {
         self.batches += 1;
         self.batch = match &mut self.found {
-            Some(found) => found.candidates(self.run.seed),
+            Some(found) => found.smaller(self.run.seed),
             None if self.has_design => {
                 let plan = |_| self.next.pop_front().unwrap_or_else(|| self.random_plan());
                 (0..DESIGN_BATCH_SIZE).map(plan).collect()
@@ -277,7 +277,7 @@ impl Exploration {
             if let Some(violation) = outcome.violation {
                 self.found_in = Some(number);
                 let effort = if !self.run.protocol.is_empty() {
-                    Effort::PYTHON
+                    Effort::SPARING
                 } else if self.has_design {
                     Effort::DESIGN
                 } else {

@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 /// Letters of other alphabets, and the Latin ones that they look like.
-const LETTERS: [(&str, &str, &str); 2] = [
+const HOMOGLYPHS: [(&str, &str, &str); 2] = [
     (
         "a Cyrillic letter",
         "аеорсухіјѕԁһАВЕКМНОРСТХІЈЅ",
@@ -20,7 +20,7 @@ const LETTERS: [(&str, &str, &str); 2] = [
 const WORDS_MAX: usize = 4;
 
 /// A character that is not printable ASCII, outside the comments.
-struct Unusual {
+struct UnusualCharacter {
     at: usize,
     character: char,
     /// The string that it is in, with its quotes.
@@ -33,8 +33,10 @@ struct Unusual {
 /// The first character that makes a text invalid TOML, if it is unusual and comes no later than the
 /// line of the parser's error. Returns its offset and a message.
 pub(crate) fn invalid(text: &str, error_at: usize) -> Option<(usize, String)> {
-    let found = unusual(text).into_iter().find(|found| found.is_invalid)?;
-    let description = described(found.character).unwrap_or_else(|| {
+    let found = find_unusual(text)
+        .into_iter()
+        .find(|found| found.is_invalid)?;
+    let description = describe(found.character).unwrap_or_else(|| {
         let character = found.character;
         let code = u32::from(found.character);
         format!("{character} (U+{code:04X}), which is allowed only within quotes")
@@ -46,11 +48,11 @@ pub(crate) fn invalid(text: &str, error_at: usize) -> Option<(usize, String)> {
 /// A note for an error message about a string with a deceptive character: the string at the
 /// message's span, or one that it quotes.
 pub(crate) fn note(text: &str, span: &Range<usize>, message: &str) -> Option<String> {
-    unusual(text).into_iter().find_map(|found| {
+    find_unusual(text).into_iter().find_map(|found| {
         let string = found.string?;
         let character = found.character;
-        let description = described(character)?;
-        let is_meant = string.contains(&span.start)
+        let description = describe(character)?;
+        let is_referred_to = string.contains(&span.start)
             || message.contains(character)
             || message.contains(&character.escape_unicode().to_string());
         let content = &text[string];
@@ -58,10 +60,10 @@ pub(crate) fn note(text: &str, span: &Range<usize>, message: &str) -> Option<Str
             content.split(' ').count() <= WORDS_MAX
                 && content
                     .chars()
-                    .all(|other| other.is_ascii() || likeness(other).is_some())
+                    .all(|other| other.is_ascii() || look_alike(other).is_some())
         };
-        let is_blank = matches!(likeness(character), Some((_, None | Some(' '))));
-        (is_meant && (is_blank || is_disguised()))
+        let is_blank = matches!(look_alike(character), Some((_, None | Some(' '))));
+        (is_referred_to && (is_blank || is_disguised()))
             .then(|| format!("line {} has {description}", line_of(text, found.at)))
     })
 }
@@ -72,7 +74,7 @@ fn line_of(text: &str, at: usize) -> usize {
 
 /// Finds the unusual characters. This scans by hand because the text may be invalid, and a TOML
 /// parser would reject it.
-fn unusual(text: &str) -> Vec<Unusual> {
+fn find_unusual(text: &str) -> Vec<UnusualCharacter> {
     let mut found = Vec::new();
     let mut at = text.len() - text.trim_start_matches('\u{feff}').len();
     while let Some(first) = text[at..].chars().next() {
@@ -86,9 +88,9 @@ fn unusual(text: &str) -> Vec<Unusual> {
             let is_control = character.is_ascii_control() && !"\t\r\n".contains(character);
             let string = matches!(first, '"' | '\'').then_some(at..at + length);
             let closes =
-                !is_closed && likeness(character).is_some_and(|(_, plain)| plain == Some(first));
+                !is_closed && look_alike(character).is_some_and(|(_, plain)| plain == Some(first));
             if is_control || !character.is_ascii() && first != '#' {
-                found.push(Unusual {
+                found.push(UnusualCharacter {
                     at: at + offset,
                     character,
                     is_invalid: is_control || string.is_none() || closes,
@@ -123,8 +125,8 @@ fn string_length(text: &str) -> (usize, bool) {
 }
 
 /// "a no-break space (U+00A0): replace it with an ordinary space".
-fn described(character: char) -> Option<String> {
-    let (name, plain) = likeness(character)?;
+fn describe(character: char) -> Option<String> {
+    let (name, plain) = look_alike(character)?;
     let remedy = match plain {
         None => "delete it".to_owned(),
         Some(' ') => "replace it with an ordinary space".to_owned(),
@@ -134,7 +136,7 @@ fn described(character: char) -> Option<String> {
 }
 
 /// A deceptive character's name, and the character that it resembles (none if it is invisible).
-fn likeness(character: char) -> Option<(&'static str, Option<char>)> {
+fn look_alike(character: char) -> Option<(&'static str, Option<char>)> {
     Some(match character {
         '\u{a0}' => ("a no-break space", Some(' ')),
         '\u{202f}' => ("a narrow no-break space", Some(' ')),
@@ -168,7 +170,7 @@ fn likeness(character: char) -> Option<(&'static str, Option<char>)> {
         ),
         _ if character.is_control() => ("a control character", None),
         _ if character.is_whitespace() && character != ' ' => ("a typographic space", Some(' ')),
-        _ => LETTERS.iter().find_map(|(name, foreign, latin)| {
+        _ => HOMOGLYPHS.iter().find_map(|(name, foreign, latin)| {
             let mut pairs = foreign.chars().zip(latin.chars());
             let (_, plain) = pairs.find(|(letter, _)| *letter == character)?;
             Some((*name, Some(plain)))

@@ -111,7 +111,7 @@ impl Diagnostics {
             file.split_once('/')
                 .is_none_or(|(first, _)| first == folder)
         };
-        self.0.iter().any(|fault| in_folder(&fault.file))
+        self.0.iter().any(|diagnostic| in_folder(&diagnostic.file))
     }
 
     /// All diagnostics, sorted by file and position, without duplicates.

@@ -35,20 +35,20 @@ const LESSON_FILES: [&str; 2] = ["lesson.toml", "lesson.md"];
 pub(crate) const ARTICLE: &str = "article.toml";
 /// The file with a lesson's goals.
 pub const GOALS: &str = "goals.toml";
-/// The file with its test suites.
+/// The file with a lesson's test suites.
 pub const TESTS: &str = "tests.toml";
-/// The file that makes it an incident.
+/// The file that makes a lesson an incident.
 pub const INCIDENT: &str = "incident.toml";
-/// The file with its kinds of practice problem.
+/// The file with a lesson's kinds of practice problem.
 pub const PRACTICE: &str = "practice.toml";
-/// The file with its closing questions.
+/// The file with a lesson's closing questions.
 pub const QUESTIONS: &str = "questions.toml";
-/// The file with the sweeps that its steps show.
+/// The file with the sweeps that a lesson's steps show.
 pub const SWEEPS: &str = "sweeps.toml";
 /// The file name suffix of a lesson's designs for the studio.
 pub const DESIGN_END: &str = ".design.toml";
 /// The file name suffixes of programs. Folders from earlier releases have `.star` files.
-const PROGRAM_ENDS: [&str; 2] = [".py", ".star"];
+const PROGRAM_SUFFIXES: [&str; 2] = [".py", ".star"];
 /// The file names of the learner's starting program and, below it, of the solution that passes
 /// every check.
 pub const STARTER: &str = "starter.py";
@@ -68,7 +68,7 @@ pub struct Folder<'a> {
     pub md: Source<'a>,
     pub tests: Option<Source<'a>>,
     pub sweeps: Option<Source<'a>>,
-    /// By name.
+    /// The folder's programs, by file name.
     pub programs: BTreeMap<&'a str, Source<'a>>,
 }
 
@@ -107,10 +107,11 @@ impl<'a> Folder<'a> {
 }
 
 fn is_program(name: &str) -> bool {
-    PROGRAM_ENDS.iter().any(|end| name.ends_with(end))
+    PROGRAM_SUFFIXES.iter().any(|end| name.ends_with(end))
 }
 
-/// The lesson folders, in order. Files with no place here are diagnostics.
+/// Groups the files into lesson folders, in order. Any file that does not belong is reported as a
+/// diagnostic.
 pub fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> Vec<Folder<'a>> {
     let mut by_slug: BTreeMap<&str, BTreeMap<&str, Source>> = BTreeMap::new();
     for (path, text) in files {
@@ -201,19 +202,23 @@ pub fn sort_out<'a>(files: &'a Files, diagnostics: &mut Diagnostics) -> Vec<Fold
 /// The number in front of a well-formed slug.
 fn number_of(slug: &str) -> Option<u32> {
     let (digits, name) = slug.split_once('-')?;
-    let formed = digits.len() == 2
+    let is_well_formed = digits.len() == 2
         && digits.bytes().all(|b| b.is_ascii_digit())
         && name.starts_with(|c: char| c.is_ascii_lowercase())
         && name
             .bytes()
             .all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-')
         && slug.len() <= faultline_run::MAX_NAME_BYTES;
-    if formed { digits.parse().ok() } else { None }
+    if is_well_formed {
+        digits.parse().ok()
+    } else {
+        None
+    }
 }
 
 /// Assembles a lesson from its manifest and its prose.
 pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
-    let of = Run {
+    let base_run = Run {
         system: manifest.system.get_ref().clone(),
         lesson: folder.slug.to_owned(),
         ..Run::default()
@@ -231,7 +236,7 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
                 .iter()
                 .map(|option| option.get_ref().clone())
                 .collect(),
-            action: action(&entry.action, text(&entry.button), folder, &of),
+            action: action(&entry.action, text(&entry.button), folder, &base_run),
             by_code: entry.by_code,
             solution: folder.program(&text(&entry.solution)),
             checks: entry.checks.iter().map(check).collect(),
@@ -259,16 +264,16 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
     let failures = manifest.failures.iter();
     let failures = failures.map(|entry| {
         let label = entry.button.get_ref().clone();
-        action(&entry.action, label, folder, &of)
+        action(&entry.action, label, folder, &base_run)
     });
     let puzzle = |entry: &PuzzleEntry| Puzzle {
         property: entry.property.get_ref().clone(),
         faults: entry.faults.clone(),
-        par: run(&entry.par, &of),
+        par: run(&entry.par, &base_run),
     };
     let with_starter = |entry: &RunEntry| Run {
         code: folder.program(STARTER),
-        ..run(entry, &of)
+        ..run(entry, &base_run)
     };
     let [remember, reading, notes] = prose.sections;
     Lesson {
@@ -309,9 +314,9 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
     }
 }
 
-/// Builds a run of the lesson that `of` names. Invalid times become zero: they are reported as
+/// Builds a run of the lesson that `base_run` names. Invalid times become zero: they are reported as
 /// errors, and the lesson is not used.
-pub fn run(entry: &RunEntry, of: &Run) -> Run {
+pub fn run(entry: &RunEntry, base_run: &Run) -> Run {
     let nanos = |text: &str| text.parse().map_or(0, Time::as_nanos);
     let pane = |pane: &PaneEntry| Pane {
         id: pane.id.get_ref().clone(),
@@ -337,7 +342,7 @@ pub fn run(entry: &RunEntry, of: &Run) -> Run {
         panes: entry.panes.iter().map(pane).collect(),
         commands: entry.timeline.iter().map(command).collect(),
         at: nanos(&text(&entry.at)),
-        ..of.clone()
+        ..base_run.clone()
     }
 }
 
@@ -358,12 +363,12 @@ fn code(folder: &Folder, manifest: &Manifest) -> Option<Code> {
     (code != Code::default()).then_some(code)
 }
 
-fn action(entry: &ActionEntry, label: String, folder: &Folder, of: &Run) -> Action {
+fn action(entry: &ActionEntry, label: String, folder: &Folder, base_run: &Run) -> Action {
     let code = entry.code.as_ref();
     let commands = entry.commands.iter();
     Action {
         label,
-        run: entry.run.as_ref().map(|entry| run(entry, of)),
+        run: entry.run.as_ref().map(|entry| run(entry, base_run)),
         set: plain(&entry.set),
         code: code.map_or_else(String::new, |file| folder.program(file.get_ref())),
         from: text(&entry.from),

@@ -1,4 +1,4 @@
-//! Keeping signs that Markdown would swallow, such as the asterisks in `2*4*10`.
+//! Preserves characters that Markdown would take for markup, such as the asterisks in `2*4*10`.
 //!
 //! CommonMark allows emphasis inside a word, but not around a quotation in a script without spaces.
 //! Texts about computing need the opposite on both counts. Before the text is parsed, each sign
@@ -44,9 +44,9 @@ impl Protected {
                 padding.push(text.len());
                 text.push(PADDING);
             }
-            let mut stand_ins = SIGNS.into_iter().zip('\u{1}'..);
-            text.push(match stand_ins.find(|(sign, _)| *sign == letter) {
-                Some((_, stand_in)) if changes.hidden.binary_search(&at).is_ok() => stand_in,
+            let mut placeholders = SIGNS.into_iter().zip('\u{1}'..);
+            text.push(match placeholders.find(|(sign, _)| *sign == letter) {
+                Some((_, placeholder)) if changes.hidden.binary_search(&at).is_ok() => placeholder,
                 _ if ('\u{1}'..=PADDING).contains(&letter) => ' ',
                 _ => letter,
             });
@@ -69,8 +69,8 @@ pub(crate) fn restored(text: &str) -> String {
         .collect()
 }
 
-fn hidden_sign(stand_in: char) -> Option<char> {
-    SIGNS.get((stand_in as usize).wrapping_sub(1)).copied()
+fn hidden_sign(placeholder: char) -> Option<char> {
+    SIGNS.get((placeholder as usize).wrapping_sub(1)).copied()
 }
 
 /// Escapes a form's text for use in a `lesson.md`.
@@ -182,13 +182,13 @@ fn passages(source: &str) -> Vec<Passage> {
 }
 
 /// A run of asterisks, with its neighbours.
-struct Stars {
+struct AsteriskRun {
     span: Range<usize>,
     before: char,
     after: char,
 }
 
-impl Stars {
+impl AsteriskRun {
     /// Whether it stands between operands, where it cannot begin emphasis.
     fn is_operator(&self) -> bool {
         let Self { before, after, .. } = *self;
@@ -244,17 +244,20 @@ struct Changes {
 
 impl Changes {
     fn read_asterisks(&mut self, source: &str, passage: &Passage) {
-        let stars = |mut span: Range<usize>| {
+        let asterisk_run = |mut span: Range<usize>| {
             let (before, after) = passage.around(source, &span);
             let is_escaped = (before.len() - before.trim_end_matches('\\').len()) % 2 == 1;
             span.start += usize::from(is_escaped);
-            (!span.is_empty()).then(|| Stars {
+            (!span.is_empty()).then(|| AsteriskRun {
                 span,
                 before: before.chars().next_back().unwrap_or(' '),
                 after: after.chars().next().unwrap_or(' '),
             })
         };
-        let runs = passage.runs(source, '*').into_iter().filter_map(stars);
+        let runs = passage
+            .runs(source, '*')
+            .into_iter()
+            .filter_map(asterisk_run);
         let runs: Vec<_> = runs.collect();
         // The lengths of the runs that have begun emphasis, the innermost last.
         let mut open: Vec<usize> = Vec::new();
@@ -264,7 +267,10 @@ impl Changes {
         for (index, run) in runs.iter().enumerate() {
             let length = run.span.len();
             // In `副本数*N + 分片数*M`, both asterisks are multiplications rather than emphasis.
-            if run.enters_latin_word() && runs[..index].last().is_some_and(Stars::enters_latin_word)
+            if run.enters_latin_word()
+                && runs[..index]
+                    .last()
+                    .is_some_and(AsteriskRun::enters_latin_word)
             {
                 self.hidden.push(run.span.start);
                 continue;
@@ -272,7 +278,9 @@ impl Changes {
             let begins_unspaced_term = length == 1
                 && is_caseless(run.before)
                 && is_caseless(run.after)
-                && runs.get(index + 1).is_some_and(Stars::ends_unspaced_term);
+                && runs
+                    .get(index + 1)
+                    .is_some_and(AsteriskRun::ends_unspaced_term);
             let fits = open
                 .last()
                 .is_some_and(|last| *last == length || *last > 2 || length > 2);
@@ -280,7 +288,7 @@ impl Changes {
                 // In `**2**n**` a later run closes the emphasis, whereas in `**node**s` this one
                 // does.
                 let later = marks.get(marks.partition_point(|mark| mark.span.start < run.span.end));
-                let is_end = |later: &&Stars| {
+                let is_end = |later: &&AsteriskRun| {
                     later.span.len() == length
                         && !later.after.is_alphanumeric()
                         && !later.before.is_whitespace()
@@ -306,9 +314,9 @@ impl Changes {
                 self.hidden.extend(run.span.clone());
                 continue;
             };
-            let is_foreign = !outer.is_ascii() || !inner.is_ascii();
+            let is_non_ascii = !outer.is_ascii() || !inner.is_ascii();
             let is_punctuated = outer.is_alphanumeric() && !inner.is_alphanumeric();
-            if is_punctuated && is_foreign && (length > 1 || is_caseless(outer)) {
+            if is_punctuated && is_non_ascii && (length > 1 || is_caseless(outer)) {
                 self.padded.push(edge);
             }
         }

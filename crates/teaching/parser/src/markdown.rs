@@ -19,7 +19,8 @@ pub(crate) struct Reader<'a> {
     events: Vec<(Event<'a>, Range<usize>)>,
     next: usize,
     slugs: &'a BTreeSet<&'a str>,
-    /// It was typed into a form, where every heading is a minor one and `<this>` is only text.
+    /// Whether the text was typed into a form, where every heading is a minor one and `<this>` is
+    /// only text.
     is_snippet: bool,
 }
 
@@ -273,11 +274,12 @@ impl<'a> Reader<'a> {
             return slug.to_owned();
         }
         let host = to.strip_prefix("https://").unwrap_or_default();
-        let plain = !to.contains(|c: char| c.is_whitespace() || c.is_control() || c == '\\');
+        let has_safe_characters =
+            !to.contains(|c: char| c.is_whitespace() || c.is_control() || c == '\\');
         let has_host = host.starts_with(|c: char| c.is_ascii_alphanumeric());
-        if kind == LinkType::Email || !plain || !has_host || to.len() > 500 {
-            let shown = if self.is_snippet { 1 } else { usize::MAX };
-            let lessons: Vec<&str> = self.slugs.iter().copied().take(shown).collect();
+        if kind == LinkType::Email || !has_safe_characters || !has_host || to.len() > 500 {
+            let max_listed = if self.is_snippet { 1 } else { usize::MAX };
+            let lessons: Vec<&str> = self.slugs.iter().copied().take(max_listed).collect();
             let message = format!(
                 "cannot link to {to:?}; use an https:// address or a lesson ({})",
                 lessons.join(", ")

@@ -41,7 +41,7 @@ pub struct StepProse {
 }
 
 /// The part of the file that is being parsed.
-enum At {
+enum FilePart {
     Intro,
     Step,
     Feedback,
@@ -56,12 +56,12 @@ pub fn read<'a>(
 ) -> Prose {
     let mut reader = Reader::new(*source, slugs);
     let mut prose = Prose::default();
-    let mut at = At::Intro;
+    let mut at = FilePart::Intro;
     while let Some(part) = reader.part(diagnostics) {
         match (part, &at) {
             (Part::Heading { text, id, span }, _) => match id {
                 Some(id) => {
-                    if let At::Section(_) = at {
+                    if let FilePart::Section(_) = at {
                         let message = format!("steps must come before ## {}", SECTIONS[0]);
                         diagnostics.add(source, span.clone(), message);
                     }
@@ -73,21 +73,21 @@ pub fn read<'a>(
                         feedback: Vec::new(),
                         why: Vec::new(),
                     });
-                    at = At::Step;
+                    at = FilePart::Step;
                 }
-                None => at = enter(&text, span, at, source, diagnostics),
+                None => at = enter_section(&text, span, at, source, diagnostics),
             },
-            (Part::Block(block), At::Intro) => prose.intro.push(block),
-            (Part::Block(block), At::Section(index)) => prose.sections[*index].push(block),
-            (Part::Block(block), At::Step | At::Feedback) => {
+            (Part::Block(block), FilePart::Intro) => prose.intro.push(block),
+            (Part::Block(block), FilePart::Section(index)) => prose.sections[*index].push(block),
+            (Part::Block(block), FilePart::Step | FilePart::Feedback) => {
                 let Some(step) = prose.steps.last_mut() else {
                     continue;
                 };
                 match block {
-                    Block::Heading(text) if plain(&text) == FEEDBACK => at = At::Feedback,
-                    Block::Paragraph(text) if matches!(at, At::Feedback) => {
+                    Block::Heading(text) if plain(&text) == FEEDBACK => at = FilePart::Feedback,
+                    Block::Paragraph(text) if matches!(at, FilePart::Feedback) => {
                         step.feedback = text;
-                        at = At::Step;
+                        at = FilePart::Step;
                     }
                     Block::Paragraph(say) if step.say.is_empty() => step.say = say,
                     block => step.why.push(block),
@@ -100,13 +100,13 @@ pub fn read<'a>(
 }
 
 /// Enters the named section, reporting an unknown or misplaced one.
-fn enter(
+fn enter_section(
     name: &str,
     span: Range<usize>,
-    at: At,
+    at: FilePart,
     source: &Source,
     diagnostics: &mut Diagnostics,
-) -> At {
+) -> FilePart {
     let name = if name == RECAP_ALIAS {
         SECTIONS[0]
     } else {
@@ -120,12 +120,12 @@ fn enter(
         diagnostics.add(source, span, message);
         return at;
     };
-    if matches!(at, At::Section(current) if current >= index) {
+    if matches!(at, FilePart::Section(current) if current >= index) {
         let order = SECTIONS.join(", ");
         let message = format!("{name:?} is repeated or out of order; expected order: {order}");
         diagnostics.add(source, span, message);
     }
-    At::Section(index)
+    FilePart::Section(index)
 }
 
 fn check(prose: &Prose, source: &Source, diagnostics: &mut Diagnostics) {
@@ -144,14 +144,14 @@ fn check(prose: &Prose, source: &Source, diagnostics: &mut Diagnostics) {
             ("the heading", step.event.clone(), MAX_EVENT),
             ("the narration", plain(&step.say), MAX_SENTENCE),
         ];
-        for (what, text, most) in texts {
-            if let Some(problem) = text_problem(&text, most) {
+        for (what, text, max_chars) in texts {
+            if let Some(problem) = text_problem(&text, max_chars) {
                 let message = format!("step {:?}: {what} {problem}", step.id);
                 diagnostics.add(source, step.span.clone(), message);
             }
         }
-        let links = |inline: &Inline| matches!(inline, Inline::Link { .. });
-        if step.say.iter().any(links) {
+        let is_link = |inline: &Inline| matches!(inline, Inline::Link { .. });
+        if step.say.iter().any(is_link) {
             let message = format!(
                 "step {:?}: links are not allowed in the narration; move it to a later paragraph",
                 step.id

@@ -26,7 +26,7 @@ pub use steps::{
 const MAX_SUBTITLE: usize = 80;
 /// The maximum number of terms that a lesson teaches.
 const MAX_TERMS: usize = 16;
-/// Virtual seconds per real second.
+/// The allowed range of playback speeds, in virtual seconds per real second.
 pub const SPEED: (f64, f64) = (0.001, 1000.0);
 
 /// Checks `lesson.toml` against the course and its system, without running anything but the start.
@@ -48,7 +48,7 @@ pub fn check_manifest(
         .any(|track| track.id == *manifest.track.get_ref())
     {
         let allowed = listed(tracks.iter().map(|track| track.id.as_str()));
-        rules.at(
+        rules.report(
             &manifest.track,
             format!("there is no such track; allowed: {allowed}"),
         );
@@ -59,7 +59,7 @@ pub fn check_manifest(
     }
     rules.text("promise", &manifest.promise, 200);
     if !is_one_sentence(manifest.promise.get_ref()) {
-        rules.at(
+        rules.report(
             &manifest.promise,
             "the promise must be one sentence, ending in . ! or ?",
         );
@@ -69,13 +69,13 @@ pub fn check_manifest(
         let message = format!(
             "teaches must list 1 to {MAX_TERMS} terms, which are used to search for the lesson"
         );
-        rules.at(&manifest.teaches, message);
+        rules.report(&manifest.teaches, message);
     }
     for term in teaches {
         rules.text("a term", term, 40);
     }
     if !(1..=120).contains(manifest.minutes.get_ref()) {
-        rules.at(
+        rules.report(
             &manifest.minutes,
             "minutes must be a whole number from 1 to 120",
         );
@@ -86,15 +86,15 @@ pub fn check_manifest(
     for speed in manifest.speed.iter().chain(actions) {
         if !(SPEED.0..=SPEED.1).contains(speed.get_ref()) {
             let message = format!("speed must be a number from {} to {}", SPEED.0, SPEED.1);
-            rules.at(speed, message);
+            rules.report(speed, message);
         }
     }
     let system = faultline_systems::find(manifest.system.get_ref());
     match system {
-        Some(info) => rules.against(info, liveness),
+        Some(info) => rules.against_system(info, liveness),
         None => {
             let allowed = listed(faultline_systems::registry().iter().map(|info| info.name));
-            rules.at(
+            rules.report(
                 &manifest.system,
                 format!("there is no such system; allowed: {allowed}"),
             );
@@ -115,7 +115,7 @@ pub fn check_alone(manifest: &Manifest, folder: &Folder, diagnostics: &mut Diagn
         .as_ref()
         .filter(|format| ![STRICT_FORMAT, ONE_PICTURE_FORMAT].contains(format.get_ref()))
     {
-        rules.at(
+        rules.report(
             format,
             format!(
                 "this version reads only format {STRICT_FORMAT}, format {ONE_PICTURE_FORMAT} and \
@@ -148,27 +148,27 @@ struct Rules<'a, 'f> {
 }
 
 impl Rules<'_, '_> {
-    fn at<T>(&mut self, place: &Spanned<T>, message: impl Into<String>) {
+    fn report<T>(&mut self, place: &Spanned<T>, message: impl Into<String>) {
         self.diagnostics.add(self.source, place.span(), message);
     }
 
-    fn text(&mut self, what: &str, text: &Text, most: usize) {
-        if let Some(problem) = text_problem(text.get_ref(), most) {
-            self.at(text, format!("{what} {problem}"));
+    fn text(&mut self, what: &str, text: &Text, max_chars: usize) {
+        if let Some(problem) = text_problem(text.get_ref(), max_chars) {
+            self.report(text, format!("{what} {problem}"));
         }
     }
 
     fn times<'t>(&mut self, texts: impl Iterator<Item = &'t Text>) {
         for text in texts {
             if let Err(error) = text.get_ref().parse::<Span>() {
-                self.at(text, error.to_string());
+                self.report(text, error.to_string());
             }
         }
     }
 
     fn id(&mut self, what: &str, id: &Text) {
         if id.get_ref().len() > 40 || id.get_ref().is_empty() || !is_name(id.get_ref()) {
-            self.at(
+            self.report(
                 id,
                 format!("{what} must be 1 to 40 characters from a-z 0-9 - _"),
             );

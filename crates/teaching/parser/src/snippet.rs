@@ -37,12 +37,17 @@ pub fn blocks(text: &str, slugs: &[String]) -> Result<Vec<Block>, String> {
 /// # Errors
 /// As [`blocks`].
 pub fn paragraph(line: &str, slugs: &[String]) -> Result<Vec<Inline>, String> {
-    const GUARD: &str = "x ";
-    let Some(Block::Paragraph(mut text)) = blocks(&format!("{GUARD}{line}"), slugs)?.pop() else {
+    const PARAGRAPH_PREFIX: &str = "x ";
+    let Some(Block::Paragraph(mut text)) =
+        blocks(&format!("{PARAGRAPH_PREFIX}{line}"), slugs)?.pop()
+    else {
         return Ok(Vec::new());
     };
     if let Some(Inline::Text(first)) = text.first_mut() {
-        *first = first.get(GUARD.len()..).unwrap_or_default().to_owned();
+        *first = first
+            .get(PARAGRAPH_PREFIX.len()..)
+            .unwrap_or_default()
+            .to_owned();
         if first.is_empty() {
             text.remove(0);
         }

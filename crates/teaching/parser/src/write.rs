@@ -68,12 +68,12 @@ pub fn run_table(name: &str, run: &Run) -> String {
 pub fn literal(text: &str) -> String {
     let mut out = String::new();
     // Before the first letter, any punctuation could begin a list, a heading or a rule.
-    let mut has_begun = false;
+    let mut has_seen_letter = false;
     for c in text.chars() {
-        if c.is_ascii_punctuation() && (!has_begun || "\\`*_{}[]<>&#|".contains(c)) {
+        if c.is_ascii_punctuation() && (!has_seen_letter || "\\`*_{}[]<>&#|".contains(c)) {
             out.push('\\');
         }
-        has_begun |= c.is_alphabetic();
+        has_seen_letter |= c.is_alphabetic();
         out.push(c);
     }
     out

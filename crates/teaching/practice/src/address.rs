@@ -168,11 +168,11 @@ mod tests {
     #[test]
     fn a_mangled_address_is_refused_or_reads_back() {
         for seed in faultline_testing::seeds(300, 20_000) {
-            let mut dice = Stream::derive(seed, Purpose::Workload, 0);
+            let mut random = Stream::derive(seed, Purpose::Workload, 0);
             let mut text: Vec<_> = problem(true).to_string().chars().collect();
-            for _ in 0..dice.range(1, 3) {
-                let index = dice.index(text.len());
-                text[index] = ['.', '&', '=', '7', 'x', '界', '?'][dice.index(7)];
+            for _ in 0..random.range(1, 3) {
+                let index = random.index(text.len());
+                text[index] = ['.', '&', '=', '7', 'x', '界', '?'][random.index(7)];
             }
             if let Ok(route @ Route::Problem { .. }) = Route::parse(&String::from_iter(text)) {
                 assert_eq!(Route::parse(&route.to_string()), Ok(route));

@@ -1,5 +1,5 @@
-//! Drawing a problem: its numbers, its run up to the question, its words, and the check that the
-//! textbook rule and the run agree.
+//! Generates a random problem from a seed: its numbers, its run up to the question and its text. It
+//! also checks that the textbook rule and the run agree.
 
 use std::ops::RangeInclusive;
 
@@ -20,7 +20,7 @@ use crate::{Kind, Mistake, Problem, ProblemId, Topic};
 /// unsatisfiable.
 const MAX_RUNS: u64 = 100;
 /// The allowed number of choices. In a vote, each option needs its own digit key.
-const CHOICES: RangeInclusive<usize> = 2..=9;
+const CHOICE_COUNT_RANGE: RangeInclusive<usize> = 2..=9;
 /// How long the answer takes to play unless the kind has a speed, in real seconds.
 const PLAYING_SECONDS: f64 = 4.0;
 
@@ -61,7 +61,7 @@ pub enum ProblemError {
     #[error("the rule gives {0}, which is not among the choices")]
     NotAChoice(String),
     /// There are too few or too many choices, or two are alike.
-    #[error("a problem needs {} to {} different choices", CHOICES.start(), CHOICES.end())]
+    #[error("a problem needs {} to {} different choices", CHOICE_COUNT_RANGE.start(), CHOICE_COUNT_RANGE.end())]
     Choices,
     /// The highlighted words are missing from the working.
     #[error("the highlight \"{0}\" is not a part of because")]
@@ -83,7 +83,7 @@ pub enum ProblemError {
 
 /// A run that has been drawn, with the moments that matter in it.
 struct Trial {
-    /// Its cursor is at the question.
+    /// The run, with its cursor at the question.
     run: Run,
     values: Bindings,
     at_question: Lab,
@@ -108,11 +108,11 @@ impl Topic {
         };
         let idle = (system.start)(&Values::defaults(system.params), 0);
         for attempt in 0..MAX_RUNS {
-            let mut dice = dice(&id, attempt);
-            let base = Run::of_system(system.name, dice.range(1, MAX_SEED));
-            let drawn = kind.draw.sample(&base, &idle, dice)?;
-            if let Some(trial) = kind.try_out(drawn, system)?
-                && let Some(problem) = kind.pose(&id, &trial, system)?
+            let mut random = random_stream(&id, attempt);
+            let base = Run::of_system(system.name, random.range(1, MAX_SEED));
+            let drawn = kind.draw.sample(&base, &idle, random)?;
+            if let Some(trial) = kind.simulate(drawn, system)?
+                && let Some(problem) = kind.build_problem(&id, &trial, system)?
             {
                 kind.confirm(&problem, &trial)?;
                 return Ok(problem);
@@ -124,7 +124,7 @@ impl Topic {
 
 impl Kind {
     /// Plays a drawn run. Returns none if an event that the kind observes did not happen in it.
-    fn try_out(
+    fn simulate(
         &self,
         Drawn { mut values, run }: Drawn,
         system: &'static SystemInfo,
@@ -142,7 +142,7 @@ impl Kind {
         for (name, expr) in &self.observed {
             let value = scope_with(&memory, &lab, &values).value(expr);
             if value == Value::None {
-                return check(&memory).map(|()| None);
+                return check_for_flaw(&memory).map(|()| None);
             }
             values.push((name.clone(), value));
         }
@@ -152,7 +152,7 @@ impl Kind {
             Some(show) => until.min(at + time(&scope, show)?.since(Time::ZERO)),
             None => until,
         };
-        check(&memory)?;
+        check_for_flaw(&memory)?;
         if at >= end {
             return Err(ProblemError::NoTimeLeft);
         }
@@ -170,8 +170,9 @@ impl Kind {
         }))
     }
 
-    /// Puts a trial into words, unless it is not worth asking about.
-    fn pose(
+    /// Builds the problem's text and options from a trial; `None` if the trial is not worth asking
+    /// about.
+    fn build_problem(
         &self,
         id: &ProblemId,
         trial: &Trial,
@@ -180,35 +181,39 @@ impl Kind {
         let memory = Memory::from_zero(&trial.at_question);
         let scope = scope_with(&memory, &trial.at_question, &trial.values);
         if !(self.conditions.iter()).all(|condition| scope.holds(condition)) {
-            return check(&memory).map(|()| None);
+            return check_for_flaw(&memory).map(|()| None);
         }
         let rule = scope.value(&self.rule);
-        let right = spell(&scope, &[Expr::Literal(rule.clone())])
+        let right_answer = spell(&scope, &[Expr::Literal(rule.clone())])
             .map_err(|_| DrawError::NoValue("the rule".to_owned()))?;
         let ask = scope.fill(&self.ask);
         let scope = scope.with("answer", rule);
-        let mut mistakes = self.mistakes_in(&scope, &right);
+        let mut mistakes = self.mistakes_in(&scope, &right_answer);
         let options = if self.choices.is_empty() {
             mistakes.retain(|mistake| is_typable(&mistake.value));
-            if !is_typable(&right) {
-                return Err(ProblemError::NotANumber(right));
+            if !is_typable(&right_answer) {
+                return Err(ProblemError::NotANumber(right_answer));
             } else if mistakes.is_empty() {
-                return check(&memory).map(|()| None);
+                return check_for_flaw(&memory).map(|()| None);
             }
-            self.numbers(id, &right, &mistakes)
+            self.numeric_options(id, &right_answer, &mistakes)
         } else {
             self.choices_in(&scope)?
         };
         let place = |value: &str| (options.iter()).position(|option| is_same(&option.value, value));
-        let answer = place(&right).ok_or_else(|| ProblemError::NotAChoice(right.clone()))?;
+        let answer =
+            place(&right_answer).ok_or_else(|| ProblemError::NotAChoice(right_answer.clone()))?;
         mistakes.retain(|mistake| place(&mistake.value).is_some());
         let working = scope.fill(&self.because);
-        let highlight = self.highlight.as_ref().map(|words| scope.fill(words));
-        if let Some(words) = highlight.as_ref().filter(|words| !working.contains(*words)) {
-            return Err(ProblemError::Highlight(words.clone()));
+        let highlight = self.highlight.as_ref().map(|phrase| scope.fill(phrase));
+        if let Some(phrase) = highlight
+            .as_ref()
+            .filter(|phrase| !working.contains(*phrase))
+        {
+            return Err(ProblemError::Highlight(phrase.clone()));
         }
         let result = scope.fill(&self.result);
-        check(&memory)?;
+        check_for_flaw(&memory)?;
         Ok(Some(Problem {
             id: id.clone(),
             title: self.title.clone(),
@@ -216,7 +221,7 @@ impl Kind {
             goal: self.goal(trial, &options, answer),
             unit: self.choices.is_empty().then(|| self.unit.clone()),
             stage: self.stage.clone(),
-            highlight: highlight.filter(|words| !words.is_empty()),
+            highlight: highlight.filter(|phrase| !phrase.is_empty()),
             ask,
             options,
             answer,
@@ -228,16 +233,16 @@ impl Kind {
     }
 
     /// The mistakes that give a wrong answer. Where two give the same one, the first is named.
-    fn mistakes_in(&self, scope: &Scope, right: &str) -> Vec<Mistake> {
+    fn mistakes_in(&self, scope: &Scope, right_answer: &str) -> Vec<Mistake> {
         let mut mistakes: Vec<Mistake> = Vec::new();
-        for (expr, say) in &self.mistakes {
+        for (expr, template) in &self.mistakes {
             let choice = scope.value(expr);
             let Ok(value) = spell(scope, &[Expr::Literal(choice.clone())]) else {
                 continue;
             };
             let is_known = |known: &Mistake| is_same(&known.value, &value);
-            if !is_same(&value, right) && !mistakes.iter().any(is_known) {
-                let feedback = scope.clone().with("choice", choice).fill(say);
+            if !is_same(&value, right_answer) && !mistakes.iter().any(is_known) {
+                let feedback = scope.clone().with("choice", choice).fill(template);
                 mistakes.push(Mistake { value, feedback });
             }
         }
@@ -246,10 +251,15 @@ impl Kind {
 
     /// The options of a vote on a number. They are shuffled, because a kind's mistakes tend to lie on
     /// the same side of the answer every time.
-    fn numbers(&self, id: &ProblemId, right: &str, mistakes: &[Mistake]) -> Vec<Choice> {
+    fn numeric_options(
+        &self,
+        id: &ProblemId,
+        right_answer: &str,
+        mistakes: &[Mistake],
+    ) -> Vec<Choice> {
         let mut values: Vec<_> = mistakes.iter().map(|mistake| &*mistake.value).collect();
-        values.push(right);
-        dice(id, MAX_RUNS).shuffle(&mut values);
+        values.push(right_answer);
+        random_stream(id, MAX_RUNS).shuffle(&mut values);
         let option = |value: &str| Choice {
             value: value.to_owned(),
             label: format!("{value} {}", self.unit).trim_end().to_owned(),
@@ -268,16 +278,16 @@ impl Kind {
                     label: scope.fill(&choice.entry.label),
                     node: node.map(|node| spell(&scope, node)).transpose()?,
                 };
-                let is_alike = |other: &Choice| {
+                let is_duplicate = |other: &Choice| {
                     is_same(&other.value, &choice.value) || other.label == choice.label
                 };
-                if choices.iter().any(is_alike) {
+                if choices.iter().any(is_duplicate) {
                     return Err(ProblemError::Choices);
                 }
                 choices.push(choice);
             }
         }
-        if CHOICES.contains(&choices.len()) {
+        if CHOICE_COUNT_RANGE.contains(&choices.len()) {
             Ok(choices)
         } else {
             Err(ProblemError::Choices)
@@ -322,7 +332,7 @@ impl Kind {
         }
         let memory = Memory::new(&trial.at_question);
         let run = scope_with(&memory, &trial.at_end, &trial.values).value(&self.answer);
-        check(&memory)?;
+        check_for_flaw(&memory)?;
         Err(ProblemError::Disagreement {
             rule: rule.clone(),
             run: run.name(),
@@ -332,7 +342,7 @@ impl Kind {
 }
 
 /// One of a problem's independent random streams.
-fn dice(id: &ProblemId, index: u64) -> Stream {
+fn random_stream(id: &ProblemId, index: u64) -> Stream {
     let mut name = Fingerprint::new();
     name.text(&id.to_string());
     Stream::derive(name.value(), Purpose::Workload, index)
@@ -344,7 +354,7 @@ fn scope_with<'a>(memory: &'a Memory, lab: &'a Lab, values: &Bindings) -> Scope<
     values.iter().fold(memory.scope(lab, &[]), bind)
 }
 
-fn check(memory: &Memory) -> Result<(), ProblemError> {
+fn check_for_flaw(memory: &Memory) -> Result<(), ProblemError> {
     memory
         .flaw()
         .map_or(Ok(()), |flaw| Err(ProblemError::Flaw(flaw)))

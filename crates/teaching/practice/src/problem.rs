@@ -1,4 +1,4 @@
-//! One problem, and the judging of an answer to it.
+//! One practice problem, and the check of an answer to it.
 
 use std::rc::Rc;
 

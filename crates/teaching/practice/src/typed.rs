@@ -49,7 +49,9 @@ pub fn read(text: &str, unit: &str, question: &str) -> Result<f64, TypingError> 
     let end = text.find(|letter| !is_numeric(letter));
     let (digits, suffix) = text.split_at(end.unwrap_or(text.len()));
     let number = match digits.split_once('/') {
-        Some((above, below)) => decimal(above).zip(decimal(below)).map(|(a, b)| a / b),
+        Some((numerator, denominator)) => decimal(numerator)
+            .zip(decimal(denominator))
+            .map(|(a, b)| a / b),
         None => decimal(digits),
     };
     let has_more_digits = suffix.contains(|letter: char| letter.is_ascii_digit());
@@ -172,10 +174,10 @@ mod tests {
     fn whatever_is_accepted_reads_back_as_the_same_number() {
         let letters: Vec<_> = "0123456789.,/ +-sm%７٣界".chars().collect();
         for seed in faultline_testing::seeds(2_000, 100_000) {
-            let mut dice = Stream::derive(seed, Purpose::Workload, 0);
-            let length = dice.range(1, 6);
+            let mut random = Stream::derive(seed, Purpose::Workload, 0);
+            let length = random.range(1, 6);
             let text: String = (0..length)
-                .map(|_| letters[dice.index(letters.len())])
+                .map(|_| letters[random.index(letters.len())])
                 .collect();
             if let Ok(number) = read(&text, "s", QUESTION) {
                 assert_eq!(

@@ -1,4 +1,5 @@
-//! A lesson's steps as the parts of an essay. Nothing is simulated here.
+//! Composes an article's parts (sections, paragraphs, figures and tasks) from a lesson's steps.
+//! Nothing is simulated here.
 
 use faultline_compiler::{
     arrange_options, brief_step_of, briefs_about, deeper_step_of, goals_of, incident_of,
@@ -19,9 +20,9 @@ use crate::wording::Wording;
 use crate::{Article, Solutions, listing, sentences, tense};
 
 /// Unless the author says where sections begin, each has at least this many steps.
-const SECTION_STEPS: usize = 3;
+const MIN_STEPS_PER_SECTION: usize = 3;
 /// A longer program is folded away, unless the author asks for it.
-const OPEN_LINES: usize = 24;
+const MAX_UNFOLDED_LINES: usize = 24;
 const SPOILER_WARNING: &str =
     "This article gives the cause away. To find it yourself, play the incident first.";
 const BRIEF_WARNING: &str =
@@ -54,8 +55,8 @@ impl Article {
             last_section: None,
             last_figure: None,
             split_paragraphs: Vec::new(),
-            listed: Vec::new(),
-            declined: Vec::new(),
+            listed_programs: Vec::new(),
+            omitted_programs: Vec::new(),
         };
         composer.compose();
         let Composer {
@@ -129,9 +130,9 @@ struct Composer<'a> {
     /// The indices in `parts` of the figures that stand between two halves of a paragraph.
     split_paragraphs: Vec<usize>,
     /// The programs that the reader has seen.
-    listed: Vec<String>,
+    listed_programs: Vec<String>,
     /// The programs that the author left out. Only an exercise lists one of them by default.
-    declined: Vec<String>,
+    omitted_programs: Vec<String>,
 }
 
 impl Composer<'_> {
@@ -162,7 +163,7 @@ impl Composer<'_> {
             self.parts.push(Part::Prose(incident.post_mortem.blocks()));
         }
         if lesson.has_protocol {
-            self.folded("The whole protocol in Python", &lesson.opening.code);
+            self.add_folded_listing("The whole protocol in Python", &lesson.opening.code);
         }
         // An incident's picture would give its cause away above the warning.
         if !self.is_incident
@@ -240,10 +241,10 @@ impl Composer<'_> {
         }
         let is_task = goal.is_some() || step.by_code;
         if goal.is_none() && plan.solution.is_some() {
-            self.fault(step, "is not a goal, so it cannot have a `solution`");
+            self.report(step, "is not a goal, so it cannot have a `solution`");
         }
         if !is_task && (plan.title.is_some() || plan.lead > 0) {
-            self.fault(
+            self.report(
                 step,
                 "is not a goal or an exercise, so it cannot have a `title` or a `lead`",
             );
@@ -274,15 +275,15 @@ impl Composer<'_> {
         }
         self.parts.extend(listing.into_iter().chain(figure));
         if step.by_code {
-            self.folded("A solution", self.lesson.solution(Some(step)));
+            self.add_folded_listing("A solution", self.lesson.solution(Some(step)));
         } else {
-            self.why(step);
+            self.add_explanation(step);
         }
         self.parts.extend(prediction);
         self.paragraph(&plan.after);
     }
 
-    fn fault(&mut self, step: &Step, problem: &str) {
+    fn report(&mut self, step: &Step, problem: &str) {
         if let Some(key) = self.plan.key(&step.id) {
             self.source.fault(key, problem);
         }
@@ -290,7 +291,7 @@ impl Composer<'_> {
 
     /// Adds a step's longer text. A lone sentence would look like a stray note, so it is appended
     /// to the previous paragraph.
-    fn why(&mut self, step: &Step) {
+    fn add_explanation(&mut self, step: &Step) {
         let mut blocks = self.wording.blocks(&step.why);
         if let Some(Part::Narration { text, .. }) = self.parts.last_mut()
             && let Some(Block::Paragraph(first)) = blocks.first()
@@ -319,7 +320,7 @@ impl Composer<'_> {
         }
         let is_due = (self.last_section).is_none_or(|last| {
             let follows_question = !self.lesson.steps[index - 1].options.is_empty();
-            index >= last + SECTION_STEPS && !follows_question
+            index >= last + MIN_STEPS_PER_SECTION && !follows_question
         });
         if is_due && !is_task && !plan.skip && !self.plan.chooses(|plan| plan.section.is_some()) {
             let heading = self.heading(step);
@@ -374,9 +375,10 @@ impl Composer<'_> {
         figure: &mut Option<Part>,
         is_marked: bool,
     ) {
-        let words: Vec<_> = narration.iter().map(|sentence| plain(sentence)).collect();
+        let plain_sentences: Vec<_> = narration.iter().map(|sentence| plain(sentence)).collect();
         // The author's own `before` always leads up to the figure.
-        let count = tense::before_figure(&words).max(usize::from(!plan.before.is_empty()));
+        let count =
+            tense::before_figure(&plain_sentences).max(usize::from(!plan.before.is_empty()));
         if let Some(figure) = figure.take_if(|_| count < narration.len()) {
             self.add_narration(narration.drain(..count).collect(), is_marked);
             if count > 0 {
@@ -397,7 +399,7 @@ impl Composer<'_> {
     fn lead_in(&mut self, step: &Step, plan: &StepPlan) -> Vec<Inline> {
         let mut narration = sentences::split(&self.wording.text(&step.say));
         if plan.lead > narration.len() {
-            self.fault(
+            self.report(
                 step,
                 &format!("needs a `lead` of at most {}", narration.len()),
             );
@@ -447,12 +449,12 @@ impl Composer<'_> {
     ) -> Option<Part> {
         let step = &self.lesson.steps[index];
         let sweep = self.sweeps.iter().find(|sweep| sweep.step == step.id);
-        let is_wanted = match plan.figure {
+        let has_figure = match plan.figure {
             Some(shows) => shows != Shows::None,
             None if sweep.is_some() || plan.slider.is_some() || !plan.caption.is_empty() => true,
             None if self
                 .plan
-                .chooses(|plan| plan.figure.is_some_and(|it| it != Shows::None)) =>
+                .chooses(|plan| plan.figure.is_some_and(|kind| kind != Shows::None)) =>
             {
                 false
             }
@@ -461,7 +463,7 @@ impl Composer<'_> {
                 !is_task && (!follows_one || !step.marks().is_empty())
             }
         };
-        if !is_wanted {
+        if !has_figure {
             return None;
         }
         if let Some(sweep) = sweep {
@@ -493,15 +495,18 @@ impl Composer<'_> {
         if self.solutions.is_stand_in(&run.code) {
             return None;
         }
-        let is_new = !run.code.is_empty() && !self.listed.contains(&run.code);
+        let is_new = !run.code.is_empty() && !self.listed_programs.contains(&run.code);
         let (title, code) = match &plan.listing {
             None if is_new && step.by_code => ("The program to start from", run.code.clone()),
-            None if is_new && self.lesson.shows_program() && !self.declined.contains(&run.code) => {
+            None if is_new
+                && self.lesson.shows_program()
+                && !self.omitted_programs.contains(&run.code) =>
+            {
                 ("The program", run.code.clone())
             }
             None => return None,
             Some(name) if name.get_ref() == "none" => {
-                self.declined.push(run.code.clone());
+                self.omitted_programs.push(run.code.clone());
                 return None;
             }
             Some(name) if name.get_ref() == "all" && !run.code.is_empty() => {
@@ -516,18 +521,18 @@ impl Composer<'_> {
                 ("From the program", excerpt?)
             }
         };
-        self.listed.push(run.code.clone());
+        self.listed_programs.push(run.code.clone());
         Some(Part::Listing(Listing {
             title,
-            is_open: plan.listing.is_some() || code.lines().count() <= OPEN_LINES,
+            is_open: plan.listing.is_some() || code.lines().count() <= MAX_UNFOLDED_LINES,
             marks: step.marks(),
             code,
         }))
     }
 
-    fn folded(&mut self, title: &'static str, code: &str) {
+    fn add_folded_listing(&mut self, title: &'static str, code: &str) {
         if !code.is_empty() {
-            self.listed.push(code.to_owned());
+            self.listed_programs.push(code.to_owned());
             self.parts.push(Part::Listing(Listing {
                 title,
                 code: code.to_owned(),
@@ -541,10 +546,10 @@ impl Composer<'_> {
         self.parts.push(Part::Prose(self.wording.blocks(blocks)));
     }
 
-    /// Words that the author wrote for the article alone.
-    fn paragraph(&mut self, words: &str) {
-        if !words.is_empty() {
-            let paragraph = Block::Paragraph(sentences::of(words));
+    /// Adds a paragraph that belongs to the article alone, and so is not reworded.
+    fn paragraph(&mut self, text: &str) {
+        if !text.is_empty() {
+            let paragraph = Block::Paragraph(sentences::of(text));
             self.parts.push(Part::Prose(vec![paragraph]));
         }
     }

@@ -1,9 +1,9 @@
 //! Recognising stage directions: sentences about controls that an article does not have.
 
 /// Verbs for using a control.
-const GESTURES: [&str; 4] = ["click", "press", "drag", "tap"];
+const GESTURE_VERBS: [&str; 4] = ["click", "press", "drag", "tap"];
 /// Words after which a gesture verb is an instruction, unlike in "each click sends a request".
-const LEADS: [&str; 9] = [
+const INSTRUCTION_LEAD_INS: [&str; 9] = [
     "and", "or", "then", "now", "so", "can", "may", "also", "please",
 ];
 /// The lesson page's tabs. They are ordinary words, so they count only after "under".
@@ -18,7 +18,7 @@ const PANELS: [&str; 6] = [
     "Look inside",
 ];
 /// Words that usually, but not always, refer to the lesson page.
-const SUSPECTS: [&str; 23] = [
+const SUSPECT_PHRASES: [&str; 23] = [
     "clicked",
     "clicking",
     "button",
@@ -55,12 +55,13 @@ pub const ENDINGS: [&str; 4] = [
 /// Whether a sentence tells the reader to use a control.
 pub fn is_direction(sentence: &str) -> bool {
     let lower = sentence.to_lowercase();
-    let mut may_ask = true;
+    let mut may_begin_instruction = true;
     for word in lower.split_whitespace() {
-        if may_ask && GESTURES.contains(&word) {
+        if may_begin_instruction && GESTURE_VERBS.contains(&word) {
             return true;
         }
-        may_ask = word.ends_with([',', ':', ';']) || LEADS.contains(&word);
+        may_begin_instruction =
+            word.ends_with([',', ':', ';']) || INSTRUCTION_LEAD_INS.contains(&word);
     }
     // At the start of a sentence, a panel's name such as "Change it" may be ordinary words.
     let names = |panel: &&str| {
@@ -76,6 +77,6 @@ pub fn is_direction(sentence: &str) -> bool {
 pub fn is_suspect(sentence: &str) -> bool {
     let words = sentence.replace(|letter: char| !letter.is_alphanumeric(), " ");
     let words = format!(" {} ", words.to_lowercase());
-    let mut phrases = GESTURES.iter().chain(&SUSPECTS);
+    let mut phrases = GESTURE_VERBS.iter().chain(&SUSPECT_PHRASES);
     phrases.any(|phrase| words.contains(&format!(" {phrase} ")))
 }

@@ -28,11 +28,11 @@ use crate::{Article, Solutions, page};
 /// The events that a figure may take to reach its moment, as for a step.
 const MAX_EVENTS: u64 = 20_000_000;
 /// The least and the most real seconds that a figure plays for, if the run is long enough.
-const PLAYS_FOR: (f64, f64) = (4.0, 12.0);
+const PLAY_SECONDS_RANGE: (f64, f64) = (4.0, 12.0);
 /// The height of a goal's starting picture on a laptop, in pixels, unless it needs more.
 const GOAL_HEIGHT: u16 = 260;
 /// The most HTML that such a picture may add to a page.
-const GOAL_PICTURE_BYTES: usize = 64_000;
+const MAX_GOAL_PICTURE_BYTES: usize = 64_000;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -40,7 +40,7 @@ impl Article {
     /// Runs its figures, goals and sweeps, and returns why any of them failed or is hard to read.
     /// Any that fails is left out.
     pub fn illustrate(&mut self, engine: Option<&dyn Engine>) -> Vec<String> {
-        let mut studio = Studio {
+        let mut illustrator = Illustrator {
             lesson: &self.lesson,
             solutions: &self.solutions,
             wording: self.wording.clone(),
@@ -50,30 +50,30 @@ impl Article {
         };
         let mut problems = Vec::new();
         for part in &mut self.parts {
-            let (place, done) = match part {
-                Part::Task(task) => (format!("goal {}", task.step), studio.goal(task)),
+            let (place, result) = match part {
+                Part::Task(task) => (format!("goal {}", task.step), illustrator.goal(task)),
                 Part::Scene(scene) => {
                     let place = format!("the figure of step {}", self.lesson.steps[scene.step].id);
-                    (place, studio.scene(scene))
+                    (place, illustrator.scene(scene))
                 }
                 Part::Sweep(sweep) => {
                     let curves = Curves::compute(sweep.plan.clone(), engine);
-                    let done =
+                    let result =
                         curves.map(|curves| sweep.html = page::chart(&curves, &sweep.caption));
                     (
                         "a sweep".to_owned(),
-                        done.map_err(|why| why.to_string().into()),
+                        result.map_err(|why| why.to_string().into()),
                     )
                 }
                 _ => continue,
             };
-            problems.extend(done.err().map(|why| format!("{place}: {why}")));
+            problems.extend(result.err().map(|why| format!("{place}: {why}")));
         }
         problems
     }
 }
 
-struct Studio<'a> {
+struct Illustrator<'a> {
     lesson: &'a Lesson,
     solutions: &'a Solutions,
     wording: Wording,
@@ -83,7 +83,7 @@ struct Studio<'a> {
     played: Option<(Goal, Run)>,
 }
 
-impl Studio<'_> {
+impl Illustrator<'_> {
     fn goal(&mut self, task: &mut Task) -> Result<()> {
         let Some(goal) = &task.goal else {
             return Ok(());
@@ -162,7 +162,7 @@ impl Studio<'_> {
         }
         let views = views(&session);
         self.choose_pictures(&mut figure, scene, &session, &views);
-        let faults = Width::ALL
+        let defects = Width::ALL
             .map(|width| fit(&mut figure, &views, width, scene.plan.height))
             .concat();
         if scene.wants_slider {
@@ -179,10 +179,10 @@ impl Studio<'_> {
             slider,
             figure,
         });
-        if faults.is_empty() {
+        if defects.is_empty() {
             Ok(())
         } else {
-            Err(faults.join("; ").into())
+            Err(defects.join("; ").into())
         }
     }
 
@@ -237,18 +237,18 @@ impl Studio<'_> {
         let from = match scene.plan.from {
             Some(from) => from.as_secs_f64().min(at),
             None if played == 0.0 && figure.has_results => 0.0,
-            None => (at - played.max(PLAYS_FOR.0 * speed)).max(0.0),
+            None => (at - played.max(PLAY_SECONDS_RANGE.0 * speed)).max(0.0),
         };
         let until = match scene.plan.until {
             Some(until) => until.as_secs_f64(),
-            None if from == at => at + PLAYS_FOR.0 * speed,
+            None if from == at => at + PLAY_SECONDS_RANGE.0 * speed,
             None => at,
         };
         let until = until.min(end.as_secs_f64()).max(at);
         Playback {
             from,
             until,
-            speed: speed.max((until - from) / PLAYS_FOR.1),
+            speed: speed.max((until - from) / PLAY_SECONDS_RANGE.1),
         }
     }
 }
@@ -264,7 +264,7 @@ fn starting_picture(goal: &Goal, session: &Session) -> Option<String> {
         return None;
     }
     let html = page::picture(&drawings(&figure, &views), &figure.describe(&views));
-    Some(html).filter(|html| html.len() <= GOAL_PICTURE_BYTES)
+    Some(html).filter(|html| html.len() <= MAX_GOAL_PICTURE_BYTES)
 }
 
 fn drawings(figure: &Figure, views: &[View]) -> [(String, Size); 2] {
@@ -282,7 +282,7 @@ fn next_move(attempt: &Headless) -> Option<(String, String)> {
     let command = play
         .next_move()
         .filter(|_| play.goal().kind() == Kind::Break)?;
-    let what = match play.next_offer(session, &board) {
+    let description = match play.next_offer(session, &board) {
         None => command.to_owned(),
         Some(offer) if offer.subject == Subject::System => offer.label.clone(),
         Some(offer) => format!(
@@ -292,7 +292,7 @@ fn next_move(attempt: &Headless) -> Option<(String, String)> {
         ),
     };
     let at = faultline_view::chart::number(session.now().as_secs_f64());
-    Some((what, format!("{at} s")))
+    Some((description, format!("{at} s")))
 }
 
 /// Describes a solution's moves and settings. A repeated move is listed once, with all its times.

@@ -9,13 +9,13 @@ use faultline_view::{View, legibility};
 use crate::plan::HEIGHTS;
 
 /// The usual height of a picture, in pixels.
-const USUAL: f32 = 340.0;
+const DEFAULT_HEIGHT: f32 = 340.0;
 /// Text above this y coordinate is a picture's own heading.
-const FIRST_LINE: f32 = 24.0;
+const HEADING_BOTTOM: f32 = 24.0;
 /// The space left free beneath a short table.
-const ROOM_TO_GROW: f32 = 60.0;
+const SPARE_HEIGHT: f32 = 60.0;
 /// The extra heights to try, so that all of a picture's text fits.
-const STRETCHES: [f32; 4] = [0.0, 50.0, 110.0, 180.0];
+const EXTRA_HEIGHTS: [f32; 4] = [0.0, 50.0, 110.0, 180.0];
 
 /// Whether a pane has a title that its mechanism does not show, even on a phone.
 pub fn needs_title(view: &View, figure: &Figure) -> bool {
@@ -27,12 +27,12 @@ pub fn needs_title(view: &View, figure: &Figure) -> bool {
     let mut list = DisplayList::new();
     mechanism::paint(
         view,
-        Size::new(Width::Narrow.pixels(), USUAL),
+        Size::new(Width::Narrow.pixels(), DEFAULT_HEIGHT),
         &focus,
         &mut list,
     );
     let is_shown = list.shapes().iter().any(|shape| match shape.geometry {
-        Geometry::Text(text) if text.weight == Weight::Strong && text.at.y < FIRST_LINE => {
+        Geometry::Text(text) if text.weight == Weight::Strong && text.at.y < HEADING_BOTTOM => {
             list.str(text.content).to_lowercase().ends_with(&title)
         }
         _ => false,
@@ -42,42 +42,47 @@ pub fn needs_title(view: &View, figure: &Figure) -> bool {
 
 /// Sets a figure's heights to the smallest that give the best legibility, and returns any remaining
 /// legibility faults.
-pub fn fit(figure: &mut Figure, views: &[View], width: Width, wanted: Option<u16>) -> Vec<String> {
+pub fn fit(
+    figure: &mut Figure,
+    views: &[View],
+    width: Width,
+    requested_height: Option<u16>,
+) -> Vec<String> {
     let has_two_charts = views[0].stage.charts().len() > 1;
-    let mut usual = match (width, wanted) {
+    let mut base_heights = match (width, requested_height) {
         (Width::Wide, Some(height)) => [f32::from(height.clamp(HEIGHTS.0, HEIGHTS.1)); 2],
-        (Width::Wide, None) if figure.is_stacked && views.len() > 1 => [USUAL, 220.0],
+        (Width::Wide, None) if figure.is_stacked && views.len() > 1 => [DEFAULT_HEIGHT, 220.0],
         // The mechanism and the results should fit on a laptop's screen together.
         (Width::Wide, None) if figure.has_results && !figure.mechanisms.is_empty() => {
             [270.0, 220.0]
         }
-        (Width::Narrow, _) if views.len() > 1 => [USUAL, 270.0],
-        _ if has_two_charts => [USUAL, 420.0],
-        _ => [USUAL; 2],
+        (Width::Narrow, _) if views.len() > 1 => [DEFAULT_HEIGHT, 270.0],
+        _ if has_two_charts => [DEFAULT_HEIGHT, 420.0],
+        _ => [DEFAULT_HEIGHT; 2],
     };
-    if figure.has_results && wanted.is_none() && views.len() == 1 {
-        let used = used_height(&views[0], Size::new(width.pixels(), usual[1]));
-        usual[1] = usual[1].min(used + ROOM_TO_GROW);
+    if figure.has_results && requested_height.is_none() && views.len() == 1 {
+        let used = used_height(&views[0], Size::new(width.pixels(), base_heights[1]));
+        base_heights[1] = base_heights[1].min(used + SPARE_HEIGHT);
     }
-    let mut faults_with = |heights: [f32; 2]| {
+    let mut defects_with = |heights: [f32; 2]| {
         figure.heights[width as usize] = heights;
         let (list, size) = figure.paint(views, width, true);
         legibility::faults(&list, size)
     };
-    let mut best = usual;
+    let mut best = base_heights;
     let mut fewest = usize::MAX;
-    for picture in 0..usual.len() {
-        for stretch in STRETCHES {
+    for picture in 0..base_heights.len() {
+        for extra in EXTRA_HEIGHTS {
             let mut heights = best;
-            heights[picture] = usual[picture] + stretch;
-            match faults_with(heights).len() {
+            heights[picture] = base_heights[picture] + extra;
+            match defects_with(heights).len() {
                 0 => return Vec::new(),
                 count if count < fewest => (best, fewest) = (heights, count),
                 _ => {}
             }
         }
     }
-    faults_with(best)
+    defects_with(best)
 }
 
 /// How far down a canvas a pane's results reach.

@@ -107,9 +107,10 @@ pub fn sources_of(files: &Files, lesson: &Lesson) -> Files {
         uses.iter().any(|link| link.to == slug)
             || post_mortem.is_some_and(|text| text.contains(slug))
     };
-    let own = files.iter().filter(|(path, _)| {
+    let sources = files.iter().filter(|(path, _)| {
         path.starts_with(&folder) || path.strip_suffix("/lesson.toml").is_some_and(is_linked)
     });
-    own.map(|(path, text)| (path.clone(), text.clone()))
+    sources
+        .map(|(path, text)| (path.clone(), text.clone()))
         .collect()
 }

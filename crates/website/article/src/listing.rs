@@ -52,13 +52,13 @@ pub fn html(code: &str, marks: &[String]) -> String {
             });
         }
     }
-    for words in marks {
-        for (at, _) in code.match_indices(words.as_str()) {
+    for phrase in marks {
+        for (at, _) in code.match_indices(phrase.as_str()) {
             let before = &code[..at];
-            let after = &code[at + words.len()..];
+            let after = &code[at + phrase.len()..];
             if !before.ends_with(char::is_alphanumeric) && !after.starts_with(char::is_alphanumeric)
             {
-                elements[at..at + words.len()].fill("mark");
+                elements[at..at + phrase.len()].fill("mark");
             }
         }
     }
@@ -76,10 +76,10 @@ fn line(mut text: &str, elements: &[&str]) -> String {
     let depth = ((text.len() - text.trim_start().len()) / INDENT.len()).min(MAX_DEPTH);
     let mut html = format!("<span data-depth={depth}>");
     for run in elements.chunk_by(|previous, next| previous == next) {
-        let (words, rest) = text.split_at(run.len());
+        let (piece, rest) = text.split_at(run.len());
         html += &match run[0] {
-            "" => escaped(words),
-            name => format!("<{name}>{}</{name}>", escaped(words)),
+            "" => escaped(piece),
+            name => format!("<{name}>{}</{name}>", escaped(piece)),
         };
         text = rest;
     }

@@ -21,8 +21,8 @@ use crate::parts::Part;
 
 /// The relative path from an article to the site's root.
 const ROOT: &str = "../../";
-const WORDS_A_MINUTE: usize = 180;
-const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; object-src 'none'; \
+const WORDS_PER_MINUTE: usize = 180;
+const CONTENT_SECURITY_POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; object-src 'none'; \
                       base-uri 'none'; form-action 'none'";
 
 /// The course and site name, which all the articles of a site share.
@@ -123,13 +123,13 @@ impl<'a> Edition<'a> {
 
     fn byline(&self, article: &Article) -> String {
         let words = article.text().split_whitespace().count();
-        let minutes = words.div_ceil(WORDS_A_MINUTE).max(2);
+        let minutes = words.div_ceil(WORDS_PER_MINUTE).max(2);
         let link = |slug: &String| {
             let title = escaped(&self.course.lesson(slug)?.title);
             Some(format!("<a href=\"../{slug}/\">{title}</a>"))
         };
         let required: Vec<_> = article.lesson.requires.iter().filter_map(link).collect();
-        let builds = if required.is_empty() {
+        let prerequisites = if required.is_empty() {
             String::new()
         } else {
             format!(
@@ -143,7 +143,7 @@ impl<'a> Edition<'a> {
             ""
         };
         format!(
-            "<span>This takes {minutes} minutes{builds}. \
+            "<span>This takes {minutes} minutes{prerequisites}. \
              Every figure is a <span class=scripted>live </span>simulation.</span>{switch}"
         )
     }
@@ -169,7 +169,7 @@ impl<'a> Edition<'a> {
     fn document(&self, page: &Page) -> String {
         format!(
             include_str!("page/document.html"),
-            policy = POLICY,
+            policy = CONTENT_SECURITY_POLICY,
             root = page.root,
             name = escaped(self.name),
             title = escaped(page.title),

@@ -51,12 +51,12 @@ impl<'a> Source<'a> {
             if (step.until).is_some_and(|until| !(moment..=end).contains(&until)) {
                 self.fault(id, &format!("needs an `until` from {moment} to {end}"));
             }
-            let (least, most) = HEIGHTS;
+            let (min, max) = HEIGHTS;
             if step
                 .height
-                .is_some_and(|height| !(least..=most).contains(&height))
+                .is_some_and(|height| !(min..=max).contains(&height))
             {
-                self.fault(id, &format!("needs a `height` from {least} to {most}"));
+                self.fault(id, &format!("needs a `height` from {min} to {max}"));
             }
             if step.slider.is_none() && (!step.values.is_empty() || step.label.is_some()) {
                 self.fault(id, "has `values` or a `label`, but no `slider`");
@@ -71,10 +71,10 @@ impl<'a> Source<'a> {
     /// Records a mistake at the position of a string in the file.
     pub fn fault(&mut self, text: &Text, problem: &str) {
         let quoted = shortened(text.get_ref(), 80);
-        self.note(text.span().start, &format!("{quoted:?} {problem}"));
+        self.add_diagnostic(text.span().start, &format!("{quoted:?} {problem}"));
     }
 
-    fn note(&mut self, at: usize, message: &str) {
+    fn add_diagnostic(&mut self, at: usize, message: &str) {
         let before = &self.text[..self.text.floor_char_boundary(at)];
         let column = before.chars().rev().take_while(|letter| *letter != '\n');
         self.mistakes.push(Diagnostic {

@@ -7,24 +7,24 @@ use faultline_curriculum::{Inline, plain, sentences};
 /// The text within a range of bytes of its plain words.
 fn slice(text: &[Inline], range: Range<usize>) -> Vec<Inline> {
     let mut start = 0;
-    let mut kept = Vec::new();
+    let mut result = Vec::new();
     for inline in text {
         let end = start + inline.plain().len();
-        let own = range.start.clamp(start, end) - start..range.end.clamp(start, end) - start;
+        let overlap = range.start.clamp(start, end) - start..range.end.clamp(start, end) - start;
         start = end;
-        if own.is_empty() {
+        if overlap.is_empty() {
             continue;
         }
         let mut part = inline.clone();
         match &mut part {
-            Inline::Text(words) | Inline::Code(words) => *words = words[own].to_owned(),
+            Inline::Text(words) | Inline::Code(words) => *words = words[overlap].to_owned(),
             Inline::Emphasis(inner) | Inline::Strong(inner) | Inline::Link { text: inner, .. } => {
-                *inner = slice(inner, own);
+                *inner = slice(inner, overlap);
             }
         }
-        kept.push(part);
+        result.push(part);
     }
-    kept
+    result
 }
 
 /// Replaces every occurrence of a phrase, and returns whether there was any. Words that `old` and
@@ -34,9 +34,9 @@ pub fn replace(text: &mut Vec<Inline>, old: &str, new: &str) -> bool {
     if old.is_empty() || !words.contains(old) {
         return false;
     }
-    let head = shared(old.split_inclusive(' ').zip(new.split_inclusive(' ')));
+    let head = common_len(old.split_inclusive(' ').zip(new.split_inclusive(' ')));
     let [old_rest, new_rest] = [old, new].map(|phrase| phrase[head..].split_inclusive(' ').rev());
-    let tail = shared(old_rest.zip(new_rest));
+    let tail = common_len(old_rest.zip(new_rest));
     let places: Vec<_> = words.match_indices(old).collect();
     for (at, _) in places.into_iter().rev() {
         let before = slice(text, 0..at + head);
@@ -46,7 +46,7 @@ pub fn replace(text: &mut Vec<Inline>, old: &str, new: &str) -> bool {
     true
 }
 
-fn shared<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> usize {
+fn common_len<'a>(pairs: impl Iterator<Item = (&'a str, &'a str)>) -> usize {
     let equal = pairs.take_while(|(old, new)| old == new);
     equal.map(|(word, _)| word.len()).sum()
 }

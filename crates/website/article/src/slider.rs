@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use crate::plan::StepPlan;
 
 /// How many controls are tried for a figure whose author names none. Each costs a run.
-const CANDIDATES: usize = 3;
+const MAX_CANDIDATES: usize = 3;
 
 #[derive(Clone, Deserialize, Serialize)]
 pub struct Slider {
@@ -33,7 +33,7 @@ impl Slider {
         let spec = stops.spec;
         let values = &stops.values;
         let own = values.iter().position(|value| *value == stops.own);
-        let stop = |value: &Value| (value.to_string(), shown(spec, *value));
+        let stop = |value: &Value| (value.to_string(), format_value(spec, *value));
         Ok(Self {
             param: spec.name.to_owned(),
             label: plan.label.as_deref().unwrap_or(spec.label).to_owned(),
@@ -45,21 +45,23 @@ impl Slider {
     /// A slider for the first of the lesson's controls that changes what the figure shows.
     /// `session` is the figure's own, and must have no program.
     pub fn suggested(lesson: &Lesson, figure: &Figure, session: &Session) -> Option<Self> {
-        let shown = figure.describe(&views(session));
+        let description = figure.describe(&views(session));
         let sliders = lesson.controls.iter();
         let sliders = sliders.flat_map(|param| Self::new(&figure.run, param, &StepPlan::default()));
-        sliders.take(CANDIDATES).find(|slider| {
+        sliders.take(MAX_CANDIDATES).find(|slider| {
             let (value, _) = slider.stops[usize::from(slider.own == 0)].clone();
             let mut run = figure.run.clone();
             run.set(Panes::All, &[(slider.param.clone(), value)]);
             let run = fitted_to_cluster(session.system(), &figure.run, run);
             let other = Session::open(&Course::default(), run);
-            other.is_ok_and(|other| other.is_settled() && figure.describe(&views(&other)) != shown)
+            other.is_ok_and(|other| {
+                other.is_settled() && figure.describe(&views(&other)) != description
+            })
         })
     }
 }
 
-fn shown(spec: &ParamSpec, value: Value) -> String {
+fn format_value(spec: &ParamSpec, value: Value) -> String {
     match (value, spec.kind) {
         (Value::Choice(name), ParamKind::Choice { options, .. }) => {
             let option = options.iter().find(|(choice, _)| *choice == name);

@@ -1,6 +1,6 @@
-//! Where a figure stands among its step's sentences: after those that set it up, and before those
-//! that report what it shows. Only English is recognised, and a wrong guess merely moves a figure
-//! within its paragraph.
+//! Decides where a figure goes among its step's sentences: after those that set it up, and before
+//! those that report what it shows. Only English is recognised, and a wrong guess merely moves a
+//! figure within its paragraph.
 
 /// Past tenses that are never participles.
 const PAST: [&str; 19] = [
@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_figure_stands_at_the_bar() {
+    fn a_figure_goes_where_the_example_has_a_vertical_bar() {
         for text in [
             "|Alice's write waited for one reply. Bob reads next.",
             "Each dot is a key. |When node D joined, most keys moved.",

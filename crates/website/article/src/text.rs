@@ -9,7 +9,7 @@ impl Article {
     /// Its words from the title to the further reading, with a line in brackets for each exhibit.
     pub fn text(&self) -> String {
         let mut paragraphs = vec![format!("# {}", self.headline())];
-        paragraphs.extend(self.parts.iter().map(|part| self.words_of(part)));
+        paragraphs.extend(self.parts.iter().map(|part| self.text_of(part)));
         paragraphs.push(format!("## Recap\n\n{}", blocks(&self.lesson.remember)));
         paragraphs.push(format!(
             "## Further reading\n\n{}",
@@ -26,7 +26,7 @@ impl Article {
         }
     }
 
-    fn words_of(&self, part: &Part) -> String {
+    fn text_of(&self, part: &Part) -> String {
         match part {
             Part::Section { title, .. } => format!("## {title}"),
             Part::Prose(prose) => blocks(prose),
@@ -67,18 +67,18 @@ impl Article {
     }
 
     fn scene(&self, scene: &Scene) -> String {
-        let mut about = format!("Figure of step {}", self.lesson.steps[scene.step].id);
+        let mut summary = format!("Figure of step {}", self.lesson.steps[scene.step].id);
         if let Some(still) = &scene.still {
-            about += &format!(
+            summary += &format!(
                 ", {:.2} s to {:.2} s",
                 still.playback.from, still.playback.until
             );
             if let Some(slider) = &still.slider {
                 let stops: Vec<_> = slider.stops.iter().map(|stop| stop.1.as_str()).collect();
-                about += &format!("; {}: {}", slider.label, stops.join(" / "));
+                summary += &format!("; {}: {}", slider.label, stops.join(" / "));
             }
         }
-        format!("[{about}] {}", scene.plan.caption)
+        format!("[{summary}] {}", scene.plan.caption)
     }
 }
 

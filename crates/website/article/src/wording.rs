@@ -1,4 +1,5 @@
-//! Turning the steps' wording into the article's.
+//! Rewords a lesson's text for its article: applies the author's changes, and drops sentences that
+//! tell the reader to use a control.
 
 use std::collections::BTreeSet;
 

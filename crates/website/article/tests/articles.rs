@@ -66,7 +66,7 @@ Count them, and run the tests.
 - [This lesson](01-keys)
 ";
 
-fn small(text: &str, plan: &str) -> (Course, Article) {
+fn small_lesson(text: &str, plan: &str) -> (Course, Article) {
     let files = [
         ("course.toml", COURSE),
         ("01-keys/lesson.toml", LESSON),
@@ -88,7 +88,7 @@ fn published(course: &Course, mut article: Article) -> (String, Vec<Figure>) {
     )
 }
 
-fn ours() -> (Files, Course) {
+fn built_in_course() -> (Files, Course) {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../lessons");
     let files = faultline_lessons::read_folder(&folder).unwrap();
     let course = compile(&files).unwrap();
@@ -104,7 +104,7 @@ fn assert_has(text: &str, phrases: &[&str]) {
 
 #[test]
 fn no_article_of_the_course_has_a_stage_direction_or_a_mistake() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let mut problems = Vec::new();
     for lesson in &course.lessons {
         let article = Article::new(&files, lesson, &Solutions::Shown);
@@ -121,7 +121,7 @@ fn no_article_of_the_course_has_a_stage_direction_or_a_mistake() {
 
 #[test]
 fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let edition = Edition::new(&course, None);
     for (slug, subject) in [
         ("03-balancing", "least connections"),
@@ -160,7 +160,7 @@ fn each_key_idea_has_the_same_numbered_rules_in_its_recap_article_and_handout() 
 
 #[test]
 fn each_key_article_opens_on_its_system_and_pictures_its_goals() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let is_key = |lesson: &&Lesson| matches!(lesson.number, 1..=6 | 8..=10);
     let key_lessons: Vec<_> = course.lessons.iter().filter(is_key).collect();
     assert_eq!(key_lessons.len(), 9);
@@ -188,7 +188,7 @@ fn each_key_article_opens_on_its_system_and_pictures_its_goals() {
 #[test]
 fn a_chart_stays_with_its_text_and_the_system_is_drawn_above_it() {
     let plan = "opening_caption = 'A ring.'\nsteps.three.figure = 'result'";
-    let (course, article) = small(TEXT, plan);
+    let (course, article) = small_lesson(TEXT, plan);
     assert_has(
         &article.text(),
         &[
@@ -201,20 +201,20 @@ fn a_chart_stays_with_its_text_and_the_system_is_drawn_above_it() {
     let kinds = figures.iter().map(|figure| figure.has_results);
     assert!(kinds.eq([false, true]));
 
-    let (_, article) = small(TEXT, "steps.three.figure = 'none'");
+    let (_, article) = small_lesson(TEXT, "steps.three.figure = 'none'");
     assert_has(&article.text(), &["go?\n\nEach click"]);
 }
 
 #[test]
 fn a_paragraph_is_whole_again_when_its_figure_opens_the_article() {
     let text = TEXT.replace("Click a node, e.g. A, to crash it.", "Node A took most.");
-    let (_, article) = small(&text, "");
+    let (_, article) = small_lesson(&text, "");
     assert_has(&article.text(), &["and more. Node A took most.\n"]);
 }
 
 #[test]
 fn an_incident_opens_on_its_warning_and_its_console_gets_the_whole_window() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let lesson = course.lesson("93-slow-site").unwrap();
     let article = Article::new(&files, lesson, &Solutions::Shown);
     let text = article.text();
@@ -227,7 +227,7 @@ fn an_incident_opens_on_its_warning_and_its_console_gets_the_whole_window() {
 
 #[test]
 fn the_gallery_has_the_site_menu_and_a_picture_that_exists_for_every_lesson() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let (_, page) = Edition::new(&course, None).index();
     let page = String::from_utf8(page).unwrap();
     assert_has(&page, &["<a href=\"../read/\" aria-current=\"page\">"]);
@@ -241,8 +241,8 @@ fn the_gallery_has_the_site_menu_and_a_picture_that_exists_for_every_lesson() {
 }
 
 #[test]
-fn a_lesson_that_says_nothing_reads_as_an_essay() {
-    let (course, article) = small(TEXT, "");
+fn a_lesson_without_article_settings_reads_as_an_essay() {
+    let (course, article) = small_lesson(TEXT, "");
     assert_has(
         &article.text(),
         &[
@@ -284,7 +284,7 @@ fn an_author_chooses_sections_figures_and_wording() {
                 steps.end = { skip = true, after = 'The end.' }\n\
                 [steps.four]\nsection = 'Growing'\nheading = false\nbefore = 'Now D.'\n\
                 figure = 'mechanism'\nslider = 'keys'\nvalues = [90, 30]\ncaption = 'A <ring>.'";
-    let (course, article) = small(TEXT, plan);
+    let (course, article) = small_lesson(TEXT, plan);
     assert!(article.directions().is_empty() && article.mistakes().is_empty());
     let (page, figures) = published(&course, article);
     assert_has(
@@ -350,7 +350,7 @@ fn a_mistake_is_named_with_its_line() {
         ("steps.four.section = ' '", "without a title"),
         ("steps.four.listing = 'main'", "not a function or class"),
     ] {
-        let (_, article) = small(TEXT, &format!("\n{plan}"));
+        let (_, article) = small_lesson(TEXT, &format!("\n{plan}"));
         let [mistake] = article.mistakes() else {
             panic!("{plan}: {:?}", article.mistakes())
         };
@@ -377,7 +377,7 @@ fn rewording_marked_up_text_equals_rewording_its_words() {
         let old = old.trim();
         let new = [format!("{old} ñ"), format!("ñ {old}"), "ñ".to_owned()][below(3)].clone();
         let text = TEXT.replace("Each click sends a request.", &marked);
-        let (_, article) = small(&text, &format!("reword = {{ '{old}' = '{new}' }}"));
+        let (_, article) = small_lesson(&text, &format!("reword = {{ '{old}' = '{new}' }}"));
         assert_eq!(
             article.text().lines().nth(4).unwrap(),
             words.replace(old, &new)
@@ -387,7 +387,7 @@ fn rewording_marked_up_text_equals_rewording_its_words() {
 
 #[test]
 fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
-    let (mut files, course) = ours();
+    let (mut files, course) = built_in_course();
     files.remove("05-sharding/sweeps.toml");
     let plan = "reword = { 'was not there' = 'was gone' }\n\
                 [steps.moving]\nfigure = 'mechanism'\ncaption = 'D is the victim.'\n\
@@ -423,23 +423,23 @@ fn a_goal_has_its_outcome_and_its_winning_run_unless_solutions_are_withheld() {
 
 #[test]
 fn a_lone_sentence_joins_the_paragraph_before_it_and_its_links_lead_to_articles() {
-    for (why, joint) in [
+    for (why, separator) in [
         ("See [it](01-keys).", " "),
         ("See [it](01-keys). Do.", "</p><p>"),
     ] {
         let text = TEXT.replace("leads on.", &format!("leads on.\n\n{why}"));
-        let (course, article) = small(&text, "");
+        let (course, article) = small_lesson(&text, "");
         let page = published(&course, article).0.replace('\n', "");
         assert_has(
             &page,
-            &[&format!("leads on.{joint}See <a href=\"../01-keys/\">")],
+            &[&format!("leads on.{separator}See <a href=\"../01-keys/\">")],
         );
     }
 }
 
 #[test]
 fn a_tasks_introduction_can_stand_before_it() {
-    let (mut files, course) = ours();
+    let (mut files, course) = built_in_course();
     let mut with_lead = |lead: usize| {
         let plan = format!("steps.ring = {{ title = 'Mix.', lead = {lead}, figure = 'result' }}");
         files.insert("13-hash/article.toml".to_owned(), plan);
@@ -460,7 +460,7 @@ fn a_tasks_introduction_can_stand_before_it() {
 
 #[test]
 fn a_listing_shows_one_method_of_a_protocol() {
-    let (mut files, course) = ours();
+    let (mut files, course) = built_in_course();
     let plan = "steps.race.listing = 'Acceptor.on_accept'";
     files.insert("47-paxos/article.toml".to_owned(), plan.to_owned());
     let article = Article::new(
@@ -509,7 +509,7 @@ fn the_style_sheet_darkens_every_colour_as_the_painter_does() {
 
 #[test]
 fn the_optional_part_has_a_section_that_says_so() {
-    let (files, course) = ours();
+    let (files, course) = built_in_course();
     let lesson = course.lesson("38-two-generals").unwrap();
     let text = Article::new(&files, lesson, &Solutions::Shown).text();
     let (main, optional) = text.split_once("## Go deeper: The FLP result").unwrap();

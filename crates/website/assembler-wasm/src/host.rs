@@ -28,7 +28,7 @@ extern "C" {
 
 pub struct Host;
 
-fn failed(error: Error) -> io::Error {
+fn to_io_error(error: Error) -> io::Error {
     io::Error::other(String::from(error.message()))
 }
 
@@ -38,20 +38,20 @@ impl Disk for Host {
             bytes: size(&folder.join(&name).to_string_lossy()).map(|bytes| bytes as u64),
             name: name.into(),
         };
-        let names = list(&folder.to_string_lossy()).map_err(failed)?;
+        let names = list(&folder.to_string_lossy()).map_err(to_io_error)?;
         Ok(names.into_iter().map(describe).collect())
     }
 
     fn read(&self, file: &Path) -> io::Result<Vec<u8>> {
-        read(&file.to_string_lossy()).map_err(failed)
+        read(&file.to_string_lossy()).map_err(to_io_error)
     }
 
     fn write(&self, file: &Path, content: &[u8]) -> io::Result<()> {
-        write(&file.to_string_lossy(), content).map_err(failed)
+        write(&file.to_string_lossy(), content).map_err(to_io_error)
     }
 
     fn remove(&self, path: &Path) -> io::Result<()> {
-        remove(&path.to_string_lossy()).map_err(failed)
+        remove(&path.to_string_lossy()).map_err(to_io_error)
     }
 }
 

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use faultline_sim::{Fault, FaultKind, Latency, Link, LinkChange, NodeId, Span, Stream, Time};
 
-use super::random::{CLOCK_SPEEDS, Nodes, OFFSETS_MS, PERCENTAGES, SLOWDOWN_FACTORS};
+use super::random::{Nodes, OFFSETS_MS, SHARES, SLOWNESS, SPEEDS};
 
 /// Times are multiples of this, so that they read well on a timeline.
 pub const STEP: Span = Span::from_millis(10);
@@ -62,7 +62,7 @@ impl Outages<'_> {
             FaultKind::Pause => vec![Fault::Pause { node }],
             FaultKind::Partition => self.partition(node, random)?,
             FaultKind::Loss => vec![Fault::Loss {
-                percent: one_of(&PERCENTAGES, random),
+                percent: one_of(&SHARES, random),
             }],
             FaultKind::Latency => {
                 let (min, usual) = bounds(self.healthy.latency)?;
@@ -75,11 +75,11 @@ impl Outages<'_> {
             }
             FaultKind::Slow => vec![Fault::Slow {
                 node,
-                factor: one_of(&SLOWDOWN_FACTORS[1..3], random),
+                factor: one_of(&SLOWNESS[1..3], random),
             }],
             FaultKind::Clock => vec![Fault::Clock {
                 node,
-                factor: one_of(&CLOCK_SPEEDS[1..], random),
+                factor: one_of(&SPEEDS[1..], random),
             }],
             FaultKind::Offset => vec![Fault::Offset {
                 node,

@@ -5,9 +5,12 @@ use faultline_sim::{Fault, FaultKind, LinkChange, NodeId, Span, Stream, Time};
 
 /// The most faults in a run.
 pub const FAULTS_MAX: usize = 64;
-pub const PERCENTAGES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
-pub const SLOWDOWN_FACTORS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
-pub const CLOCK_SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
+/// The percentages of messages that a random fault may lose or duplicate.
+pub const SHARES: [f64; 4] = [10.0, 30.0, 60.0, 100.0];
+/// The factors by which a random fault may slow a node down.
+pub const SLOWNESS: [f64; 4] = [1.0, 3.0, 10.0, 100.0];
+/// The clock speeds that a random fault may set, as multiples of the true rate.
+pub const SPEEDS: [f64; 4] = [1.0, 0.1, 0.5, 3.0];
 pub const OFFSETS_MS: [i64; 4] = [-300, 300, -3_000, 3_000];
 
 /// The nodes of a run.
@@ -117,10 +120,10 @@ impl Cluster<'_> {
                 self.cut(node, random)
             }
             FaultKind::Loss => Fault::Loss {
-                percent: PERCENTAGES[choice],
+                percent: SHARES[choice],
             },
             FaultKind::Duplicate => Fault::Duplicate {
-                percent: PERCENTAGES[choice],
+                percent: SHARES[choice],
             },
             FaultKind::Latency => {
                 let max = Span::from_millis(1 << random.range(0, 13));
@@ -129,7 +132,7 @@ impl Cluster<'_> {
             }
             FaultKind::Slow => Fault::Slow {
                 node,
-                factor: SLOWDOWN_FACTORS[choice],
+                factor: SLOWNESS[choice],
             },
             FaultKind::Offset => Fault::Offset {
                 node,
@@ -137,7 +140,7 @@ impl Cluster<'_> {
             },
             FaultKind::Clock => Fault::Clock {
                 node,
-                factor: CLOCK_SPEEDS[choice],
+                factor: SPEEDS[choice],
             },
         }
     }

@@ -42,7 +42,7 @@ impl Effort {
     };
     /// A small budget for a protocol in Python, whose runs are a hundred times slower and are made
     /// one at a time.
-    pub const PYTHON: Self = Self {
+    pub const SPARING: Self = Self {
         seeds: 30,
         batch_size: 1,
         runs_max: 300,
@@ -108,7 +108,7 @@ impl Shrinking {
     }
 
     /// The next candidates, the best first; empty if there is nothing more to try.
-    pub fn candidates(&mut self, original_seed: u64) -> Vec<Plan> {
+    pub fn smaller(&mut self, original_seed: u64) -> Vec<Plan> {
         while let Some(phase) = self.phase {
             let faults = &self.plan.faults;
             let candidates = match phase {

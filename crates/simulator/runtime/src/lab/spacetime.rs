@@ -18,7 +18,7 @@ use super::{Lab, PlacedCommand};
 use crate::Values;
 pub use edit::{MessageEdit, message_command};
 use history::History;
-use window::PreviousDiagram;
+use window::Drawn;
 
 /// The part of a run that a space-time diagram shows.
 #[derive(Clone, Debug, PartialEq)]
@@ -54,7 +54,7 @@ pub struct SpaceTimeModel {
     /// The tone of each node, indexed by node ID, as the stage last showed them.
     tones: Vec<Option<Tone>>,
     /// State carried over from the previous diagram.
-    previous: PreviousDiagram,
+    previous: Drawn,
 }
 
 impl SpaceTimeModel {
@@ -74,15 +74,15 @@ impl SpaceTimeModel {
         if lab.now() < history.kept_from() {
             history.clear();
         }
-        history.add_names(&lab.node_names());
+        history.learn_names(&lab.node_names());
         let mut taken = 0;
         for entry in lab.entries(history.next_id(), max_entries) {
-            history.add_entry(entry);
+            history.take(entry);
             taken += 1;
         }
         let is_caught_up = taken < max_entries;
         if is_caught_up {
-            history.mark_read_until(lab.now());
+            history.know_until(lab.now());
         }
         is_caught_up
     }
@@ -90,7 +90,7 @@ impl SpaceTimeModel {
     /// Discards the whole history, including the part after the cursor.
     pub fn forget(&mut self) {
         self.history.clear();
-        self.previous = PreviousDiagram::default();
+        self.previous = Drawn::default();
     }
 
     /// The time up to which the trace has been read.
@@ -126,7 +126,7 @@ impl SpaceTimeModel {
             }
             Selection::Mark(id) => {
                 let at = match id.strip_prefix('e') {
-                    Some(entry) => self.history.time_of_entry(entry.parse().ok()?)?,
+                    Some(entry) => self.history.when(entry.parse().ok()?)?,
                     None => {
                         let id = id.parse().ok();
                         let mut commands = self.commands.iter();

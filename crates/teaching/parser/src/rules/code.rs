@@ -61,15 +61,16 @@ pub(super) fn check_files(manifest: &Manifest, folder: &Folder, diagnostics: &mu
             diagnostics.add(&folder.toml, file.span(), message);
         }
     }
-    let written = steps.iter().any(|step| step.by_code);
+    let has_coding_step = steps.iter().any(|step| step.by_code);
     for (name, source) in &folder.programs {
-        let is_tried = *name == solution
+        let is_tested = *name == solution
             || name.starts_with(WRONG_START)
             || folder.tests.is_some() && name.starts_with(RIGHT_START)
             || folder.tests_name(name);
-        let wanted =
-            [starter, PROTOCOL].contains(name) || used.contains(name) || written && is_tried;
-        if !wanted {
+        let is_used = [starter, PROTOCOL].contains(name)
+            || used.contains(name)
+            || has_coding_step && is_tested;
+        if !is_used {
             diagnostics.add_file(source.path, "no step or example uses this program");
         }
         let bytes = source.text.len();

@@ -11,11 +11,11 @@ use super::Rules;
 use crate::manifest::{ActionEntry, CheckEntry, RunEntry, Settings, Text, plain};
 
 impl Rules<'_, '_> {
-    /// A time within the lesson.
+    /// Parses a time, and checks that it is within the lesson's duration.
     fn time(&mut self, name: &str, text: &Text, duration: Span) -> Option<Time> {
         let at: Time = text.get_ref().parse().ok()?;
         if at > Time::ZERO + duration {
-            self.at(
+            self.report(
                 text,
                 format!("{name} must not exceed the duration, {duration}"),
             );
@@ -25,7 +25,7 @@ impl Rules<'_, '_> {
     }
 
     /// Checks the parts that depend on the system: times, parameters and checks.
-    pub fn against(&mut self, info: &'static SystemInfo, liveness: &[String]) {
+    pub fn against_system(&mut self, info: &'static SystemInfo, liveness: &[String]) {
         let manifest = self.manifest;
         let duration = self.duration().unwrap_or(info.duration);
         for run in manifest.runs() {
@@ -46,12 +46,12 @@ impl Rules<'_, '_> {
         }
         let opening = with_design(&info.default_values(), &manifest.opening.params);
         for failure in &manifest.failures {
-            self.after(&failure.action, &opening, info);
+            self.check_action(&failure.action, &opening, info);
         }
         let mut current = opening;
         let mut results = Vec::new();
         for step in manifest.steps.get_ref() {
-            current = self.after(&step.action, &current, info);
+            current = self.check_action(&step.action, &current, info);
             results.push(current.clone());
         }
         let Ok(values) = info.values(&plain(&manifest.opening.params)) else {
@@ -69,16 +69,22 @@ impl Rules<'_, '_> {
             for check in &step.checks {
                 let pane = (run.panes.iter())
                     .find(|pane| check.pane.as_ref().is_none_or(|id| *id == pane.id));
-                let own = pane.map(|pane| with_design(result, &pane.set));
-                self.check(check, info, own.as_ref().unwrap_or(result), &properties);
+                let pane_values = pane.map(|pane| with_design(result, &pane.set));
+                self.check(
+                    check,
+                    info,
+                    pane_values.as_ref().unwrap_or(result),
+                    &properties,
+                );
             }
         }
     }
 
     /// Checks what a button sets, and returns the parameters that exist once it has been pressed.
-    fn after(&mut self, action: &ActionEntry, before: &Values, info: &SystemInfo) -> Values {
-        let own = (action.run.as_ref()).map(|run| with_design(&info.default_values(), &run.params));
-        self.settings(&action.set, own.as_ref().unwrap_or(before))
+    fn check_action(&mut self, action: &ActionEntry, before: &Values, info: &SystemInfo) -> Values {
+        let run_values =
+            (action.run.as_ref()).map(|run| with_design(&info.default_values(), &run.params));
+        self.settings(&action.set, run_values.as_ref().unwrap_or(before))
     }
 
     fn run_against(&mut self, run: &RunEntry, info: &'static SystemInfo, duration: Span) {
@@ -92,7 +98,7 @@ impl Rules<'_, '_> {
             };
             if at < before {
                 let message = "commands must be in time order";
-                self.at(&command.at, message.to_owned());
+                self.report(&command.at, message.to_owned());
             }
             before = at;
         }
@@ -107,20 +113,20 @@ impl Rules<'_, '_> {
         let lead_in = [&self.manifest.lead_in, &self.manifest.lead_in_until];
         for text in lead_in.into_iter().flatten() {
             if let Err(error) = text.get_ref().parse::<Span>() {
-                self.at(text, error.to_string());
+                self.report(text, error.to_string());
             }
         }
         let text = self.manifest.duration.as_ref()?;
         match text.get_ref().parse::<Span>() {
             Ok(span) if span > Span::ZERO && span.as_nanos() <= MAX_TIME_NS => return Some(span),
             Ok(_) => {
-                let most = Span::from_nanos(MAX_TIME_NS);
-                self.at(
+                let max = Span::from_nanos(MAX_TIME_NS);
+                self.report(
                     text,
-                    format!("duration must be more than 0s and at most {most}"),
+                    format!("duration must be more than 0s and at most {max}"),
                 );
             }
-            Err(error) => self.at(text, error.to_string()),
+            Err(error) => self.report(text, error.to_string()),
         }
         None
     }
@@ -142,12 +148,12 @@ impl Rules<'_, '_> {
         let given = name.get_ref();
         if !info.params.iter().any(|spec| spec.name == given) {
             let allowed = listed(info.params.iter().map(|spec| spec.name));
-            self.at(
+            self.report(
                 name,
                 format!("{given:?} is not a parameter; allowed: {allowed}"),
             );
         } else if earlier.iter().any(|other| other.get_ref() == given) {
-            self.at(name, format!("the control {given:?} is listed twice"));
+            self.report(name, format!("the control {given:?} is listed twice"));
         }
     }
 
@@ -163,13 +169,13 @@ impl Rules<'_, '_> {
             let panes: Vec<&str> = panes.map(|pane| pane.id.get_ref().as_str()).collect();
             if !panes.contains(&pane.get_ref().as_str()) {
                 let allowed = listed(panes.into_iter());
-                self.at(pane, format!("there is no such pane; allowed: {allowed}"));
+                self.report(pane, format!("there is no such pane; allowed: {allowed}"));
             }
         }
         let value = check.value.get_ref().0.as_str();
-        let is_order = !matches!(check.is, Comparison::Equals | Comparison::Not);
-        if is_order && !value.parse().is_ok_and(f64::is_finite) {
-            self.at(
+        let is_ordering = !matches!(check.is, Comparison::Equals | Comparison::Not);
+        if is_ordering && !value.parse().is_ok_and(f64::is_finite) {
+            self.report(
                 &check.value,
                 format!("{value:?} is not a number; strings can only be compared for equality"),
             );
@@ -178,15 +184,15 @@ impl Rules<'_, '_> {
         if let Some(name) = metric.strip_prefix("property.") {
             if !properties.contains(&name) {
                 let allowed = listed(properties.iter().copied());
-                self.at(
+                self.report(
                     &check.metric,
                     format!("no property {name:?}; allowed: {allowed}"),
                 );
             }
-            if is_order || !["open", "held", "violated"].contains(&value) {
+            if is_ordering || !["open", "held", "violated"].contains(&value) {
                 let message = "a property can only be compared for equality with \"open\", \"held\" or \
                      \"violated\"";
-                self.at(&check.value, message);
+                self.report(&check.value, message);
             }
         } else if let Some(name) = metric.strip_prefix("param.") {
             match values.specs().iter().find(|spec| spec.name == name) {
@@ -196,17 +202,17 @@ impl Rules<'_, '_> {
                     } else {
                         listed(info.params.iter().map(|spec| spec.name))
                     };
-                    self.at(
+                    self.report(
                         &check.metric,
                         format!("no parameter {name:?}; allowed: {allowed}"),
                     );
                 }
-                Some(spec) if !is_order && spec.kind.read(value).is_none() => {
+                Some(spec) if !is_ordering && spec.kind.read(value).is_none() => {
                     let error = spec.parse(value).err().map(|e| e.to_string());
-                    self.at(&check.value, error.unwrap_or_default());
+                    self.report(&check.value, error.unwrap_or_default());
                 }
-                Some(spec) if is_order && !is_number(&spec.kind) => {
-                    self.at(&check.metric, format!("{name} is not a number"));
+                Some(spec) if is_ordering && !is_number(&spec.kind) => {
+                    self.report(&check.metric, format!("{name} is not a number"));
                 }
                 Some(_) => {}
             }
@@ -216,7 +222,7 @@ impl Rules<'_, '_> {
                 "{} has no metric {metric:?}; allowed: {allowed}, property.<name>, param.<name>",
                 info.name
             );
-            self.at(&check.metric, message);
+            self.report(&check.metric, message);
         }
     }
 }

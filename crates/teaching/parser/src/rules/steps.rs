@@ -22,7 +22,7 @@ impl Rules<'_, '_> {
     pub fn failures(&mut self) {
         let failures = &self.manifest.failures;
         if let Some(failure) = failures.get(MAX_FAILURES) {
-            self.at(
+            self.report(
                 &failure.button,
                 format!("a lesson may have at most {MAX_FAILURES} failures"),
             );
@@ -36,7 +36,7 @@ impl Rules<'_, '_> {
     pub fn run(&mut self, run: &RunEntry) {
         let panes = &run.panes;
         if let Some(pane) = panes.get(MAX_PANES) {
-            self.at(
+            self.report(
                 &pane.id,
                 format!("a run may have at most {MAX_PANES} panes"),
             );
@@ -45,7 +45,7 @@ impl Rules<'_, '_> {
             self.id("a pane's id", &pane.id);
             let id = pane.id.get_ref();
             if panes[..index].iter().any(|other| other.id == pane.id) {
-                self.at(&pane.id, format!("duplicate pane {id:?}"));
+                self.report(&pane.id, format!("duplicate pane {id:?}"));
             }
             for text in [&pane.title, &pane.term].into_iter().flatten() {
                 self.text("a pane's title", text, MAX_TITLE_BYTES / 2);
@@ -55,7 +55,7 @@ impl Rules<'_, '_> {
             let Some(name) = &command.pane else { continue };
             if !panes.iter().any(|pane| pane.id == *name) {
                 let allowed = listed(panes.iter().map(|pane| pane.id.get_ref().as_str()));
-                self.at(name, format!("there is no such pane; allowed: {allowed}"));
+                self.report(name, format!("there is no such pane; allowed: {allowed}"));
             }
         }
     }
@@ -77,19 +77,19 @@ impl Rules<'_, '_> {
             self.id("a step's id", &step.id);
             if steps[..index].iter().any(|other| other.id == step.id) {
                 let id = step.id.get_ref();
-                self.at(&step.id, format!("duplicate step {id:?}"));
+                self.report(&step.id, format!("duplicate step {id:?}"));
             }
             let mut with_next = steps[index..].iter().take(2);
             let changes_chart = with_next.any(|step| charted.contains(&step.id));
             let changes_view = steps
                 .get(index + 1)
-                .is_some_and(|next| self.restages(step, next));
+                .is_some_and(|next| self.changes_staging(step, next));
             self.step(step, index + 1 == count, changes_chart || changes_view);
         }
     }
 
     /// Whether the next step shows another picture of the same run, or begins the optional part.
-    fn restages(&self, step: &StepEntry, next: &StepEntry) -> bool {
+    fn changes_staging(&self, step: &StepEntry, next: &StepEntry) -> bool {
         let default = self.manifest.default_view();
         self.manifest.shows_one_picture()
             && (next.deeper
@@ -116,26 +116,26 @@ impl Rules<'_, '_> {
                 }
                 Some(_) => continue,
             };
-            self.at(&step.id, message);
+            self.report(&step.id, message);
         }
     }
 
     fn step(&mut self, step: &StepEntry, is_last: bool, changes_picture: bool) {
-        let asks = !step.options.is_empty();
-        if step.shuffle.is_some() && !asks {
-            self.at(&step.id, "only a step with options can have shuffle");
+        let is_question = !step.options.is_empty();
+        if step.shuffle.is_some() && !is_question {
+            self.report(&step.id, "only a step with options can have shuffle");
         }
         if is_last {
-            if asks || step.button.is_some() || !step.checks.is_empty() {
+            if is_question || step.button.is_some() || !step.checks.is_empty() {
                 let message =
                     "the last step ends the lesson, so it cannot have a button, options or checks";
-                self.at(&step.id, message);
+                self.report(&step.id, message);
             }
             return;
         }
-        if asks == step.button.is_some() {
+        if is_question == step.button.is_some() {
             let message = "a step must have either a button or options";
-            self.at(&step.id, message);
+            self.report(&step.id, message);
         }
         if let Some(button) = &step.button {
             self.text("a button's text", button, MAX_BUTTON);
@@ -147,14 +147,14 @@ impl Rules<'_, '_> {
         if !step.checks.is_empty() && step.checks.iter().all(|check| check.already) {
             let message = "every check is marked as passing already: one must detect when the step is \
                  complete";
-            self.at(&step.id, message);
+            self.report(&step.id, message);
         }
         for check in &step.checks {
             if let Some(says) = &check.says {
                 self.text("a check's description", says, 160);
             }
         }
-        if asks {
+        if is_question {
             self.options(step);
         }
     }
@@ -166,7 +166,7 @@ impl Rules<'_, '_> {
         if !changes && action.commands.is_empty() && !moves {
             let message =
                 "this button does nothing: give it run, set, code, from, commands or play";
-            self.at(place, message);
+            self.report(place, message);
         }
         if let Some(run) = &action.run {
             self.run(run);
@@ -176,21 +176,21 @@ impl Rules<'_, '_> {
     fn options(&mut self, step: &StepEntry) {
         let options = &step.options;
         if !(2..=MAX_OPTIONS).contains(&options.len()) {
-            self.at(&step.id, "a question must have 2 to 4 options");
+            self.report(&step.id, "a question must have 2 to 4 options");
         }
         for (index, option) in options.iter().enumerate() {
             self.text("an option", option, MAX_OPTION);
             if options[..index].contains(option) {
                 let text = option.get_ref();
-                self.at(option, format!("duplicate option {text:?}"));
+                self.report(option, format!("duplicate option {text:?}"));
             }
         }
         let allowed = || listed(options.iter().map(|option| option.get_ref().as_str()));
         match &step.answer {
-            None => self.at(&step.id, "a question must have an answer"),
+            None => self.report(&step.id, "a question must have an answer"),
             Some(answer) if !options.contains(answer) => {
                 let message = format!("the answer must be one of the options: {}", allowed());
-                self.at(answer, message);
+                self.report(answer, message);
             }
             Some(_) => {}
         }

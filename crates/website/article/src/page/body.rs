@@ -9,7 +9,7 @@ use crate::parts::{Listing, Part, Prediction, Task};
 use crate::{Article, listing};
 
 /// A question's options are stacked vertically if they have more characters than this in total.
-const ONE_ROW: usize = 64;
+const MAX_ONE_ROW_CHARS: usize = 64;
 
 /// The article's body. The byline follows the opening figure, so that the whole figure fits on the
 /// first screen.
@@ -57,7 +57,7 @@ pub fn question(name: &str, question: &Prediction) -> String {
             option,
         );
     }
-    let is_long = question.options.concat().chars().count() > ONE_ROW;
+    let is_long = question.options.concat().chars().count() > MAX_ONE_ROW_CHARS;
     let right = &question.options[question.answer];
     format!(
         "<fieldset class=question><legend>{}</legend>\n<div class=\"choices{}\">{choices}</div>{}\n\

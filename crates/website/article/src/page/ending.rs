@@ -44,13 +44,13 @@ fn terms(lesson: &Lesson) -> String {
 fn quiz(article: &Article) -> String {
     let mut html = String::new();
     for (question, number) in article.questions.iter().zip(1..) {
-        let asked = Prediction {
+        let prediction = Prediction {
             ask: sentences::of(&format!("{number}. {}", question.ask)),
             options: question.options.clone(),
             answer: question.answer,
             why: sentences::of(&question.why),
         };
-        html += &body::question(&format!("question-{number}"), &asked);
+        html += &body::question(&format!("question-{number}"), &prediction);
     }
     for goal in &article.challenges {
         let title = without_turn(&goal.title);

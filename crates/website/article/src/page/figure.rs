@@ -10,8 +10,8 @@ use super::{ROOT, paths, prose};
 use crate::parts::{Playback, Scene};
 use crate::slider::Slider;
 
-/// The positions of the player's slider.
-const POSITIONS: f64 = 200.0;
+/// The number of steps on the player's time slider.
+const SLIDER_STEPS: f64 = 200.0;
 
 pub fn html(lesson: &Lesson, scene: &Scene) -> String {
     let Some(still) = &scene.still else {
@@ -26,7 +26,7 @@ pub fn html(lesson: &Lesson, scene: &Scene) -> String {
         "needsEngine": still.needs_engine,
         "stops": still.slider.as_ref().map(|slider| &slider.stops),
     });
-    let (link, words) = match still.figure.playground(None) {
+    let (link, link_text) = match still.figure.playground(None) {
         Some(link) => (link, "Open in playground"),
         None => (Address::of_step(&lesson.slug, id), "Open in the lesson"),
     };
@@ -34,14 +34,14 @@ pub fn html(lesson: &Lesson, scene: &Scene) -> String {
         "<figure id=\"figure-{}\" data-run=\"{}\"><div class=card>\n{}{}\
          <div class=bar><button type=button class=\"play scripted\" aria-label=Play></button>\
          <b class=clock>{at:.decimals$} s</b>\
-         <input type=range class=\"time scripted\" aria-label=Time autocomplete=off max={POSITIONS} value={:.0}>\
-         <a class=open href=\"{ROOT}{}\">{words}</a></div>\
+         <input type=range class=\"time scripted\" aria-label=Time autocomplete=off max={SLIDER_STEPS} value={:.0}>\
+         <a class=open href=\"{ROOT}{}\">{link_text}</a></div>\
          <p class=status role=status></p></div>{}</figure>\n",
         escaped(if scene.is_extra { "at-opening" } else { id }),
         escaped(&settings.to_string()),
         picture(&still.drawings, &still.description),
         still.slider.as_ref().map(slider).unwrap_or_default(),
-        (POSITIONS * (at - from) / (until - from)).min(POSITIONS),
+        (SLIDER_STEPS * (at - from) / (until - from)).min(SLIDER_STEPS),
         escaped(&link),
         caption(&scene.plan.caption),
     )
@@ -72,10 +72,10 @@ pub fn caption(words: &str) -> String {
 
 fn slider(slider: &Slider) -> String {
     let label = escaped(&slider.label);
-    let shown = escaped(&slider.stops[slider.own].1);
+    let value_label = escaped(&slider.stops[slider.own].1);
     format!(
         "<div class=\"setting scripted\"><label>{label}<input type=range autocomplete=off \
-         max={} value={} aria-valuetext=\"{shown}\"></label><b aria-hidden=true>{shown}</b>\
+         max={} value={} aria-valuetext=\"{value_label}\"></label><b aria-hidden=true>{value_label}</b>\
          <button type=button class=reset disabled>Reset</button></div>",
         slider.stops.len() - 1,
         slider.own,

@@ -1,7 +1,7 @@
 //! Shortens SVG paths by using relative coordinates. A grid of dots or a ring of arcs repeats the
 //! same offsets but never the same positions, so it then compresses several times better.
 
-const START: &str = "<path d=\"";
+const PATH_PREFIX: &str = "<path d=\"";
 
 /// Splits SVG markup into its elements, which must not be nested.
 pub fn elements(shapes: &str) -> impl Iterator<Item = &str> {
@@ -15,8 +15,8 @@ pub fn elements(shapes: &str) -> impl Iterator<Item = &str> {
 /// The same shapes with relative paths, and nothing between them.
 pub fn compact(shapes: &str) -> String {
     let shorter = |shape: &str| {
-        let (data, rest) = shape.strip_prefix(START)?.split_once('"')?;
-        Some(format!("{START}{}\"{rest}", relative(data)?))
+        let (data, rest) = shape.strip_prefix(PATH_PREFIX)?.split_once('"')?;
+        Some(format!("{PATH_PREFIX}{}\"{rest}", relative(data)?))
     };
     elements(shapes)
         .map(|shape| shorter(shape).unwrap_or_else(|| shape.to_owned()))

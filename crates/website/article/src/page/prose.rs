@@ -20,12 +20,12 @@ pub fn words(words: &str) -> String {
 /// Narration as HTML. Unless `is_marked`, its highlights have nothing to point at and become
 /// ordinary text.
 pub fn narration(text: &[Inline], is_marked: bool) -> String {
-    let shown = |inline: &Inline| match inline {
+    let displayed = |inline: &Inline| match inline {
         Inline::Strong(inner) if !is_marked => inner.clone(),
         other => vec![other.clone()],
     };
     relinked(&html::sentence(&Step {
-        say: text.iter().flat_map(shown).collect(),
+        say: text.iter().flat_map(displayed).collect(),
         ..Step::default()
     }))
 }

@@ -76,7 +76,7 @@ pub fn stops(model: &SpaceTimeModel) -> LiteMap<u32, Vec<StatusSpan>> {
 
 /// A period in which the network was partitioned.
 #[derive(Clone, Debug)]
-pub struct PartitionPeriod {
+pub struct Split {
     pub from: Time,
     pub to: Option<Time>,
     pub label: Label,
@@ -85,8 +85,8 @@ pub struct PartitionPeriod {
 }
 
 /// All partitions, in time order.
-pub fn partition_periods(model: &SpaceTimeModel) -> Vec<PartitionPeriod> {
-    let mut all: Vec<PartitionPeriod> = Vec::new();
+pub fn splits(model: &SpaceTimeModel) -> Vec<Split> {
+    let mut all: Vec<Split> = Vec::new();
     for (at, text) in all_faults(model) {
         let kind = kind(text);
         if !matches!(kind, MarkKind::Partition | MarkKind::Heal) {
@@ -97,7 +97,7 @@ pub fn partition_periods(model: &SpaceTimeModel) -> Vec<PartitionPeriod> {
         }
         if kind == MarkKind::Partition {
             let groups = subject(text).unwrap_or_default();
-            all.push(PartitionPeriod {
+            all.push(Split {
                 from: at,
                 to: None,
                 label: groups.into(),

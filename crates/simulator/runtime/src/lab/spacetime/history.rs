@@ -9,9 +9,7 @@ use faultline_sim::{Entry, EntryId, Kind, MessageId, NodeId, Time};
 use faultline_view::{Label, MessageFate, OTHERS};
 use litemap::LiteMap;
 
-use super::records::{
-    Change, FaultRecord, LocalEvent, LocalKind, MessageRecord, OptionalPayload, lost,
-};
+use super::records::{Carried, Change, FaultRecord, Local, LocalKind, MessageRecord, lost};
 use crate::commands::{Names, fault_text};
 
 /// How many of the latest distinct timestamps are kept.
@@ -48,7 +46,7 @@ pub struct History {
     /// The lane of each local event, in trace order.
     locals: VecDeque<u32>,
     /// The commands that were given to nodes.
-    node_commands: VecDeque<LocalEvent>,
+    node_commands: VecDeque<Local>,
     faults: Vec<FaultRecord>,
     /// The longest time that any message has been in flight.
     longest_ns: u64,
@@ -60,7 +58,7 @@ struct Lane {
     /// The sequence numbers of the messages from or to this node.
     messages: VecDeque<u64>,
     /// Its local events.
-    locals: VecDeque<LocalEvent>,
+    locals: VecDeque<Local>,
 }
 
 impl Default for History {
@@ -124,7 +122,8 @@ impl History {
         *self = Self::default();
     }
 
-    pub fn mark_read_until(&mut self, time: Time) {
+    /// Records that the trace has been read up to `time`.
+    pub fn know_until(&mut self, time: Time) {
         self.known = self.known.max(time);
     }
 
@@ -228,14 +227,14 @@ impl History {
     }
 
     /// The time of a trace entry, if it is within the retained history.
-    pub fn time_of_entry(&self, entry: u64) -> Option<Time> {
+    pub fn when(&self, entry: u64) -> Option<Time> {
         let after = self.moments.partition_point(|moment| moment.1 <= entry);
         let moment = self.moments.get(after.checked_sub(1)?)?;
         (entry < self.next_id).then_some(moment.0)
     }
 
     /// The commands that were given to nodes in a window.
-    pub fn node_commands(&self, from: Time, to: Time) -> impl Iterator<Item = &LocalEvent> {
+    pub fn node_commands(&self, from: Time, to: Time) -> impl Iterator<Item = &Local> {
         let start = self.node_commands.partition_point(|local| local.at < from);
         let end = self.node_commands.partition_point(|local| local.at <= to);
         self.node_commands.range(start..end.max(start))
@@ -249,7 +248,7 @@ impl History {
         lane: u32,
         (from, to): (Time, Time),
         interval_ns: u64,
-    ) -> impl Iterator<Item = ([&LocalEvent; 3], usize)> {
+    ) -> impl Iterator<Item = ([&Local; 3], usize)> {
         let locals = self.by_lane.get(lane as usize).map(|lane| &lane.locals);
         let before = move |time: Time| {
             locals.map_or(0, |locals| locals.partition_point(|local| local.at < time))
@@ -275,7 +274,7 @@ impl History {
     }
 
     /// Records the names of new nodes. Nodes are only ever added at the end.
-    pub fn add_names(&mut self, names: &[Label]) {
+    pub fn learn_names(&mut self, names: &[Label]) {
         for name in names.iter().skip(self.names.len()) {
             self.lanes.insert(name.clone(), self.names.len() as u32);
             self.names.push(name.clone());
@@ -285,12 +284,12 @@ impl History {
     }
 
     /// Adds the next trace entry.
-    pub fn add_entry(&mut self, entry: &Entry) {
+    pub fn take(&mut self, entry: &Entry) {
         if entry.id.0 != self.next_id {
             // There is a gap in the trace, so the history starts again here.
             let names = core::mem::take(&mut self.names);
             self.clear();
-            self.add_names(&names);
+            self.learn_names(&names);
             self.kept_from = entry.time;
             self.traced_from = entry.time;
         }
@@ -299,7 +298,7 @@ impl History {
         if self.moments.back().is_none_or(|last| last.0 != entry.time) {
             self.moments.push_back((entry.time, entry.id.0));
         }
-        let payload = || OptionalPayload(entry.payload.clone());
+        let carries = || Carried(entry.payload.clone());
         match &entry.kind {
             Kind::Started => {
                 let lane = entry.node.map(NodeId::index);
@@ -323,10 +322,10 @@ impl History {
                 // entry.
                 let fault = self.faults.last();
                 copy.by_fault = fault.is_some_and(|fault| fault.entry + 1 == entry.id.0);
-                if copy.payload.0.is_none() {
+                if copy.carries.0.is_none() {
                     let copied = entry.cause.and_then(|cause| self.by_entry(cause));
-                    copy.payload = copied
-                        .map(|message| message.payload.clone())
+                    copy.carries = copied
+                        .map(|message| message.carries.clone())
                         .unwrap_or_default();
                 }
                 self.push(copy);
@@ -343,17 +342,17 @@ impl History {
                 message.planned = message.planned.or(message.arrives);
                 message.arrives = Some(*arrives);
             }),
-            Kind::TimerFired { .. } => self.local(entry, LocalKind::Timer, payload()),
+            Kind::TimerFired { .. } => self.local(entry, LocalKind::Timer, carries()),
             Kind::Noted { text } => {
                 let note = LocalKind::Note(text.as_str().into());
-                self.local(entry, note, OptionalPayload::default());
+                self.local(entry, note, Carried::default());
             }
-            Kind::DiskWritten => self.local(entry, LocalKind::Disk, OptionalPayload::default()),
-            Kind::Commanded | Kind::Unheard => self.node_commands.push_back(LocalEvent {
+            Kind::DiskWritten => self.local(entry, LocalKind::Disk, Carried::default()),
+            Kind::Commanded | Kind::Unheard => self.node_commands.push_back(Local {
                 entry: entry.id.0,
                 at: entry.time,
                 kind: LocalKind::Command,
-                payload: payload(),
+                carries: carries(),
                 notes: 0,
             }),
             Kind::TimerSet { .. } | Kind::TimerCancelled { .. } => {}
@@ -390,7 +389,7 @@ impl History {
             sent: entry.time,
             arrives,
             planned: None,
-            payload: OptionalPayload(entry.payload.clone()),
+            carries: Carried(entry.payload.clone()),
             fate: MessageFate::InFlight,
             original: None,
             by_fault: false,
@@ -453,16 +452,16 @@ impl History {
         self.messages.iter().rposition(is_match)
     }
 
-    fn local(&mut self, entry: &Entry, kind: LocalKind, payload: OptionalPayload) {
+    fn local(&mut self, entry: &Entry, kind: LocalKind, carries: Carried) {
         let index = self.lane_of(entry.node);
         let Some(lane) = self.by_lane.get_mut(index as usize) else {
             return;
         };
-        let mut local = LocalEvent {
+        let mut local = Local {
             entry: entry.id.0,
             at: entry.time,
             kind,
-            payload,
+            carries,
             notes: lane.locals.back().map_or(0, |last| last.notes),
         };
         local.notes += u32::from(local.is_note());

@@ -28,7 +28,7 @@ pub struct MessageRecord {
     pub arrives: Option<Time>,
     /// Its original arrival time, if a fault has delayed it.
     pub planned: Option<Time>,
-    pub payload: OptionalPayload,
+    pub carries: Carried,
     pub fate: MessageFate,
     /// The message that this is a copy of.
     pub original: Option<MessageId>,
@@ -62,7 +62,7 @@ impl MessageRecord {
 
     /// Its kind and its first field, e.g. "Transfer key_7".
     pub fn label(&self, names: Names) -> Label {
-        match (&self.payload.0, self.original) {
+        match (&self.carries.0, self.original) {
             (Some(payload), _) => with_value(&payload.label(), &**payload),
             (None, Some(original)) => format!("copy of {}", names.message(original)).into(),
             (None, None) => "".into(),
@@ -72,9 +72,9 @@ impl MessageRecord {
 
 /// The payload of a message, timer or command, if any.
 #[derive(Clone, Default)]
-pub struct OptionalPayload(pub Option<Rc<dyn Payload>>);
+pub struct Carried(pub Option<Rc<dyn Payload>>);
 
-impl fmt::Debug for OptionalPayload {
+impl fmt::Debug for Carried {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.0 {
             Some(payload) => write!(f, "{}", Described(&**payload)),
@@ -95,16 +95,16 @@ pub struct Change {
 
 /// An event at one node that involves no message.
 #[derive(Clone, Debug)]
-pub struct LocalEvent {
+pub struct Local {
     pub entry: u64,
     pub at: Time,
     pub kind: LocalKind,
-    pub payload: OptionalPayload,
+    pub carries: Carried,
     /// The number of notes on its lane up to and including this event.
     pub notes: u32,
 }
 
-impl LocalEvent {
+impl Local {
     /// Whether the node noted something.
     pub fn is_note(&self) -> bool {
         matches!(self.kind, LocalKind::Note(_))
@@ -112,7 +112,7 @@ impl LocalEvent {
 
     /// A short description.
     pub fn label(&self) -> Label {
-        let payload = self.payload.0.as_deref();
+        let payload = self.carries.0.as_deref();
         let label = payload.map(Payload::label).unwrap_or_default();
         match (&self.kind, payload) {
             (LocalKind::Note(text), _) => text.clone(),

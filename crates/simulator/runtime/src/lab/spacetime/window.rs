@@ -23,7 +23,7 @@ const MIN_SAMPLE_SIZE: usize = 1_000;
 
 /// State that one diagram carries over to the next.
 #[derive(Clone, Debug, Default)]
-pub struct PreviousDiagram {
+pub struct Drawn {
     /// The IDs of the nodes that had lanes, so that the choice among many nodes stays stable.
     lanes: Vec<u32>,
     /// The messages' labels, in trace order. Most are drawn again in the next frame, and formatting
@@ -54,7 +54,7 @@ impl Lanes {
     }
 }
 
-pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime, PreviousDiagram) {
+pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime, Drawn) {
     let history = &model.history;
     let (from, to) = (window.from, window.to.max(window.from));
     let mut stops = faults::stops(model);
@@ -76,8 +76,8 @@ pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime
             name,
         }
     });
-    let partition_periods = faults::partition_periods(model).into_iter();
-    let partitions = partition_periods.map(|split| PartitionSpan {
+    let splits = faults::splits(model).into_iter();
+    let partitions = splits.map(|split| PartitionSpan {
         from_ns: split.from.as_nanos(),
         to_ns: split.to.map(Time::as_nanos),
         label: split.label,
@@ -112,7 +112,7 @@ pub fn draw(model: &SpaceTimeModel, cursor: Time, window: &Window) -> (SpaceTime
         selected: window.selected.clone(),
     };
     let lanes = lanes.shown;
-    (diagram, PreviousDiagram { lanes, labels })
+    (diagram, Drawn { lanes, labels })
 }
 
 /// Chooses the lanes to show. If not all fit, selected nodes come first, then those with faults,

@@ -30,12 +30,12 @@ fn entry(id: u64, at: u64, delivered: bool, message: u64) -> Entry {
 #[test]
 fn memory_is_bounded_and_gaps_are_survived() {
     let mut history = History::default();
-    history.add_names(&["A".into(), "B".into()]);
+    history.learn_names(&["A".into(), "B".into()]);
     let mut id = 0;
     for number in 0..150_000u64 {
         for delivered in [false, true] {
             id += 1;
-            history.add_entry(&entry(id, number * 7, delivered, number));
+            history.take(&entry(id, number * 7, delivered, number));
         }
     }
     let (from, to) = (Time::ZERO, history.known());
@@ -58,9 +58,9 @@ fn memory_is_bounded_and_gaps_are_survived() {
         (1, 0)
     );
     // After a gap in the trace, the history starts again.
-    history.add_names(&["A".into(), "B".into()]);
-    history.add_entry(&entry(1_000, 50, false, 1));
-    history.add_entry(&entry(1_001, 60, true, 1));
+    history.learn_names(&["A".into(), "B".into()]);
+    history.take(&entry(1_000, 50, false, 1));
+    history.take(&entry(1_001, 60, true, 1));
     assert_eq!(history.kept_from(), Time(50));
     assert_eq!(history.messages(from, to).count(), 1);
 }
@@ -68,11 +68,11 @@ fn memory_is_bounded_and_gaps_are_survived() {
 #[test]
 fn a_sample_has_exactly_the_messages_of_a_minimum_rank() {
     let mut history = History::default();
-    history.add_names(&["A".into(), "B".into()]);
+    history.learn_names(&["A".into(), "B".into()]);
     let add_messages = |history: &mut History, from: u64, to: u64| {
         for number in from..to {
-            history.add_entry(&entry(2 * number + 1, number * 7, false, number));
-            history.add_entry(&entry(2 * number + 2, number * 7, true, number));
+            history.take(&entry(2 * number + 1, number * 7, false, number));
+            history.take(&entry(2 * number + 2, number * 7, true, number));
         }
     };
     let check_sample = |history: &History| {
@@ -129,7 +129,7 @@ fn busy_entry(id: u64) -> Entry {
 fn lane_indexes_agree_with_a_full_scan() {
     let names: Vec<_> = (0..100).map(|node| node.to_string().into()).collect();
     let mut history = History::default();
-    history.add_names(&names);
+    history.learn_names(&names);
     let lanes = [3u32, 9, 21, 77];
     let mut all: Vec<Entry> = Vec::new();
     let check = |history: &History, all: &[Entry]| {
@@ -183,7 +183,7 @@ fn lane_indexes_agree_with_a_full_scan() {
     };
     let add_entries = |history: &mut History, all: &mut Vec<Entry>, ids: core::ops::Range<u64>| {
         for id in ids {
-            history.add_entry(&busy_entry(id));
+            history.take(&busy_entry(id));
             all.push(busy_entry(id));
         }
     };

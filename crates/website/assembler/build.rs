@@ -20,23 +20,23 @@ const LAYERS: [&str; 6] = [
 ];
 /// The crates in those folders that neither this crate nor the engine depends on. A test in xtask
 /// checks the list.
-const UNRELATED: &str = include_str!("unrelated.txt");
+const UNRELATED_CRATES: &str = include_str!("unrelated.txt");
 /// The parts of a crate that are compiled into it.
-const PARTS: [&str; 5] = ["Cargo.toml", "build.rs", "fonts", "python", "src"];
+const CRATE_PARTS: [&str; 5] = ["Cargo.toml", "build.rs", "fonts", "python", "src"];
 
 fn main() -> io::Result<()> {
     let mut hash = XxHash64::with_seed(0);
-    add(Path::new("../../../Cargo.lock"), &mut hash)?;
+    hash_path(Path::new("../../../Cargo.lock"), &mut hash)?;
     // These are compiled into `faultline-design`.
-    add(Path::new("../../../examples/studio"), &mut hash)?;
+    hash_path(Path::new("../../../examples/studio"), &mut hash)?;
     for layer in LAYERS.map(|layer| Path::new("../..").join(layer)) {
         for name in names_in(&layer)? {
-            if UNRELATED.lines().any(|unrelated| unrelated == name) {
+            if UNRELATED_CRATES.lines().any(|unrelated| unrelated == name) {
                 continue;
             }
-            let parts = PARTS.map(|part| layer.join(&name).join(part));
+            let parts = CRATE_PARTS.map(|part| layer.join(&name).join(part));
             for part in parts.iter().filter(|part| part.exists()) {
-                add(part, &mut hash)?;
+                hash_path(part, &mut hash)?;
             }
         }
     }
@@ -44,12 +44,12 @@ fn main() -> io::Result<()> {
     Ok(())
 }
 
-fn add(path: &Path, hash: &mut XxHash64) -> io::Result<()> {
+fn hash_path(path: &Path, hash: &mut XxHash64) -> io::Result<()> {
     println!("cargo::rerun-if-changed={}", path.display());
     if path.is_dir() {
         for name in names_in(path)? {
             hash.write(name.as_bytes());
-            add(&path.join(name), hash)?;
+            hash_path(&path.join(name), hash)?;
         }
     } else {
         // Ignore line endings, because a page built on Linux also goes into the archive for

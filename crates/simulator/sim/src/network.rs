@@ -304,8 +304,8 @@ impl Network {
         }
     }
 
-    /// Decides whether and when a message arrives, at the time that it is sent. A `latency` given by the sender replaces the
-    /// link's.
+    /// Decides whether and when a message arrives, at the time that it is sent. A `latency` given
+    /// by the sender replaces the link's.
     pub(crate) fn send_outcome(
         &mut self,
         seed: u64,

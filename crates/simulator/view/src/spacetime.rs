@@ -300,8 +300,8 @@ impl SpaceTime {
 
 /// Chooses which of many lanes to show: the required ones, then the busiest, then the earliest.
 ///
-/// Each entry of `lanes` says whether that lane is required, and how busy it is. At most `limit` are
-/// chosen, and the result has an entry for each lane.
+/// Each entry of `lanes` says whether that lane is required, and how busy it is. At most `limit`
+/// are chosen, and the result has an entry for each lane.
 #[must_use]
 pub fn choose_lanes(lanes: &[(bool, u32)], limit: usize) -> Vec<bool> {
     let mut order: Vec<usize> = (0..lanes.len()).collect();

@@ -314,8 +314,8 @@ pub fn assemble(folder: &Folder, manifest: &Manifest, prose: Prose) -> Lesson {
     }
 }
 
-/// Builds a run of the lesson that `base_run` names. Invalid times become zero: they are reported as
-/// errors, and the lesson is not used.
+/// Builds a run of the lesson that `base_run` names. Invalid times become zero: they are reported
+/// as errors, and the lesson is not used.
 pub fn run(entry: &RunEntry, base_run: &Run) -> Run {
     let nanos = |text: &str| text.parse().map_or(0, Time::as_nanos);
     let pane = |pane: &PaneEntry| Pane {

@@ -11,7 +11,7 @@ use faultline_run::{RunError, Runner};
 #[cfg(not(target_arch = "wasm32"))]
 use rayon::prelude::*;
 
-use crate::maker::{Made, Maker, Recorder};
+use crate::maker::{Maker, Recorder, SiteFile};
 use crate::opening::{self, Opening};
 use crate::solutions::{self, Withheld};
 use crate::walk::{self, Wanted};
@@ -25,7 +25,7 @@ pub const FOLDERS: [&str; 3] = [COURSE, TAPES, ARTICLES];
 
 /// The warning for `no_solutions` when `cargo xtask` or Trunk builds the site, since they always
 /// include the whole course.
-const HAS_SOLUTIONS: &str = "this site has the solutions, although course.toml sets no_solutions; \
+const HAS_SOLUTIONS_WARNING: &str = "this site has the solutions, although course.toml sets no_solutions; \
     publish it with `faultline site` to leave them out";
 
 /// A lesson's runs, each with the name of its tape.
@@ -64,12 +64,12 @@ impl Assembly {
         runner: &dyn Runner,
         cache: &Cache,
     ) -> Self {
-        let whole = course.clone();
+        let full_course = course.clone();
         let mut playgrounds = playgrounds();
         let unedited = originals::unedited(selection);
         // Use the unedited course: an exercise or brief that the edits skip can still be opened, so
         // its solution must be withheld too.
-        let exercises = unedited.as_ref().map_or(&whole, |(_, course)| course);
+        let exercises = unedited.as_ref().map_or(&full_course, |(_, course)| course);
         let mut withheld =
             solutions::withhold(&mut course, exercises, &mut playgrounds, runner, cache);
         let mut selection = selection.clone();
@@ -81,20 +81,20 @@ impl Assembly {
         assembly.withheld = Some(withheld);
         if let Some((unedited, lessons)) = unedited {
             let unedited = Self::without_solutions(&unedited, lessons, None, runner, cache);
-            assembly.add_originals(&whole, &unedited);
+            assembly.add_originals(&full_course, &unedited);
         }
         assembly
     }
 
-    /// Adds what the page's editor needs of the edited lessons in the `whole` course.
-    fn add_originals(&mut self, whole: &Course, unedited: &Self) {
+    /// Adds what the page's editor needs of the edited lessons in `full_course`.
+    fn add_originals(&mut self, full_course: &Course, unedited: &Self) {
         let file = |name: &str| unedited.files.get(&format!("{COURSE}/{name}")).cloned();
-        for (lesson, published) in whole.lessons.iter().zip(&self.course.lessons) {
+        for (lesson, published) in full_course.lessons.iter().zip(&self.course.lessons) {
             // Edits that reword hints are withheld too, since a hint may quote a solution.
-            let is_whole = |edits: &Edits| {
+            let is_publishable = |edits: &Edits| {
                 lesson == published && !(self.withheld.is_some() && edits.rewords_hints())
             };
-            let files = originals::files(&self.selection, lesson, &is_whole, &file);
+            let files = originals::files(&self.selection, lesson, &is_publishable, &file);
             self.files.extend(files.into_iter().map(in_course));
         }
     }
@@ -151,8 +151,9 @@ impl Assembly {
             let all = lessons().flat_map(|(index, _)| runs(index));
             return Ok(Some(index_of(all.map(|(name, _)| &**name))));
         }
-        if let Some(wanted) = tape_name(address) {
-            let find = |(index, lesson)| Some((lesson, runs(index).find(|run| run.0 == wanted)?));
+        if let Some(requested_name) = tape_name(address) {
+            let find =
+                |(index, lesson)| Some((lesson, runs(index).find(|run| run.0 == requested_name)?));
             let Some((lesson, run)) = lessons().find_map(find) else {
                 return Ok(None);
             };
@@ -175,16 +176,18 @@ impl Assembly {
         // take as long as the Python does.
         #[cfg(not(target_arch = "wasm32"))]
         let lessons = lessons.into_par_iter().with_max_len(1);
-        let made: Vec<_> = lessons.map(|index| self.all_of(index, maker)).collect();
+        let generated: Vec<_> = lessons
+            .map(|index| self.lesson_files(index, maker))
+            .collect();
         let mut files = self.files.clone();
         let mut warnings = Vec::new();
         if self.withheld.is_none() && wants_no_solutions(&self.selection) {
-            warnings.push(HAS_SOLUTIONS.to_owned());
+            warnings.push(HAS_SOLUTIONS_WARNING.to_owned());
         }
         let mut inventory = serde_json::Map::new();
-        for (made, warning) in made {
+        for (generated, warning) in generated {
             warnings.extend(warning);
-            for file in made {
+            for file in generated {
                 inventory.insert(file.address.clone(), file.key.into());
                 files.insert(file.address, file.content);
             }
@@ -201,26 +204,26 @@ impl Assembly {
     pub fn cache_lesson(&self, index: usize, maker: Maker) -> bool {
         let exists = index < self.runs.len();
         if exists {
-            self.all_of(index, maker);
+            self.lesson_files(index, maker);
         }
         exists
     }
 
     /// A lesson's tapes, opening and article, and its first failure.
-    fn all_of(&self, index: usize, maker: Maker) -> (Vec<Made>, Option<String>) {
+    fn lesson_files(&self, index: usize, maker: Maker) -> (Vec<SiteFile>, Option<String>) {
         let lesson = &self.course.lessons[index];
         let runs = self.runs(index);
         let mut warning = runs.as_ref().err().map(|why| failure(lesson, why));
-        let mut made = Vec::new();
+        let mut generated = Vec::new();
         for run in runs.iter().flatten() {
             match self.tape(lesson, run, maker) {
-                Ok(tape) => made.extend(tape),
+                Ok(tape) => generated.extend(tape),
                 Err(why) => warning = warning.or(Some(why)),
             }
         }
-        made.extend(self.opening(lesson, maker));
-        made.extend(self.article(lesson, maker));
-        (made, warning)
+        generated.extend(self.opening(lesson, maker));
+        generated.extend(self.article(lesson, maker));
+        (generated, warning)
     }
 
     fn runs(&self, lesson: usize) -> &Runs {
@@ -238,9 +241,9 @@ impl Assembly {
         lesson: &Lesson,
         (name, run): &(String, Wanted),
         maker: Maker,
-    ) -> Result<Option<Made>, String> {
+    ) -> Result<Option<SiteFile>, String> {
         match self.recorder(maker).tape(&run.request) {
-            Ok((key, content)) => Ok(Some(Made {
+            Ok((key, content)) => Ok(Some(SiteFile {
                 address: in_tapes(&format!("{name}.bin")),
                 key,
                 content,
@@ -250,12 +253,12 @@ impl Assembly {
         }
     }
 
-    fn article(&self, lesson: &Lesson, maker: Maker) -> Vec<Made> {
+    fn article(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
         let edition = Edition::new(&self.course, self.title.as_deref());
         (self.recorder(maker)).article(&edition, self.selection.files(), lesson)
     }
 
-    fn opening(&self, lesson: &Lesson, maker: Maker) -> Vec<Made> {
+    fn opening(&self, lesson: &Lesson, maker: Maker) -> Vec<SiteFile> {
         let addresses = opening::SUFFIXES.map(|suffix| format!("{COURSE}/{}{suffix}", lesson.slug));
         let opening = Opening::new(&self.selection, &self.course, lesson);
         self.recorder(maker).opening(lesson, &opening, addresses)

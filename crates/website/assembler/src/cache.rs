@@ -1,5 +1,5 @@
-//! Tapes, stills, illustrations and test results that have been made before, each under a hash of
-//! all that went into it.
+//! A cache of tapes, stills, illustrations and test results. The key of each entry is a hash of all
+//! its inputs.
 //!
 //! A finished site lists its files' keys, so they can be reused. The release archive has such a
 //! site, and a prepared cache with the rest.
@@ -15,20 +15,20 @@ use crate::tape::{encoded, short_hash};
 /// The file in which a site lists its tapes and articles by key, so that another can reuse them.
 pub const INVENTORY: &str = "course/inventory.json";
 
-/// The hash of the code that makes them; see `build.rs`.
-const CODE: &str = env!("FAULTLINE_CODE");
+/// The hash of the source code that generates the cached files; see `build.rs`.
+const CODE_HASH: &str = env!("FAULTLINE_CODE");
 /// The file that lists the code hashes that have used this cache, the latest first.
-const RECENT: &str = "recent.txt";
+const RECENT_VERSIONS_FILE: &str = "recent.txt";
 /// How many versions of the code the cache keeps: enough to switch back and forth between branches.
 const VERSIONS_MAX: usize = 4;
 
 /// The cache key for the result that this version of the code makes from `inputs`.
 pub(crate) fn key(inputs: &impl serde::Serialize) -> String {
-    short_hash(&encoded(&(CODE, inputs)))
+    short_hash(&encoded(&(CODE_HASH, inputs)))
 }
 
 fn file(folder: &Path, key: &str) -> PathBuf {
-    folder.join(CODE).join(key)
+    folder.join(CODE_HASH).join(key)
 }
 
 /// A folder that is safe to delete, and that several programs may use at once.
@@ -39,7 +39,7 @@ pub struct Cache {
     prepared: Option<PathBuf>,
     /// Entries adopted from a site, and entries that could not be written to the folder.
     memory: Mutex<BTreeMap<String, Vec<u8>>>,
-    tidied: Once,
+    cleanup: Once,
 }
 
 impl Cache {
@@ -50,7 +50,7 @@ impl Cache {
             folder,
             prepared: None,
             memory: Mutex::default(),
-            tidied: Once::new(),
+            cleanup: Once::new(),
         }
     }
 
@@ -79,7 +79,7 @@ impl Cache {
     }
 
     pub(crate) fn put(&self, key: &str, content: &[u8]) {
-        self.tidied.call_once(|| self.forget_old_versions());
+        self.cleanup.call_once(|| self.forget_old_versions());
         let folder = self.folder.as_ref();
         let written = folder.map(|folder| self.disk.write(&file(folder, key), content));
         if !matches!(written, Some(Ok(()))) {
@@ -97,17 +97,23 @@ impl Cache {
         let Some(folder) = &self.folder else {
             return;
         };
-        let recent = self.disk.read(&folder.join(RECENT)).unwrap_or_default();
+        let recent = self
+            .disk
+            .read(&folder.join(RECENT_VERSIONS_FILE))
+            .unwrap_or_default();
         let recent = String::from_utf8_lossy(&recent);
-        let others = recent.lines().filter(|version| *version != CODE);
-        let kept: Vec<_> = [CODE]
+        let others = recent.lines().filter(|version| *version != CODE_HASH);
+        let retained: Vec<_> = [CODE_HASH]
             .into_iter()
             .chain(others)
             .take(VERSIONS_MAX)
             .collect();
-        let _ = (self.disk).write(&folder.join(RECENT), kept.join("\n").as_bytes());
+        let _ = (self.disk).write(
+            &folder.join(RECENT_VERSIONS_FILE),
+            retained.join("\n").as_bytes(),
+        );
         for entry in self.disk.list(folder).unwrap_or_default() {
-            if entry.bytes.is_none() && !kept.iter().any(|version| entry.name == *version) {
+            if entry.bytes.is_none() && !retained.iter().any(|version| entry.name == *version) {
                 let _ = self.disk.remove(&folder.join(entry.name));
             }
         }

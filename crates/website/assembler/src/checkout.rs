@@ -23,9 +23,13 @@ use crate::{Assembly, FOLDERS, Files, Maker};
 /// All the mistakes in the folder, one per line.
 pub fn compile(disk: &dyn Disk, lessons: &Path) -> Result<Assembly, String> {
     let selection = Selection::new(read_folder_on(disk, lessons)?, Default::default());
-    let course = selection.compile().map_err(|faults| {
-        let located = |fault| format!("{}/{fault}", lessons.display());
-        faults.iter().map(located).collect::<Vec<_>>().join("\n")
+    let course = selection.compile().map_err(|diagnostics| {
+        let located = |diagnostic| format!("{}/{diagnostic}", lessons.display());
+        diagnostics
+            .iter()
+            .map(located)
+            .collect::<Vec<_>>()
+            .join("\n")
     })?;
     Ok(Assembly::new(&selection, course, None))
 }

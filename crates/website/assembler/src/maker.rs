@@ -20,14 +20,14 @@ pub struct Maker<'a> {
 }
 
 /// One of a site's files.
-pub(crate) struct Made {
+pub(crate) struct SiteFile {
     pub address: String,
     /// Its key in the cache.
     pub key: String,
     pub content: Vec<u8>,
 }
 
-impl Made {
+impl SiteFile {
     fn new(inputs: &str, (address, content): (String, Vec<u8>)) -> Self {
         Self {
             key: Self::key(inputs, &address),
@@ -52,7 +52,7 @@ pub(crate) struct Recorder<'a> {
 impl Recorder<'_> {
     /// The key and the content of the tape that answers a request.
     pub fn tape(&self, request: &RecordingRequest) -> Result<(String, Vec<u8>), ProgramError> {
-        let request = self.real(request);
+        let request = self.with_original_program(request);
         let key = cache::key(&request);
         let cached = self.maker.cache.get(&key);
         if let Some(tape) = cached.filter(|tape| tape::read(tape).is_some()) {
@@ -68,7 +68,7 @@ impl Recorder<'_> {
         self.originals?.get(program)
     }
 
-    fn real(&self, request: &RecordingRequest) -> RecordingRequest {
+    fn with_original_program(&self, request: &RecordingRequest) -> RecordingRequest {
         let original = self.original(&request.code);
         RecordingRequest {
             code: original.unwrap_or(&request.code).clone(),
@@ -77,7 +77,7 @@ impl Recorder<'_> {
     }
 
     /// A lesson's article: its page, and its figures' runs.
-    pub fn article(&self, edition: &Edition, sources: &Files, lesson: &Lesson) -> Vec<Made> {
+    pub fn article(&self, edition: &Edition, sources: &Files, lesson: &Lesson) -> Vec<SiteFile> {
         let solutions = match self.originals {
             Some(originals) => Solutions::Withheld(originals.keys().cloned().collect()),
             None => Solutions::Shown,
@@ -97,7 +97,7 @@ impl Recorder<'_> {
         // to rewrite from cached illustrations.
         self.cached(&inputs, &[page, figures]).unwrap_or_else(|| {
             let files = edition.files(&self.illustrated(article, sources, lesson));
-            files.map(|file| Made::new(&inputs, file)).into()
+            files.map(|file| SiteFile::new(&inputs, file)).into()
         })
     }
 
@@ -112,33 +112,38 @@ impl Recorder<'_> {
         }
         // A figure that fails is left out. Lint and `faultline article` report why.
         article.illustrate(Some(self));
-        self.keep(lesson, &key, &article.illustrations());
+        self.store_in_cache(lesson, &key, &article.illustrations());
         article
     }
 
     /// A lesson's card and stills.
-    pub fn opening(&self, lesson: &Lesson, opening: &Opening, addresses: [String; 5]) -> Vec<Made> {
+    pub fn opening(
+        &self,
+        lesson: &Lesson,
+        opening: &Opening,
+        addresses: [String; 5],
+    ) -> Vec<SiteFile> {
         let inputs = cache::key(&(opening, self.original(&lesson.opening.code)));
         self.cached(&inputs, &addresses).unwrap_or_else(|| {
             let files = addresses.into_iter().zip(opening.files(self));
-            let files: Vec<_> = files.map(|file| Made::new(&inputs, file)).collect();
+            let files: Vec<_> = files.map(|file| SiteFile::new(&inputs, file)).collect();
             for file in &files {
-                self.keep(lesson, &file.key, &file.content);
+                self.store_in_cache(lesson, &file.key, &file.content);
             }
             files
         })
     }
 
     /// Files that are made together, if the cache has them all.
-    fn cached(&self, inputs: &str, addresses: &[String]) -> Option<Vec<Made>> {
+    fn cached(&self, inputs: &str, addresses: &[String]) -> Option<Vec<SiteFile>> {
         let cached = |address: &String| {
-            let content = self.maker.cache.get(&Made::key(inputs, address))?;
-            Some(Made::new(inputs, (address.clone(), content)))
+            let content = self.maker.cache.get(&SiteFile::key(inputs, address))?;
+            Some(SiteFile::new(inputs, (address.clone(), content)))
         };
         addresses.iter().map(cached).collect()
     }
 
-    fn keep(&self, lesson: &Lesson, key: &str, content: &[u8]) {
+    fn store_in_cache(&self, lesson: &Lesson, key: &str, content: &[u8]) {
         if has_its_protocol(lesson) {
             self.maker.cache.put(key, content);
         }

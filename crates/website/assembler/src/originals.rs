@@ -14,7 +14,7 @@ use faultline_edits::Edits;
 use crate::Files;
 
 /// The suffixes of the lesson files that also get an `.original` version.
-const RENAMED: [&str; 5] = [
+const RENAMED_SUFFIXES: [&str; 5] = [
     "bin",
     "goals.bin",
     "questions.bin",
@@ -23,7 +23,7 @@ const RENAMED: [&str; 5] = [
 ];
 /// The file that needs no second version: sweeps are looked up by step, so the original's serve the
 /// edited lesson too.
-const SHARED: &str = "sweeps.bin";
+const SHARED_SUFFIX: &str = "sweeps.bin";
 
 /// The course without its edits; none if it has none.
 pub(crate) fn unedited(selection: &Selection) -> Option<(Selection, Course)> {
@@ -33,21 +33,21 @@ pub(crate) fn unedited(selection: &Selection) -> Option<(Selection, Course)> {
 }
 
 /// The files for a lesson, by name. `unedited` looks up a file of the course without edits, and
-/// `is_whole` says whether some edits can be published without revealing anything withheld.
+/// `is_publishable` says whether some edits can be published without revealing anything withheld.
 pub(crate) fn files(
     selection: &Selection,
     lesson: &Lesson,
-    is_whole: &dyn Fn(&Edits) -> bool,
+    is_publishable: &dyn Fn(&Edits) -> bool,
     unedited: &dyn Fn(&str) -> Option<Vec<u8>>,
 ) -> Files {
     let (Some(edits), slug) = (edits_of(selection.files(), lesson), &lesson.slug) else {
         return Files::new();
     };
     let file = |name, kind| Some((name, unedited(&format!("{slug}.{kind}"))?));
-    let renamed = RENAMED.map(|kind| file(format!("{slug}.original.{kind}"), kind));
-    let shared = file(format!("{slug}.{SHARED}"), SHARED);
+    let renamed = RENAMED_SUFFIXES.map(|kind| file(format!("{slug}.original.{kind}"), kind));
+    let shared = file(format!("{slug}.{SHARED_SUFFIX}"), SHARED_SUFFIX);
     let mut files: Files = renamed.into_iter().chain([shared]).flatten().collect();
-    let text = if is_whole(&edits) {
+    let text = if is_publishable(&edits) {
         edits.to_text()
     } else {
         String::new()

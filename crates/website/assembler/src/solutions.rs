@@ -24,7 +24,7 @@ use crate::Cache;
 pub type Originals = BTreeMap<String, String>;
 
 /// The text that replaces a quoted solution.
-const OMITTED: &str = "(solution not published)";
+const OMITTED_TEXT: &str = "(solution not published)";
 
 #[derive(Default)]
 pub struct Withheld {
@@ -75,14 +75,14 @@ struct Filter<'a> {
 
 impl<'a> Filter<'a> {
     /// The first exercise whose solution a program contains.
-    fn copied(&self, program: &str) -> Option<&'a Exercise> {
+    fn exercise_copied_in(&self, program: &str) -> Option<&'a Exercise> {
         self.exercises
             .iter()
             .find(|exercise| exercise.is_copied_in(program))
     }
 
     /// The first of some exercises whose tests a lesson's program passes.
-    fn passed(
+    fn exercise_passed_by(
         &self,
         system: &str,
         program: &str,
@@ -106,8 +106,9 @@ impl<'a> Filter<'a> {
             // passing tests.
             let is_scripted = program == lesson.opening.code
                 || lesson.steps.iter().any(|step| step.action.code == program);
-            let solved = self.copied(program);
-            let solved = solved.or_else(|| self.passed(system, program, |_| !is_scripted));
+            let solved = self.exercise_copied_in(program);
+            let solved =
+                solved.or_else(|| self.exercise_passed_by(system, program, |_| !is_scripted));
             if let Some(Exercise { lesson, .. }) = solved {
                 let note = format!("{slug}: the {kind} {label:?}, which solves {lesson}");
                 self.withheld.notes.push(note);
@@ -138,25 +139,27 @@ impl<'a> Filter<'a> {
             let place = format!("the program of step {:?}", step.id);
             places.push((place, &mut step.action.code));
         }
-        let mut helps = None;
+        let mut helped_exercise = None;
         places.retain(|(_, program)| protocol.is_empty() || **program != protocol);
         for (place, program) in places {
             // An exercise needs its starting program, so keep that even if it passes another
             // lesson's tests.
             let is_start = starts.contains(program);
             let is_fatal = |exercise: &Exercise| !is_start || exercise.lesson == slug;
-            let solved = self.copied(program);
-            if let Some(solved) = solved.or_else(|| self.passed(&system, program, is_fatal)) {
+            let solved = self.exercise_copied_in(program);
+            if let Some(solved) =
+                solved.or_else(|| self.exercise_passed_by(&system, program, is_fatal))
+            {
                 let note = format!("{slug}: {place}, which solves {}", solved.lesson);
                 self.withheld.notes.push(note);
                 *program = self.stand_in(program, solved);
-            } else if helps.is_none() {
-                helps = self
-                    .passed(&system, program, |_| true)
+            } else if helped_exercise.is_none() {
+                helped_exercise = self
+                    .exercise_passed_by(&system, program, |_| true)
                     .map(|exercise| (place, exercise));
             }
         }
-        if let Some((place, Exercise { lesson, .. })) = helps {
+        if let Some((place, Exercise { lesson, .. })) = helped_exercise {
             self.withheld.warnings.push(format!(
                 "{slug}: {place} passes the tests of {lesson}, but an exercise starts from it; \
                  consider publishing {slug} after {lesson} is due"
@@ -175,8 +178,10 @@ impl<'a> Filter<'a> {
         let mut last = None;
         for slot in programs.iter_mut() {
             let program = slot.as_deref().unwrap_or_default();
-            let solved = self.copied(program);
-            if let Some(solved) = solved.or_else(|| self.passed(system, program, |_| true)) {
+            let solved = self.exercise_copied_in(program);
+            if let Some(solved) =
+                solved.or_else(|| self.exercise_passed_by(system, program, |_| true))
+            {
                 let lesson = &solved.lesson;
                 let note = format!("the {system} playground: a scenario that solves {lesson}");
                 self.withheld.notes.push(note);
@@ -201,7 +206,7 @@ impl<'a> Filter<'a> {
                 starter = &earlier.starter;
             }
         }
-        self.copied(starter).map_or(starter, |_| "")
+        self.exercise_copied_in(starter).map_or(starter, |_| "")
     }
 
     /// The solved exercise's starting program, under a comment that explains it.
@@ -227,29 +232,31 @@ impl<'a> Filter<'a> {
     /// Removes the presenter's notes from a lesson with exercises, and quoted solutions from any.
     fn text(&mut self, lesson: &mut Lesson) {
         let slug = lesson.slug.clone();
-        let own = || {
+        let lesson_exercises = || {
             self.exercises
                 .iter()
                 .filter(|exercise| exercise.lesson == slug)
         };
-        if own().next().is_some() {
+        if lesson_exercises().next().is_some() {
             lesson.notes.clear();
         }
         let is_solution = |code: &str| {
-            own().any(|exercise| exercise.is_quoted_in(code)) || self.copied(code).is_some()
+            lesson_exercises().any(|exercise| exercise.is_quoted_in(code))
+                || self.exercise_copied_in(code).is_some()
         };
         let mut quotations = 0;
         lesson.edit_blocks(&mut |blocks| {
             for block in blocks {
                 if matches!(block, Block::Code(code) if is_solution(code)) {
-                    *block = Block::Paragraph(vec![Inline::Text(OMITTED.to_owned())]);
+                    *block = Block::Paragraph(vec![Inline::Text(OMITTED_TEXT.to_owned())]);
                     quotations += 1;
                 }
             }
         });
         // A task that dictates the line to write makes no sense without it.
         let steps = lesson.steps.iter().enumerate();
-        let tasks = steps.filter(|(_, step)| own().any(|exercise| exercise.step == step.id));
+        let tasks =
+            steps.filter(|(_, step)| lesson_exercises().any(|exercise| exercise.step == step.id));
         let tasks: Vec<_> = tasks
             .map(|(index, step)| (index, step.say.clone()))
             .collect();
@@ -257,7 +264,7 @@ impl<'a> Filter<'a> {
         lesson.edit_text(&mut |inlines| {
             for inline in inlines {
                 if matches!(inline, Inline::Code(code) if is_solution(code)) {
-                    *inline = Inline::Text(OMITTED.to_owned());
+                    *inline = Inline::Text(OMITTED_TEXT.to_owned());
                     quotations += 1;
                 }
             }

@@ -8,12 +8,12 @@ use std::process::Command;
 use walkdir::{DirEntry, WalkDir};
 
 /// The files and folders at the top of a checkout that belong to the source.
-const TOP: &str = ".cargo .ci .gitattributes .github .gitignore ARCHITECTURE.md CHANGELOG.md \
+const TOP_LEVEL_SOURCES: &str = ".cargo .ci .gitattributes .github .gitignore ARCHITECTURE.md CHANGELOG.md \
     CONTRIBUTING.md Cargo.lock Cargo.toml LICENSE README.md Trunk.toml crates docs \
     eslint.config.mjs examples index.html lessons mypy.ini package-lock.json package.json \
     requirements-dev.txt ruff.toml src static tests tsconfig.json webdriver.json";
 /// Folders that tools make, at any depth.
-const GENERATED: [&str; 3] = ["target", "node_modules", "__pycache__"];
+const GENERATED_FOLDERS: [&str; 3] = ["target", "node_modules", "__pycache__"];
 /// New code that a build needs before it has been added to git, as pathspecs.
 const NEW_CODE: [&str; 9] = [
     "crates/*/Cargo.toml",
@@ -33,8 +33,10 @@ pub fn files(root: &Path) -> io::Result<Vec<String>> {
         let name = entry.file_name().to_string_lossy();
         match entry.depth() {
             0 => true,
-            1 => TOP.split_whitespace().any(|known| known == name),
-            _ => !name.starts_with('.') && !GENERATED.contains(&&*name),
+            1 => TOP_LEVEL_SOURCES
+                .split_whitespace()
+                .any(|known| known == name),
+            _ => !name.starts_with('.') && !GENERATED_FOLDERS.contains(&&*name),
         }
     };
     let mut names = Vec::new();

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 /// The oldest major version that esbuild supports. Ubuntu 22.04 comes with 12.
-const OLDEST: u32 = 18;
+const MIN_MAJOR_VERSION: u32 = 18;
 
 /// Checks Node.js's version up front. npm only warns about an old one, and the build would then
 /// fail in its last minutes.
@@ -20,8 +20,8 @@ pub fn check_version() -> Result<(), String> {
 fn check(version: &str) -> Result<(), String> {
     let major = version.trim_start_matches('v').split('.').next();
     match major.and_then(|digits| digits.parse().ok()) {
-        Some(..OLDEST) => Err(format!(
-            "Node.js {version} is too old; the code editor and a published page need {OLDEST} or later"
+        Some(..MIN_MAJOR_VERSION) => Err(format!(
+            "Node.js {version} is too old; the code editor and a published page need {MIN_MAJOR_VERSION} or later"
         )),
         _ => Ok(()),
     }

@@ -10,7 +10,7 @@ use std::{fs, io};
 use crate::checkout;
 
 /// The files that the page needs besides the crates and `static`.
-const FOR_PAGE: [&str; 10] = [
+const PAGE_FILES: [&str; 10] = [
     ".cargo/config.toml",
     "Cargo.lock",
     "Cargo.toml",
@@ -40,10 +40,10 @@ const PLACEHOLDERS: [&str; 7] = [
 pub struct Source(BTreeMap<String, Vec<u8>>);
 
 /// How much of a file is taken.
-enum Share {
-    Whole,
-    Name,
-    Nothing,
+enum Inclusion {
+    Content,
+    NameOnly,
+    Excluded,
 }
 
 impl Source {
@@ -52,7 +52,7 @@ impl Source {
     /// # Errors
     /// A file cannot be read.
     pub fn complete(root: &Path) -> io::Result<Self> {
-        Self::read(root, |_| Share::Whole)
+        Self::read(root, |_| Inclusion::Content)
     }
 
     /// The part that `cargo xtask page` needs.
@@ -60,17 +60,17 @@ impl Source {
     /// # Errors
     /// A file cannot be read.
     pub fn of_page(root: &Path) -> io::Result<Self> {
-        Self::read(root, share_in_page)
+        Self::read(root, inclusion_in_page)
     }
 
-    fn read(root: &Path, share: fn(&str) -> Share) -> io::Result<Self> {
+    fn read(root: &Path, inclusion: fn(&str) -> Inclusion) -> io::Result<Self> {
         let mut files = BTreeMap::new();
         for name in checkout::files(root)? {
-            let content = match share(&name) {
-                Share::Whole => fs::read(root.join(&name))
+            let content = match inclusion(&name) {
+                Inclusion::Content => fs::read(root.join(&name))
                     .map_err(|why| io::Error::new(why.kind(), format!("{name}: {why}")))?,
-                Share::Name => Vec::new(),
-                Share::Nothing => continue,
+                Inclusion::NameOnly => Vec::new(),
+                Inclusion::Excluded => continue,
             };
             files.insert(name, content);
         }
@@ -102,18 +102,18 @@ impl FromIterator<(String, Vec<u8>)> for Source {
     }
 }
 
-fn share_in_page(name: &str) -> Share {
+fn inclusion_in_page(name: &str) -> Inclusion {
     let parts: Vec<_> = name.split('/').collect();
     match parts[..] {
-        _ if FOR_PAGE.contains(&name) => Share::Whole,
-        _ if PLACEHOLDERS.contains(&name) => Share::Name,
-        ["crates" | "tests", _, "Cargo.toml"] => Share::Whole,
+        _ if PAGE_FILES.contains(&name) => Inclusion::Content,
+        _ if PLACEHOLDERS.contains(&name) => Inclusion::NameOnly,
+        ["crates" | "tests", _, "Cargo.toml"] => Inclusion::Content,
         // Omit the CLI, whose lesson templates have solutions and hidden tests.
-        ["crates", "cli", ..] => Share::Nothing,
-        ["crates", "xtask", "tests", ..] | ["crates", _, _, "tests", ..] => Share::Nothing,
+        ["crates", "cli", ..] => Inclusion::Excluded,
+        ["crates", "xtask", "tests", ..] | ["crates", _, _, "tests", ..] => Inclusion::Excluded,
         // Some playground programs solve exercises, and the page is compiled without their text.
-        ["crates", "protocols", .., "programs", _] => Share::Name,
-        ["crates" | "examples" | "src" | "static", ..] => Share::Whole,
-        _ => Share::Nothing,
+        ["crates", "protocols", .., "programs", _] => Inclusion::NameOnly,
+        ["crates" | "examples" | "src" | "static", ..] => Inclusion::Content,
+        _ => Inclusion::Excluded,
     }
 }

@@ -22,10 +22,10 @@ impl FromStr for SiteAddress {
         if !rest.is_some_and(|rest| rest.starts_with(char::is_alphanumeric)) {
             return Err("expected an address such as https://example.edu/course/".to_owned());
         }
-        let is_foreign = |character: &char| {
+        let is_forbidden = |character: &char| {
             character.is_whitespace() || character.is_control() || "?#\\".contains(*character)
         };
-        if let Some(character) = text.chars().find(is_foreign) {
+        if let Some(character) = text.chars().find(is_forbidden) {
             return Err(format!("a site's address cannot contain {character:?}"));
         }
         let folder = crate::address_of(text).trim_end_matches('/');

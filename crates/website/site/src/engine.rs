@@ -2,8 +2,8 @@
 //!
 //! The engine is most of what a visitor without the offline copy ever downloads. It lies in a
 //! folder that is named by its own hash, so that its address and the browser's cached copy survive
-//! a change to the course. `static/code/worker.js` reads that address from the engine's note, a
-//! small JSON file.
+//! a change to the course. `static/code/worker.js` reads that address from a small JSON file of
+//! metadata.
 
 use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
@@ -11,15 +11,15 @@ use sha2::{Digest as _, Sha256};
 use crate::{Files, short_hash};
 
 const MODULE: &str = "code/engine_bg.wasm";
-const NOTE: &str = "code/engine.json";
-/// The note's field for the module's address, and the relative path from the note to the site's
-/// root.
-const ADDRESS: &str = "address";
+const METADATA_FILE: &str = "code/engine.json";
+/// The metadata's field for the module's address, and the relative path from the metadata file to
+/// the site's root.
+const ADDRESS_FIELD: &str = "address";
 const ROOT: &str = "../../";
 
 /// Moves the engine from a version's folder into its own.
 pub fn set_apart(files: &mut Files, version: &str) {
-    let Some(mut note) = note_of(files, version) else {
+    let Some(mut metadata) = read_metadata(files, version) else {
         return;
     };
     let Some(module) = files.remove(&format!("{version}/{MODULE}")) else {
@@ -27,28 +27,28 @@ pub fn set_apart(files: &mut Files, version: &str) {
     };
     let folder = short_hash(Sha256::new().chain_update(&module));
     let name = format!("{folder}/{MODULE}");
-    note.insert(ADDRESS.to_owned(), format!("{ROOT}{name}").into());
+    metadata.insert(ADDRESS_FIELD.to_owned(), format!("{ROOT}{name}").into());
     files.insert(name, module);
-    set_note(files, version, note);
+    write_metadata(files, version, metadata);
 }
 
 /// Moves the engine back into the version's folder. A site of an earlier release has it there
 /// already.
 pub fn put_back(files: &mut Files, version: &str) {
-    let mut note = note_of(files, version).unwrap_or_default();
-    let address = note.remove(ADDRESS).unwrap_or_default();
+    let mut metadata = read_metadata(files, version).unwrap_or_default();
+    let address = metadata.remove(ADDRESS_FIELD).unwrap_or_default();
     let name = address.as_str().and_then(|name| name.strip_prefix(ROOT));
     if let Some(module) = name.and_then(|name| files.remove(name)) {
         files.insert(format!("{version}/{MODULE}"), module);
-        set_note(files, version, note);
+        write_metadata(files, version, metadata);
     }
 }
 
-fn note_of(files: &Files, version: &str) -> Option<Map<String, Value>> {
-    serde_json::from_slice(files.get(&format!("{version}/{NOTE}"))?).ok()
+fn read_metadata(files: &Files, version: &str) -> Option<Map<String, Value>> {
+    serde_json::from_slice(files.get(&format!("{version}/{METADATA_FILE}"))?).ok()
 }
 
-fn set_note(files: &mut Files, version: &str, note: Map<String, Value>) {
-    let note = Value::from(note).to_string();
-    files.insert(format!("{version}/{NOTE}"), note.into_bytes());
+fn write_metadata(files: &mut Files, version: &str, metadata: Map<String, Value>) {
+    let metadata = Value::from(metadata).to_string();
+    files.insert(format!("{version}/{METADATA_FILE}"), metadata.into_bytes());
 }

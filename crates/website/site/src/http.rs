@@ -73,8 +73,8 @@ mod tests {
         thread::spawn(move || serve(&listener, find));
         let get = |target: &str| {
             let mut connection = connect();
-            let patience = Some(Duration::from_secs(10));
-            connection.set_read_timeout(patience).unwrap();
+            let timeout = Some(Duration::from_secs(10));
+            connection.set_read_timeout(timeout).unwrap();
             write!(connection, "GET {target} HTTP/1.1\r\nHost: x\r\n\r\n").unwrap();
             io::read_to_string(connection).unwrap()
         };

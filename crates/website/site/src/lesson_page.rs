@@ -9,10 +9,10 @@ use crate::title::{self, escaped};
 use crate::{Files, between, link_preview};
 
 /// The site assembler's list of each lesson's slug, title and description.
-const LIST: &str = "course/pages.json";
+const PAGE_LIST: &str = "course/pages.json";
 /// The text before the list of lesson slugs in every such page, and in `index.html`.
-const SLUGS: &str = "name=\"lessons\" content=\"";
-const STILL: &str = ".still.json";
+const SLUGS_PREFIX: &str = "name=\"lessons\" content=\"";
+const STILL_SUFFIX: &str = ".still.json";
 
 pub struct LessonPage {
     pub slug: String,
@@ -23,7 +23,8 @@ pub struct LessonPage {
 /// Lists the lessons' slugs in the home page, and returns their pages. An older home page has no
 /// place for the list, and gets none.
 pub fn announce(home: &mut String, files: &Files) -> Vec<LessonPage> {
-    let (Some(place), Some(list)) = (between(home, SLUGS, "\""), files.get(LIST)) else {
+    let (Some(place), Some(list)) = (between(home, SLUGS_PREFIX, "\""), files.get(PAGE_LIST))
+    else {
         return Vec::new();
     };
     let list: Vec<[String; 3]> = serde_json::from_slice(list).unwrap_or_default();
@@ -39,7 +40,7 @@ pub fn announce(home: &mut String, files: &Files) -> Vec<LessonPage> {
 
 /// Removes the list of slugs from a home page that may get another course.
 pub fn forget(home: &mut String) {
-    if let Some(place) = between(home, SLUGS, "\"") {
+    if let Some(place) = between(home, SLUGS_PREFIX, "\"") {
         home.drain(place);
     }
 }
@@ -52,7 +53,7 @@ pub fn is_page(name: &str) -> bool {
 /// Whether a file only stands in for a lesson, in a link preview or until the program has
 /// downloaded.
 pub fn is_stand_in(name: &str) -> bool {
-    is_page(name) || link_preview::made_card(name).is_some() || name.ends_with(STILL)
+    is_page(name) || link_preview::made_card(name).is_some() || name.ends_with(STILL_SUFFIX)
 }
 
 impl LessonPage {

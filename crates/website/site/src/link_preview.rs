@@ -8,20 +8,20 @@ use crate::title::{DESCRIPTIONS, TITLES, escaped};
 use crate::{SiteAddress, between};
 
 /// The prefix and suffix of a card's name: as the assembler makes it, and as it is published.
-const MADE: (&str, &str) = ("course/", ".card.png");
-const PUBLISHED: (&str, &str) = ("cards/", ".png");
+const ASSEMBLED_AFFIXES: (&str, &str) = ("course/", ".card.png");
+const PUBLISHED_AFFIXES: (&str, &str) = ("cards/", ".png");
 /// How the tags that are added here begin and end.
 const FIRST_TAG: &str = "<meta property=\"og:type\"";
 const LAST_TAG: &str = "<meta name=\"twitter:card\" content=\"summary_large_image\">\n";
 
 /// Where a file of the assembler's is published, if it is a card.
 pub fn published_card(name: &str) -> Option<String> {
-    renamed(name, MADE, PUBLISHED)
+    renamed(name, ASSEMBLED_AFFIXES, PUBLISHED_AFFIXES)
 }
 
 /// The assembler's name for a published file, if it is a card.
 pub fn made_card(name: &str) -> Option<String> {
-    renamed(name, PUBLISHED, MADE)
+    renamed(name, PUBLISHED_AFFIXES, ASSEMBLED_AFFIXES)
 }
 
 fn renamed(name: &str, from: (&str, &str), to: (&str, &str)) -> Option<String> {
@@ -39,11 +39,11 @@ pub struct LinkPreviews<'a> {
 impl LinkPreviews<'_> {
     /// A page with the tags that it lacks. One that belongs to no lesson has the first lesson's card.
     pub fn add(&self, file: &str, html: &str) -> String {
-        let own = self
+        let page_lesson = self
             .lessons
             .iter()
             .find(|lesson| file == lesson.name() || file == lesson.article());
-        let is_article = own.is_some_and(|lesson| file == lesson.article());
+        let is_article = page_lesson.is_some_and(|lesson| file == lesson.article());
         let site = text_in(self.home, TITLES[0]);
         let mut tags = vec![
             (
@@ -51,12 +51,15 @@ impl LinkPreviews<'_> {
                 if is_article { "article" } else { "website" }.to_owned(),
             ),
             ("site_name", site.clone()),
-            ("title", own.map_or(site, |lesson| escaped(&lesson.title))),
+            (
+                "title",
+                page_lesson.map_or(site, |lesson| escaped(&lesson.title)),
+            ),
             ("description", text_in(html, DESCRIPTIONS[0])),
         ];
         tags.extend(self.address.map(|address| ("url", address.of(file))));
-        if let Some(lesson) = own.or(self.lessons.first()) {
-            let card = [PUBLISHED.0, &lesson.slug, PUBLISHED.1].concat();
+        if let Some(lesson) = page_lesson.or(self.lessons.first()) {
+            let card = [PUBLISHED_AFFIXES.0, &lesson.slug, PUBLISHED_AFFIXES.1].concat();
             let image = match self.address {
                 Some(address) => address.of(&card),
                 None => "../".repeat(file.matches('/').count()) + &escaped(&card),

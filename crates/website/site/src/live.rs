@@ -32,11 +32,11 @@ const STYLE: (&str, &str) = ("live.css", include_str!("live/style.css"));
 /// The module that the script imports.
 const DOM: &str = include_str!("../../../../static/shared/dom.js");
 /// The path that the script polls for updates, and how long a poll waits for one.
-const NEWS: (&str, Duration) = ("news", Duration::from_secs(25));
+const POLL: (&str, Duration) = ("news", Duration::from_secs(25));
 
 /// The step that makes an article on demand, and how long that may take before a page shows it.
-const WRITING: &str = "Running the article's simulations";
-const NOTICEABLE: Duration = Duration::from_millis(400);
+const ARTICLE_STEP: &str = "Running the article's simulations";
+const STATUS_DELAY: Duration = Duration::from_millis(400);
 
 /// The page served in place of one that has not been built yet.
 const PROGRESS_PAGE: &str = include_str!("live/progress.html");
@@ -123,9 +123,9 @@ impl Live {
                 let _working = working;
                 work()
             });
-            if ended.recv_timeout(NOTICEABLE) == Err(RecvTimeoutError::Timeout) {
+            if ended.recv_timeout(STATUS_DELAY) == Err(RecvTimeoutError::Timeout) {
                 // The wait ends with an error when the worker drops its end of the channel.
-                let Ok::<_, Infallible>(_) = self.step(WRITING, || Ok(ended.recv()));
+                let Ok::<_, Infallible>(_) = self.step(ARTICLE_STEP, || Ok(ended.recv()));
             }
             worker.join().unwrap_or_else(|panic| resume_unwind(panic))
         })
@@ -169,7 +169,7 @@ impl Live {
             (state.version, state.withheld(name))
         };
         let (name, content) = match (name, withheld) {
-            _ if name == NEWS.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
+            _ if name == POLL.0 => ("news.json", self.news(query.parse().unwrap_or(0))),
             _ if name == SCRIPT.0 => (name, script().into()),
             _ if name == STYLE.0 => (name, STYLE.1.into()),
             _ if name == crate::room::JOIN => (INDEX, crate::room::REDIRECT.into()),
@@ -220,7 +220,7 @@ impl Live {
         let is_old = |state: &mut State| known == state.news && known > 0;
         let waited = self
             .changed
-            .wait_timeout_while(self.state(), NEWS.1, is_old);
+            .wait_timeout_while(self.state(), POLL.1, is_old);
         let (state, _) = waited.unwrap_or_else(PoisonError::into_inner);
         let news = json!({
             "news": state.news,

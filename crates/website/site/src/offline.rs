@@ -26,19 +26,24 @@ pub fn filled(script: &str, files: &Files) -> Result<String, String> {
     };
     let list: BTreeMap<_, _> = files.iter().map(entry).collect();
     let list = serde_json::json!(list).to_string();
-    let script = with(script, "FILES", ["{", "}"], &list[1..list.len() - 1])?;
+    let script = set_constant(script, "FILES", ["{", "}"], &list[1..list.len() - 1])?;
     let version = short_hash(Sha256::new().chain_update(&script));
-    with(&script, "VERSION", ["\"", "\""], &version)
+    set_constant(&script, "VERSION", ["\"", "\""], &version)
 }
 
 /// The service worker's script without a version or files, which makes it unregister itself.
 pub fn emptied(script: &str) -> Result<String, String> {
-    let script = with(script, "FILES", ["{", "}"], "")?;
-    with(&script, "VERSION", ["\"", "\""], "")
+    let script = set_constant(script, "FILES", ["{", "}"], "")?;
+    set_constant(&script, "VERSION", ["\"", "\""], "")
 }
 
 /// Sets a constant of the script, which may be minified.
-fn with(script: &str, name: &str, [open, close]: [&str; 2], value: &str) -> Result<String, String> {
+fn set_constant(
+    script: &str,
+    name: &str,
+    [open, close]: [&str; 2],
+    value: &str,
+) -> Result<String, String> {
     let mut starts = [" = ", "="].into_iter();
     let place = starts
         .find_map(|equals| between(script, &format!("{name}{equals}{open}"), close))
@@ -57,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn another_file_is_another_version() {
+    fn changing_a_file_changes_the_version() {
         let [first, second] = ["1", "2"].map(|index| filled(TEMPLATE, &files(index)).unwrap());
         assert!(
             first.contains("FILES = {\"./\":\"sha256-a4ayc/80"),

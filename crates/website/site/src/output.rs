@@ -16,10 +16,10 @@ use crate::{Files, INDEX, SERVICE_WORKER, cannot, short_hash};
 pub const LIST: &str = ".faultline-site";
 /// The temporary name under which each file is written, so that an interruption leaves no
 /// half-written file.
-const PARTIAL: &str = ".faultline-site.partial";
+const TEMPORARY_FILE: &str = ".faultline-site.partial";
 
 /// Names with their hashes.
-type Written = BTreeSet<(String, String)>;
+type FileHashes = BTreeSet<(String, String)>;
 
 /// Writes a site, and deletes what an earlier call wrote that is no longer part of it.
 ///
@@ -28,23 +28,23 @@ type Written = BTreeSet<(String, String)>;
 pub fn write(folder: &Path, files: &Files) -> Result<(), String> {
     let old = read_list(folder);
     let entry = |(name, content): (&String, &Vec<u8>)| (name.clone(), hash(content));
-    let new: Written = files.iter().map(entry).collect();
+    let new: FileHashes = files.iter().map(entry).collect();
     let both = &old | &new;
     for name in files.keys() {
         check_replaceable(folder, name, &old, &both)?;
     }
-    put(folder, LIST, list(&both).as_bytes())?;
+    write_atomically(folder, LIST, format_list(&both).as_bytes())?;
     // Write the root's files last, so that a server never has a page whose files are missing.
     let (nested, root): (Vec<_>, Vec<_>) = files.iter().partition(|(name, _)| name.contains('/'));
     for (name, content) in nested.into_iter().chain(root) {
-        put(folder, name, content)?;
+        write_atomically(folder, name, content)?;
     }
     for (name, _) in &old {
         if !files.contains_key(name) && is_ours(folder, name, &both) {
             remove(folder, name)?;
         }
     }
-    put(folder, LIST, list(&new).as_bytes())
+    write_atomically(folder, LIST, format_list(&new).as_bytes())
 }
 
 /// Creates the folder, and finds the likeliest obstacles to [`write()`] before a long build.
@@ -56,14 +56,14 @@ pub fn prepare(folder: &Path) -> Result<(), String> {
     for name in [INDEX, SERVICE_WORKER] {
         check_replaceable(folder, name, &old, &old)?;
     }
-    put(folder, LIST, list(&old).as_bytes())
+    write_atomically(folder, LIST, format_list(&old).as_bytes())
 }
 
 fn check_replaceable(
     folder: &Path,
     name: &str,
-    old: &Written,
-    ours: &Written,
+    old: &FileHashes,
+    ours: &FileHashes,
 ) -> Result<(), String> {
     let path = folder.join(name);
     if path.symlink_metadata().is_err() || is_ours(folder, name, ours) {
@@ -80,7 +80,7 @@ fn check_replaceable(
     ))
 }
 
-fn is_ours(folder: &Path, name: &str, ours: &Written) -> bool {
+fn is_ours(folder: &Path, name: &str, ours: &FileHashes) -> bool {
     let content = fs::read(folder.join(name));
     content.is_ok_and(|content| ours.contains(&(name.to_owned(), hash(&content))))
 }
@@ -89,14 +89,14 @@ fn hash(content: &[u8]) -> String {
     short_hash(Sha256::new().chain_update(content))
 }
 
-fn list(written: &Written) -> String {
+fn format_list(written: &FileHashes) -> String {
     let lines = written
         .iter()
         .map(|(name, hash)| format!("{hash} {name}\n"));
     lines.collect()
 }
 
-fn read_list(folder: &Path) -> Written {
+fn read_list(folder: &Path) -> FileHashes {
     let is_inside = |name: &str| {
         (Path::new(name).components()).all(|part| matches!(part, Component::Normal(_)))
     };
@@ -108,9 +108,9 @@ fn read_list(folder: &Path) -> Written {
         .collect()
 }
 
-fn put(folder: &Path, name: &str, content: &[u8]) -> Result<(), String> {
+fn write_atomically(folder: &Path, name: &str, content: &[u8]) -> Result<(), String> {
     let path = folder.join(name);
-    let partial = folder.join(PARTIAL);
+    let partial = folder.join(TEMPORARY_FILE);
     let parent = path.parent().unwrap_or(folder);
     fs::create_dir_all(parent).map_err(|why| match why.kind() {
         ErrorKind::AlreadyExists => format!("{} is not a folder", parent.display()),

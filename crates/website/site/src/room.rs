@@ -27,14 +27,14 @@ impl FromStr for BrokerAddress {
         let authority = rest.split(['/', '?']).next().unwrap_or_default();
         let server = authority.rsplit('@').next().unwrap_or_default();
         let (host, port) = server.split_once(':').unwrap_or((server, "443"));
-        let is_foreign = |character: char| {
+        let is_forbidden = |character: char| {
             character.is_whitespace() || character.is_control() || "#\\".contains(character)
         };
         let is_name = |character: char| character.is_alphanumeric() || ".-_".contains(character);
         let is_well_formed = !host.is_empty()
             && host.chars().all(is_name)
             && port.parse::<u16>().is_ok()
-            && !text.contains(is_foreign);
+            && !text.contains(is_forbidden);
         match (scheme, host) {
             ("wss", _) | ("ws", "localhost" | "127.0.0.1") if is_well_formed => {
                 Ok(Self(text.to_owned()))

@@ -37,7 +37,7 @@ const AT_ROOT: [&str; 7] = [
     SERVICE_WORKER,
 ];
 /// The text before the version in `index.html`.
-const VERSION: &str = "name=\"version\" content=\"";
+const VERSION_PREFIX: &str = "name=\"version\" content=\"";
 /// The folder that takes the place of the version's in a preview.
 const PREVIEW: &str = "preview";
 
@@ -64,7 +64,7 @@ impl Site {
             fs::read_to_string(&path).map_err(|why| cannot("read", &path, why))
         };
         let mut html = text(INDEX)?;
-        let place = between(&html, VERSION, "\"")
+        let place = between(&html, VERSION_PREFIX, "\"")
             .ok_or_else(|| format!("{} is not Faultline's page", folder.join(INDEX).display()))?;
         let version: String = html.drain(place).collect();
         remove_canonical(&mut html);
@@ -76,8 +76,9 @@ impl Site {
         if !version.is_empty() {
             engine::put_back(&mut files, &version);
             let articles = files.extract_if(.., |name, _| is_article(name));
-            let unplaced = |(name, html): (_, Vec<u8>)| (name, unplaced_article(&html, &version));
-            former_articles = articles.map(unplaced).collect();
+            let remove_version =
+                |(name, html): (_, Vec<u8>)| (name, unversioned_article(&html, &version));
+            former_articles = articles.map(remove_version).collect();
             let prefix = format!("{version}/");
             html = html.replace(&format!("=\"{prefix}"), "=\"");
             let unversioned = |(name, content): (String, _)| match name.strip_prefix(&prefix) {
@@ -166,17 +167,19 @@ impl Site {
         }
         let version = short_hash(hash);
         let worker = self.worker.clone();
-        let mut files = self.placed(&version, &version);
+        let mut files = self.with_versioned_paths(&version, &version);
         engine::set_apart(&mut files, &version);
         // Leave the source and the room out of the service worker's list, since every visitor
         // downloads what it lists and few need them.
-        let unread = [SOURCE, INVENTORY].map(|name| format!("{version}/{name}"));
-        let is_spare = |name: &String| {
-            unread.contains(name) || lesson_page::is_stand_in(name) || room::owns(name, &version)
+        let rarely_needed = [SOURCE, INVENTORY].map(|name| format!("{version}/{name}"));
+        let is_uncached = |name: &String| {
+            rarely_needed.contains(name)
+                || lesson_page::is_stand_in(name)
+                || room::owns(name, &version)
         };
-        let spare: Files = files.extract_if(.., |name, _| is_spare(name)).collect();
+        let uncached: Files = files.extract_if(.., |name, _| is_uncached(name)).collect();
         let worker = offline::filled(&worker, &files)?;
-        files.extend(spare);
+        files.extend(uncached);
         files.insert(SERVICE_WORKER.to_owned(), worker.into_bytes());
         Ok(files)
     }
@@ -184,7 +187,7 @@ impl Site {
     /// The files without a version, so that a browser keeps none of them.
     pub fn preview(self) -> Files {
         let worker = self.worker.clone().into_bytes();
-        let mut files = self.placed(PREVIEW, "");
+        let mut files = self.with_versioned_paths(PREVIEW, "");
         files.insert(SERVICE_WORKER.to_owned(), worker);
         files
     }
@@ -200,7 +203,7 @@ impl Site {
         move |name| match files.get(name) {
             Some(content) => Some(content.clone()),
             None if is_article(name) => {
-                Some(placed_article(&make(name)?, PREVIEW, "", is_compressed))
+                Some(versioned_article(&make(name)?, PREVIEW, "", is_compressed))
             }
             None => match link_preview::made_card(name) {
                 Some(card) => make(&card),
@@ -214,14 +217,16 @@ impl Site {
     }
 
     /// All files but the service worker, with the versioned ones moved into `folder`.
-    fn placed(self, folder: &str, version: &str) -> Files {
-        let mut html = self.html.replace(VERSION, &format!("{VERSION}{version}"));
+    fn with_versioned_paths(self, folder: &str, version: &str) -> Files {
+        let mut html = self
+            .html
+            .replace(VERSION_PREFIX, &format!("{VERSION_PREFIX}{version}"));
         let mut files = Files::new();
         let is_compressed = self.is_compressed();
         let lessons = lesson_page::announce(&mut html, &self.files);
         for (mut name, mut content) in self.files {
             if is_article(&name) {
-                content = placed_article(&content, folder, version, is_compressed);
+                content = versioned_article(&content, folder, version, is_compressed);
             } else if name == room::JOIN_PAGE {
                 content = room::relinked(&content, "", &format!("{folder}/"));
             } else if let Some(card) = link_preview::published_card(&name) {
@@ -267,8 +272,9 @@ impl Site {
 
 /// Rewrites an article to load its files from a version's folder, and to know whether the program
 /// is compressed.
-fn placed_article(html: &[u8], folder: &str, version: &str, is_compressed: bool) -> Vec<u8> {
-    let mut html = String::from_utf8_lossy(html).replace(VERSION, &format!("{VERSION}{version}"));
+fn versioned_article(html: &[u8], folder: &str, version: &str, is_compressed: bool) -> Vec<u8> {
+    let mut html = String::from_utf8_lossy(html)
+        .replace(VERSION_PREFIX, &format!("{VERSION_PREFIX}{version}"));
     for root in ["=\"../", "=\"../../"] {
         for used in USED_BY_ARTICLES {
             html = html.replace(
@@ -284,9 +290,9 @@ fn placed_article(html: &[u8], folder: &str, version: &str, is_compressed: bool)
 }
 
 /// Restores an article to its form before it was placed in a version and published at an address.
-fn unplaced_article(html: &[u8], version: &str) -> Vec<u8> {
+fn unversioned_article(html: &[u8], version: &str) -> Vec<u8> {
     let mut html = String::from_utf8_lossy(html)
-        .replace(&format!("{VERSION}{version}"), VERSION)
+        .replace(&format!("{VERSION_PREFIX}{version}"), VERSION_PREFIX)
         .replace(&format!("../{version}/"), "../")
         .replacen("<html data-compressed", "<html", 1);
     remove_canonical(&mut html);

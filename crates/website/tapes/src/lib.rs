@@ -14,7 +14,7 @@ use faultline_script::{Limits, Python};
 /// A result whose error is only ever shown.
 pub type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
-/// Answers a request, and keeps its tape.
+/// A callback that records the run for a request and stores its tape.
 type Record<'a> = dyn FnMut(&RecordingRequest) -> Result<Recorded> + 'a;
 
 /// The name of the tape that answers a request. Its file is `NAME.bin`.

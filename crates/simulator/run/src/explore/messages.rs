@@ -298,8 +298,8 @@ impl<'a> Adversary<'a> {
     }
 }
 
-/// Picks a random disturbance that these kinds of fault allow. `Held` is the likeliest, because no other
-/// search strategy holds messages back.
+/// Picks a random disturbance that these kinds of fault allow. `Held` is the likeliest, because no
+/// other search strategy holds messages back.
 fn random_disturbance(kinds: &[FaultKind], random: &mut Stream) -> Option<Disturbance> {
     if kinds.contains(&FaultKind::Latency) && random.chance(0.65) {
         return Some(Disturbance::Held);

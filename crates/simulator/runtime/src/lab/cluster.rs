@@ -95,8 +95,8 @@ impl<'a, P: Process> ClusterView<'a, P> {
         self
     }
 
-    /// Shows on each node the next timer to fire among those that `is_shown` accepts. The legend calls
-    /// these timers `name`.
+    /// Shows on each node the next timer to fire among those that `is_shown` accepts. The legend
+    /// calls these timers `name`.
     pub fn timers(mut self, name: &'static str, is_shown: impl Fn(&P::Timer) -> bool + 'a) -> Self {
         self.timers = Some((name, Box::new(is_shown)));
         self

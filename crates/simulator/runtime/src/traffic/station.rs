@@ -71,8 +71,8 @@ const SLOWNESS_RANGE: (u64, u64) = (100, 10_000_000_000);
 
 #[derive(Clone, Debug)]
 struct Worker<T> {
-    /// Virtual time: the service, in work units, that a request would have received if it had been here
-    /// since the worker was last idle.
+    /// Virtual time: the service, in work units, that a request would have received if it had been
+    /// here since the worker was last idle.
     attained: u64,
     /// The requests, keyed by the value of `attained` at which they finish, then by number.
     jobs: LiteMap<(u64, u64), Job<T>>,

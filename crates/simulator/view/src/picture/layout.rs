@@ -87,9 +87,10 @@ impl Requirement {
     }
 }
 
-/// Divides `available` among blocks along one axis. Every block first gets its minimum. Next, space is
-/// reserved for the growing blocks' preferred lengths, and then the fixed blocks expand to theirs.
-/// The growing blocks share whatever is left. An optional block that is left out gets `None`.
+/// Divides `available` among blocks along one axis. Every block first gets its minimum. Next, space
+/// is reserved for the growing blocks' preferred lengths, and then the fixed blocks expand to
+/// theirs. The growing blocks share whatever is left. An optional block that is left out gets
+/// `None`.
 fn distribute(requirements: &[Requirement], gap: f32, available: f32) -> Vec<Option<f32>> {
     let mut included: Vec<bool> = vec![true; requirements.len()];
     let sum = |included: &[bool], of: fn(&Requirement) -> f32| -> f32 {

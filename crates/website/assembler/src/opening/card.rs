@@ -12,7 +12,7 @@ use super::raster::Raster;
 use super::{Opening, drawing, outline, png};
 
 /// The size that Open Graph's readers expect.
-const PIXELS: (usize, usize) = (1200, 630);
+const SIZE_IN_PIXELS: (usize, usize) = (1200, 630);
 const MARGIN: f32 = 40.0;
 /// The stage's size on a card. It is small and then magnified, because chats show cards small.
 const STAGE: Size = Size::new(800.0, 340.0);
@@ -22,20 +22,20 @@ const STAGE_TOP: f32 = 138.0;
 pub fn png(opening: &Opening, session: Option<&Session>) -> Vec<u8> {
     let lesson = &opening.lesson;
     let mut list = DisplayList::new();
-    let width = PIXELS.0 as f32 - 2.0 * MARGIN;
-    for (words, baseline, size, weight, tone) in [
+    let width = SIZE_IN_PIXELS.0 as f32 - 2.0 * MARGIN;
+    for (line, baseline, size, weight, tone) in [
         (&lesson.title, 70.0, 46.0_f32, Weight::Strong, Tone::Ink),
         (&lesson.subtitle, 112.0, 28.0, Weight::Regular, Tone::Muted),
     ] {
         // Omit text with letters that the font lacks. The chat shows the same text beside the card.
-        if !outline::has_letters_for(words) {
+        if !outline::has_letters_for(line) {
             continue;
         }
         let text = Text {
-            content: list.add_str(words),
+            content: list.add_str(line),
             at: Point::new(MARGIN, baseline),
             anchor: Anchor::Start,
-            size: size.min(width / measure::width(words, 1.0, weight, Family::Sans)),
+            size: size.min(width / measure::width(line, 1.0, weight, Family::Sans)),
             weight,
             family: Family::Sans,
             halo: false,
@@ -57,7 +57,7 @@ pub fn png(opening: &Opening, session: Option<&Session>) -> Vec<u8> {
             0.0,
         );
     }
-    png::encode(&rasterise(&list, PIXELS, &Theme::LIGHT))
+    png::encode(&rasterise(&list, SIZE_IN_PIXELS, &Theme::LIGHT))
 }
 
 pub fn rasterise(list: &DisplayList, pixels: (usize, usize), theme: &Theme) -> Raster {

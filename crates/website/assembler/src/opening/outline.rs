@@ -77,10 +77,9 @@ fn font(weight: Weight) -> Face<'static> {
     Face::parse(file, 0).expect("the stage's font is well formed")
 }
 
-pub fn has_letters_for(words: &str) -> bool {
+pub fn has_letters_for(text: &str) -> bool {
     let font = font(Weight::Regular);
-    words
-        .chars()
+    text.chars()
         .all(|letter| font.glyph_index(letter).is_some())
 }
 

@@ -5,7 +5,7 @@ use faultline_view::svg::{self, Description};
 use faultline_view::theme::Theme;
 
 /// The text before a colour's six digits. Labels are escaped, so they cannot contain it.
-const COLOUR: &str = "=\"#";
+const COLOUR_PREFIX: &str = "=\"#";
 
 /// The values of `--c0`, `--c1` and so on, each in the order of [`Theme::ALL`].
 #[derive(Default)]
@@ -18,7 +18,7 @@ impl Palette {
 
     pub fn svg(&mut self, list: &DisplayList, size: Size) -> String {
         let themed = Theme::ALL.map(|theme| svg::write(list, size, theme, Description::default()));
-        let [light, dark, projector] = themed.each_ref().map(|svg| svg.split(COLOUR));
+        let [light, dark, projector] = themed.each_ref().map(|svg| svg.split(COLOUR_PREFIX));
         let mut pieces = light
             .zip(dark)
             .zip(projector)

@@ -8,7 +8,7 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use super::raster::Raster;
 
 /// Eight bits each of red, green and blue, without interlacing.
-const FORMAT: [u8; 5] = [8, 2, 0, 0, 0];
+const PIXEL_FORMAT: [u8; 5] = [8, 2, 0, 0, 0];
 const UNFILTERED: u8 = 0;
 
 pub fn encode(raster: &Raster) -> Vec<u8> {
@@ -20,7 +20,7 @@ pub fn encode(raster: &Raster) -> Vec<u8> {
     }
     let mut file = b"\x89PNG\r\n\x1a\n".to_vec();
     for (kind, data) in [
-        ("IHDR", [size.as_flattened(), &FORMAT].concat()),
+        ("IHDR", [size.as_flattened(), &PIXEL_FORMAT].concat()),
         ("IDAT", compress_to_vec_zlib(&rows, 4)),
         ("IEND", Vec::new()),
     ] {

@@ -53,7 +53,16 @@ pub fn of(
     let mut terms = lesson.terms.clone();
     terms.retain(|term| say.contains(&format!("\"term-{}\"", term.id())));
     let mut palette = Palette::default();
-    let draw = |room: &Size| stage(opening, session, &views, *room, is_leading_in, &mut palette);
+    let draw = |max_size: &Size| {
+        stage(
+            opening,
+            session,
+            &views,
+            *max_size,
+            is_leading_in,
+            &mut palette,
+        )
+    };
     let stages: Vec<_> = sizes.iter().map(draw).collect();
     Some(json!({
         "slug": escaped(&lesson.slug),
@@ -91,23 +100,23 @@ fn program(lesson: &Lesson, step: &Step, is_phone: bool) -> Option<Value> {
         .then(|| json!({ "text": lines.join("\n"), "isQuoted": is_quoted }))
 }
 
-/// The picture and its legend. `room` is the size that the stage would have without an editor or a
-/// legend.
+/// The picture and its legend. `max_size` is the size that the stage would have without an editor
+/// or a legend.
 fn stage(
     opening: &Opening,
     session: &Session,
     views: &[View],
-    room: Size,
+    max_size: Size,
     is_leading_in: bool,
     palette: &mut Palette,
 ) -> Value {
-    let is_phone = room.width < NARROW;
+    let is_phone = max_size.width < NARROW;
     let legend = legend(&views[0]);
     // The measures are those of `.program` and `.legend` in static/page.
-    let mut size = room;
+    let mut size = max_size;
     if opening.lesson.shows_program_at(0) && !is_phone {
-        if room.width > room.height {
-            size.width = ((room.width + 44.0) * 0.645 - 40.0).round()
+        if max_size.width > max_size.height {
+            size.width = ((max_size.width + 44.0) * 0.645 - 40.0).round()
         } else {
             size.height -= 330.0
         }
@@ -127,7 +136,7 @@ fn stage(
         if shown == Shown::Mechanism {
             return String::new();
         }
-        let size = Size::new(room.width, if is_phone { 38.0 } else { 22.0 });
+        let size = Size::new(max_size.width, if is_phone { 38.0 } else { 22.0 });
         let mut list = DisplayList::new();
         paint_untitled(&panel, size, &mut list);
         palette.svg(&list, size)

@@ -76,14 +76,14 @@ impl Briefs {
 
     /// Blanks the steps that give an answer away, and returns their ids.
     fn withhold_steps(&self, files: &Files, debrief: &[&str], lesson: &mut Lesson) -> Vec<String> {
-        let written = lesson.clone();
+        let unmodified = lesson.clone();
         let sweeps = sweeps_of(files, lesson);
         let mut ids = Vec::new();
         let mut follows_brief = false;
         let mut follows_blank = false;
-        for (index, step) in written.steps.iter().enumerate() {
+        for (index, step) in unmodified.steps.iter().enumerate() {
             follows_brief |= debrief.contains(&&*step.id);
-            let moment = written.moment(index);
+            let moment = unmodified.moment(index);
             let brief = self.0.iter().find(|brief| brief.goal().id == step.id);
             let start = brief.map_or(&moment, |brief| &brief.goal().start);
             let sweep = sweeps.iter().find(|sweep| sweep.step == step.id);

@@ -10,9 +10,9 @@ use faultline_suites::Testing;
 use crate::cache::{self, Cache};
 
 /// The least share of the solution's added lines that a program must contain to count as a copy.
-const ADDED_SHARE: f64 = 0.9;
+const MIN_ADDED_SHARE: f64 = 0.9;
 /// The least share of all the solution's lines that a copy must also contain.
-const WHOLE_SHARE: f64 = 0.5;
+const MIN_TOTAL_SHARE: f64 = 0.5;
 
 pub struct Exercise {
     pub lesson: String,
@@ -58,13 +58,14 @@ impl Exercise {
     pub fn is_copied_in(&self, program: &str) -> bool {
         let program = lines(program);
         program == self.solution
-            || has(&program, &self.added, ADDED_SHARE) && has(&program, &self.solution, WHOLE_SHARE)
+            || contains_share(&program, &self.added, MIN_ADDED_SHARE)
+                && contains_share(&program, &self.solution, MIN_TOTAL_SHARE)
     }
 
     /// Whether some code in the text shows what the learner has to write.
     pub fn is_quoted_in(&self, code: &str) -> bool {
         let code = lines(code);
-        code == self.solution || has(&code, &self.added, ADDED_SHARE)
+        code == self.solution || contains_share(&code, &self.added, MIN_ADDED_SHARE)
     }
 
     /// Whether a program for a system passes its tests.
@@ -95,7 +96,7 @@ impl Exercise {
     }
 }
 
-fn has(program: &BTreeSet<String>, lines: &BTreeSet<String>, share: f64) -> bool {
+fn contains_share(program: &BTreeSet<String>, lines: &BTreeSet<String>, share: f64) -> bool {
     let found = lines.intersection(program).count();
     found > 0 && found as f64 >= share * lines.len() as f64
 }

@@ -38,7 +38,7 @@ pub(super) fn run(
     on_line: impl FnMut(&str, Line),
 ) -> io::Result<ExitStatus> {
     let colour_settings = ["CARGO_TERM_COLOR", "NO_COLOR"].map(env::var_os);
-    if has_escapes(is_terminal) && colour_settings == [None, None] {
+    if supports_ansi_escapes(is_terminal) && colour_settings == [None, None] {
         command.env("CARGO_TERM_COLOR", "always");
     }
     let mut child = command
@@ -55,7 +55,7 @@ pub(super) fn run(
 pub(super) fn echo(raw: &str, is_terminal: bool) {
     // Erase any progress bar left on the line. Write errors are ignored, since a closed terminal is
     // no reason to stop building.
-    let _ = match (has_escapes(is_terminal), is_terminal) {
+    let _ = match (supports_ansi_escapes(is_terminal), is_terminal) {
         (true, _) => write!(io::stderr(), "\x1b[K{raw}"),
         (false, true) => write!(io::stderr(), "{:79}\r{}", "", strip_str(raw)),
         (false, false) => write!(io::stderr(), "{}", strip_str(raw)),
@@ -64,7 +64,7 @@ pub(super) fn echo(raw: &str, is_terminal: bool) {
 
 /// Whether to use ANSI escape sequences. A Windows console supports them only once they are
 /// enabled.
-fn has_escapes(is_terminal: bool) -> bool {
+fn supports_ansi_escapes(is_terminal: bool) -> bool {
     is_terminal && !cfg!(windows)
 }
 
@@ -121,7 +121,7 @@ fn count(bar: &str) -> Option<Count> {
 pub(super) struct Problems {
     lines: Vec<String>,
     is_in_warning: bool,
-    is_cut: bool,
+    is_truncated: bool,
 }
 
 impl Problems {
@@ -132,14 +132,14 @@ impl Problems {
         if self.is_in_warning || line.starts_with("warning") {
             self.is_in_warning = !line.is_empty();
         } else if self.lines.len() == PROBLEM_LINES_MAX {
-            self.is_cut = true;
+            self.is_truncated = true;
         } else if status(line).is_none() {
             self.lines.push(line.to_owned());
         }
     }
 
     pub fn text(mut self) -> String {
-        if self.is_cut {
+        if self.is_truncated {
             self.lines.push("(The terminal has the rest.)".to_owned());
         }
         self.lines.join("\n")

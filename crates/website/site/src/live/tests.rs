@@ -36,21 +36,21 @@ fn files_are_withheld_until_their_step_is_done_and_no_page_reloads_for_it() {
     live.withhold("late", &["engine", "read/"]);
     live.reload();
     let version = news(&live)["version"].clone();
-    let note = || get(&live, "/engine.json").unwrap();
-    assert_eq!(note(), r#"{"build":"waiting"}"#);
+    let engine_metadata = || get(&live, "/engine.json").unwrap();
+    assert_eq!(engine_metadata(), r#"{"build":"waiting"}"#);
     assert_eq!(get(&live, "/engine.js"), None);
     assert!(shows_progress(&live, "/read/") && !shows_progress(&live, "/"));
 
     live.step("late", || Err::<(), _>("no linker")).unwrap_err();
-    assert_eq!(note(), r#"{"build":"failed"}"#);
+    assert_eq!(engine_metadata(), r#"{"build":"failed"}"#);
     assert_eq!(news(&live)["steps"][0]["error"], "no linker");
 
     live.step("late", || Ok::<_, String>(())).unwrap();
-    assert_eq!(note(), "from disk");
+    assert_eq!(engine_metadata(), "from disk");
     assert_eq!(news(&live)["version"], version);
 
     live.plan(&["late"]);
-    assert_eq!(note(), r#"{"build":"waiting"}"#);
+    assert_eq!(engine_metadata(), r#"{"build":"waiting"}"#);
 }
 
 #[cfg(unix)]
@@ -79,7 +79,7 @@ fn a_step_shows_the_count_while_its_command_runs_and_then_its_errors() {
 }
 
 #[test]
-fn durations_are_spoken_in_minutes_and_seconds() {
+fn durations_are_formatted_in_minutes_and_seconds() {
     let texts = [300, 59_900, 500_000].map(|ms| spoken(Duration::from_millis(ms)));
     assert_eq!(texts, ["0.3 s", "59 s", "8 min 20 s"]);
 }
@@ -112,5 +112,5 @@ fn a_file_that_takes_long_to_make_is_shown_as_a_step() {
         is_shown()
     });
     assert!(made && !is_shown());
-    assert_eq!(live.state().steps[0].name, WRITING);
+    assert_eq!(live.state().steps[0].name, ARTICLE_STEP);
 }

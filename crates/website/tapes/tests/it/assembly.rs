@@ -46,9 +46,9 @@ fn unedited() -> Assembly {
 
 /// The real engine, which counts its recordings.
 #[derive(Default)]
-struct Counter(AtomicUsize);
+struct CountingEngine(AtomicUsize);
 
-impl Engine for Counter {
+impl Engine for CountingEngine {
     fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
         self.0.fetch_add(1, Ordering::Relaxed);
         engine().record(request)
@@ -57,7 +57,7 @@ impl Engine for Counter {
 
 /// Does something as a new process would, and counts the recordings that it takes.
 fn with_cache<T>(folder: &Path, work: impl FnOnce(Maker) -> T) -> (T, usize) {
-    let engine = &Counter::default();
+    let engine = &CountingEngine::default();
     let cache = &Cache::new(&FileSystem, Some(folder.to_owned()));
     (
         work(Maker { engine, cache }),
@@ -91,7 +91,7 @@ fn cached(cache: &Path, files: &Files, address: &str) -> PathBuf {
 }
 
 #[test]
-fn a_file_is_made_when_it_is_first_asked_for_and_is_that_of_a_whole_site() {
+fn a_file_is_made_on_first_request_and_matches_a_full_build() {
     let assembly = unedited();
     let cache = scratch("on-demand");
     let make = |address: &str| with_cache(&cache, |maker| assembly.make(address, maker).unwrap());
@@ -110,8 +110,8 @@ fn a_file_is_made_when_it_is_first_asked_for_and_is_that_of_a_whole_site() {
         assert_eq!(make(missing), (None, 0), "{missing}");
     }
 
-    let (whole, _) = complete(&assembly, &scratch("at-once"));
-    let later = whole
+    let (all_files, _) = complete(&assembly, &scratch("at-once"));
+    let later = all_files
         .iter()
         .filter(|(address, _)| !assembly.files().contains_key(*address));
     for (address, content) in
@@ -120,7 +120,7 @@ fn a_file_is_made_when_it_is_first_asked_for_and_is_that_of_a_whole_site() {
         assert!(make(address).0.as_ref() == Some(content), "{address}");
     }
     assert!(
-        tapes(&whole[TAPES])
+        tapes(&all_files[TAPES])
             .iter()
             .all(|tape| listed.contains(tape))
     );
@@ -140,17 +140,19 @@ fn only_what_has_changed_is_made_again() {
             recordings,
         )
     };
-    let (unrelated, made) = article_after("01-nodes/lesson.md", " the ", " our ");
-    assert!(unrelated.as_bytes() == first[ARTICLE] && made == 0);
-    let (linked, made) = article_after("01-nodes/lesson.toml", "title = \"", "title = \"Edited ");
-    assert!(linked.contains("<b>Edited ") && made == 0);
-    let (solved, made) = article_after("31-echo/solution.py", "class ", "# Edited.\nclass ");
-    assert!(solved.contains("# Edited.") && 0 < made && made < recordings);
+    let (unrelated, new_recordings) = article_after("01-nodes/lesson.md", " the ", " our ");
+    assert!(unrelated.as_bytes() == first[ARTICLE] && new_recordings == 0);
+    let (linked, new_recordings) =
+        article_after("01-nodes/lesson.toml", "title = \"", "title = \"Edited ");
+    assert!(linked.contains("<b>Edited ") && new_recordings == 0);
+    let (solved, new_recordings) =
+        article_after("31-echo/solution.py", "class ", "# Edited.\nclass ");
+    assert!(solved.contains("# Edited.") && 0 < new_recordings && new_recordings < recordings);
 
     let tape = &tapes(&first[TAPES])[0];
     fs::write(cached(&cache, &first, tape), "damaged").unwrap();
-    let (repaired, made) = complete(&unedited(), &cache);
-    assert!(repaired[tape] == first[tape] && made == 1);
+    let (repaired, new_recordings) = complete(&unedited(), &cache);
+    assert!(repaired[tape] == first[tape] && new_recordings == 1);
 }
 
 /// The number of things that a cache holds.
@@ -173,18 +175,18 @@ fn a_prepared_cache_serves_another_title_and_wording_with_or_without_solutions()
             &engine(),
             cache,
         );
-        let engine = &Counter::default();
+        let engine = &CountingEngine::default();
         [withheld, Assembly::new(&selection, course, title)]
             .map(|assembly| assembly.complete(Maker { engine, cache }).0)
     };
     let in_folder = |folder: &Path| Cache::new(&FileSystem, Some(folder.to_owned()));
     let prepared = scratch("prepared");
-    let own = scratch("beside-prepared");
+    let writable = scratch("beside-prepared");
     let first = assembled(&in_folder(&prepared), built_in(), None);
-    let cache = in_folder(&own).with_prepared(prepared);
+    let cache = in_folder(&writable).with_prepared(prepared);
     assert!(assembled(&cache, built_in(), None) == first);
     let retitled = assembled(&cache, built_in(), Some("CS 425".to_owned()));
-    assert!(retitled[0][ARTICLE] != first[0][ARTICLE] && entries(&own) == 0);
+    assert!(retitled[0][ARTICLE] != first[0][ARTICLE] && entries(&writable) == 0);
 
     let mut files = built_in();
     let text = files.get_mut("31-echo/lesson.md").unwrap();
@@ -192,7 +194,7 @@ fn a_prepared_cache_serves_another_title_and_wording_with_or_without_solutions()
     let reworded = assembled(&cache, files, None);
     assert!(String::from_utf8_lossy(&reworded[1][ARTICLE]).contains("Our own sentence."));
     // Each of the two sites has made only a card and four stills.
-    assert_eq!(entries(&own), 10);
+    assert_eq!(entries(&writable), 10);
 }
 
 #[test]
@@ -205,8 +207,8 @@ fn the_cache_forgets_the_oldest_versions_of_the_code() {
     with_cache(&cache, |maker| {
         unedited().make("read/01-nodes/index.html", maker).unwrap()
     });
-    let kept = ["a", "b", "c", "d"].map(|version| cache.join(version).exists());
-    assert_eq!(kept, [false, true, true, true]);
+    let remaining = ["a", "b", "c", "d"].map(|version| cache.join(version).exists());
+    assert_eq!(remaining, [false, true, true, true]);
 }
 
 /// The walk lists runs without playing any recordings, whereas a reader plays them, so the two

@@ -25,14 +25,14 @@ fn first_narration(assembly: &Assembly, file: &str) -> String {
     plain(&lesson.steps[0].say)
 }
 
-fn has(assembly: &Assembly, words: &str) -> bool {
+fn contains_text(assembly: &Assembly, words: &str) -> bool {
     let mut files = assembly.files().values();
     files.any(|bytes| String::from_utf8_lossy(bytes).contains(words))
 }
 
 #[test]
 fn a_site_has_the_original_for_its_editor_and_gives_no_solution_away() {
-    let own = [
+    let course_files = [
         (
             "course.toml".to_owned(),
             "include = ['09-bully', '31-echo']".to_owned(),
@@ -43,13 +43,13 @@ fn a_site_has_the_original_for_its_editor_and_gives_no_solution_away() {
             "[[steps]]\nid = 'empty'\nnotes = 'Type in the answer.'",
         ),
     ];
-    let selection = Selection::new(own.into(), built_in());
+    let selection = Selection::new(course_files.into(), built_in());
     let course = selection.compile().unwrap();
     let solution = course.lesson("31-echo").unwrap().solution(None).to_owned();
     let cache = Cache::new(&FileSystem, None);
-    let whole = Assembly::new(&selection, course.clone(), None);
+    let with_solutions = Assembly::new(&selection, course.clone(), None);
     let withheld = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
-    for assembly in [&whole, &withheld] {
+    for assembly in [&with_solutions, &withheld] {
         assert_eq!(first_narration(assembly, "09-bully.bin"), "Mine.");
         assert!(first_narration(assembly, "09-bully.original.bin").contains("Which leader"));
         let text: String =
@@ -58,17 +58,20 @@ fn a_site_has_the_original_for_its_editor_and_gives_no_solution_away() {
         assert!(assembly.files().contains_key("course/31-echo.original.bin"));
     }
     for secret in [&*solution, "Type in the answer."] {
-        assert!(has(&whole, secret) && !has(&withheld, secret), "{secret}");
+        assert!(
+            contains_text(&with_solutions, secret) && !contains_text(&withheld, secret),
+            "{secret}"
+        );
     }
 }
 
 #[test]
 fn skipping_an_exercise_does_not_publish_its_solution() {
-    let own = [
+    let course_files = [
         ("course.toml".to_owned(), "include = ['31-echo']".to_owned()),
         edits("31-echo", "[[steps]]\nid = 'empty'\nskip = true"),
     ];
-    let selection = Selection::new(own.into(), built_in());
+    let selection = Selection::new(course_files.into(), built_in());
     let course = selection.compile().unwrap();
     let lesson = course.lessons[0].clone();
     let solution = lesson.solution(None);
@@ -77,7 +80,7 @@ fn skipping_an_exercise_does_not_publish_its_solution() {
             || lesson.opening.code == solution
     );
     let cache = Cache::new(&FileSystem, None);
-    assert!(!has(
+    assert!(!contains_text(
         &Assembly::without_solutions(&selection, course, None, &engine(), &cache),
         solution
     ));
@@ -88,11 +91,11 @@ fn skipping_a_brief_does_not_publish_its_debrief() {
     let slug = "95-you-may-also-like";
     for skipped in [&["design"][..], &["design", "debrief"]] {
         let skip = |id: &&str| format!("[[steps]]\nid = '{id}'\nskip = true\n");
-        let own = [
+        let course_files = [
             ("course.toml".to_owned(), format!("include = ['{slug}']")),
             edits(slug, &skipped.iter().map(skip).collect::<String>()),
         ];
-        let selection = Selection::new(own.into(), built_in());
+        let selection = Selection::new(course_files.into(), built_in());
         let original = selection
             .without_edits()
             .compile()
@@ -103,17 +106,20 @@ fn skipping_a_brief_does_not_publish_its_debrief() {
         let design = &original.moment(3).params[0].1;
         let course = selection.compile().unwrap();
         let cache = Cache::new(&FileSystem, None);
-        let whole = Assembly::new(&selection, course.clone(), None);
+        let with_solutions = Assembly::new(&selection, course.clone(), None);
         let withheld = Assembly::without_solutions(&selection, course, None, &engine(), &cache);
         for secret in [&original.steps[3].event, design, &recap] {
-            assert!(has(&whole, secret) && !has(&withheld, secret), "{secret}");
+            assert!(
+                contains_text(&with_solutions, secret) && !contains_text(&withheld, secret),
+                "{secret}"
+            );
         }
     }
 }
 
 #[test]
 fn reworded_tests_and_consoles_are_published_beside_their_originals() {
-    let own = [
+    let course_files = [
         (
             "course.toml".to_owned(),
             "include = ['34-cut-cable', '94-api-errors']".to_owned(),
@@ -127,17 +133,20 @@ fn reworded_tests_and_consoles_are_published_beside_their_originals() {
             "[[steps]]\nid = 'diagnose'\nskip = true\nlabels = { 'The API is degraded' = 'Alarm!' }",
         ),
     ];
-    let selection = Selection::new(own.into(), built_in());
+    let selection = Selection::new(course_files.into(), built_in());
     let assembly = Assembly::new(&selection, selection.compile().unwrap(), None);
-    let has = |file: String, words| {
+    let contains_text = |file: String, words| {
         String::from_utf8_lossy(&assembly.files()[&format!("course/{file}")]).contains(words)
     };
     for (slug, kind, words) in [
         ("34-cut-cable", "tests.json", "Netz geteilt"),
         ("94-api-errors", "incident.bin", "Alarm!"),
     ] {
-        assert!(has(format!("{slug}.{kind}"), words), "{slug}");
-        assert!(!has(format!("{slug}.original.{kind}"), words), "{slug}");
+        assert!(contains_text(format!("{slug}.{kind}"), words), "{slug}");
+        assert!(
+            !contains_text(format!("{slug}.original.{kind}"), words),
+            "{slug}"
+        );
     }
 }
 

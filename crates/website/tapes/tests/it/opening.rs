@@ -8,7 +8,7 @@ use faultline_tapes::SharedEngine;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use serde_json::{Value, json};
 
-fn made<const N: usize>(names: [&str; N]) -> [Vec<u8>; N] {
+fn make_files<const N: usize>(names: [&str; N]) -> [Vec<u8>; N] {
     let assembly = checkout::compile(&FileSystem, Path::new("../../../lessons")).unwrap();
     let engine = &SharedEngine;
     let cache = &Cache::new(&FileSystem, None);
@@ -23,17 +23,17 @@ fn made<const N: usize>(names: [&str; N]) -> [Vec<u8>; N] {
 
 #[test]
 fn a_still_is_the_first_frame_of_the_real_run_in_every_theme() {
-    let [leading_in, calm, python] = made([
+    let [leading_in, calm, python] = make_files([
         "05-sharding.wide.still.json",
         "05-sharding.wide-calm.still.json",
         "40-own-store.narrow-calm.still.json",
     ])
     .map(|file| serde_json::from_slice::<Value>(&file).unwrap());
-    let shows = |still: &Value, words| {
+    let shows = |still: &Value, text| {
         still["stages"][0]["picture"]
             .as_str()
             .unwrap()
-            .contains(words)
+            .contains(text)
     };
     assert!(shows(&calm, "74.6%") && !shows(&leading_in, "74.6%"));
     assert_eq!(leading_in["heading"], leading_in["subtitle"]);
@@ -47,7 +47,7 @@ fn a_still_is_the_first_frame_of_the_real_run_in_every_theme() {
 
 #[test]
 fn a_card_is_a_png_of_the_first_step() {
-    let [png] = made(["05-sharding.card.png"]);
+    let [png] = make_files(["05-sharding.card.png"]);
     assert!(png.starts_with(b"\x89PNG") && png.ends_with(b"IEND\xae\x42\x60\x82"));
     let rows = decompress_to_vec_zlib(&png[41..png.len() - 16]).unwrap();
     let rows: Vec<_> = rows.chunks(1 + 1200 * 3).collect();

@@ -18,7 +18,11 @@ struct Player {
 }
 
 /// A figure's pictures at the end of its playback.
-fn played(figure: &Figure, value: &str, until: f64) -> faultline_tapes::Result<[String; 2]> {
+fn final_pictures(
+    figure: &Figure,
+    value: &str,
+    until: f64,
+) -> faultline_tapes::Result<[String; 2]> {
     let system = faultline_systems::find(&figure.run.system).ok_or("no such system")?;
     let mut session = figure.open(system, Some(value))?;
     if let Some(request) = session.wanted_recording() {
@@ -63,7 +67,7 @@ fn every_value_of_a_slider_plays_and_some_change_the_picture() {
             let step = &figure.run.step;
             let mut pictures = Vec::new();
             for (value, _) in player.stops.unwrap_or_default() {
-                match played(figure, &value, player.until) {
+                match final_pictures(figure, &value, player.until) {
                     Ok(picture) => pictures.push(picture),
                     Err(why) => found.push(format!("{step} at {value}: {why}")),
                 }

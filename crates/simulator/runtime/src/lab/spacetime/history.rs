@@ -38,7 +38,8 @@ pub struct History {
     messages: VecDeque<MessageRecord>,
     /// The sequence number of the first retained message.
     first: u64,
-    /// For each rank in [`SPARSE_RANKS`], the sequence numbers of the messages of at least that rank.
+    /// For each rank in [`SPARSE_RANKS`], the sequence numbers of the messages of at least that
+    /// rank.
     sparse: [VecDeque<u64>; SPARSE_RANKS.len()],
     journal: VecDeque<Change>,
     /// An index per node, so that a diagram of ten nodes among a thousand reads only those ten.

@@ -216,8 +216,8 @@ fn messages(
     let min_rank = min_rank(candidates.iter().copied(), window.messages);
     let mut drawn = Vec::new();
     let mut labels = Vec::new();
-    // `candidates` and the previous frame's labels are both in trace order, so one pass finds the labels
-    // that can be reused.
+    // `candidates` and the previous frame's labels are both in trace order, so one pass finds the
+    // labels that can be reused.
     let mut before = model.previous.labels.iter().peekable();
     for message in candidates {
         if message.rank() < min_rank && !is_pinned(message) {

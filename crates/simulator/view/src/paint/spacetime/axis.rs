@@ -151,8 +151,8 @@ fn clamped_center(x: f32, width: f32, area: Rect) -> f32 {
     x.min(area.right() - half).max(area.x + half)
 }
 
-/// The smallest tick step out of 1, 2, 5, 10, 20, 50 ... nanoseconds whose ticks fit. `ticks_that_fit` gives
-/// the number of ticks that fit for a step.
+/// The smallest tick step out of 1, 2, 5, 10, 20, 50 ... nanoseconds whose ticks fit.
+/// `ticks_that_fit` gives the number of ticks that fit for a step.
 fn step_ns(length: u64, mut ticks_that_fit: impl FnMut(u64) -> u64) -> u64 {
     let mut step: u64 = 1;
     // `ticks_that_fit` is called only once there are at most `MAX_TICKS` ticks.

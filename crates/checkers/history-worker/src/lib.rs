@@ -26,24 +26,24 @@ pub fn check(
         kind: None,
         initial: initial.as_deref().map(Initial::from),
     };
-    let recording = read(bytes, &options).map_err(|why| why.to_string())?;
+    let recording = read(bytes, &options).map_err(|error| error.to_string())?;
     let show = |timeline: Timeline, titles: Vec<String>| {
-        let json = serde_json::to_string(&(timeline, titles)).map_err(|why| why.to_string())?;
+        let json = serde_json::to_string(&(timeline, titles)).map_err(|error| error.to_string())?;
         on_read.call1(&JsValue::NULL, &json.into())?;
         let deadline = Date::now() + budget_ms;
         Ok::<_, JsValue>(move || Date::now() < deadline)
     };
     let finding = match recording {
         Recording::Operations(history) => {
-            let mut go_on = show(history.timeline(), Vec::new())?;
-            history.finding(&history.check(&mut go_on))
+            let mut should_continue = show(history.timeline(), Vec::new())?;
+            history.finding(&history.check(&mut should_continue))
         }
         Recording::Transactions(histories) => {
             let titles = histories.iter().map(Transactions::title).collect();
             let history = histories.get(chosen).ok_or("there is no such history")?;
-            let mut go_on = show(history.timeline(), titles)?;
-            history.finding(&history.check(&mut go_on))
+            let mut should_continue = show(history.timeline(), titles)?;
+            history.finding(&history.check(&mut should_continue))
         }
     };
-    Ok(serde_json::to_string(&finding).map_err(|why| why.to_string())?)
+    Ok(serde_json::to_string(&finding).map_err(|error| error.to_string())?)
 }

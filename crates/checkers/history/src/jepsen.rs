@@ -97,7 +97,7 @@ impl Call {
 
     /// An error at the invocation's line, or at the completion's if that supplied a different
     /// value.
-    fn refused(&self, cause: String) -> ReadError {
+    fn error_at_value(&self, cause: String) -> ReadError {
         let is_changed =
             !self.completed_value.is_null() && self.completed_value != self.invoked_value;
         let completion = self.source.completion.filter(|_| is_changed);
@@ -114,7 +114,7 @@ struct Calls {
     events: u64,
     /// An error on an earlier line that caused the current event to be refused, and so should be
     /// reported instead.
-    earlier: Option<ReadError>,
+    earlier_error: Option<ReadError>,
     /// Whether a completion was refused for having no invocation.
     has_orphan: bool,
 }
@@ -166,7 +166,7 @@ impl Calls {
             }
             (None, Some(earlier)) if process.is_null() => {
                 let cause = "process is missing, so overlapping operations cannot be told apart";
-                self.earlier = Some(ReadError::at(self.all[earlier].source.line, cause));
+                self.earlier_error = Some(ReadError::at(self.all[earlier].source.line, cause));
                 return Err(cause.into());
             }
             (None, Some(earlier)) => {
@@ -182,7 +182,7 @@ impl Calls {
                     let is_known =
                         |f: &Value| *f == "txn" || FUNCTIONS.iter().any(|name| f == name);
                     if !is_known(&call.f) && (is_known(&f) || !call.is_transaction()) {
-                        self.earlier = Some(call.unknown_function());
+                        self.earlier_error = Some(call.unknown_function());
                     }
                     let allowed = format!(
                         "{}, as invoked on line {}",
@@ -201,7 +201,7 @@ impl Calls {
             (Some(Outcome::Unknown), None) => {}
             (Some(_), None) => {
                 self.has_orphan = true;
-                self.earlier = self.misnamed_invocation(&process, line);
+                self.earlier_error = self.misnamed_invocation(&process, line);
                 return Err(match process {
                     Value::Null => "process is missing, so this completes no operation".to_owned(),
                     _ => format!("process {name} completes an operation that it has not invoked"),
@@ -214,10 +214,11 @@ impl Calls {
     /// Looks for the cause of a completion without an invocation: an open invocation whose process
     /// is missing, or is not a number although the completion's is.
     fn misnamed_invocation(&self, process: &Value, line: usize) -> Option<ReadError> {
-        let is_odd = |other: &Value| other.is_null() || process.is_u64() && !other.is_u64();
-        let open = self.pending.values().map(|place| &self.all[*place].source);
+        let is_inconsistent =
+            |other: &Value| other.is_null() || process.is_u64() && !other.is_u64();
+        let open = self.pending.values().map(|index| &self.all[*index].source);
         let source = open
-            .filter(|source| is_odd(&source.client))
+            .filter(|source| is_inconsistent(&source.client))
             .min_by_key(|source| source.line)?;
         let found = match &source.client {
             Value::Null => "missing".to_owned(),
@@ -237,7 +238,7 @@ impl Calls {
             .line
             .filter(|_| self.has_orphan && syntax == Syntax::Log);
         let damaged = orphan.and_then(|line| log::damaged_invocation(text, line));
-        self.earlier.take().or(damaged).unwrap_or(error)
+        self.earlier_error.take().or(damaged).unwrap_or(error)
     }
 }
 
@@ -251,8 +252,8 @@ pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, 
             };
             // Retry with Clojure-only forms rewritten as plain EDN. Few files need this, so it is
             // done only after a failure.
-            let done = read(text).or_else(|_| read(&clojure::simplified(text)));
-            done.map(|()| "Jepsen EDN")
+            let result = read(text).or_else(|_| read(&clojure::simplified(text)));
+            result.map(|()| "Jepsen EDN")
         }
         Syntax::Json => json::each(text, EXAMPLE, |line, _, event| calls.add(line, event))
             .map(|()| "Jepsen JSON"),
@@ -270,15 +271,15 @@ pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, 
             let cause = "this is a transaction; leave out --model, or choose transactions";
             Err(ReadError::at(call.source.line, cause))
         }
-        (None, Some(call)) if is_mostly(&calls, is_single) => {
+        (None, Some(call)) if is_mostly(&calls, is_single_key) => {
             let cause = "this is a transaction, but most operations of this history are not";
             Err(ReadError::at(call.source.line, cause))
         }
         (Some(Kind::Transactions), _) | (None, Some(_)) => {
-            let history = of_transactions(calls, format, options)?;
+            let history = read_transactions(calls, format, options)?;
             Ok(Recording::Transactions(vec![history]))
         }
-        (Some(Kind::Keys(model)), None) => of_keys(calls, format, model, options),
+        (Some(Kind::Keys(model)), None) => read_operations(calls, format, model, options),
         (None, None) => {
             let is_text = |call: &Call| {
                 call.name() == "get" || call.value().is_string() || call.value()[1].is_string()
@@ -293,7 +294,7 @@ pub fn read(text: &str, syntax: Syntax, options: &Options) -> Result<Recording, 
             } else {
                 Model::Register
             };
-            of_keys(calls, format, model, options)
+            read_operations(calls, format, model, options)
         }
     }
 }
@@ -305,7 +306,7 @@ fn is_mostly(calls: &[Call], predicate: impl Fn(&Call) -> bool) -> bool {
 }
 
 /// Whether a call is one operation on one key.
-fn is_single(call: &Call) -> bool {
+fn is_single_key(call: &Call) -> bool {
     let is_empty = call.value().as_array().is_some_and(Vec::is_empty);
     FUNCTIONS.contains(&call.name()) && !call.is_transaction() && !is_empty
 }
@@ -323,26 +324,26 @@ fn is_keyed(calls: &[Call]) -> Result<bool, ReadError> {
     let votes = calls
         .iter()
         .map(|call| vote(call, &call.invoked_value) + vote(call, &call.completed_value));
-    let refused = |call: &Call, allowed| {
+    let invalid_value = |call: &Call, allowed| {
         Err(ReadError::at(
             call.source.line,
             refusal("value", &call.invoked_value, allowed),
         ))
     };
     if votes.sum::<i64>() < 0 {
-        return refused(first, "a value without a key, as in the other operations");
+        return invalid_value(first, "a value without a key, as in the other operations");
     }
     // If no read has a key, the file may be using lists as register values. Skip the reads here,
     // because that mistake gets a more specific error later.
     let reads_name_keys = calls.iter().any(|call| call.is_read() && call.is_keyed());
-    let is_odd = |call: &&Call| !call.is_keyed() && (reads_name_keys || !call.is_read());
-    match calls.iter().find(is_odd) {
-        Some(call) => refused(call, "[key value], as in the other operations"),
+    let is_inconsistent = |call: &&Call| !call.is_keyed() && (reads_name_keys || !call.is_read());
+    match calls.iter().find(is_inconsistent) {
+        Some(call) => invalid_value(call, "[key value], as in the other operations"),
         None => Ok(true),
     }
 }
 
-fn of_keys(
+fn read_operations(
     calls: Vec<Call>,
     format: &'static str,
     model: Model,
@@ -355,7 +356,8 @@ fn of_keys(
     let mut history = Operations::new(format, model, options);
     let mut failed = Vec::new();
     for call in calls {
-        let operation = operation(&call, model, is_keyed).map_err(|cause| call.refused(cause))?;
+        let operation =
+            operation(&call, model, is_keyed).map_err(|cause| call.error_at_value(cause))?;
         match call.outcome {
             Outcome::Aborted => failed.push((operation, call.source)),
             _ => history.push(operation, call.source),
@@ -390,7 +392,7 @@ fn operation(call: &Call, model: Model, is_keyed: bool) -> Result<Operation, Str
         (false, _) if is_read => (&call.key, &call.completed_value),
         (false, _) => (&call.key, call.value()),
     };
-    let stored = |part: &str, value: &Value| match (value, model) {
+    let to_stored = |part: &str, value: &Value| match (value, model) {
         (Value::Null, Model::Register) => Ok(None),
         (Value::Null, Model::Kv) => Ok(Some(String::new())),
         _ => operations::written(model, name, part, value).map(Some),
@@ -398,12 +400,12 @@ fn operation(call: &Call, model: Model, is_keyed: bool) -> Result<Operation, Str
     let action = match (name, model) {
         _ if is_read && !is_answered => Action::Read { result: None },
         _ if is_read => Action::Read {
-            result: stored("result", value)?,
+            result: to_stored("result", value)?,
         },
         ("cas", _) => match value.as_array().map(Vec::as_slice) {
             Some([expected, new]) => Action::Cas {
-                expected: stored("expected value", expected)?,
-                new: stored("new value", new)?,
+                expected: to_stored("expected value", expected)?,
+                new: to_stored("new value", new)?,
                 changed: is_answered,
             },
             _ => return Err(refusal("value of a cas", value, "[expected new]")),
@@ -415,7 +417,7 @@ fn operation(call: &Call, model: Model, is_keyed: bool) -> Result<Operation, Str
             return Err("a register has no append; choose the model kv".into());
         }
         _ => Action::Write {
-            value: stored("value", value)?,
+            value: to_stored("value", value)?,
         },
     };
     Ok(Operation {
@@ -427,7 +429,7 @@ fn operation(call: &Call, model: Model, is_keyed: bool) -> Result<Operation, Str
     })
 }
 
-fn of_transactions(
+fn read_transactions(
     calls: Vec<Call>,
     format: &'static str,
     options: &Options,
@@ -441,12 +443,12 @@ fn of_transactions(
     for call in calls {
         let Some(steps) = call.value().as_array() else {
             let allowed = "a list of steps such as [[:r 1 nil] [:append 1 2]]";
-            return Err(call.refused(refusal("value", call.value(), allowed)));
+            return Err(call.error_at_value(refusal("value", call.value(), allowed)));
         };
         let transaction = Transaction {
             outcome: call.outcome,
             operations: transactions::steps(steps, call.outcome)
-                .map_err(|why| call.refused(why))?,
+                .map_err(|why| call.error_at_value(why))?,
             start: call.start,
             end: call.end(),
         };

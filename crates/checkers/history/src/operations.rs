@@ -52,7 +52,7 @@ pub struct OperationsReport {
     stats: Stats,
     /// The index of the offending operation in the history.
     #[serde(skip)]
-    pub(crate) place: Option<usize>,
+    pub(crate) offending_index: Option<usize>,
 }
 
 impl Operations {
@@ -128,11 +128,11 @@ impl Operations {
         }
     }
 
-    /// Checks the history for linearizability, giving up when `go_on` returns `false`.
-    pub fn check(&self, go_on: &mut dyn FnMut() -> bool) -> OperationsReport {
+    /// Checks the history for linearizability, giving up when `should_continue` returns `false`.
+    pub fn check(&self, should_continue: &mut dyn FnMut() -> bool) -> OperationsReport {
         let verdict = match self.with_initial_writes() {
-            Some(history) => check(self.model, &history, go_on),
-            None => check(self.model, &self.all, go_on),
+            Some(history) => check(self.model, &history, should_continue),
+            None => check(self.model, &self.all, should_continue),
         };
         let mut report = OperationsReport {
             linearizable: verdict.is_linearizable(),
@@ -141,7 +141,7 @@ impl Operations {
             possible: Vec::new(),
             line: None,
             stats: self.stats(),
-            place: None,
+            offending_index: None,
         };
         if let Verdict::NotLinearizable {
             operation,
@@ -153,9 +153,12 @@ impl Operations {
             let line = self.line(&self.all[operation], source);
             report.breaks_at = is_first.then(|| line.end.clone());
             report.operation = Some(line);
-            report.possible = possible.iter().map(|held| self.json(held)).collect();
+            report.possible = possible
+                .iter()
+                .map(|value| self.value_to_json(value))
+                .collect();
             report.line = source.completion.map(|(line, _)| line);
-            report.place = Some(operation);
+            report.offending_index = Some(operation);
         }
         report
     }
@@ -169,7 +172,7 @@ impl Operations {
                 .as_str()
                 .map_or_else(|| value.to_string(), str::to_owned),
         };
-        let later = self.all.iter().map(|operation| Operation {
+        let shifted = self.all.iter().map(|operation| Operation {
             start: operation.start.saturating_add(1),
             end: operation.end.map(|end| end.saturating_add(1)),
             ..operation.clone()
@@ -184,20 +187,23 @@ impl Operations {
             start: 0,
             end: Some(0),
         });
-        Some(later.chain(writes).collect())
+        Some(shifted.chain(writes).collect())
     }
 
     /// Converts an operation to a line of Faultline's own format.
     pub(crate) fn line(&self, operation: &Operation, source: &Source) -> HistoryLine {
         let (value, result) = match &operation.action {
-            Action::Read { result } => (Value::Null, self.json(result)),
-            Action::Write { value } => (self.json(value), Value::Null),
+            Action::Read { result } => (Value::Null, self.value_to_json(result)),
+            Action::Write { value } => (self.value_to_json(value), Value::Null),
             Action::Append { text } => (json!(text), Value::Null),
             Action::Cas {
                 expected,
                 new,
                 changed,
-            } => (json!([self.json(expected), self.json(new)]), json!(changed)),
+            } => (
+                json!([self.value_to_json(expected), self.value_to_json(new)]),
+                json!(changed),
+            ),
         };
         HistoryLine {
             client: source.client.clone(),
@@ -211,8 +217,8 @@ impl Operations {
     }
 
     /// Converts a key's value back to JSON, as the file spelt it.
-    pub(crate) fn json(&self, held: &Held) -> Value {
-        match (self.model, held) {
+    pub(crate) fn value_to_json(&self, value: &Held) -> Value {
+        match (self.model, value) {
             (_, None) => Value::Null,
             (Model::Kv, Some(text)) => text.as_str().into(),
             (Model::Register, Some(text)) => serde_json::from_str(text).unwrap_or_default(),
@@ -251,12 +257,12 @@ impl OperationsReport {
         let value = unless_null(" ", &line.value);
         let preposition = if value.is_empty() { "of" } else { "on" };
         let key = unless_null(&format!(" {preposition} key "), &line.key);
-        let place = match self.line {
+        let location = match self.line {
             Some(line) => format!("line {line}"),
             None => format!("start {}, end {}", line.start, line.end),
         };
-        let some: Vec<_> = self.possible.iter().take(5).map(brief).collect();
-        let possible = match some.split_last() {
+        let examples: Vec<_> = self.possible.iter().take(5).map(brief).collect();
+        let possible = match examples.split_last() {
             None => String::new(),
             Some((only, [])) => format!("; {only} would have been valid"),
             Some((last, others)) => {
@@ -264,7 +270,7 @@ impl OperationsReport {
             }
         };
         Some(format!(
-            "{client}'s {op}{value}{key} ({place}) returned {}, which no valid order of the \
+            "{client}'s {op}{value}{key} ({location}) returned {}, which no valid order of the \
              operations explains{possible}.",
             brief(&line.result)
         ))
@@ -288,16 +294,16 @@ pub fn read(text: &str, model: Option<Model>, options: &Options) -> Result<Opera
 /// Whether most operations belong to a key-value store, so that an error blames one stray operation
 /// instead of all the others. The first operation breaks a tie.
 fn is_mostly_kv(text: &str) -> bool {
-    let mut lead = 0_i64;
+    let mut kv_margin = 0_i64;
     let mut first = None;
     // Only lines before a malformed one count. `read_as` reports that line.
     let _ = json::each(text, EXAMPLE, |_, _, line: HistoryLine| {
         let is_among = |names: [&str; 3]| names.iter().any(|op| line.op == *op);
-        lead += i64::from(is_among(KV)) - i64::from(is_among(REGISTER));
+        kv_margin += i64::from(is_among(KV)) - i64::from(is_among(REGISTER));
         first.get_or_insert(is_among(KV));
         Ok(())
     });
-    lead > 0 || lead == 0 && first == Some(true)
+    kv_margin > 0 || kv_margin == 0 && first == Some(true)
 }
 
 fn read_as(text: &str, model: Model, options: &Options) -> Result<Operations, ReadError> {
@@ -358,7 +364,7 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
         };
         return Err(refusal("op", &line.op, &names.join(", ")) + &hint);
     }
-    let null = |part: &str, value: &Value| match value {
+    let require_null = |part: &str, value: &Value| match value {
         Value::Null => Ok(()),
         _ => Err(refusal(&format!("{part} of a {op}"), value, "null")),
     };
@@ -369,7 +375,7 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
     }
     Ok(match op {
         "read" | "get" => {
-            null("value", &line.value)?;
+            require_null("value", &line.value)?;
             let result = match (is_answered, model, &line.result) {
                 (false, ..) | (_, Model::Register, Value::Null) => None,
                 (.., result) => Some(written("result", result)?),
@@ -395,7 +401,7 @@ fn action(line: &HistoryLine, model: Model, is_answered: bool) -> Result<Action,
             }
         }
         _ => {
-            null("result", &line.result)?;
+            require_null("result", &line.result)?;
             let text = written("value", &line.value)?;
             match op {
                 "append" => Action::Append { text },

@@ -51,24 +51,24 @@ pub struct Bar {
     pub place: String,
 }
 
-/// Gives each name a number.
+/// Assigns each distinct name an index, in order of first use.
 #[derive(Default)]
 struct Names(BTreeMap<String, usize>);
 
 impl Names {
-    fn number(&mut self, name: String) -> usize {
+    fn index_of(&mut self, name: String) -> usize {
         let next = self.0.len();
         *self.0.entry(name).or_insert(next)
     }
 
     fn client(&mut self, source: &Source) -> Option<usize> {
-        (!source.client.is_null()).then(|| self.number(called(&source.client)))
+        (!source.client.is_null()).then(|| self.index_of(called(&source.client)))
     }
 
-    fn list(self) -> Vec<String> {
+    fn into_list(self) -> Vec<String> {
         let mut list = vec![String::new(); self.0.len()];
-        for (name, number) in self.0 {
-            list[number] = name;
+        for (name, index) in self.0 {
+            list[index] = name;
         }
         list
     }
@@ -77,7 +77,7 @@ impl Names {
 impl Timeline {
     /// Replaces times with ranks. At equal times, starts come before ends, as they do for the
     /// checkers.
-    fn ranked(mut self) -> Self {
+    fn with_ranked_times(mut self) -> Self {
         let starts = self.bars.iter().map(|bar| (bar.start, false));
         let ends = self.bars.iter().filter_map(|bar| Some((bar.end?, true)));
         let mut events: Vec<(u64, bool)> = starts.chain(ends).collect();
@@ -93,7 +93,7 @@ impl Timeline {
 
 impl Operations {
     /// The operations to draw: those that were checked, then those that failed.
-    fn shown(&self) -> impl Iterator<Item = (&Operation, &Source)> {
+    fn drawn_operations(&self) -> impl Iterator<Item = (&Operation, &Source)> {
         let failed = self
             .failed
             .iter()
@@ -106,12 +106,12 @@ impl Operations {
         let mut clients = Names::default();
         let mut keys = Names::default();
         let bars = self
-            .shown()
+            .drawn_operations()
             .enumerate()
-            .map(|(place, (operation, source))| {
+            .map(|(index, (operation, source))| {
                 let line = self.line(operation, source);
                 let outcome = match operation.end {
-                    _ if place >= self.all.len() => "failed",
+                    _ if index >= self.all.len() => "failed",
                     Some(_) => "ok",
                     None => "unknown",
                 };
@@ -140,7 +140,7 @@ impl Operations {
                     client: clients.client(source),
                     keys: match line.key {
                         Value::Null => Vec::new(),
-                        key => vec![keys.number(brief(&key))],
+                        key => vec![keys.index_of(brief(&key))],
                     },
                     start: operation.start,
                     end: operation.end.or(source.completion.map(|(_, end)| end)),
@@ -154,10 +154,10 @@ impl Operations {
             model: self.model_name(),
             noun: "operation",
             bars: bars.collect(),
-            clients: clients.list(),
-            keys: keys.list(),
+            clients: clients.into_list(),
+            keys: keys.into_list(),
         }
-        .ranked()
+        .with_ranked_times()
     }
 }
 
@@ -172,14 +172,15 @@ impl Transactions {
         let mut clients = Names::default();
         let mut keys = Names::default();
         let all = self.all.iter().zip(&self.sources).enumerate();
-        let bars = all.map(|(place, (transaction, source))| {
+        let bars = all.map(|(index, (transaction, source))| {
             let steps = transaction.operations.iter();
-            let mut used: Vec<usize> = steps.map(|step| keys.number(step.key.clone())).collect();
-            used.sort_unstable();
-            used.dedup();
+            let mut key_indices: Vec<usize> =
+                steps.map(|step| keys.index_of(step.key.clone())).collect();
+            key_indices.sort_unstable();
+            key_indices.dedup();
             Bar {
                 client: clients.client(source),
-                keys: used,
+                keys: key_indices,
                 start: transaction.start,
                 end: transaction.end.or(source.completion.map(|(_, end)| end)),
                 outcome: match transaction.outcome {
@@ -187,7 +188,7 @@ impl Transactions {
                     Outcome::Aborted => "failed",
                     Outcome::Unknown => "unknown",
                 },
-                label: self.label(place),
+                label: self.label(index),
                 place: source.lines(),
             }
         });
@@ -200,9 +201,9 @@ impl Transactions {
             },
             noun: "transaction",
             bars: bars.collect(),
-            clients: clients.list(),
-            keys: keys.list(),
+            clients: clients.into_list(),
+            keys: keys.into_list(),
         }
-        .ranked()
+        .with_ranked_times()
     }
 }

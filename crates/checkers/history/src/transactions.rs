@@ -120,7 +120,7 @@ impl Transactions {
         let writes = steps
             .clone()
             .filter(|(_, step)| matches!(step.action, Action::Write(_)));
-        let written = writes
+        let first_write_end = writes
             .filter_map(|(transaction, _)| transaction.end)
             .min()
             .unwrap_or(u64::MAX);
@@ -129,14 +129,14 @@ impl Transactions {
             _ => None,
         });
         reads.clone().all(|(_, found)| !found.is_empty())
-            && reads.any(|(start, found)| start < written && *found == [value])
+            && reads.any(|(start, found)| start < first_write_end && *found == [value])
     }
 
-    /// Checks the history at every isolation level, giving up when `go_on` returns `false`.
-    pub fn check(&self, go_on: &mut dyn FnMut() -> bool) -> TransactionsReport {
+    /// Checks the history at every isolation level, giving up when `should_continue` returns `false`.
+    pub fn check(&self, should_continue: &mut dyn FnMut() -> bool) -> TransactionsReport {
         let verdict = match self.with_initial_writes() {
-            Some(history) => check(&history, go_on),
-            None => check(&self.all, go_on),
+            Some(history) => check(&history, should_continue),
+            None => check(&self.all, should_continue),
         };
         let anomaly = verdict.anomaly.as_ref();
         TransactionsReport {
@@ -147,7 +147,7 @@ impl Transactions {
             strict: verdict.allows(Level::Strict),
             anomaly: anomaly.map(Anomaly::name),
             common_name: anomaly.and_then(Anomaly::common_name),
-            because: anomaly.map(|anomaly| anomaly.text(|place| self.name(place))),
+            because: anomaly.map(|anomaly| anomaly.text(|index| self.name(index))),
             assumption: self.assumption,
             stats: self.stats(),
             found: verdict.anomaly,
@@ -166,9 +166,9 @@ impl Transactions {
         )
     }
 
-    pub(crate) fn name(&self, place: usize) -> String {
+    pub(crate) fn name(&self, index: usize) -> String {
         self.names
-            .get(place)
+            .get(index)
             .map_or("the set-up", String::as_str)
             .to_owned()
     }
@@ -211,12 +211,12 @@ impl Transactions {
     }
 
     /// A transaction's name and steps: `T1: read x = 1, append 2 to y`.
-    pub(crate) fn label(&self, place: usize) -> String {
+    pub(crate) fn label(&self, index: usize) -> String {
         let Transaction {
             outcome,
             operations,
             ..
-        } = &self.all[place];
+        } = &self.all[index];
         let step = |Operation { key, action }: &Operation| {
             let is_list = self.lists.get(key);
             let key = key_in_words(key);
@@ -235,23 +235,23 @@ impl Transactions {
             }
         };
         let steps: Vec<String> = operations.iter().map(step).collect();
-        format!("{}: {}", self.names[place], steps.join(", "))
+        format!("{}: {}", self.names[index], steps.join(", "))
     }
 
     /// A legend that gives the steps and lines of each transaction in the anomaly. It is empty for
     /// Faultline's own format, in which the file names the transactions.
     pub fn legend(&self, report: &TransactionsReport) -> Vec<String> {
-        let places = match &report.found {
+        let indices = match &report.found {
             _ if self.format == OWN_FORMAT => Vec::new(),
             Some(Anomaly::Read { reader, .. }) => vec![*reader],
             Some(Anomaly::Cycle(cycle)) => cycle.iter().map(|step| step.first).collect(),
             None => Vec::new(),
         };
-        let entry = |place| {
-            let source: &Source = self.sources.get(place)?;
-            Some(format!("{} ({})", self.label(place), source.lines()))
+        let entry = |index| {
+            let source: &Source = self.sources.get(index)?;
+            Some(format!("{} ({})", self.label(index), source.lines()))
         };
-        places.into_iter().filter_map(entry).collect()
+        indices.into_iter().filter_map(entry).collect()
     }
 }
 
@@ -378,16 +378,16 @@ fn step(step: &Value, outcome: Outcome) -> Result<Operation, String> {
     let Some([action, key, value]) = step.as_array().map(Vec::as_slice) else {
         return Err("expected an operation such as [\"r\",\"x\",1]".to_owned());
     };
-    let written = |value| scalar(value).ok_or_else(|| refusal("value", value, SCALARS));
+    let to_stored = |value| scalar(value).ok_or_else(|| refusal("value", value, SCALARS));
     let action = match action.as_str().unwrap_or_default() {
         "r" | "read" => Action::Read(match value {
             Value::Null if outcome == Outcome::Unknown => None,
             Value::Null => Some(Vec::new()),
-            Value::Array(list) => Some(list.iter().map(written).collect::<Result<_, _>>()?),
-            value => Some(vec![written(value)?]),
+            Value::Array(list) => Some(list.iter().map(to_stored).collect::<Result<_, _>>()?),
+            value => Some(vec![to_stored(value)?]),
         }),
-        "w" | "write" => Action::Write(written(value)?),
-        "a" | "append" => Action::Append(written(value)?),
+        "w" | "write" => Action::Write(to_stored(value)?),
+        "a" | "append" => Action::Append(to_stored(value)?),
         _ => return Err(refusal("operation type", action, "r, w, a")),
     };
     let key = match key {

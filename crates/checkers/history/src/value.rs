@@ -17,11 +17,13 @@ pub fn scalar(value: &Value) -> Option<String> {
     }
 }
 
+/// Reads the field `part` as a whole number of at least `from`, or returns an error message.
 pub fn whole(part: &str, value: &Value, from: u64) -> Result<u64, String> {
     let number = value.as_u64().filter(|number| *number >= from);
     number.ok_or_else(|| refusal(part, value, &format!("a whole number of at least {from}")))
 }
 
+/// The error message for a field, `part`, whose value is not among those `allowed`.
 pub fn refusal(part: &str, value: &Value, allowed: &str) -> String {
     format!("{part} is {}; allowed: {allowed}", brief(value))
 }
@@ -31,14 +33,15 @@ pub fn brief(value: &Value) -> String {
     shortened(value.to_string())
 }
 
+/// The text, with the middle left out if it is long.
 pub fn shortened(text: String) -> String {
-    const SHOWN: usize = 40;
+    const CHARS_PER_END: usize = 40;
     let length = text.chars().count();
-    if length <= 2 * SHOWN {
+    if length <= 2 * CHARS_PER_END {
         return text;
     }
-    let begin: String = text.chars().take(SHOWN).collect();
-    let end: String = text.chars().skip(length - SHOWN).collect();
+    let begin: String = text.chars().take(CHARS_PER_END).collect();
+    let end: String = text.chars().skip(length - CHARS_PER_END).collect();
     format!("{begin}...{end} ({length} characters)")
 }
 

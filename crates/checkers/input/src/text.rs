@@ -96,14 +96,14 @@ impl Encoding {
     }
 
     fn decode(self, bytes: &[u8]) -> Result<String, TextError> {
-        let after = |valid: &[u8]| TextError {
+        let error_after = |valid: &[u8]| TextError {
             line: valid.split(|byte| *byte == b'\n').count(),
         };
         let unit = match self {
             Self::Utf8 => {
                 return str::from_utf8(bytes)
                     .map(normalize)
-                    .map_err(|error| after(&bytes[..error.valid_up_to()]));
+                    .map_err(|error| error_after(&bytes[..error.valid_up_to()]));
             }
             Self::Utf16Le => u16::from_le_bytes,
             Self::Utf16Be => u16::from_be_bytes,
@@ -113,11 +113,11 @@ impl Encoding {
         for character in char::decode_utf16(pairs.iter().copied().map(unit)) {
             // Zeros mean UTF-32 or a binary file.
             let character = character.ok().filter(|c| *c != '\0');
-            text.push(character.ok_or_else(|| after(text.as_bytes()))?);
+            text.push(character.ok_or_else(|| error_after(text.as_bytes()))?);
         }
         match rest {
             [] => Ok(normalize(&text)),
-            _ => Err(after(text.as_bytes())),
+            _ => Err(error_after(text.as_bytes())),
         }
     }
 }

@@ -92,7 +92,7 @@ impl Anomaly {
         let count = |kind| cycle.iter().filter(|edge| edge.kind == kind).count();
         // Whether the cycle has an edge of this kind followed by an anti-dependency on the same
         // key.
-        let also = |kind| {
+        let precedes_rw = |kind| {
             let mut pairs = cycle.iter().zip(cycle.iter().cycle().skip(1));
             pairs.any(|(into, out)| {
                 into.kind == kind && out.kind == ReadWrite && into.key == out.key
@@ -101,7 +101,7 @@ impl Anomaly {
         Some(match self.name() {
             "G0" => "dirty write",
             "G1c" => "circular information flow",
-            "G-single" if also(WriteWrite) => "lost update",
+            "G-single" if precedes_rw(WriteWrite) => "lost update",
             "G-single" => "read skew",
             "G2" => "write skew",
             "G-nonadjacent" if count(WriteRead) == count(ReadWrite) => "long fork",

@@ -40,7 +40,7 @@ pub struct Graph {
     /// For each point, the number of the last walk (call of `path_against`) that reached it, and
     /// the rule that the walk followed to get there.
     reached: Vec<(usize, usize)>,
-    walks: usize,
+    walk_count: usize,
     /// The number of rules and points visited, for the work budget.
     pub work: usize,
 }
@@ -54,7 +54,7 @@ impl Graph {
             links: rules.iter().enumerate().map(link).collect(),
             heads,
             reached: vec![(0, 0); points],
-            walks: 0,
+            walk_count: 0,
             work: rules.len(),
             rules,
         }
@@ -85,35 +85,35 @@ impl Graph {
     /// run backwards. If there is a cycle, the error lists the rules that lead to one.
     pub fn sorted(&mut self, deadlines: &[u64]) -> Result<Vec<usize>, Vec<usize>> {
         self.work += self.rules.len();
-        let mut waits_for = vec![0_usize; deadlines.len()];
+        let mut successors_left = vec![0_usize; deadlines.len()];
         for rule in &self.rules {
-            waits_for[rule.before] += 1;
+            successors_left[rule.before] += 1;
         }
-        let mut free = BinaryHeap::new();
+        let mut ready = BinaryHeap::new();
         for (number, rule) in self.rules.iter().enumerate() {
-            if waits_for[rule.after] == 0 && self.heads[rule.after] == number {
-                free.push((deadlines[rule.after], rule.after));
+            if successors_left[rule.after] == 0 && self.heads[rule.after] == number {
+                ready.push((deadlines[rule.after], rule.after));
             }
         }
         let mut sorted = Vec::new();
-        while let Some((_, point)) = free.pop() {
+        while let Some((_, point)) = ready.pop() {
             sorted.push(point);
             let mut number = self.heads[point];
             while let Some(&Rule { before, .. }) = self.rules.get(number) {
-                waits_for[before] -= 1;
-                if waits_for[before] == 0 {
-                    free.push((deadlines[before], before));
+                successors_left[before] -= 1;
+                if successors_left[before] == 0 {
+                    ready.push((deadlines[before], before));
                 }
                 number = self.links[number];
             }
         }
         sorted.reverse();
-        let is_left = |number: &usize| waits_for[self.rules[*number].after] > 0;
-        let left: Vec<usize> = (0..self.rules.len()).filter(is_left).collect();
-        if left.is_empty() {
+        let is_unsorted = |number: &usize| successors_left[self.rules[*number].after] > 0;
+        let unsorted: Vec<usize> = (0..self.rules.len()).filter(is_unsorted).collect();
+        if unsorted.is_empty() {
             Ok(sorted)
         } else {
-            Err(left)
+            Err(unsorted)
         }
     }
 
@@ -125,28 +125,28 @@ impl Graph {
         // The suspects lead to a cycle. Sorting them in reverse leaves only those that can also be
         // reached from a cycle, which are usually few.
         let reversed = suspects.iter().map(|number| self.rules[*number].reversed());
-        let left = Self::new(points, reversed.collect()).sorted(deadlines);
-        let left = left.err().unwrap_or_default();
-        let rules: Vec<Rule> = left
+        let unsorted = Self::new(points, reversed.collect()).sorted(deadlines);
+        let unsorted = unsorted.err().unwrap_or_default();
+        let rules: Vec<Rule> = unsorted
             .iter()
             .map(|index| self.rules[suspects[*index]])
             .collect();
-        let mut first = Self::new(points, Vec::new());
-        let mut cyclic = rules.len();
-        while first.rules.len() + 1 < cyclic {
-            let acyclic = first.rules.len();
-            let middle = acyclic.midpoint(cyclic);
-            for rule in &rules[acyclic..middle] {
-                first.push(*rule);
+        let mut prefix = Self::new(points, Vec::new());
+        let mut cyclic_len = rules.len();
+        while prefix.rules.len() + 1 < cyclic_len {
+            let acyclic_len = prefix.rules.len();
+            let middle = acyclic_len.midpoint(cyclic_len);
+            for rule in &rules[acyclic_len..middle] {
+                prefix.push(*rule);
             }
-            if first.sorted(deadlines).is_err() {
-                cyclic = middle;
-                first.truncate(acyclic);
+            if prefix.sorted(deadlines).is_err() {
+                cyclic_len = middle;
+                prefix.truncate(acyclic_len);
             }
         }
-        let closing = rules[cyclic - 1];
-        let path = first.path_against(closing, &|_| true, &|_, rule| rule.why.is_some());
-        self.work += 2 * suspects.len() + first.work;
+        let closing = rules[cyclic_len - 1];
+        let path = prefix.path_against(closing, &|_| true, &|_, rule| rule.why.is_some());
+        self.work += 2 * suspects.len() + prefix.work;
         let path = path.into_iter().flatten().map(|number| rules[number]);
         path.chain([closing]).collect()
     }
@@ -160,14 +160,14 @@ impl Graph {
         within: &dyn Fn(usize) -> bool,
         counts: &dyn Fn(usize, &Rule) -> bool,
     ) -> Option<Vec<usize>> {
-        self.walks += 1;
+        self.walk_count += 1;
         let mut queue = VecDeque::from([(rule.before, NONE)]);
         while !self.has_reached(rule.after) {
-            let (point, by) = queue.pop_front()?;
+            let (point, via_rule) = queue.pop_front()?;
             if self.has_reached(point) {
                 continue;
             }
-            self.reached[point] = (self.walks, by);
+            self.reached[point] = (self.walk_count, via_rule);
             let mut number = self.heads[point];
             while let Some(step) = self.rules.get(number) {
                 self.work += 1;
@@ -193,6 +193,6 @@ impl Graph {
 
     /// Whether the last call of `path_against` visited this point.
     pub fn has_reached(&self, point: usize) -> bool {
-        self.reached[point].0 == self.walks
+        self.reached[point].0 == self.walk_count
     }
 }

@@ -149,8 +149,8 @@ impl Verdict {
     /// Merges in the verdict on another reading (possible interpretation) of the history. A level
     /// allows the history if it allows either reading.
     fn add(&mut self, other: Self) {
-        let sure = |verdict: &Self| verdict.allowed.map(|allowed| allowed == Some(true));
-        if self.anomaly.is_none() || sure(&other) > sure(self) {
+        let known_allowed = |verdict: &Self| verdict.allowed.map(|allowed| allowed == Some(true));
+        if self.anomaly.is_none() || known_allowed(&other) > known_allowed(self) {
             self.anomaly = other.anomaly;
         }
         for (allowed, other) in self.allowed.iter_mut().zip(other.allowed) {
@@ -161,10 +161,10 @@ impl Verdict {
     }
 }
 
-/// The first search at each level is limited to `WORK`, or to `WORK_PER_OPERATION` for each
+/// The first search at each level is limited to `INITIAL_WORK_LIMIT`, or to `WORK_PER_OPERATION` for each
 /// operation if that is more, so that a hard level leaves time for the others. Each further round
 /// multiplies the limit by `WORK_GROWTH`.
-const WORK: usize = 1 << 16;
+const INITIAL_WORK_LIMIT: usize = 1 << 16;
 const WORK_PER_OPERATION: usize = 1 << 8;
 const WORK_GROWTH: usize = 1 << 5;
 /// The work charged per transaction for constructing a `Reading`, one interpretation of the
@@ -174,15 +174,15 @@ const READING_WORK: usize = 64;
 /// Checks which levels allow a history. Its transactions may be listed in any order.
 ///
 /// The time needed can grow exponentially with the number of writes whose order no read reveals.
-/// `go_on` is polled every few milliseconds, and the search gives up when it returns `false`.
-pub fn check(transactions: &[Transaction], go_on: &mut dyn FnMut() -> bool) -> Verdict {
+/// `should_continue` is polled every few milliseconds, and the search gives up when it returns `false`.
+pub fn check(transactions: &[Transaction], should_continue: &mut dyn FnMut() -> bool) -> Verdict {
     let history = History::new(transactions);
-    let mut budget = Budget::new(go_on);
+    let mut budget = Budget::new(should_continue);
     let operations: usize = transactions
         .iter()
         .map(|transaction| transaction.operations.len())
         .sum();
-    let mut work_max = WORK.max(operations.saturating_mul(WORK_PER_OPERATION));
+    let mut work_max = INITIAL_WORK_LIMIT.max(operations.saturating_mul(WORK_PER_OPERATION));
     let mut settled = Verdict {
         allowed: [None; 4],
         anomaly: None,
@@ -257,8 +257,8 @@ fn check_reading(
         Level::Serializable,
         Level::SnapshotIsolation,
     ] {
-        let place = level as usize;
-        if verdict.allowed[place].is_some() {
+        let index = level as usize;
+        if verdict.allowed[index].is_some() {
             continue;
         }
         let found = match &reading.internal {
@@ -267,10 +267,10 @@ fn check_reading(
             _ => search(transactions, reading, level, work_max, budget),
         };
         match found {
-            Found::Order => verdict.allowed[..=place].fill(Some(true)),
+            Found::Order => verdict.allowed[..=index].fill(Some(true)),
             Found::GaveUp => {}
             Found::Nothing(anomaly) => {
-                verdict.allowed[place..].fill(Some(false));
+                verdict.allowed[index..].fill(Some(false));
                 verdict.anomaly = Some(anomaly);
             }
         }

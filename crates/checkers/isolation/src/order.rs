@@ -25,8 +25,8 @@ impl Order {
     /// Starts from the graph's sorted points.
     pub fn new(graph: Graph, points: Vec<usize>) -> Self {
         let mut places = vec![0; graph.points()];
-        for (place, point) in points.iter().enumerate() {
-            places[*point] = place;
+        for (position, point) in points.iter().enumerate() {
+            places[*point] = position;
         }
         Self {
             graph,
@@ -61,9 +61,9 @@ impl Order {
         let between = self.points[first..=last].iter();
         let (moved, passed): (Vec<usize>, Vec<usize>) =
             between.partition(|point| self.graph.has_reached(**point));
-        for (place, point) in (first..).zip(moved.into_iter().chain(passed)) {
-            self.points[place] = point;
-            self.places[point] = place;
+        for (position, point) in (first..).zip(moved.into_iter().chain(passed)) {
+            self.points[position] = point;
+            self.places[point] = position;
         }
         self.graph.work += last - first;
         self.graph.push(rule);

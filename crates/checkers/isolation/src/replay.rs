@@ -14,9 +14,9 @@ pub struct Replay<'a> {
     level: Level,
     points: Points,
     /// How many points have run.
-    done: usize,
+    replayed: usize,
     /// The transactions that have written each key so far, in order.
-    written: Vec<Vec<usize>>,
+    writers_so_far: Vec<Vec<usize>>,
     /// The number of points, reads and writers visited, for the work budget.
     pub work: usize,
 }
@@ -27,22 +27,22 @@ impl<'a> Replay<'a> {
             reading,
             level,
             points: Points::new(level),
-            done: 0,
-            written: vec![vec![reading.committed.len()]; reading.writers.len()],
+            replayed: 0,
+            writers_so_far: vec![vec![reading.committed.len()]; reading.writers.len()],
             work: 0,
         }
     }
 
     /// The point that runs next, unless all have run.
     pub fn next(&self, order: &Order) -> Option<usize> {
-        order.points.get(self.done).copied()
+        order.points.get(self.replayed).copied()
     }
 
     /// Runs the next point. On a violation, the error lists the repairs: rules that this order
     /// breaks, at least one of which holds in every allowed order.
     pub fn step(&mut self, order: &Order) -> Result<(), Vec<Rule>> {
         self.work += 1;
-        let point = order.points[self.done];
+        let point = order.points[self.replayed];
         let transaction = self.points.transaction(point);
         if point == self.points.begin(transaction) {
             for read in self.reading.reads_of(transaction) {
@@ -56,19 +56,19 @@ impl<'a> Replay<'a> {
             }
         }
         for key in keys {
-            self.written[*key].push(transaction);
+            self.writers_so_far[*key].push(transaction);
         }
-        self.done += 1;
+        self.replayed += 1;
         Ok(())
     }
 
     /// Undoes the replay of `point` and everything after it, so that the order can change from
     /// there.
     pub fn rewind(&mut self, point: usize, order: &Order) {
-        while self.done > order.places[point] {
-            self.done -= 1;
-            for key in self.keys_written_at(order.points[self.done]) {
-                self.written[*key].pop();
+        while self.replayed > order.places[point] {
+            self.replayed -= 1;
+            for key in self.keys_written_at(order.points[self.replayed]) {
+                self.writers_so_far[*key].pop();
             }
         }
     }
@@ -86,23 +86,28 @@ impl<'a> Replay<'a> {
     fn check_read(&mut self, read: &Read, order: &Order) -> Result<(), Vec<Rule>> {
         self.work += 1;
         let points = self.points;
-        let written = &self.written[read.key];
+        let writers_so_far = &self.writers_so_far[read.key];
         let is_source = |writer: &usize| read.from.binary_search(writer).is_ok();
-        if written.last().is_some_and(is_source) {
+        if writers_so_far.last().is_some_and(is_source) {
             return Ok(());
         }
         self.work += read.from.len();
         let why = |kind| Some((kind, Some(read.key)));
-        let seen = |writer: &usize| points.rule(*writer, read.reader, why(WriteRead));
-        let place = |writer: &usize| order.places[points.commit(*writer)];
-        let earlier = read.from.iter().map(place).filter(|at| *at < self.done);
+        let read_dependency = |writer: &usize| points.rule(*writer, read.reader, why(WriteRead));
+        let commit_position = |writer: &usize| order.places[points.commit(*writer)];
+        let earlier = read
+            .from
+            .iter()
+            .map(commit_position)
+            .filter(|at| *at < self.replayed);
         let Some(latest) = earlier.max() else {
-            return Err(read.from.iter().map(seen).collect());
+            return Err(read.from.iter().map(read_dependency).collect());
         };
         if self.level == Level::ReadCommitted {
             return Ok(());
         }
-        let overwriter = written[written.partition_point(|writer| place(writer) <= latest)];
+        let overwriter = writers_so_far
+            [writers_so_far.partition_point(|writer| commit_position(writer) <= latest)];
         let mut repairs = vec![Rule {
             before: points.begin(read.reader),
             after: points.commit(overwriter),
@@ -111,10 +116,10 @@ impl<'a> Replay<'a> {
         let initial = self.reading.committed.len();
         let writers = read.from.iter().filter(|writer| **writer != initial);
         repairs.extend(writers.map(|writer| {
-            if place(writer) <= latest {
+            if commit_position(writer) <= latest {
                 points.rule(overwriter, *writer, why(WriteWrite))
             } else {
-                seen(writer)
+                read_dependency(writer)
             }
         }));
         Err(repairs)
@@ -127,7 +132,7 @@ impl<'a> Replay<'a> {
             self.points
                 .rule(first, second, Some((WriteWrite, Some(key))))
         };
-        match self.written[key].last() {
+        match self.writers_so_far[key].last() {
             Some(&last) if !order.keeps(&rule(last, writer)) => {
                 Err(vec![rule(last, writer), rule(writer, last)])
             }

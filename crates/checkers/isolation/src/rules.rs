@@ -44,13 +44,13 @@ impl Points {
 
 /// The time by which each point had happened, or `u64::MAX` if that is unknown. After the
 /// transactions' points come those of a virtual initial transaction that wrote every key first,
-/// then one point per key (see [`unread`]), then one per transaction end (see [`in_time`]).
+/// then one point per key (see [`unread_write_rules`]), then one per transaction end (see [`in_time`]).
 pub fn deadlines(points: Points, transactions: &[Transaction], reading: &Reading) -> Vec<u64> {
     let count = points.begin(transactions.len() + 1) + reading.writers.len() + transactions.len();
     let mut deadlines = vec![u64::MAX; count];
-    for (place, transaction) in transactions.iter().enumerate() {
+    for (index, transaction) in transactions.iter().enumerate() {
         if let (Outcome::Committed, Some(end)) = (transaction.outcome, transaction.end) {
-            deadlines[points.begin(place)..=points.commit(place)].fill(end);
+            deadlines[points.begin(index)..=points.commit(index)].fill(end);
         }
     }
     deadlines
@@ -88,7 +88,7 @@ pub fn known(transactions: &[Transaction], reading: &Reading, level: Level) -> V
         }
     }
     if level > Level::ReadCommitted {
-        rules.extend(overwritten(points, reading));
+        rules.extend(anti_dependencies(points, reading));
     }
     if level == Level::Strict {
         rules.extend(in_time(points, transactions, reading, &|transaction| {
@@ -96,14 +96,14 @@ pub fn known(transactions: &[Transaction], reading: &Reading, level: Level) -> V
         }));
     }
     if level > Level::ReadCommitted {
-        rules.extend(unread(points, reading));
+        rules.extend(unread_write_rules(points, reading));
     }
     rules
 }
 
 /// Anti-dependencies: the reader of a version precedes that version's next writer. The next writer
 /// is the next appender to a list, or a transaction that read the same version and wrote the key.
-fn overwritten(points: Points, reading: &Reading) -> Vec<Rule> {
+fn anti_dependencies(points: Points, reading: &Reading) -> Vec<Rule> {
     let initial = reading.committed.len();
     // The next writer of each version, indexed by writer and then by the key's position among that
     // writer's keys.
@@ -145,7 +145,7 @@ fn overwritten(points: Points, reading: &Reading) -> Vec<Rule> {
 /// Rules for writes whose position no read reveals. A transaction that read the longest observed
 /// prefix of a list, or an empty register, precedes the key's remaining writers. One point between
 /// the readers and the writers avoids a rule for every pair.
-fn unread(points: Points, reading: &Reading) -> Vec<Rule> {
+fn unread_write_rules(points: Points, reading: &Reading) -> Vec<Rule> {
     let initial = reading.committed.len();
     let between = |key: usize| points.begin(initial + 1) + key;
     let mut rules = Vec::new();
@@ -183,27 +183,27 @@ pub fn in_time(
     // A transaction of unknown outcome may take effect at any later time.
     let ended = ended.filter(|(_, transaction)| transaction.outcome == Outcome::Committed);
     let mut ended: Vec<(u64, usize)> = ended
-        .filter_map(|(place, transaction)| Some((transaction.end?, place)))
+        .filter_map(|(position, transaction)| Some((transaction.end?, position)))
         .collect();
     ended.sort_unstable();
-    let moment =
-        |place: usize| points.begin(transactions.len() + 1) + reading.writers.len() + place;
+    let end_point =
+        |position: usize| points.begin(transactions.len() + 1) + reading.writers.len() + position;
     let rule = |before, after, why| Rule { before, after, why };
     let mut rules = Vec::new();
-    for (place, (_, index)) in ended.iter().enumerate() {
+    for (position, (_, index)) in ended.iter().enumerate() {
         rules.push(rule(
             points.commit(*index),
-            moment(place),
+            end_point(position),
             Some((DependencyKind::Time, None)),
         ));
-        if place > 0 {
-            rules.push(rule(moment(place - 1), moment(place), None));
+        if position > 0 {
+            rules.push(rule(end_point(position - 1), end_point(position), None));
         }
     }
-    for (place, transaction) in transactions.iter().enumerate() {
+    for (position, transaction) in transactions.iter().enumerate() {
         let before = ended.partition_point(|(end, _)| *end < transaction.start);
-        if is_bound(place) && before > 0 {
-            rules.push(rule(moment(before - 1), points.commit(place), None));
+        if is_bound(position) && before > 0 {
+            rules.push(rule(end_point(before - 1), points.commit(position), None));
         }
     }
     rules

@@ -19,20 +19,20 @@ use crate::rules::{Points, deadlines, in_time, known};
 use crate::versions::Reading;
 use crate::{Anomaly, Dependency, Level, Transaction};
 
-/// The work between two polls of `go_on`, which takes a few milliseconds.
+/// The work between two polls of `should_continue`, which takes a few milliseconds.
 const WORK_PER_POLL: usize = 1 << 20;
 
 /// Counts work, and polls the caller to learn when to give up.
 pub struct Budget<'a> {
-    go_on: &'a mut dyn FnMut() -> bool,
+    should_continue: &'a mut dyn FnMut() -> bool,
     work: usize,
     pub is_over: bool,
 }
 
 impl<'a> Budget<'a> {
-    pub fn new(go_on: &'a mut dyn FnMut() -> bool) -> Self {
+    pub fn new(should_continue: &'a mut dyn FnMut() -> bool) -> Self {
         Self {
-            go_on,
+            should_continue,
             work: 0,
             is_over: false,
         }
@@ -42,7 +42,7 @@ impl<'a> Budget<'a> {
         self.work += work;
         if self.work >= WORK_PER_POLL && !self.is_over {
             self.work = 0;
-            self.is_over = !(self.go_on)();
+            self.is_over = !(self.should_continue)();
         }
     }
 }
@@ -85,8 +85,8 @@ pub fn search(
         }) {
             graph.push(rule);
         }
-        if let Ok(timely) = graph.sorted(&deadlines) {
-            let mut search = Search::new(reading, level, Order::new(graph, timely));
+        if let Ok(real_time_order) = graph.sorted(&deadlines) {
+            let mut search = Search::new(reading, level, Order::new(graph, real_time_order));
             if search.run(work_max, budget).is_ok_and(|is_found| is_found) {
                 return Found::Order;
             }
@@ -165,11 +165,11 @@ impl<'a> Search<'a> {
             if budget.is_over || work_left == 0 {
                 return Ok(false);
             }
-            let stepped = self.step(point);
+            let result = self.step(point);
             let work = take(&mut self.order.graph.work) + take(&mut self.replay.work);
             budget.spend(work);
             work_left = work_left.saturating_sub(work);
-            stepped?;
+            result?;
         }
         Ok(true)
     }
@@ -183,8 +183,8 @@ impl<'a> Search<'a> {
                 return self.repair(&repairs.clone(), Some(conflict));
             }
         }
-        let stepped = self.replay.step(&self.order);
-        stepped.or_else(|repairs| self.repair(&repairs, None))
+        let result = self.replay.step(&self.order);
+        result.or_else(|repairs| self.repair(&repairs, None))
     }
 
     /// Of the repairs that the existing rules do not contradict, adds the one that moves a point
@@ -196,15 +196,17 @@ impl<'a> Search<'a> {
             (places[repairs[index].before] - places[repairs[index].after]) as u64
         });
         // The rules before the first guess hold in every allowed order.
-        let certain = self.guesses.first().copied().unwrap_or(usize::MAX);
+        let first_guess = self.guesses.first().copied().unwrap_or(usize::MAX);
         let mut chosen = None;
         let mut causes = Vec::new();
         for rule in nearest.into_iter().map(|index| repairs[index]) {
             match self
                 .order
-                .path_against(rule, &|number, _| number >= certain)
+                .path_against(rule, &|number, _| number >= first_guess)
             {
-                Some(path) => causes.extend(path.into_iter().filter(|number| *number >= certain)),
+                Some(path) => {
+                    causes.extend(path.into_iter().filter(|number| *number >= first_guess))
+                }
                 None if chosen.is_none() => chosen = Some(rule),
                 None => {
                     self.guesses.push(self.order.graph.rules.len());
@@ -229,34 +231,36 @@ impl<'a> Search<'a> {
         self.reasons.push(reason);
     }
 
-    /// Learns a clause from the conflicting rules in `blamed`. It replaces rules with their causes
+    /// Learns a clause from the conflicting rules in `conflicting`. It replaces rules with their causes
     /// until only one was added at or after the latest guess involved, then backtracks and adds the
     /// reverse of that rule. If no guess is involved, no order exists, and `cycle` is the error.
-    fn learn(&mut self, mut blamed: Vec<usize>, cycle: Vec<Rule>) -> Result<(), Vec<Rule>> {
-        let depth = |number: usize| self.guesses.partition_point(|guess| *guess <= number);
-        let (last, kept) = loop {
-            self.replay.work += blamed.len();
-            sort_by_key(&mut blamed, |_| 0);
-            blamed.dedup();
-            let Some(last) = blamed.pop() else {
+    fn learn(&mut self, mut conflicting: Vec<usize>, cycle: Vec<Rule>) -> Result<(), Vec<Rule>> {
+        let decision_level = |number: usize| self.guesses.partition_point(|guess| *guess <= number);
+        let (last, backtrack_level) = loop {
+            self.replay.work += conflicting.len();
+            sort_by_key(&mut conflicting, |_| 0);
+            conflicting.dedup();
+            let Some(last) = conflicting.pop() else {
                 return Err(cycle);
             };
-            let kept = blamed.last().map_or(0, |number| depth(*number));
-            if kept < depth(last) {
-                break (last, kept);
+            let backtrack_level = conflicting
+                .last()
+                .map_or(0, |number| decision_level(*number));
+            if backtrack_level < decision_level(last) {
+                break (last, backtrack_level);
             }
-            blamed.extend(&self.reasons[last - self.known].causes);
+            conflicting.extend(&self.reasons[last - self.known].causes);
         };
         let reversed = |number: &usize| self.order.graph.rules[*number].reversed();
         let rule = reversed(&last);
-        let repairs: Vec<Rule> = blamed.iter().map(reversed).chain([rule]).collect();
+        let repairs: Vec<Rule> = conflicting.iter().map(reversed).chain([rule]).collect();
         let conflict = self.conflicts.len();
         for repair in &repairs {
             self.watched[repair.after].push(conflict);
         }
         self.conflicts.push(Conflict { repairs, cycle });
-        let len = self.guesses[kept];
-        self.guesses.truncate(kept);
+        let len = self.guesses[backtrack_level];
+        self.guesses.truncate(backtrack_level);
         self.order.graph.truncate(len);
         self.reasons.truncate(len - self.known);
         // The order satisfied the reversed rule until `last` was added, so no earlier rules
@@ -264,7 +268,7 @@ impl<'a> Search<'a> {
         self.add(
             rule,
             Reason {
-                causes: blamed,
+                causes: conflicting,
                 conflict: Some(conflict),
             },
         );

@@ -23,7 +23,7 @@ struct Key<'a> {
 struct Observation<'a> {
     reader: usize,
     /// The read's index in its transaction.
-    place: usize,
+    operation_index: usize,
     key: usize,
     found: &'a [Value],
 }
@@ -101,13 +101,13 @@ pub type Visit<'a> = dyn FnMut(Result<Reading, Anomaly>) -> ControlFlow<()> + 'a
 
 impl<'a> History<'a> {
     pub fn new(transactions: &'a [Transaction]) -> Self {
-        let mut places: BTreeMap<&str, usize> = BTreeMap::new();
+        let mut key_indices: BTreeMap<&str, usize> = BTreeMap::new();
         let mut keys: Vec<Key> = Vec::new();
         let mut observations = vec![Vec::new(); transactions.len()];
-        for (by, transaction) in transactions.iter().enumerate() {
-            for (place, operation) in transaction.operations.iter().enumerate() {
+        for (transaction_index, transaction) in transactions.iter().enumerate() {
+            for (operation_index, operation) in transaction.operations.iter().enumerate() {
                 let name = operation.key.as_str();
-                let key = *places.entry(name).or_insert_with(|| {
+                let key = *key_indices.entry(name).or_insert_with(|| {
                     keys.push(Key {
                         name,
                         is_list: false,
@@ -119,20 +119,25 @@ impl<'a> History<'a> {
                 });
                 match &operation.action {
                     Action::Read(None) => {}
-                    Action::Read(Some(found)) => observations[by].push(Observation {
-                        reader: by,
-                        place,
-                        key,
-                        found,
-                    }),
+                    Action::Read(Some(found)) => {
+                        observations[transaction_index].push(Observation {
+                            reader: transaction_index,
+                            operation_index,
+                            key,
+                            found,
+                        })
+                    }
                     Action::Write(value) | Action::Append(value) => {
                         let key = &mut keys[key];
                         key.is_list |= matches!(operation.action, Action::Append(_));
                         key.is_in_doubt |= transaction.outcome == Outcome::Unknown;
-                        key.writes.entry(by).or_default().push((place, value));
+                        key.writes
+                            .entry(transaction_index)
+                            .or_default()
+                            .push((operation_index, value));
                         let writers = key.writers.entry(value).or_default();
-                        if writers.last() != Some(&by) {
-                            writers.push(by);
+                        if writers.last() != Some(&transaction_index) {
+                            writers.push(transaction_index);
                         }
                     }
                 }
@@ -208,9 +213,11 @@ impl<'a> History<'a> {
                 for value in &observation.found[shared..] {
                     let writers = self.keys[observation.key].writers.get(value.as_str());
                     let writers = writers.into_iter().flatten().copied();
-                    let is_aborted =
-                        |by: &usize| self.transactions[*by].outcome == Outcome::Aborted;
-                    let writers: Vec<usize> = writers.filter(|by| !is_aborted(by)).collect();
+                    let is_aborted = |candidate: &usize| {
+                        self.transactions[*candidate].outcome == Outcome::Aborted
+                    };
+                    let writers: Vec<usize> =
+                        writers.filter(|candidate| !is_aborted(candidate)).collect();
                     if attribution == Attribution::Certain && writers.len() > 1 {
                         continue;
                     }
@@ -265,14 +272,19 @@ impl<'a> History<'a> {
 
     /// The anomaly for a read of a value that is not the final write of any other committed
     /// transaction.
-    fn wrong_value(&self, committed: &[bool], observation: Observation, value: &str) -> Anomaly {
+    fn wrong_value_anomaly(
+        &self,
+        committed: &[bool],
+        observation: Observation,
+        value: &str,
+    ) -> Anomaly {
         let writers = self.keys[observation.key].writers.get(value);
         let writers = writers.map_or(&[][..], Vec::as_slice);
         let fault = if writers.is_empty() {
             ReadFault::Unwritten
         } else if writers
             .iter()
-            .any(|by| *by != observation.reader && committed[*by])
+            .any(|writer| *writer != observation.reader && committed[*writer])
         {
             ReadFault::Intermediate
         } else if writers.contains(&observation.reader) {
@@ -284,28 +296,28 @@ impl<'a> History<'a> {
     }
 
     /// Finds a read that contradicts its own transaction's earlier read or write.
-    fn internal(&self, committed: &[bool]) -> Option<Anomaly> {
+    fn internal_inconsistency(&self, committed: &[bool]) -> Option<Anomaly> {
         let transactions = self.transactions.iter().enumerate();
         transactions
-            .filter(|(by, _)| committed[*by])
+            .filter(|(index, _)| committed[*index])
             .find_map(|(reader, transaction)| {
                 // For each key, the value that the transaction last saw or wrote, and its appends
                 // since.
                 let mut known: BTreeMap<&str, (Option<&[Value]>, Vec<&Value>)> = BTreeMap::new();
-                let wrong = transaction.operations.iter().find(|operation| {
-                    let (held, added) = known.entry(&operation.key).or_default();
+                let inconsistent = transaction.operations.iter().find(|operation| {
+                    let (value_seen, appended_since) = known.entry(&operation.key).or_default();
                     match &operation.action {
                         Action::Read(None) => {}
-                        Action::Write(value) => *held = Some(std::slice::from_ref(value)),
-                        Action::Append(value) => added.push(value),
+                        Action::Write(value) => *value_seen = Some(std::slice::from_ref(value)),
+                        Action::Append(value) => appended_since.push(value),
                         Action::Read(Some(found)) => {
-                            let before = found.len().checked_sub(added.len());
+                            let before = found.len().checked_sub(appended_since.len());
                             let fits = before.is_some_and(|before| {
-                                held.is_none_or(|held| *held == found[..before])
-                                    && found[before..].iter().eq(added.iter().copied())
+                                value_seen.is_none_or(|value_seen| *value_seen == found[..before])
+                                    && found[before..].iter().eq(appended_since.iter().copied())
                             });
-                            *held = Some(found.as_slice());
-                            *added = Vec::new();
+                            *value_seen = Some(found.as_slice());
+                            *appended_since = Vec::new();
                             return !fits;
                         }
                     }
@@ -313,7 +325,7 @@ impl<'a> History<'a> {
                 })?;
                 Some(Anomaly::Read {
                     reader,
-                    key: wrong.key.clone(),
+                    key: inconsistent.key.clone(),
                     fault: ReadFault::Internal,
                 })
             })
@@ -342,15 +354,15 @@ impl ListAttribution<'_, '_> {
                 at = 0;
                 continue;
             };
-            let next = self.next(key, &observation.found[at..]);
+            let next = self.next_appenders(key, &observation.found[at..]);
             let Some((last, others)) = next.split_last() else {
-                return visit(Err(self.torn(observation, at)));
+                return visit(Err(self.unmatched_element_anomaly(observation, at)));
             };
-            let length = |by: &usize| self.history.keys[key].writes[by].len();
-            for by in others {
+            let length = |writer: &usize| self.history.keys[key].writes[writer].len();
+            for writer in others {
                 let mut other = self.clone();
-                other.begins.insert((key, *by), at);
-                other.attribute(key, at + length(by), visit)?;
+                other.begins.insert((key, *writer), at);
+                other.attribute(key, at + length(writer), visit)?;
             }
             self.begins.insert((key, *last), at);
             at += length(last);
@@ -359,36 +371,37 @@ impl ListAttribution<'_, '_> {
     }
 
     /// The transactions whose appends could be the start of `list`.
-    fn next(&self, key: usize, list: &[Value]) -> Vec<usize> {
+    fn next_appenders(&self, key: usize, list: &[Value]) -> Vec<usize> {
         let Key {
             writes, writers, ..
         } = &self.history.keys[key];
         let writers = writers.get(list[0].as_str()).into_iter().flatten().copied();
-        let fits = |by: &usize| {
-            let mut values = writes[by].iter().zip(list);
-            self.committed[*by]
-                && !self.begins.contains_key(&(key, *by))
+        let fits = |writer: &usize| {
+            let mut values = writes[writer].iter().zip(list);
+            self.committed[*writer]
+                && !self.begins.contains_key(&(key, *writer))
                 && values.all(|((_, value), found)| value == found)
         };
         writers.filter(fits).collect()
     }
 
     /// The anomaly when no transaction's appends match at position `at`.
-    fn torn(&self, observation: Observation, at: usize) -> Anomaly {
+    fn unmatched_element_anomaly(&self, observation: Observation, at: usize) -> Anomaly {
         let value = observation.found[at].as_str();
         let writers = self.history.keys[observation.key].writers.get(value);
-        if writers.is_some_and(|writers| writers.iter().any(|by| self.committed[*by])) {
+        if writers.is_some_and(|writers| writers.iter().any(|writer| self.committed[*writer])) {
             self.history.fault(observation, ReadFault::Torn)
         } else {
-            self.history.wrong_value(self.committed, observation, value)
+            self.history
+                .wrong_value_anomaly(self.committed, observation, value)
         }
     }
 
     fn reading(&self) -> Result<Reading, Anomaly> {
         let keys = self.history.keys.iter().enumerate();
         let writers: Vec<Writers> = keys
-            .map(|(place, key)| {
-                let begin = |by: &usize| self.begins.get(&(place, *by));
+            .map(|(key_index, key)| {
+                let begin = |by: &usize| self.begins.get(&(key_index, *by));
                 let writers = key.writes.keys().copied();
                 let mut all: Vec<usize> = writers.filter(|by| self.committed[*by]).collect();
                 sort_by_key(&mut all, |by| begin(&by).map_or(u64::MAX, |at| *at as u64));
@@ -408,17 +421,17 @@ impl ListAttribution<'_, '_> {
         }
         let mut reads = Vec::new();
         let mut first_reads = Vec::new();
-        let mut internal = self.history.internal(self.committed);
+        let mut internal = self.history.internal_inconsistency(self.committed);
         for observation in self.history.observations(self.committed) {
-            if self.misses_own(observation) {
+            if self.misses_own_appends(observation) {
                 internal = Some(self.history.fault(observation, ReadFault::Internal));
             }
             let from = match observation.found {
                 [] => vec![self.committed.len()],
                 _ if self.history.keys[observation.key].is_list => {
-                    self.appended(observation, &writers[observation.key])?
+                    self.last_appender(observation, &writers[observation.key])?
                 }
-                [value] => self.written(observation, value)?,
+                [value] => self.register_writers(observation, value)?,
                 _ => return Err(self.history.fault(observation, ReadFault::Unwritten)),
             };
             if !from.contains(&observation.reader) {
@@ -441,33 +454,39 @@ impl ListAttribution<'_, '_> {
     }
 
     /// The number of elements that the reader had appended before this read.
-    fn own(&self, observation: Observation) -> usize {
+    fn own_append_count(&self, observation: Observation) -> usize {
         let key = &self.history.keys[observation.key];
         let writes = key.writes.get(&observation.reader).filter(|_| key.is_list);
-        let is_before = |(place, _): &(usize, &str)| *place < observation.place;
+        let is_before =
+            |(operation_index, _): &(usize, &str)| *operation_index < observation.operation_index;
         writes.map_or(0, |writes| writes.partition_point(is_before))
     }
 
     /// Whether an observed list lacks the reader's own earlier appends.
-    fn misses_own(&self, observation: Observation) -> bool {
-        let own = self.own(observation);
+    fn misses_own_appends(&self, observation: Observation) -> bool {
+        let own_appends = self.own_append_count(observation);
         let begin = self.begins.get(&(observation.key, observation.reader));
-        own > 0 && begin.is_none_or(|begin| begin + own > observation.found.len())
+        own_appends > 0 && begin.is_none_or(|begin| begin + own_appends > observation.found.len())
     }
 
     /// The transaction that appended the last element of an observed list.
-    fn appended(&self, observation: Observation, writers: &Writers) -> Result<Vec<usize>, Anomaly> {
+    fn last_appender(
+        &self,
+        observation: Observation,
+        writers: &Writers,
+    ) -> Result<Vec<usize>, Anomaly> {
         let Observation { reader, key, .. } = observation;
         let writes = &self.history.keys[key].writes;
         let length = observation.found.len();
-        let begin = |by: usize| self.begins[&(key, by)];
+        let begin = |writer: usize| self.begins[&(key, writer)];
         if let Some(begin) = self.begins.get(&(key, reader))
-            && begin + self.own(observation) < length.min(begin + writes[&reader].len())
+            && begin + self.own_append_count(observation)
+                < length.min(begin + writes[&reader].len())
         {
             return Err(self.history.fault(observation, ReadFault::Future));
         }
         let ordered = &writers.all[..writers.ordered];
-        let last = ordered[ordered.partition_point(|by| begin(*by) < length) - 1];
+        let last = ordered[ordered.partition_point(|writer| begin(*writer) < length) - 1];
         if last != reader && begin(last) + writes[&last].len() > length {
             return Err(self.history.fault(observation, ReadFault::Intermediate));
         }
@@ -475,23 +494,30 @@ impl ListAttribution<'_, '_> {
     }
 
     /// The possible writers of a value that was read from a register.
-    fn written(&self, observation: Observation, value: &str) -> Result<Vec<usize>, Anomaly> {
+    fn register_writers(
+        &self,
+        observation: Observation,
+        value: &str,
+    ) -> Result<Vec<usize>, Anomaly> {
         let Key {
             writes, writers, ..
         } = &self.history.keys[observation.key];
-        let own = writes.get(&observation.reader).into_iter().flatten();
-        let mut own = own.take_while(|(place, _)| *place < observation.place);
-        if own.any(|(_, written)| *written == value) {
+        let own_writes = writes.get(&observation.reader).into_iter().flatten();
+        let mut own_writes = own_writes
+            .take_while(|(operation_index, _)| *operation_index < observation.operation_index);
+        if own_writes.any(|(_, written)| *written == value) {
             return Ok(vec![observation.reader]);
         }
-        let is_final_writer = |by: &usize| {
-            let last = writes[by].last().map(|(_, last)| *last);
-            *by != observation.reader && self.committed[*by] && last == Some(value)
+        let is_final_writer = |writer: &usize| {
+            let last = writes[writer].last().map(|(_, last)| *last);
+            *writer != observation.reader && self.committed[*writer] && last == Some(value)
         };
         let writers = writers.get(value).into_iter().flatten().copied();
         let from: Vec<usize> = writers.filter(is_final_writer).collect();
         if from.is_empty() {
-            Err(self.history.wrong_value(self.committed, observation, value))
+            Err(self
+                .history
+                .wrong_value_anomaly(self.committed, observation, value))
         } else {
             Ok(from)
         }

@@ -45,14 +45,14 @@ pub struct Incremental {
     /// How many keys are undecided.
     undecided: usize,
     /// The index of the first operation whose response is known to violate linearizability.
-    unexplained: Option<usize>,
+    first_violation: Option<usize>,
     work: u64,
 }
 
 /// An operation that has begun, and has been neither answered nor abandoned.
 #[derive(Clone, Debug)]
 struct InFlight {
-    place: usize,
+    operation_index: usize,
     key: usize,
     /// The index of its start among the key's events.
     start: usize,
@@ -66,7 +66,7 @@ struct Key {
     /// The events since the start of the oldest pending operation.
     events: VecDeque<Event>,
     /// The number of earlier events, which have been discarded.
-    forgotten: usize,
+    discarded: usize,
     /// The state of the search after the last event.
     sweep: Sweep,
     unanswered: Unanswered,
@@ -80,12 +80,12 @@ enum Event {
     Abandoned,
     /// The start of a completed operation, whose response is the event at index `response`.
     Start {
-        place: usize,
+        operation_index: usize,
         effect: Effect,
         response: usize,
     },
     Response {
-        place: usize,
+        operation_index: usize,
         /// How many operations had begun by then.
         begun: usize,
         /// The unanswered operations that had taken effect in every possible order by this
@@ -104,7 +104,7 @@ impl Incremental {
             in_flight: Vec::new(),
             begun: 0,
             undecided: 0,
-            unexplained: None,
+            first_violation: None,
             work: 0,
         }
     }
@@ -112,31 +112,31 @@ impl Incremental {
     /// Records an invocation, ignoring any result in `action`. Returns the operation's index in the
     /// history, from 0.
     pub fn begin(&mut self, key: &str, action: &Action) -> usize {
-        let place = self.begun;
+        let operation_index = self.begun;
         self.begun += 1;
-        if self.unexplained.is_some() {
-            return place;
+        if self.first_violation.is_some() {
+            return operation_index;
         }
         let index = self.index_of(key);
         let effect = Effect::new(action).unanswered();
         let key = &mut self.keys[index];
         if let Some(effect) = &effect {
-            key.unanswered.insert((effect.clone(), place));
+            key.unanswered.insert((effect.clone(), operation_index));
         }
         self.in_flight.push(InFlight {
-            place,
+            operation_index,
             key: index,
-            start: key.forgotten + key.events.len(),
+            start: key.discarded + key.events.len(),
             effect,
         });
         key.events.push_back(Event::Waiting(key.sweep.clone()));
-        place
+        operation_index
     }
 
-    /// Records the response in `action` for the operation at index `place`. Does nothing unless
+    /// Records the response in `action` for the operation at index `operation_index`. Does nothing unless
     /// that operation is pending.
-    pub fn end(&mut self, place: usize, action: &Action) {
-        let Some(operation) = self.take(place) else {
+    pub fn end(&mut self, operation_index: usize, action: &Action) {
+        let Some(operation) = self.take(operation_index) else {
             return;
         };
         let key = &mut self.keys[operation.key];
@@ -144,19 +144,19 @@ impl Incremental {
         key.process_response(operation, Effect::new(action), self.begun, &mut self.work);
         self.undecided += usize::from(key.sweep.is_undecided());
         if key.sweep.is_refuted() {
-            self.unexplained = Some(place);
+            self.first_violation = Some(operation_index);
             // No later event can change the verdict.
             (self.keys, self.by_name, self.in_flight) = Default::default();
         }
     }
 
-    /// Marks the operation at index `place` as indeterminate, as after a timeout: it will get no
+    /// Marks the operation at index `operation_index` as indeterminate, as after a timeout: it will get no
     /// response, but may still take effect at any time.
-    pub fn abandon(&mut self, place: usize) {
-        if let Some(operation) = self.take(place) {
+    pub fn abandon(&mut self, operation_index: usize) {
+        if let Some(operation) = self.take(operation_index) {
             let key = &mut self.keys[operation.key];
-            key.events[operation.start - key.forgotten] = Event::Abandoned;
-            key.forget();
+            key.events[operation.start - key.discarded] = Event::Abandoned;
+            key.discard_old_events();
         }
     }
 
@@ -166,7 +166,7 @@ impl Incremental {
     /// search drops some candidate orders. If all the remaining ones fail, the verdict is
     /// undecided, and [`check`](crate::check) may still settle it from the whole history.
     pub fn verdict(&self) -> Verdict {
-        match self.unexplained {
+        match self.first_violation {
             Some(operation) => Verdict::NotLinearizable {
                 operation,
                 is_first: self.undecided == 0,
@@ -184,15 +184,16 @@ impl Incremental {
 
     /// The approximate size of a clone in bytes.
     pub fn size_bytes(&self) -> usize {
-        let of_key = |key: &Key| {
+        let key_size = |key: &Key| {
             size_of::<Key>()
                 + key.events.len() * size_of::<Event>()
                 + key.unanswered.len() * size_of::<(Effect, usize)>()
                 + key.sweep.size_bytes()
         };
-        let waiting = |operation: &InFlight| self.keys[operation.key].sweep.size_bytes();
-        let keys = self.keys.iter().map(of_key);
-        keys.chain(self.in_flight.iter().map(waiting)).sum()
+        let saved_sweep_size = |operation: &InFlight| self.keys[operation.key].sweep.size_bytes();
+        let keys = self.keys.iter().map(key_size);
+        keys.chain(self.in_flight.iter().map(saved_sweep_size))
+            .sum()
     }
 
     fn index_of(&mut self, name: &str) -> usize {
@@ -204,7 +205,7 @@ impl Incremental {
                 self.keys.push(Key {
                     name: name.to_owned(),
                     events: VecDeque::new(),
-                    forgotten: 0,
+                    discarded: 0,
                     sweep: Sweep::new((self.model == Model::Kv).then(|| "".into())),
                     unanswered: Unanswered::new(),
                 });
@@ -213,10 +214,10 @@ impl Incremental {
         }
     }
 
-    fn take(&mut self, place: usize) -> Option<InFlight> {
+    fn take(&mut self, operation_index: usize) -> Option<InFlight> {
         let found = self
             .in_flight
-            .binary_search_by_key(&place, |operation| operation.place);
+            .binary_search_by_key(&operation_index, |operation| operation.operation_index);
         Some(self.in_flight.remove(found.ok()?))
     }
 }
@@ -230,12 +231,12 @@ impl Key {
         begun: usize,
         work: &mut u64,
     ) {
-        let place = operation.place;
-        let first = operation.start - self.forgotten;
+        let operation_index = operation.operation_index;
+        let first = operation.start - self.discarded;
         let start = Event::Start {
-            place,
+            operation_index,
             effect,
-            response: self.forgotten + self.events.len(),
+            response: self.discarded + self.events.len(),
         };
         if let Event::Waiting(sweep) = std::mem::replace(&mut self.events[first], start) {
             self.sweep = sweep;
@@ -246,10 +247,10 @@ impl Key {
             }
         }
         if let Some(effect) = operation.effect {
-            self.unanswered.remove(&(effect, place));
+            self.unanswered.remove(&(effect, operation_index));
         }
         self.events.push_back(Event::Response {
-            place,
+            operation_index,
             begun,
             used_up: Vec::new(),
         });
@@ -259,18 +260,18 @@ impl Key {
                 Event::Waiting(sweep) => sweep.clone_from(&self.sweep),
                 Event::Abandoned => {}
                 Event::Start {
-                    place,
+                    operation_index,
                     effect,
                     response,
-                } => self.sweep.start(*place, effect, *response),
+                } => self.sweep.start(*operation_index, effect, *response),
                 Event::Response {
-                    place,
+                    operation_index,
                     begun,
                     used_up,
                 } => {
                     *work += self
                         .sweep
-                        .process_response(*place, *begun, &self.unanswered)
+                        .process_response(*operation_index, *begun, &self.unanswered)
                         as u64;
                     *used_up = self.sweep.take_used_up();
                     for operation in used_up {
@@ -279,15 +280,15 @@ impl Key {
                 }
             }
         }
-        self.forget();
+        self.discard_old_events();
     }
 
     /// Discards the events that no future response can rewind to.
-    fn forget(&mut self) {
+    fn discard_old_events(&mut self) {
         let is_past = |event: &Event| !matches!(event, Event::Waiting(_));
         while self.events.front().is_some_and(is_past) {
             self.events.pop_front();
-            self.forgotten += 1;
+            self.discarded += 1;
         }
     }
 }

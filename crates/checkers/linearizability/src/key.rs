@@ -112,26 +112,28 @@ pub struct Key<'a> {
 }
 
 impl<'a> Key<'a> {
-    /// Extracts the operations at the indices `places` from a history. The result of the read at
-    /// `asked` is ignored, so that the search can compute its possible results.
+    /// Extracts the operations at the indices `indices` from a history. The result of the read at
+    /// `queried_read` is ignored, so that the search can compute its possible results.
     pub fn new(
         model: Model,
         history: &[&'a Operation],
-        places: &[usize],
-        asked: Option<usize>,
+        indices: &[usize],
+        queried_read: Option<usize>,
     ) -> Self {
-        let texts = places
+        let texts = indices
             .iter()
-            .flat_map(|place| texts_in(&history[*place].action, asked.is_some()))
+            .flat_map(|history_index| {
+                texts_in(&history[*history_index].action, queried_read.is_some())
+            })
             .collect();
         let texts = Texts::new(texts);
-        let mut operations: Vec<_> = places
+        let mut operations: Vec<_> = indices
             .iter()
-            .map(|place| KeyOperation {
-                effect: if asked == Some(*place) {
+            .map(|history_index| KeyOperation {
+                effect: if queried_read == Some(*history_index) {
                     Effect::ReadAny
                 } else {
-                    Effect::new(&history[*place].action, &texts)
+                    Effect::new(&history[*history_index].action, &texts)
                 },
                 response: None,
                 slot: 0,
@@ -139,12 +141,12 @@ impl<'a> Key<'a> {
             .collect();
 
         let mut events = Vec::new();
-        for (index, place) in places.iter().enumerate() {
-            let Operation { start, end, .. } = *history[*place];
+        for (index, history_index) in indices.iter().enumerate() {
+            let Operation { start, end, .. } = *history[*history_index];
             let event = |time, is_response| Event {
                 time,
                 is_response,
-                operation: *place,
+                operation: *history_index,
             };
             events.push((event(start, false), index));
             events.extend(end.map(|end| (event(end.max(start), true), index)));
@@ -177,15 +179,15 @@ impl<'a> Key<'a> {
     }
 }
 
-/// The strings that a response can depend on. With `written`, also those that are written, so that
+/// The strings that a response can depend on. With `include_written`, also those that are written, so that
 /// they can be reported as possible results.
-fn texts_in(action: &Action, written: bool) -> impl Iterator<Item = &str> {
+fn texts_in(action: &Action, include_written: bool) -> impl Iterator<Item = &str> {
     let (response, new): (&Value, &Value) = match action {
         Action::Read { result } => (result, &None),
         Action::Write { value } => (&None, value),
         Action::Append { .. } => (&None, &None),
         Action::Cas { expected, new, .. } => (expected, new),
     };
-    let new = new.iter().filter(move |_| written);
+    let new = new.iter().filter(move |_| include_written);
     response.iter().chain(new).map(String::as_str)
 }

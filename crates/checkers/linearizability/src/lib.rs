@@ -165,30 +165,34 @@ impl Verdict {
 
 /// Checks whether a history is linearizable. Its operations may be listed in any order.
 ///
-/// The time needed can grow exponentially with the number of concurrent operations. `go_on` is
+/// The time needed can grow exponentially with the number of concurrent operations. `should_continue` is
 /// polled every few milliseconds, and the search gives up when it returns `false`. It also gives up
 /// if it would need more than about a hundred megabytes.
-pub fn check(model: Model, history: &[Operation], go_on: &mut dyn FnMut() -> bool) -> Verdict {
-    check_borrowed(model, &history.iter().collect::<Vec<_>>(), go_on)
+pub fn check(
+    model: Model,
+    history: &[Operation],
+    should_continue: &mut dyn FnMut() -> bool,
+) -> Verdict {
+    check_borrowed(model, &history.iter().collect::<Vec<_>>(), should_continue)
 }
 
 /// Like [`check`], for operations that are kept elsewhere and would be costly to copy.
 pub fn check_borrowed(
     model: Model,
     history: &[&Operation],
-    go_on: &mut dyn FnMut() -> bool,
+    should_continue: &mut dyn FnMut() -> bool,
 ) -> Verdict {
     let mut by_key: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (place, operation) in history.iter().enumerate() {
-        by_key.entry(&operation.key).or_default().push(place);
+    for (index, operation) in history.iter().enumerate() {
+        by_key.entry(&operation.key).or_default().push(index);
     }
     let mut undecided: Vec<Key> = by_key
         .values()
-        .map(|places| Key::new(model, history, places, None))
+        .map(|indices| Key::new(model, history, indices, None))
         .collect();
-    let mut budget = Budget::new(go_on);
+    let mut budget = Budget::new(should_continue);
     let mut first = None;
-    let mut uncertain = None;
+    let mut possibly_first = None;
     // The width limits how many configurations a search keeps. A narrow search often finds an
     // order, and a wide one can use up the whole budget, so search every key at one width before
     // trying the next.
@@ -201,21 +205,21 @@ pub fn check_borrowed(
                     false
                 }
                 Unexplained::GaveUp(event) => {
-                    uncertain = uncertain.or(event);
+                    possibly_first = possibly_first.or(event);
                     true
                 }
             },
         );
     }
     let is_first = undecided.is_empty();
-    match first.or(uncertain) {
+    match first.or(possibly_first) {
         None if is_first => Verdict::Linearizable,
         None => Verdict::Undecided,
         Some(event) => {
             let operation = event.operation;
-            let places = &by_key[history[operation].key.as_str()];
+            let indices = &by_key[history[operation].key.as_str()];
             let possible = match history[operation].action {
-                Action::Read { .. } => Key::new(model, history, places, Some(operation))
+                Action::Read { .. } => Key::new(model, history, indices, Some(operation))
                     .possible_results(event, &mut budget),
                 _ => Vec::new(),
             };
@@ -247,7 +251,7 @@ impl Key<'_> {
         width: usize,
         budget: &mut Budget,
     ) -> Unexplained {
-        let until = before.map_or(self.events.len(), |event| self.place(event));
+        let until = before.map_or(self.events.len(), |event| self.position_of(event));
         let mut low = match self.search(until, width, budget) {
             Search::Explained(_) => return Unexplained::None,
             Search::GaveUp => return Unexplained::GaveUp(None),
@@ -258,21 +262,21 @@ impl Key<'_> {
         // that response, in which case a later response is the first violation. Binary search for
         // the first violation, starting with `low` because that is usually the answer.
         let mut high = until - 1;
-        let mut tried = low;
+        let mut probe = low;
         while low < high {
-            match self.search(tried + 1, width, budget) {
-                Search::Explained(_) => low = tried + 1,
-                Search::Unexplained(_) => high = tried,
+            match self.search(probe + 1, width, budget) {
+                Search::Explained(_) => low = probe + 1,
+                Search::Unexplained(_) => high = probe,
                 Search::GaveUp => return Unexplained::GaveUp(Some(self.events[low].0)),
             }
-            tried = low.midpoint(high);
+            probe = low.midpoint(high);
         }
         Unexplained::First(self.events[low].0)
     }
 
-    /// The results that the read given to `Key::new` as `asked` could have returned at this event.
+    /// The results that the read given to `Key::new` as `queried_read` could have returned at this event.
     fn possible_results(&self, event: Event, budget: &mut Budget) -> Vec<Value> {
-        let until = self.place(event) + 1;
+        let until = self.position_of(event) + 1;
         // The possible results are only a hint in the report, so try only the narrowest searches.
         let seen = WIDTHS[..3]
             .iter()
@@ -289,7 +293,7 @@ impl Key<'_> {
     }
 
     /// The number of events before this one.
-    fn place(&self, event: Event) -> usize {
+    fn position_of(&self, event: Event) -> usize {
         self.events.partition_point(|(other, _)| *other < event)
     }
 }

@@ -27,26 +27,27 @@ use fixedbitset::FixedBitSet;
 use crate::key::{Effect, Key, KeyOperation};
 use crate::state::State;
 
-/// The limits on the number of configurations, from the narrowest search to the widest.
+/// The limits on the number of configurations that a search keeps (its *width*), from the narrowest
+/// search to the widest.
 pub const WIDTHS: [usize; 7] = [1 << 6, 1 << 8, 1 << 10, 1 << 12, 1 << 14, 1 << 16, 1 << 18];
 
 /// The memory limit for one set of configurations. Up to four such sets are held.
 const BYTES_MAX: usize = 1 << 25;
 
-/// The number of comparisons between two polls of `go_on`, which take a few milliseconds.
+/// The number of comparisons between two polls of `should_continue`, which take a few milliseconds.
 const COMPARISONS_PER_POLL: usize = 200_000;
 
 /// Counts comparisons, and polls the caller to learn when to give up.
 pub struct Budget<'a> {
-    go_on: &'a mut dyn FnMut() -> bool,
+    should_continue: &'a mut dyn FnMut() -> bool,
     comparisons: usize,
     is_over: bool,
 }
 
 impl<'a> Budget<'a> {
-    pub fn new(go_on: &'a mut dyn FnMut() -> bool) -> Self {
+    pub fn new(should_continue: &'a mut dyn FnMut() -> bool) -> Self {
         Self {
-            go_on,
+            should_continue,
             comparisons: 0,
             is_over: false,
         }
@@ -56,7 +57,7 @@ impl<'a> Budget<'a> {
         self.comparisons += comparisons;
         if self.comparisons >= COMPARISONS_PER_POLL && !self.is_over {
             self.comparisons = 0;
-            self.is_over = !(self.go_on)();
+            self.is_over = !(self.should_continue)();
         }
     }
 }
@@ -100,7 +101,7 @@ impl<'a> Open<'a> {
     }
 
     /// Its position among the open operations, which are sorted by effect and then by response.
-    fn place(&self, open: &[Self]) -> usize {
+    fn insertion_index(&self, open: &[Self]) -> usize {
         open.partition_point(|open| (open.effect, open.response) < (self.effect, self.response))
     }
 }
@@ -116,10 +117,12 @@ enum Unanswered {
 /// The marks of all open operations, two bits for each.
 type Marks = FixedBitSet;
 
+/// The mark for an operation that has yet to take effect.
 const fn due(slot: usize) -> usize {
     2 * slot
 }
 
+/// The mark for an operation that has taken effect, and so cannot do so again.
 const fn done(slot: usize) -> usize {
     2 * slot + 1
 }
@@ -133,7 +136,7 @@ struct Configurations {
     len: usize,
     width: usize,
     /// Whether a configuration was dropped because the search hit a limit.
-    is_cut: bool,
+    is_truncated: bool,
 }
 
 impl Configurations {
@@ -142,27 +145,27 @@ impl Configurations {
             by_state: BTreeMap::new(),
             len: 0,
             width,
-            is_cut: false,
+            is_truncated: false,
         }
     }
 
     /// Adds a configuration unless an existing one subsumes it, or the set is full. Returns whether
     /// it was added.
     fn add(&mut self, state: Values, marks: &Marks, budget: &mut Budget) -> bool {
-        let kept = self.by_state.entry(state).or_default();
-        budget.spend(1 + kept.len());
-        if kept.iter().any(|kept| kept.is_subset(marks)) {
+        let mark_sets = self.by_state.entry(state).or_default();
+        budget.spend(1 + mark_sets.len());
+        if mark_sets.iter().any(|existing| existing.is_subset(marks)) {
             return false;
         }
-        self.len -= kept.len();
-        kept.retain(|kept| !marks.is_subset(kept));
-        self.len += kept.len();
+        self.len -= mark_sets.len();
+        mark_sets.retain(|existing| !marks.is_subset(existing));
+        self.len += mark_sets.len();
         if self.len >= self.width {
-            self.is_cut = true;
+            self.is_truncated = true;
             return false;
         }
         self.len += 1;
-        kept.push(marks.clone());
+        mark_sets.push(marks.clone());
         true
     }
 }
@@ -188,8 +191,8 @@ impl Key<'_> {
         let mut configurations = Configurations::new(width);
         configurations.add((self.initial, None), &marks, budget);
         let mut open: Vec<Open> = Vec::new();
-        let mut is_cut = false;
-        let mut has_shortcut =
+        let mut is_truncated = false;
+        let mut may_try_shortcut =
             unanswered == Unanswered::Once && shortcut::is_worth_trying(until, width);
         for (at, (event, index)) in self.events[..stop].iter().enumerate() {
             let operation = &self.operations[*index];
@@ -197,27 +200,27 @@ impl Key<'_> {
                 let Some(new) = Open::new(operation, until) else {
                     continue;
                 };
-                let place = new.place(&open);
+                let position = new.insertion_index(&open);
                 let is_same = |old: &Open| (old.effect, old.response) == (new.effect, NEVER);
-                let is_spare = unanswered == Unanswered::Repeatedly && new.response == NEVER;
-                if !(is_spare && open.get(place).is_some_and(is_same)) {
+                let is_reusable = unanswered == Unanswered::Repeatedly && new.response == NEVER;
+                if !(is_reusable && open.get(position).is_some_and(is_same)) {
                     self.start(&new, &mut configurations);
-                    open.insert(place, new);
+                    open.insert(position, new);
                 }
                 continue;
             }
             configurations =
                 self.process_response(operation, &open, configurations, unanswered, budget);
             open.retain(|open| open.slot != operation.slot);
-            is_cut |= configurations.is_cut;
-            if is_cut && has_shortcut && open.iter().any(|open| open.response == NEVER) {
-                has_shortcut = false;
+            is_truncated |= configurations.is_truncated;
+            if is_truncated && may_try_shortcut && open.iter().any(|open| open.response == NEVER) {
+                may_try_shortcut = false;
                 if let Some(found) = self.shortcut(until, width, budget) {
                     return found;
                 }
             }
             let is_hopeless = configurations.len == 0 || unanswered == Unanswered::Repeatedly;
-            if budget.is_over || is_cut && is_hopeless {
+            if budget.is_over || is_truncated && is_hopeless {
                 return Search::GaveUp;
             }
             if configurations.len == 0 {
@@ -239,9 +242,10 @@ impl Key<'_> {
         if new.response == NEVER {
             return;
         }
-        for ((state, _), kept) in &mut configurations.by_state {
+        for ((state, _), mark_sets) in &mut configurations.by_state {
             if !new.effect.is_unnoticed(*state, &self.texts) {
-                kept.iter_mut()
+                mark_sets
+                    .iter_mut()
                     .for_each(|marks| marks.insert(due(new.slot)));
             }
         }
@@ -274,8 +278,8 @@ impl Key<'_> {
         };
         let mut reached = Configurations::new(before.width);
         let mut queue = VecDeque::new();
-        for (values, kept) in before.by_state {
-            for marks in kept {
+        for (values, mark_sets) in before.by_state {
+            for marks in mark_sets {
                 if !marks[due(slot)] {
                     keep(values, marks.clone(), budget);
                 }
@@ -284,16 +288,16 @@ impl Key<'_> {
                 }
             }
         }
-        let alike: Vec<&[Open]> = open.chunk_by(|a, b| a.effect == b.effect).collect();
+        let same_effect: Vec<&[Open]> = open.chunk_by(|a, b| a.effect == b.effect).collect();
         let awaited: Vec<&Open> = open.iter().filter(|open| open.response != NEVER).collect();
         while let Some((values, marks)) = queue.pop_front() {
-            budget.spend(open.len() + alike.len() * awaited.len());
+            budget.spend(open.len() + same_effect.len() * awaited.len());
             if budget.is_over || queue.len() > before.width {
-                reached.is_cut = true;
+                reached.is_truncated = true;
                 break;
             }
-            for alike in &alike {
-                let Some(acting) = alike.iter().find(|open| !marks[done(open.slot)]) else {
+            for same_effect in &same_effect {
+                let Some(acting) = same_effect.iter().find(|open| !marks[done(open.slot)]) else {
                     continue;
                 };
                 let Some((values, mut next)) = self.act(acting, &awaited, values, &marks) else {
@@ -310,7 +314,7 @@ impl Key<'_> {
                 }
             }
         }
-        after.is_cut |= reached.is_cut;
+        after.is_truncated |= reached.is_truncated;
         after
     }
 

@@ -29,7 +29,7 @@ impl<'a> Texts<'a> {
     pub fn state(&self, value: &Value) -> State {
         match value {
             None => State::Unwritten,
-            Some(text) => self.continued(0, 0, text),
+            Some(text) => self.state_after_append(0, 0, text),
         }
     }
 
@@ -43,29 +43,29 @@ impl<'a> Texts<'a> {
     }
 
     /// The state after an append.
-    pub fn append(&self, state: State, more: &str) -> State {
+    pub fn append(&self, state: State, suffix: &str) -> State {
         match state {
-            State::Unwritten => self.continued(0, 0, more),
-            State::Known { text, length } => self.continued(text, length, more),
+            State::Unwritten => self.state_after_append(0, 0, suffix),
+            State::Known { text, length } => self.state_after_append(text, length, suffix),
             State::Unknown => State::Unknown,
         }
     }
 
-    /// The state after appending `more` to the first `length` bytes of the known text at index
+    /// The state after appending `suffix` to the first `length` bytes of the known text at index
     /// `text`, which must be the first with that prefix.
-    fn continued(&self, text: usize, length: usize, more: &str) -> State {
-        let Some(begin) = self.0.get(text).map(|text| &text.as_bytes()[..length]) else {
+    fn state_after_append(&self, text: usize, length: usize, suffix: &str) -> State {
+        let Some(prefix) = self.0.get(text).map(|text| &text.as_bytes()[..length]) else {
             return State::Unknown;
         };
         // Texts with the same prefix are adjacent, sorted by their remainders.
-        let rest = |text: &&'a str| text.as_bytes().strip_prefix(begin);
+        let rest = |text: &&'a str| text.as_bytes().strip_prefix(prefix);
         let candidates = &self.0[text..];
         let skipped = candidates
-            .partition_point(|text| rest(text).is_some_and(|rest| rest < more.as_bytes()));
+            .partition_point(|text| rest(text).is_some_and(|rest| rest < suffix.as_bytes()));
         match candidates.get(skipped).and_then(rest) {
-            Some(rest) if rest.starts_with(more.as_bytes()) => State::Known {
+            Some(rest) if rest.starts_with(suffix.as_bytes()) => State::Known {
                 text: text + skipped,
-                length: length + more.len(),
+                length: length + suffix.len(),
             },
             _ => State::Unknown,
         }

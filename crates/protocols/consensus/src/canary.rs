@@ -45,7 +45,7 @@ pub static INFO: SystemInfo = SystemInfo {
     ..SystemInfo::of::<Canary>()
 };
 
-const BY_HAND: &[(&str, &str)] = &[("error_rate_percent", "1"), ("steps", "false")];
+const MANUAL_ROLLOUT: &[(&str, &str)] = &[("error_rate_percent", "1"), ("steps", "false")];
 /// A command that fixes the latency at 300 ms, so that the votes are in flight 450 ms after a
 /// proposal.
 const FIXED_LATENCY: (u64, &str) = (0, "latency 300-300ms");
@@ -69,12 +69,12 @@ const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("A bad model is rolled back")
         },
         Scenario {
-            params: BY_HAND,
+            params: MANUAL_ROLLOUT,
             commands: &[FIXED_LATENCY, (1_000, "degrade C"), (2_000, "rollout 20")],
             ..Scenario::titled("One node votes No")
         },
         Scenario {
-            params: BY_HAND,
+            params: MANUAL_ROLLOUT,
             commands: &[
                 FIXED_LATENCY,
                 (2_000, "rollout 20"),
@@ -112,7 +112,7 @@ pub struct Canary {
     journal: Journal,
 }
 
-/// Where a node stands in the protocol.
+/// A node's phase in the commit protocol.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Phase {
     Down,
@@ -142,16 +142,16 @@ fn phase(world: &World<Node>, id: NodeId) -> Phase {
 }
 
 /// The participants in doubt: they have voted Yes and do not know the decision.
-fn promised(world: &World<Node>) -> impl Iterator<Item = NodeId> {
-    let promised = |id: &NodeId| phase(world, *id) == Phase::InDoubt;
-    world.running().filter(promised)
+fn in_doubt_participants(world: &World<Node>) -> impl Iterator<Item = NodeId> {
+    let is_in_doubt = |id: &NodeId| phase(world, *id) == Phase::InDoubt;
+    world.running().filter(is_in_doubt)
 }
 
-/// The participants in doubt that cannot learn the decision: A is not up, or they have already
-/// asked for it without success.
+/// The participants in doubt that cannot learn the decision: the coordinator is not up, or they
+/// have already asked for the decision without success.
 fn blocked(world: &World<Node>) -> impl Iterator<Item = NodeId> {
     let is_stuck = |id: &NodeId| !world.is_up(COORDINATOR) || world.node(*id).asked > 0;
-    promised(world).filter(is_stuck)
+    in_doubt_participants(world).filter(is_stuck)
 }
 
 /// The newest traffic split that any node has committed.
@@ -217,10 +217,10 @@ impl System for Canary {
         "weight_canary" = f64::from(newest(run).percent) / 100.0;
 
         /// The share of requests that the new model has actually served since that commit.
-        "weight_sampled" = sampled(run);
+        "weight_sampled" = observed_canary_share(run);
 
         /// Participants in doubt: they have voted Yes and not yet heard the decision.
-        "promised" = promised(run).count();
+        "promised" = in_doubt_participants(run).count();
 
         /// Participants that are in doubt and cannot learn the decision.
         "blocked" = blocked(run).count();
@@ -366,7 +366,7 @@ impl System for Canary {
 }
 
 /// The new model's share of the requests since the newest traffic split was committed.
-fn sampled(run: &World<Node>) -> f64 {
+fn observed_canary_share(run: &World<Node>) -> f64 {
     let newest = newest(run);
     let nodes = run.running().map(|id| run.node(id));
     let served = nodes.filter(|node| node.routing == newest);

@@ -27,7 +27,7 @@ use crate::raft::leadership::Leadership;
 use crate::raft::process::{CLIENT, Message, Node, Reads, Settings as Raft, Users};
 use crate::raft::{self, leader};
 use freshness::Commits;
-use judge::Judge;
+use judge::HistoryChecker;
 
 /// This system's entry in the registry.
 pub static INFO: SystemInfo = SystemInfo {
@@ -115,11 +115,11 @@ struct Settings {
 #[derive(Clone, Debug)]
 pub struct Kv {
     names: Vec<Label>,
-    judge: Judge,
+    history: HistoryChecker,
     commits: Commits,
     leadership: Leadership,
     /// The first key's value on each replica; `None` while the replica is not up.
-    held: States<Option<u32>>,
+    replica_values: States<Option<u32>>,
     /// When the current partition between replicas began; `None` if there is none.
     split_at: Option<Time>,
     journal: Journal,
@@ -146,13 +146,13 @@ impl System for Kv {
 
     metrics! { |run|
         /// 1 while the history of operations is linearizable, else 0.
-        "linearizable" = run.system.judge.is_linearizable() == Some(true);
+        "linearizable" = run.system.history.is_linearizable() == Some(true);
 
         /// 1 if the linearizability checker ran out of budget: the history may be right or wrong.
-        "undecided" = run.system.judge.is_linearizable().is_none();
+        "undecided" = run.system.history.is_linearizable().is_none();
 
         /// Completed operations in the part of the history that is linearizable.
-        "explained" = run.system.judge.explained;
+        "explained" = run.system.history.explained;
 
         /// Requests that got a response.
         "answered" = run.counter("answered");
@@ -183,10 +183,10 @@ impl System for Kv {
         };
         let system = Self {
             names: (0..nodes).map(name).collect(),
-            judge: Judge::default(),
+            history: HistoryChecker::default(),
             commits: Commits::default(),
             leadership: Leadership::default(),
-            held: States::default(),
+            replica_values: States::default(),
             split_at: None,
             journal: Journal::default(),
         };
@@ -236,7 +236,7 @@ impl System for Kv {
     }
 
     fn observe(&mut self, world: &World<Node>) {
-        let held = world
+        let values = world
             .config()
             .first_members()
             .map(|id| match world.node(id) {
@@ -245,13 +245,13 @@ impl System for Kv {
                 }
                 _ => None,
             });
-        self.held.record(world.now(), held);
+        self.replica_values.record(world.now(), values);
         let members = || world.config().first_members();
         let is_split = members().any(|from| members().any(|to| world.network().is_cut(from, to)));
         self.split_at = is_split.then(|| self.split_at.unwrap_or(world.now()));
         self.commits.observe(world);
         self.leadership.observe(world);
-        self.judge
+        self.history
             .observe(world.operations(), world.counter("answered"));
     }
 
@@ -260,7 +260,7 @@ impl System for Kv {
             "linearizable",
             "The history of reads and writes is linearizable",
             FaultKind::ALL,
-            |run| run.system.judge.wrong.is_none(),
+            |run| run.system.history.violation.is_none(),
         );
     }
 
@@ -299,7 +299,7 @@ impl System for Kv {
 
     /// The nodes' log lines, and the linearizability verdict.
     fn text(run: &Scene<Self>) -> String {
-        let verdict = match run.system.judge.is_linearizable() {
+        let verdict = match run.system.history.is_linearizable() {
             None => "Undecided: the linearizability checker ran out of budget.",
             Some(true) => "One order explains every answer.",
             Some(false) => "An answer fits no order of all questions.",
@@ -309,8 +309,8 @@ impl System for Kv {
 
     fn size_bytes(&self) -> usize {
         size_of::<Self>()
-            + self.judge.checker.size_bytes()
-            + self.held.size_bytes()
+            + self.history.checker.size_bytes()
+            + self.replica_values.size_bytes()
             + self.commits.size_bytes()
             + self.leadership.size_bytes()
     }

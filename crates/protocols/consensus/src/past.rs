@@ -15,11 +15,11 @@ pub fn lane<T: Copy + PartialEq>(
     now: Time,
     style: impl Fn(T) -> (String, Tone),
 ) -> Vec<Stretch> {
-    let stretches = states.of(row, now).map(|(state, from, to)| {
+    let intervals = states.of(row, now).map(|(state, from, to)| {
         let (label, tone) = style(state);
         panels::stretch(from, to, &label, tone)
     });
-    stretches.collect()
+    intervals.collect()
 }
 
 /// The text of the first field of an entry's message, timer or command.

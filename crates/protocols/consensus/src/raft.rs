@@ -205,7 +205,9 @@ impl System for Raft {
 
     /// Allows for one more node per `add-member` command, since each may spawn one.
     fn node_count(&self, at_start: u32, placed: &[&str]) -> u32 {
-        let more = placed.iter().filter(|text| text.starts_with(commands::ADD));
+        let more = placed
+            .iter()
+            .filter(|text| text.starts_with(commands::ADD_MEMBER));
         (at_start + more.count() as u32).min(commands::NODES_MAX + 1)
     }
 

@@ -153,21 +153,24 @@ fn leader(world: &World<Node>, shard: u32) -> Option<NodeId> {
 /// An account's balance, including committed writes that its shard has not applied yet.
 fn coins(world: &World<Node>, account: Account) -> i64 {
     let shard = shard(world, account.shard(world.config().shards));
-    let held = shard.held.iter().find(|(other, _)| *other == account);
-    let held = held.map_or(0, |(_, balance)| balance.coins);
+    let stored = shard.held.iter().find(|(other, _)| *other == account);
+    let stored = stored.map_or(0, |(_, balance)| balance.coins);
     let decisions = coordinators(world).flat_map(|id| &world.disk(id).commit_records);
     let open = decisions.filter(|decision| shard.prepared().any(|open| open.id == decision.id));
     let writes = open.flat_map(|decision| &decision.writes.0);
     let last = writes.filter(|(written, _)| *written == account).last();
-    last.map_or(held, |(_, balance)| balance.coins)
+    last.map_or(stored, |(_, balance)| balance.coins)
 }
 
 /// The actual and the expected sum of all balances.
 fn totals(world: &World<Node>) -> [i64; 2] {
     let paid_in: i64 = coordinators(world).map(|id| world.disk(id).paid_in).sum();
     let accounts = || world.config().accounts();
-    let held = accounts().map(|account| coins(world, account)).sum();
-    [held, INITIAL_BALANCE * accounts().count() as i64 + paid_in]
+    let actual = accounts().map(|account| coins(world, account)).sum();
+    [
+        actual,
+        INITIAL_BALANCE * accounts().count() as i64 + paid_in,
+    ]
 }
 
 /// The prepared transactions whose coordinator is not up, once for each shard.
@@ -177,7 +180,7 @@ fn blocked(world: &World<Node>) -> impl Iterator<Item = Id> {
 }
 
 /// The transaction that gives all accounts their initial balance.
-fn opening(settings: &Settings) -> Transaction {
+fn initial_transaction(settings: &Settings) -> Transaction {
     let by = Id::START;
     let operation = |account: Account| Operation {
         key: account.to_string(),
@@ -252,7 +255,7 @@ impl System for Transactions {
         let network = Network::around(settings.latency);
         let world = World::new(settings.clone(), node_count, network, seed);
         let system = Self {
-            history: History::new(opening(&settings)),
+            history: History::new(initial_transaction(&settings)),
             blocked: Elapsed::default(),
             ledger: Ledger::default(),
             crash: crash::moment(&world),
@@ -321,8 +324,8 @@ impl System for Transactions {
             "No money is created or lost",
             FaultKind::BUT_EMPTY,
             |run| {
-                let [held, expected] = totals(run);
-                held == expected
+                let [actual, expected] = totals(run);
+                actual == expected
             },
         );
         monitor.eventually_within(
@@ -369,9 +372,9 @@ impl System for Transactions {
 
     /// The nodes' log lines, and the sum of all balances.
     fn text(run: &Scene<Self>) -> String {
-        let [held, expected] = totals(run);
+        let [actual, expected] = totals(run);
         let log = run.log_text(|node| run.name(node));
-        format!("{log}\nAll accounts hold {held} coins; {expected} were paid in.\n")
+        format!("{log}\nAll accounts hold {actual} coins; {expected} were paid in.\n")
     }
 
     fn size_bytes(&self) -> usize {

@@ -28,7 +28,7 @@ fn main() -> io::Result<ExitCode> {
     let mut workload = Workload::default();
     let mut is_json = false;
     for setting in std::env::args().skip(1) {
-        if apply(&setting, &mut workload, &mut is_json).is_none() {
+        if apply_setting(&setting, &mut workload, &mut is_json).is_none() {
             eprintln!("{setting} is not a valid setting.\n{SETTINGS}");
             return Ok(ExitCode::from(2));
         }
@@ -37,9 +37,9 @@ fn main() -> io::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn apply(setting: &str, workload: &mut Workload, is_json: &mut bool) -> Option<()> {
+fn apply_setting(setting: &str, workload: &mut Workload, is_json: &mut bool) -> Option<()> {
     let (name, value) = setting.split_once('=')?;
-    let at_least = |least: usize| value.parse().ok().filter(|count| *count >= least);
+    let at_least = |min: usize| value.parse().ok().filter(|count| *count >= min);
     let share = || {
         value
             .parse()

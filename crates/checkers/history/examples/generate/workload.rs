@@ -56,7 +56,7 @@ impl Default for Workload {
 struct Key {
     name: usize,
     writes: usize,
-    held: Vec<Value>,
+    values: Vec<Value>,
 }
 
 impl Key {
@@ -66,7 +66,7 @@ impl Key {
     }
 
     fn read(&self) -> Operation {
-        self.operation(Action::Read(Some(self.held.clone())))
+        self.operation(Action::Read(Some(self.values.clone())))
     }
 }
 
@@ -152,9 +152,9 @@ impl Workload {
         let value = key.writes.to_string();
         if takes_effect {
             if self.has_registers {
-                key.held.clear();
+                key.values.clear();
             }
-            key.held.push(value.clone());
+            key.values.push(value.clone());
         }
         key.operation(if self.has_registers {
             Action::Write(value)

@@ -33,24 +33,24 @@ pub fn simplified(text: &str) -> String {
     plain
 }
 
-fn ends_token(letter: char) -> bool {
-    letter.is_whitespace() || "{}[]()\",;\\".contains(letter)
+fn ends_token(character: char) -> bool {
+    character.is_whitespace() || "{}[]()\",;\\".contains(character)
 }
 
 /// Copies the string literal at the start of `text`, and returns the rest.
 fn copy_string<'a>(text: &'a str, plain: &mut String) -> &'a str {
     plain.push('"');
-    let mut letters = text[1..].chars();
+    let mut characters = text[1..].chars();
     let mut is_escaped = false;
-    for letter in letters.by_ref() {
-        if is_escaped && !"trn\\\"".contains(letter) {
+    for character in characters.by_ref() {
+        if is_escaped && !"trn\\\"".contains(character) {
             plain.push('\\');
         }
-        plain.push(letter);
-        if letter == '"' && !is_escaped {
+        plain.push(character);
+        if character == '"' && !is_escaped {
             break;
         }
-        is_escaped = letter == '\\' && !is_escaped;
+        is_escaped = character == '\\' && !is_escaped;
     }
-    letters.as_str()
+    characters.as_str()
 }

@@ -20,21 +20,21 @@ pub fn each(
     visit: impl FnMut(usize, Value) -> Result<(), String>,
 ) -> Result<(), ReadError> {
     let parse = |text| {
-        let (form, rest) = edn::read(text).map_err(|error| explained(text, &error))?;
+        let (form, rest) = edn::read(text).map_err(|error| to_read_error(text, &error))?;
         let mut form = &form;
         // Strip the tag from a Clojure record, such as #jepsen.history.Op{...}.
         while let Edn::Tagged(_, inner) = form {
             form = inner;
         }
         let Edn::Map(map) = form else {
-            return Ok((converted(form, 0)?, rest));
+            return Ok((to_json(form, 0)?, rest));
         };
         let mut entry = serde_json::Map::new();
         for (key, value) in map {
             if let Edn::Key(key) = key
                 && fields.contains(&key.as_ref())
             {
-                entry.insert(key.to_string(), converted(value, 0)?);
+                entry.insert(key.to_string(), to_json(value, 0)?);
             }
         }
         Ok((Value::Object(entry), rest))
@@ -44,16 +44,16 @@ pub fn each(
 
 /// Parses the value at the start of `text`.
 pub fn value(text: &str) -> Parsed<'_, Value> {
-    let (form, rest) = edn::read(text).map_err(|error| explained(text, &error))?;
-    Ok((converted(&form, 0)?, rest))
+    let (form, rest) = edn::read(text).map_err(|error| to_read_error(text, &error))?;
+    Ok((to_json(&form, 0)?, rest))
 }
 
-fn converted(form: &Edn, depth: usize) -> Result<Value, ReadError> {
+fn to_json(form: &Edn, depth: usize) -> Result<Value, ReadError> {
     if depth > MAX_DEPTH {
         let cause = format!("a value is nested more than {MAX_DEPTH} levels deep");
         return Err(ReadError::at(1, cause));
     }
-    let inner = |form| converted(form, depth + 1);
+    let inner = |form| to_json(form, depth + 1);
     Ok(match form {
         Edn::Nil => Value::Null,
         Edn::Bool(value) => (*value).into(),
@@ -73,7 +73,7 @@ fn converted(form: &Edn, depth: usize) -> Result<Value, ReadError> {
     })
 }
 
-fn explained(text: &str, error: &Error) -> ReadError {
+fn to_read_error(text: &str, error: &Error) -> ReadError {
     // An unclosed entry swallows the following ones, so the parser fails far from the cause. Report
     // the line where the entry begins instead.
     let before = text.get(..error.ptr.unwrap_or(0)).unwrap_or_default();

@@ -27,8 +27,9 @@ pub fn each<T: DeserializeOwned>(
     mut visit: impl FnMut(usize, usize, T) -> Result<(), String>,
 ) -> Result<(), ReadError> {
     let hint = format!("; expected a line such as {example}");
-    let sized = |text| parse(text).map(|(entry, rest)| ((text.len() - rest.len(), entry), rest));
-    super::each(text, &hint, sized, |line, (length, entry)| {
+    let parse_with_length =
+        |text| parse(text).map(|(entry, rest)| ((text.len() - rest.len(), entry), rest));
+    super::each(text, &hint, parse_with_length, |line, (length, entry)| {
         visit(line, length, entry)
     })
 }

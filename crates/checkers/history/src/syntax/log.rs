@@ -52,23 +52,24 @@ pub fn damaged_invocation(text: &str, before: usize) -> Option<ReadError> {
 /// An event's process, and the rest of its line.
 fn event(line: &str) -> Option<(u64, &str)> {
     let logged = LOGGERS.iter().find_map(|logger| line.split_once(logger));
-    numbered(line).or_else(|| numbered(logged?.1.trim_start_matches([' ', '\t', '-', ':'])))
+    split_process(line)
+        .or_else(|| split_process(logged?.1.trim_start_matches([' ', '\t', '-', ':'])))
 }
 
-fn numbered(text: &str) -> Option<(u64, &str)> {
-    let (process, rest) = word(text);
+fn split_process(text: &str) -> Option<(u64, &str)> {
+    let (process, rest) = split_word(text);
     Some((process.parse().ok()?, rest.strip_prefix(':')?))
 }
 
-fn word(text: &str) -> (&str, &str) {
+fn split_word(text: &str) -> (&str, &str) {
     let text = text.trim_start();
     let (word, rest) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
     (word, rest.trim_start())
 }
 
 fn entry(process: u64, text: &str) -> Result<Value, String> {
-    let (kind, rest) = word(text);
-    let (f, rest) = word(rest);
+    let (kind, rest) = split_word(text);
+    let (f, rest) = split_word(rest);
     if rest.is_empty() {
         return Err(
             "the line is cut short; expected a process, a type, a function and a value, \

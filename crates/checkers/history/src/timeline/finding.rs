@@ -121,8 +121,8 @@ impl Operations {
         };
         finding.headline = headline.to_owned();
         finding.text = text;
-        if let Some(place) = report.place {
-            finding.marks = self.marks(place);
+        if let Some(index) = report.offending_index {
+            finding.marks = self.marks(index);
             if finding.is_partial {
                 finding.text += " There may be an earlier violation.";
             }
@@ -130,10 +130,10 @@ impl Operations {
         finding.with_stats(report.stats())
     }
 
-    /// Marks the offending operation at `place`. For context, the list begins with the write whose
+    /// Marks the offending operation at `index`. For context, the list begins with the write whose
     /// value it saw and the earlier operation whose effect it missed.
-    fn marks(&self, place: usize) -> Vec<Mark> {
-        let offender = &self.all[place];
+    fn marks(&self, index: usize) -> Vec<Mark> {
+        let offender = &self.all[index];
         let seen = match &offender.action {
             Action::Read { result } => Some(result),
             Action::Cas {
@@ -143,13 +143,16 @@ impl Operations {
             } => Some(expected),
             _ => None,
         };
-        let shown = |held: &Held| brief(&self.json(held));
+        let format_value = |current: &Held| brief(&self.value_to_json(current));
         let others = || {
-            let all = self.shown().map(|(operation, _)| operation).enumerate();
-            all.filter(|(bar, other)| *bar != place && other.key == offender.key)
+            let all = self
+                .drawn_operations()
+                .map(|(operation, _)| operation)
+                .enumerate();
+            all.filter(|(bar, other)| *bar != index && other.key == offender.key)
         };
         let has_failed = |bar: usize| bar >= self.all.len();
-        let context = |bar, note| Mark {
+        let context_mark = |bar, note| Mark {
             bar,
             is_offence: false,
             note,
@@ -164,18 +167,18 @@ impl Operations {
                 written_value(&other.action) == Some(seen) && Some(other.start) <= offender.end
             });
             let rank = |(bar, other): &(usize, &Operation)| {
-                let is_void = has_failed(*bar) || is_refused(other);
-                (!is_void, other.end.is_some(), other.start)
+                let had_no_effect = has_failed(*bar) || is_refused(other);
+                (!had_no_effect, other.end.is_some(), other.start)
             };
-            let value = shown(seen);
+            let value = format_value(seen);
             match writers.max_by_key(rank) {
                 Some((bar, other)) if has_failed(bar) || is_refused(other) => {
-                    marks.push(context(
+                    marks.push(context_mark(
                         bar,
                         format!("This failed, so it did not write {value}."),
                     ));
                 }
-                Some((bar, other)) => marks.push(context(
+                Some((bar, other)) => marks.push(context_mark(
                     bar,
                     match other.end {
                         Some(_) => format!("This is the latest acknowledged write of {value}."),
@@ -200,18 +203,22 @@ impl Operations {
         let differing =
             earlier.filter(|(_, other)| seen.is_none() || value_after(&other.action) != seen);
         if let Some((bar, other)) = differing.max_by_key(|(_, other)| other.start) {
-            let shows = match value_after(&other.action) {
-                Some(held) => format!("The value was {} here", shown(held)),
+            let evidence = match value_after(&other.action) {
+                Some(current) => format!("The value was {} here", format_value(current)),
                 None => "This was acknowledged".to_owned(),
             };
-            marks.push(context(
+            marks.push(context_mark(
                 bar,
-                format!("{shows}, before the offending operation began."),
+                format!("{evidence}, before the offending operation began."),
             ));
         }
-        marks.sort_by_key(|mark| self.shown().nth(mark.bar).map(|(other, _)| other.start));
+        marks.sort_by_key(|mark| {
+            self.drawn_operations()
+                .nth(mark.bar)
+                .map(|(other, _)| other.start)
+        });
         marks.push(Mark {
-            bar: place,
+            bar: index,
             is_offence: true,
             note,
         });
@@ -238,7 +245,7 @@ impl Transactions {
                     _ => format!("Not {}: {name}", LEVELS[level]),
                 };
                 let text = match anomaly {
-                    Anomaly::Read { .. } => anomaly.text(|place| self.name(place)) + ".",
+                    Anomaly::Read { .. } => anomaly.text(|index| self.name(index)) + ".",
                     Anomaly::Cycle(_) => "Each of these transactions must come before the next, and \
                         the last before the first, which no order can satisfy."
                         .to_owned(),

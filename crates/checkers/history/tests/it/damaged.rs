@@ -4,19 +4,19 @@ use faultline_history::{MAX_BYTES, Options, read};
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
-use crate::{STALE_READ, log, opened_with};
+use crate::{STALE_READ, log, read_and_check_with};
 
-const OWN: &str = r#"[{"client":"a","op":"write","key":1,"value":1,"result":null,"start":0,"end":1},
+const FAULTLINE_JSON: &str = r#"[{"client":"a","op":"write","key":1,"value":1,"result":null,"start":0,"end":1},
 {"client":"b","op":"read","key":1,"value":null,"result":1,"start":2,"end":3}]"#;
 
 #[test]
 fn a_refusal_names_the_line_and_the_cause() {
-    let with = |from: &str, to: &str| STALE_READ.replacen(from, to, 1);
+    let replaced = |from: &str, to: &str| STALE_READ.replacen(from, to, 1);
     let deep = format!(":value {}{}", "[".repeat(10_000), "]".repeat(10_000));
     for (text, expected) in [
         ("\nDear diary".to_owned(), "line 2: this is not a history"),
         (
-            with("[1 2], :process 0}", "[1 2], :process 0"),
+            replaced("[1 2], :process 0}", "[1 2], :process 0"),
             "line 4: malformed EDN: a bracket",
         ),
         (
@@ -24,23 +24,23 @@ fn a_refusal_names_the_line_and_the_cause() {
             "line 1: the list that begins here is never closed",
         ),
         (
-            with("[1 2]", "[1 2)"),
+            replaced("[1 2]", "[1 2)"),
             "line 4: malformed EDN: ) closes nothing",
         ),
         (
-            with(":ok", ":okay"),
+            replaced(":ok", ":okay"),
             "line 2: type is \"okay\"; allowed: invoke, ok, fail, info",
         ),
         (
-            with(":ok", ":invoke"),
+            replaced(":ok", ":invoke"),
             "line 2: process 0 invokes an operation before the one on line 1",
         ),
         (
-            with(":invoke", ":ok"),
+            replaced(":invoke", ":ok"),
             "line 1: process 0 completes an operation that it has not",
         ),
         (
-            with(":ok, :f :write", ":ok, :f :read"),
+            replaced(":ok, :f :write", ":ok, :f :read"),
             "line 2: f is \"read\"; allowed: write, as invoked",
         ),
         (
@@ -52,11 +52,11 @@ fn a_refusal_names_the_line_and_the_cause() {
             "line 4: value of a cas is 2; allowed: [expected new]",
         ),
         (
-            with(":read, :value 1", ":read, :value #{1}"),
+            replaced(":read, :value 1", ":read, :value #{1}"),
             "line 7: result of a read is [1]",
         ),
         (
-            with(":value 1", &deep),
+            replaced(":value 1", &deep),
             "line 1: a value is nested more than 32 levels",
         ),
         (
@@ -86,15 +86,15 @@ fn a_refusal_names_the_line_and_the_cause() {
             "line 1: [\"send\",1,2]: operation type",
         ),
         (
-            OWN.replace("\"end\":1}", "\"end\":1"),
+            FAULTLINE_JSON.replace("\"end\":1}", "\"end\":1"),
             "line 1: key must be a string",
         ),
         (
-            OWN.replace("\"start\":2", "\"start\":4"),
+            FAULTLINE_JSON.replace("\"start\":2", "\"start\":4"),
             "line 2: end is 3",
         ),
     ] {
-        let refusal = opened_with(&text, &Options::default()).expect_err(expected);
+        let refusal = read_and_check_with(&text, &Options::default()).expect_err(expected);
         assert!(refusal.starts_with(expected), "{refusal}");
     }
 }
@@ -114,20 +114,22 @@ fn random_damage_is_read_or_refused_at_a_line_of_the_file() {
     let mut refused = 0;
     for seed in 0..3_000 {
         let mut rng = Pcg64Mcg::seed_from_u64(seed);
-        let mut text: Vec<char> = [STALE_READ, OWN, &transactions][seed as usize % 3]
+        let mut text: Vec<char> = [STALE_READ, FAULTLINE_JSON, &transactions][seed as usize % 3]
             .chars()
             .collect();
         for _ in 0..rng.random_range(1..4) {
-            let place = rng.random_range(0..text.len());
+            let position = rng.random_range(0..text.len());
             match rng.random_range(0..8) {
-                0 => text.truncate(place + 4),
-                1..4 if text.len() > 1 => drop(text.remove(place)),
-                _ => text.insert(place, characters[rng.random_range(0..characters.len())]),
+                0 => text.truncate(position + 4),
+                1..4 if text.len() > 1 => drop(text.remove(position)),
+                _ => text.insert(position, characters[rng.random_range(0..characters.len())]),
             }
         }
         let text: String = text.into_iter().collect();
         match read(text.as_bytes(), &Options::default()) {
-            Ok(_) => accepted += usize::from(opened_with(&text, &Options::default()).is_ok()),
+            Ok(_) => {
+                accepted += usize::from(read_and_check_with(&text, &Options::default()).is_ok())
+            }
             Err(why) => {
                 let lines = 1..=text.lines().count();
                 assert!(
@@ -153,28 +155,34 @@ fn a_bad_first_line_is_blamed_and_not_a_later_one() {
     };
     let plain = events(["1", "2", "2"]);
     let keyed = events(["[7,1]", "[7,2]", "[7,2]"]);
-    let first = |text: &str, from: &str, to: &str| text.replacen(from, to, 1);
+    let replace_first = |text: &str, from: &str, to: &str| text.replacen(from, to, 1);
     let logged = log("0 :invoke :write 1; 0 :ok :write 1");
-    let own = |op: &str| {
+    let faultline_line = |op: &str| {
         format!(r#"{{"client":1,"op":"{op}","key":1,"value":"a","result":null,"start":0,"end":1}}"#)
             + "\n"
     };
     for (text, cause) in [
         (
-            first(&plain, "write", "WRITE"),
+            replace_first(&plain, "write", "WRITE"),
             "f is \"WRITE\"; allowed: read, write, cas, get, put, append, txn; did you mean \"write\"?",
         ),
-        (first(&plain, r#""f":"write","#, ""), "f is missing"),
-        (first(&plain, r#""write""#, "7"), "f is 7"),
-        (first(&plain, r#""process":0,"#, ""), "process is missing"),
-        (first(&plain, ":0,", r#":"O","#), "process is \"O\""),
-        (first(&plain, r#""type":"invoke","#, ""), "type is null"),
+        (replace_first(&plain, r#""f":"write","#, ""), "f is missing"),
+        (replace_first(&plain, r#""write""#, "7"), "f is 7"),
         (
-            first(&plain, ":1}", ":[7,1]}"),
+            replace_first(&plain, r#""process":0,"#, ""),
+            "process is missing",
+        ),
+        (replace_first(&plain, ":0,", r#":"O","#), "process is \"O\""),
+        (
+            replace_first(&plain, r#""type":"invoke","#, ""),
+            "type is null",
+        ),
+        (
+            replace_first(&plain, ":1}", ":[7,1]}"),
             "value is [7,1]; allowed: a value without a key",
         ),
         (
-            first(&keyed, "[7,1]", "1"),
+            replace_first(&keyed, "[7,1]", "1"),
             "value is 1; allowed: [key value]",
         ),
         (
@@ -188,20 +196,35 @@ fn a_bad_first_line_is_blamed_and_not_a_later_one() {
             "a register has no append",
         ),
         (
-            first(&plain, "}", "").replace('\n', "\n  "),
+            replace_first(&plain, "}", "").replace('\n', "\n  "),
             "expected `,` or `}`",
         ),
-        (first(STALE_READ, ":write", ":wirte"), "f is \"wirte\""),
-        (first(STALE_READ, ", :process 0", ""), "process is missing"),
         (
-            first(&logged, ":invoke", "invoke"),
+            replace_first(STALE_READ, ":write", ":wirte"),
+            "f is \"wirte\"",
+        ),
+        (
+            replace_first(STALE_READ, ", :process 0", ""),
+            "process is missing",
+        ),
+        (
+            replace_first(&logged, ":invoke", "invoke"),
             "this invocation is malformed",
         ),
-        (first(&logged, "0 ", ""), "this invocation is malformed"),
-        (own("put") + &own("write").repeat(2), "op is \"put\""),
-        (own("write") + &own("put").repeat(2), "op is \"write\""),
+        (
+            replace_first(&logged, "0 ", ""),
+            "this invocation is malformed",
+        ),
+        (
+            faultline_line("put") + &faultline_line("write").repeat(2),
+            "op is \"put\"",
+        ),
+        (
+            faultline_line("write") + &faultline_line("put").repeat(2),
+            "op is \"write\"",
+        ),
     ] {
-        let refusal = opened_with(&text, &Options::default()).expect_err(&text);
+        let refusal = read_and_check_with(&text, &Options::default()).expect_err(&text);
         assert!(
             refusal.starts_with(&format!("line 1: {cause}")),
             "{refusal}\n{text}"

@@ -2,7 +2,7 @@
 
 use faultline_history::Options;
 
-use crate::{STALE_READ, log, opened, opened_with};
+use crate::{STALE_READ, log, read_and_check, read_and_check_with};
 
 #[test]
 fn every_spelling_of_a_history_gets_the_same_verdict() {
@@ -17,17 +17,17 @@ fn every_spelling_of_a_history_gets_the_same_verdict() {
         "0\t:invoke\t:write\t1; 0 :ok :write 1; :nemesis :info :start nil; 0 :invoke :cas [1 2]; \
          0 :ok :cas [1 2]; 1 :invoke :read nil; 1 :ok :read 1",
     );
-    let logged = |prefix: &str| {
+    let with_prefix = |prefix: &str| {
         text.lines()
             .map(|line| format!("{prefix}{line}\n"))
             .collect::<String>()
     };
     let extras = r#", :time 1.5, :error #object[Timeout 0x1f "late\n"], :at #inst "2020"}"#;
-    let printed = r#", :error [5N -1.5M ##-Inf ##NaN #"\d;\"" "\b \u00e9" \" \;]}"#;
+    let clojure_forms = r#", :error [5N -1.5M ##-Inf ##NaN #"\d;\"" "\b \u00e9" \" \;]}"#;
     for (format, file) in [
         (
             "Jepsen EDN",
-            (STALE_READ.replace("}\n", &format!("{printed}\n"))).replace("[1 2]", "[1N 2]"),
+            (STALE_READ.replace("}\n", &format!("{clojure_forms}\n"))).replace("[1 2]", "[1N 2]"),
         ),
         ("Jepsen EDN", STALE_READ.to_owned()),
         ("Jepsen EDN", format!("[{STALE_READ}] ; done")),
@@ -48,22 +48,22 @@ fn every_spelling_of_a_history_gets_the_same_verdict() {
         ("Jepsen log", text.clone()),
         (
             "Jepsen log",
-            logged("\u{1b}[1;32m").replace('\n', "\u{1b}[0m\n"),
+            with_prefix("\u{1b}[1;32m").replace('\n', "\u{1b}[0m\n"),
         ),
         (
             "Jepsen log",
-            logged("INFO  jepsen.util - ") + "{:valid? false, :op {:type :ok}}",
+            with_prefix("INFO  jepsen.util - ") + "{:valid? false, :op {:type :ok}}",
         ),
         (
             "Jepsen log",
-            logged("INFO [2021-02-08 11:17:57,842] jepsen worker 0 - jepsen.util "),
+            with_prefix("INFO [2021-02-08 11:17:57,842] jepsen worker 0 - jepsen.util "),
         ),
         (
             "Jepsen log",
-            logged("2024-01-01 10:00:00,000{GMT}\tINFO\t[jepsen worker 0] jepsen.print: "),
+            with_prefix("2024-01-01 10:00:00,000{GMT}\tINFO\t[jepsen worker 0] jepsen.print: "),
         ),
     ] {
-        let (timeline, finding) = opened(&file);
+        let (timeline, finding) = read_and_check(&file);
         assert_eq!(
             (timeline.format, timeline.bars.len()),
             (format, 3),
@@ -109,7 +109,11 @@ fn events_mean_what_they_mean_to_jepsen() {
             "0 :invoke :write 1; {write}; {}",
             reads.join("; ")
         ));
-        assert_eq!(opened(&text).1.is_correct, Some(is_correct), "{text}");
+        assert_eq!(
+            read_and_check(&text).1.is_correct,
+            Some(is_correct),
+            "{text}"
+        );
     }
 }
 
@@ -121,7 +125,7 @@ fn the_model_is_detected() {
                 {:process 0 :type :ok :f :append :key "k" :value "a"}
                 {:process 0 :type :invoke :f :get :key "k" :value nil}
                 {:process 0 :type :ok :f :get :key "k" :value "a"}"#;
-    let both = |read: &str, write: &str| {
+    let two_transactions = |read: &str, write: &str| {
         format!(
             "0 :invoke :txn [[:r :x nil] [{write} :y 1]]; 1 :invoke :txn [[:r :y nil] [{write} :x 1]]; \
              0 :ok :txn [[:r :x {read}] [{write} :y 1]]; 1 :ok :txn [[:r :y {read}] [{write} :x 1]]"
@@ -147,8 +151,8 @@ fn the_model_is_detected() {
             "key-value store",
             "Linearizable",
         ),
-        (both("[]", ":append"), "list-append", skew),
-        (both("nil", ":w"), "read-write registers", skew),
+        (two_transactions("[]", ":append"), "list-append", skew),
+        (two_transactions("nil", ":w"), "read-write registers", skew),
         (
             multi.to_owned(),
             "read-write registers",
@@ -160,14 +164,19 @@ fn the_model_is_detected() {
             "Not read committed: unwritten",
         ),
     ] {
-        let (timeline, finding) = opened(&log(&text));
+        let (timeline, finding) = read_and_check(&log(&text));
         assert_eq!(
             (timeline.model, &*finding.headline),
             (model, headline),
             "{text}"
         );
     }
-    assert!(opened(&log(multi)).1.text.contains("taken to start at 0"));
+    assert!(
+        read_and_check(&log(multi))
+            .1
+            .text
+            .contains("taken to start at 0")
+    );
 }
 
 #[test]
@@ -181,7 +190,7 @@ fn an_initial_value_can_be_given() {
                 kind: None,
                 initial: Some(initial.into()),
             };
-            let (_, finding) = opened_with(&log(text), &options).unwrap();
+            let (_, finding) = read_and_check_with(&log(text), &options).unwrap();
             assert_eq!(
                 finding.is_correct,
                 Some(is_correct),

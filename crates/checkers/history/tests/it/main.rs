@@ -22,7 +22,7 @@ const STALE_READ: &str = "\
 {:type :ok, :f :read, :value 1, :process 1}
 ";
 
-fn opened_with(text: &str, options: &Options) -> Result<(Timeline, Finding), String> {
+fn read_and_check_with(text: &str, options: &Options) -> Result<(Timeline, Finding), String> {
     Ok(
         match read(text.as_bytes(), options).map_err(|why| why.to_string())? {
             Recording::Operations(history) => (
@@ -38,8 +38,8 @@ fn opened_with(text: &str, options: &Options) -> Result<(Timeline, Finding), Str
 }
 
 #[track_caller]
-fn opened(text: &str) -> (Timeline, Finding) {
-    opened_with(text, &Options::default()).unwrap_or_else(|why| panic!("{why} in\n{text}"))
+fn read_and_check(text: &str) -> (Timeline, Finding) {
+    read_and_check_with(text, &Options::default()).unwrap_or_else(|why| panic!("{why} in\n{text}"))
 }
 
 /// Events written as `0 :ok :read 1` and separated by semicolons, as history.txt has them.

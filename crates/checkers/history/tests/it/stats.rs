@@ -1,10 +1,10 @@
 //! Histories in which nothing succeeded, or one kind of operation never did.
 
-use crate::{log, opened};
+use crate::{log, read_and_check};
 
 #[test]
 fn a_history_without_a_success_does_not_pass() {
-    let own = |fields: &str| format!(r#"{{"client":1,"key":"x","start":0,{fields}}}"#);
+    let faultline_line = |fields: &str| format!(r#"{{"client":1,"key":"x","start":0,{fields}}}"#);
     for (text, fact, counts) in [
         (
             log("0 :invoke :write 1; 0 :fail :write 1; 1 :invoke :read nil; 1 :info :read nil"),
@@ -12,12 +12,12 @@ fn a_history_without_a_success_does_not_pass() {
             "Operations: 0 ok, 1 failed, 1 indeterminate.",
         ),
         (
-            own(r#""op":"put","value":"a","result":null,"end":null"#),
+            faultline_line(r#""op":"put","value":"a","result":null,"end":null"#),
             "No put is known to have succeeded",
             "Operations: 0 ok, 0 failed, 1 indeterminate.",
         ),
         (
-            own(r#""op":"cas","value":[1,2],"result":false,"end":1"#),
+            faultline_line(r#""op":"cas","value":[1,2],"result":false,"end":1"#),
             "No cas is known to have succeeded",
             "Operations: 0 ok, 1 failed, 0 indeterminate.",
         ),
@@ -32,7 +32,7 @@ fn a_history_without_a_success_does_not_pass() {
             "Transactions: 0 ok, 0 failed, 0 indeterminate.",
         ),
     ] {
-        let (_, finding) = opened(&text);
+        let (_, finding) = read_and_check(&text);
         assert_eq!(
             finding.headline, "Inconclusive: nothing succeeded",
             "{text}"
@@ -57,7 +57,7 @@ fn a_kind_that_never_succeeded_is_named_beside_the_verdict() {
             "No append is known to have committed",
         ),
     ] {
-        let (_, finding) = opened(&log(events));
+        let (_, finding) = read_and_check(&log(events));
         assert_eq!(finding.is_correct, Some(true));
         assert!(finding.text.contains(fact), "{}", finding.text);
     }
@@ -67,5 +67,5 @@ fn a_kind_that_never_succeeded_is_named_beside_the_verdict() {
 fn a_violation_counts_even_if_nothing_succeeded() {
     let refused =
         r#"{"client":1,"op":"cas","key":1,"value":[null,2],"result":false,"start":0,"end":1}"#;
-    assert_eq!(opened(refused).1.is_correct, Some(false));
+    assert_eq!(read_and_check(refused).1.is_correct, Some(false));
 }

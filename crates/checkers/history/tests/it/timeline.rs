@@ -1,10 +1,10 @@
 //! The timeline and marks that the page draws.
 
-use crate::{STALE_READ, log, opened};
+use crate::{STALE_READ, log, read_and_check};
 
 /// The marked operations, each with its note; an offence has an exclamation mark.
 fn marks(text: &str) -> Vec<String> {
-    let (timeline, finding) = opened(text);
+    let (timeline, finding) = read_and_check(text);
     let marks = finding.marks.iter().map(|mark| {
         let sign = if mark.is_offence { "!" } else { "" };
         format!("{sign}{} | {}", timeline.bars[mark.bar].label, mark.note)
@@ -38,7 +38,7 @@ fn a_lost_update_marks_both_transactions() {
          0 :ok :txn [[:r :x nil] [:w :x 1]]; 1 :ok :txn [[:r :x nil] [:w :x 2]]",
     );
     let headline = "Violates snapshot isolation: lost update (G-single)";
-    assert_eq!(opened(&text).1.headline, headline);
+    assert_eq!(read_and_check(&text).1.headline, headline);
     let mut marks = marks(&text);
     marks.sort();
     assert!(marks[0].starts_with("!T0: read x = nothing, write x = 1 | It comes before T1, "));
@@ -53,7 +53,7 @@ fn times_become_ranks_in_which_touching_operations_overlap() {
         )
     };
     let late = u64::MAX - 2;
-    let (timeline, _) = opened(&(line(0, late) + &line(late, late + 1)));
+    let (timeline, _) = read_and_check(&(line(0, late) + &line(late, late + 1)));
     let spans: Vec<_> = timeline
         .bars
         .iter()

@@ -13,11 +13,11 @@ use proptest::test_runner::{Config, TestRunner};
 type Store<'a> = BTreeMap<&'a str, Vec<String>>;
 
 /// Applies an action to a key's value.
-fn write(held: &mut Vec<String>, action: &Action) {
+fn write(contents: &mut Vec<String>, action: &Action) {
     match action {
         Action::Read(_) => {}
-        Action::Write(value) => *held = vec![value.clone()],
-        Action::Append(value) => held.push(value.clone()),
+        Action::Write(value) => *contents = vec![value.clone()],
+        Action::Append(value) => contents.push(value.clone()),
     }
 }
 
@@ -25,11 +25,11 @@ fn write(held: &mut Vec<String>, action: &Action) {
 fn run<'a>(store: &Store<'a>, transaction: &'a Transaction) -> Option<Store<'a>> {
     let mut store = store.clone();
     for Operation { key, action } in &transaction.operations {
-        let held = store.entry(key).or_default();
-        if matches!(action, Action::Read(Some(found)) if found != held) {
+        let contents = store.entry(key).or_default();
+        if matches!(action, Action::Read(Some(found)) if found != contents) {
             return None;
         }
-        write(held, action);
+        write(contents, action);
     }
     Some(store)
 }
@@ -41,10 +41,10 @@ fn writes(transaction: &Transaction) -> impl Iterator<Item = &str> {
 }
 
 /// Whether the remaining transactions can run serially.
-fn is_serial(store: &Store, left: &[&Transaction], strict: bool) -> bool {
-    left.is_empty()
-        || (0..left.len()).any(|next| {
-            let (transaction, others) = without(left, next);
+fn is_serial(store: &Store, remaining: &[&Transaction], strict: bool) -> bool {
+    remaining.is_empty()
+        || (0..remaining.len()).any(|next| {
+            let (transaction, others) = without(remaining, next);
             let is_late = |other: &&Transaction| {
                 let end = other.end.filter(|_| other.outcome == Outcome::Committed);
                 end.is_some_and(|end| end < transaction.start)
@@ -54,27 +54,27 @@ fn is_serial(store: &Store, left: &[&Transaction], strict: bool) -> bool {
         })
 }
 
-fn without<T: Clone>(all: &[T], place: usize) -> (T, Vec<T>) {
+fn without<T: Clone>(all: &[T], index: usize) -> (T, Vec<T>) {
     let mut others = all.to_vec();
-    let removed = others.remove(place);
+    let removed = others.remove(index);
     (removed, others)
 }
 
 /// A transaction that has begun, with the store that would result from running it on its snapshot.
-type Begun<'a> = (&'a Transaction, Store<'a>);
+type OpenTransaction<'a> = (&'a Transaction, Store<'a>);
 
 /// Whether all can begin and commit in some order, so that each sees the store as it was when it
 /// began, and the first of two that write the same key commits before the second begins.
-fn is_snapshot(store: &Store, left: &[&Transaction], begun: &[Begun]) -> bool {
+fn is_snapshot(store: &Store, remaining: &[&Transaction], begun: &[OpenTransaction]) -> bool {
     let begins = |next| {
-        let (transaction, others) = without(left, next);
-        run(store, transaction).is_some_and(|own| {
-            let begun = [begun, &[(transaction, own)]].concat();
+        let (transaction, others) = without(remaining, next);
+        run(store, transaction).is_some_and(|own_view| {
+            let begun = [begun, &[(transaction, own_view)]].concat();
             is_snapshot(store, &others, &begun)
         })
     };
     let commits = |next| {
-        let ((transaction, own), others): (Begun, _) = without(begun, next);
+        let ((transaction, own_view), others): (OpenTransaction, _) = without(begun, next);
         let has_changed = |key| {
             others
                 .iter()
@@ -82,23 +82,23 @@ fn is_snapshot(store: &Store, left: &[&Transaction], begun: &[Begun]) -> bool {
         };
         !writes(transaction).any(has_changed) && {
             let mut store = store.clone();
-            store.extend(writes(transaction).map(|key| (key, own[key].clone())));
-            is_snapshot(&store, left, &others)
+            store.extend(writes(transaction).map(|key| (key, own_view[key].clone())));
+            is_snapshot(&store, remaining, &others)
         }
     };
-    left.is_empty() && begun.is_empty()
-        || (0..left.len()).any(begins)
+    remaining.is_empty() && begun.is_empty()
+        || (0..remaining.len()).any(begins)
         || (0..begun.len()).any(commits)
 }
 
 /// Whether the transactions have an order in which each reads only its own writes or a state that
 /// an earlier one committed. `past` holds the store after each transaction so far.
-fn is_committed(past: &[Store], left: &[&Transaction]) -> bool {
-    left.is_empty()
-        || (0..left.len()).any(|next| {
-            let (transaction, others) = without(left, next);
+fn is_committed(past: &[Store], remaining: &[&Transaction]) -> bool {
+    remaining.is_empty()
+        || (0..remaining.len()).any(|next| {
+            let (transaction, others) = without(remaining, next);
             // The store, including this transaction's writes so far.
-            let mut own = past[past.len() - 1].clone();
+            let mut own_view = past[past.len() - 1].clone();
             let mut seen: Vec<Store> = Vec::new();
             let reads_are_valid = transaction
                 .operations
@@ -106,24 +106,25 @@ fn is_committed(past: &[Store], left: &[&Transaction]) -> bool {
                 .all(|Operation { key, action }| {
                     if let Action::Read(Some(found)) = action {
                         let nothing = Vec::new();
-                        let mut held = past
+                        let mut contents = past
                             .iter()
                             .map(|store| store.get(&**key).unwrap_or(&nothing));
-                        let mut own = seen.iter().filter_map(|store| store.get(&**key));
-                        return held.any(|held| held == found) || own.any(|held| held == found);
+                        let mut own_view = seen.iter().filter_map(|store| store.get(&**key));
+                        return contents.any(|contents| contents == found)
+                            || own_view.any(|contents| contents == found);
                     }
-                    write(own.entry(key).or_default(), action);
+                    write(own_view.entry(key).or_default(), action);
                     if !matches!(action, Action::Read(_)) {
-                        seen.push(BTreeMap::from([(&**key, own[&**key].clone())]));
+                        seen.push(BTreeMap::from([(&**key, own_view[&**key].clone())]));
                     }
                     true
                 });
-            reads_are_valid && is_committed(&[past, &[own]].concat(), &others)
+            reads_are_valid && is_committed(&[past, &[own_view]].concat(), &others)
         })
 }
 
 /// Whether each level allows a history, by its definition.
-fn by_definition(history: &[Transaction]) -> [bool; 4] {
+fn allowed_by_definition(history: &[Transaction]) -> [bool; 4] {
     let with = |outcome| {
         history
             .iter()
@@ -134,31 +135,35 @@ fn by_definition(history: &[Transaction]) -> [bool; 4] {
     let mut allowed = [false; 4];
     for choice in 0..1 << unknown.len() {
         let chosen = unknown.iter().enumerate();
-        let chosen = chosen.filter(|(place, _)| choice >> place & 1 == 1);
+        let chosen = chosen.filter(|(index, _)| choice >> index & 1 == 1);
         let all: Vec<_> = committed
             .iter()
             .copied()
             .chain(chosen.map(|(_, transaction)| *transaction))
             .collect();
         let store = Store::new();
-        let more = [
+        let allowed_here = [
             is_committed(&[Store::new()], &all),
             is_snapshot(&store, &all, &[]),
             is_serial(&store, &all, false),
             is_serial(&store, &all, true),
         ];
-        allowed = std::array::from_fn(|level| allowed[level] || more[level]);
+        allowed = std::array::from_fn(|level| allowed[level] || allowed_here[level]);
     }
     allowed
 }
 
 /// The random choices for one transaction: its outcome, its start and duration, and for each
 /// operation the kind, key, value and any corruption of the result.
-type Draw = (u8, (u64, u64), Vec<(u8, usize, u8, u8)>);
+type RandomChoices = (u8, (u64, u64), Vec<(u8, usize, u8, u8)>);
 
 /// Builds transactions that read either a snapshot from their start or the state at their end, with
 /// a few corrupted results.
-fn history(draws: &[Draw], sees_snapshot: bool, has_unique_values: bool) -> Vec<Transaction> {
+fn history(
+    draws: &[RandomChoices],
+    sees_snapshot: bool,
+    has_unique_values: bool,
+) -> Vec<Transaction> {
     const KEYS: [&str; 3] = ["register", "list", "other register"];
     let mut values = 0;
     let mut all: Vec<Transaction> = draws
@@ -209,18 +214,18 @@ fn history(draws: &[Draw], sees_snapshot: bool, has_unique_values: bool) -> Vec<
         let mut next = at(end);
         for (operation, draw) in all[index].operations.iter_mut().zip(&draws[index].2) {
             let key = KEYS[draw.1];
-            let held = seen.entry(key).or_default();
+            let contents = seen.entry(key).or_default();
             if let Action::Read(found) = &mut operation.action {
                 *found = match draw.3 {
                     0 => None,
                     1 => Some(Vec::new()),
-                    2 => Some(held.iter().skip(1).cloned().collect()),
-                    3 => Some(held.iter().rev().skip(1).rev().cloned().collect()),
+                    2 => Some(contents.iter().skip(1).cloned().collect()),
+                    3 => Some(contents.iter().rev().skip(1).rev().cloned().collect()),
                     4 => Some(vec![draw.2.to_string()]),
-                    _ => Some(held.clone()),
+                    _ => Some(contents.clone()),
                 };
             }
-            write(held, &operation.action);
+            write(contents, &operation.action);
             write(next.entry(key).or_default(), &operation.action);
         }
         if draws[index].0 != 0 {
@@ -252,7 +257,7 @@ proptest! {
     #[test]
     fn the_verdict_is_that_of_all_orders(history in histories()) {
         let verdict = check(&history, &mut || true);
-        prop_assert_eq!(verdict.allowed, by_definition(&history).map(Some), "{:?}", verdict);
+        prop_assert_eq!(verdict.allowed, allowed_by_definition(&history).map(Some), "{:?}", verdict);
         assert_witness(&history, &verdict);
     }
 }
@@ -343,18 +348,18 @@ fn assert_witness(history: &[Transaction], verdict: &Verdict) {
             operations
                 .any(|step| matches!(&step.action, Action::Read(Some(found)) if predicate(found)))
         };
-        let mut left = Vec::new();
+        let mut first_writes = Vec::new();
         for operation in first
             .operations
             .iter()
             .filter(|operation| operation.key == key)
         {
-            write(&mut left, &operation.action);
+            write(&mut first_writes, &operation.action);
         }
         let is_true = match step.kind {
             DependencyKind::WriteWrite => wrote(first) && wrote(second),
             DependencyKind::WriteRead => {
-                wrote(first) && read(second, &|found| found.ends_with(&left))
+                wrote(first) && read(second, &|found| found.ends_with(&first_writes))
             }
             DependencyKind::ReadWrite => read(first, &|_| true) && wrote(second),
             DependencyKind::Time => first.end.is_some_and(|end| end < second.start),
@@ -376,7 +381,7 @@ fn canary_every_kind_of_history_is_drawn() {
             .new_tree(&mut runner)
             .expect("a history")
             .current();
-        *seen.entry(by_definition(&history)).or_default() += 1;
+        *seen.entry(allowed_by_definition(&history)).or_default() += 1;
     }
     for levels in 0..=4 {
         let allowed = std::array::from_fn(|level| level < levels);

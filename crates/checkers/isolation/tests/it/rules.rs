@@ -172,7 +172,7 @@ fn touches(index: u64, key: u64) -> bool {
 }
 
 #[test]
-fn long_histories_are_judged() {
+fn long_histories_are_decided() {
     let mut long = transfers(2_000);
     assert_verdict(&long, "yyyy", "");
     long += "\n5000-5001 r 0 -; r 1 1995";

@@ -33,17 +33,17 @@ pub enum Effect {
 
 impl Effect {
     pub fn new(action: &Action) -> Self {
-        let held = |value: &Value| value.as_deref().map(Arc::from);
+        let share = |value: &Value| value.as_deref().map(Arc::from);
         match action {
-            Action::Read { result } => Self::Read(held(result)),
-            Action::Write { value } => Self::write(held(value)),
+            Action::Read { result } => Self::Read(share(result)),
+            Action::Write { value } => Self::write(share(value)),
             Action::Append { text } => Self::Append(text.as_str().into()),
             Action::Cas {
                 expected,
                 new,
                 changed,
             } => {
-                let (expected, new) = (held(expected), held(new));
+                let (expected, new) = (share(expected), share(new));
                 if *changed {
                     Self::swap(expected, new)
                 } else {
@@ -73,15 +73,15 @@ impl Effect {
     }
 
     /// The value after the operation; `None` if it changes nothing or cannot apply to this value.
-    pub fn apply(&self, held: &Held) -> Option<Held> {
+    pub fn apply(&self, current: &Held) -> Option<Held> {
         match self {
             Self::Read(_) | Self::Refused { .. } => None,
             Self::Set { new, expected } => {
-                let finds = expected.as_ref().is_none_or(|expected| expected == held);
+                let finds = expected.as_ref().is_none_or(|expected| expected == current);
                 finds.then(|| new.clone())
             }
             Self::Append(text) => {
-                let before = held.as_deref().unwrap_or_default();
+                let before = current.as_deref().unwrap_or_default();
                 Some(Some([before, text].concat().into()))
             }
         }
@@ -89,12 +89,12 @@ impl Effect {
 
     /// Whether the operation could take effect on this value, match its response, and leave the
     /// value unchanged.
-    pub fn is_unnoticed(&self, held: &Held) -> bool {
+    pub fn is_unnoticed(&self, current: &Held) -> bool {
         match self {
-            Self::Read(result) => result == held,
-            Self::Refused { expected, .. } => expected != held,
-            Self::Set { new, .. } => new == held && self.apply(held).is_some(),
-            Self::Append(text) => text.is_empty() && held.is_some(),
+            Self::Read(result) => result == current,
+            Self::Refused { expected, .. } => expected != current,
+            Self::Set { new, .. } => new == current && self.apply(current).is_some(),
+            Self::Append(text) => text.is_empty() && current.is_some(),
         }
     }
 

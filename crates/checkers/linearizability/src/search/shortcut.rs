@@ -23,7 +23,7 @@ const SPEND_PENALTY: isize = 6;
 const BACKTRACK_MAX: usize = 256;
 
 /// The maximum number of ways to explain one response that the depth-first search considers.
-const BRANCHES: usize = 24;
+const MAX_BRANCHES: usize = 24;
 
 /// Whether the full search of this many events is likely to cost more than the shortcut.
 pub fn is_worth_trying(events: usize, width: usize) -> bool {
@@ -31,49 +31,49 @@ pub fn is_worth_trying(events: usize, width: usize) -> bool {
 }
 
 /// The interval from one response to the next.
-struct Stretch<'a> {
+struct Interval<'a> {
     /// The index of the response that ends it.
     end: usize,
     /// The operations that start in it and will be answered.
     started: Vec<Open<'a>>,
     /// The open operations at its end that will be answered.
     awaited: Vec<Open<'a>>,
-    /// The configurations already reached at the end of this stretch, so that none is explored
+    /// The configurations already reached at the end of this interval, so that none is explored
     /// twice.
     seen: Configurations,
 }
 
-/// A configuration at the start of a stretch, from which the search can continue.
+/// A configuration at the start of an interval, from which the search can continue.
 struct Branch {
-    stretch: usize,
+    interval: usize,
     values: Values,
     marks: Marks,
     /// How many unanswered operations it has spent.
     spent: isize,
-    /// Whether it may spend more unanswered operations in this stretch. Each branch is first tried
+    /// Whether it may spend more unanswered operations in this interval. Each branch is first tried
     /// without spending any.
     may_spend: bool,
 }
 
 impl Branch {
     fn priority(&self) -> isize {
-        self.stretch as isize - SPEND_PENALTY * (self.spent + isize::from(self.may_spend))
+        self.interval as isize - SPEND_PENALTY * (self.spent + isize::from(self.may_spend))
     }
 }
 
-/// The first `until` events of a key, divided into stretches as far as the search has reached.
-struct Stretches<'a> {
+/// The first `until` events of a key, divided into intervales as far as the search has reached.
+struct Intervals<'a> {
     key: &'a Key<'a>,
     until: usize,
     width: usize,
-    all: Vec<Stretch<'a>>,
+    all: Vec<Interval<'a>>,
     /// The operations that never get a response, sorted by effect, each with the index of its
     /// start.
     unanswered: Vec<(Open<'a>, usize)>,
 }
 
-impl<'a> Stretches<'a> {
-    /// Adds the next stretch; false if no response is left.
+impl<'a> Intervals<'a> {
+    /// Adds the next interval; false if no response is left.
     fn extend(&mut self) -> bool {
         let (from, mut awaited) = match self.all.last() {
             Some(last) => (last.end + 1, last.awaited.clone()),
@@ -90,7 +90,7 @@ impl<'a> Stretches<'a> {
                     old.awaited = Vec::new();
                     old.seen = Configurations::new(0);
                 }
-                self.all.push(Stretch {
+                self.all.push(Interval {
                     end: at,
                     started,
                     awaited,
@@ -101,11 +101,11 @@ impl<'a> Stretches<'a> {
             match Open::new(&self.key.operations[index], self.until) {
                 Some(new) if new.response == NEVER => {
                     let list = &mut self.unanswered;
-                    let place = list.partition_point(|(old, _)| old.effect <= new.effect);
-                    list.insert(place, (new, at));
+                    let position = list.partition_point(|(old, _)| old.effect <= new.effect);
+                    list.insert(position, (new, at));
                 }
                 Some(new) => {
-                    awaited.insert(new.place(&awaited), new);
+                    awaited.insert(new.insertion_index(&awaited), new);
                     started.push(new);
                 }
                 None => {}
@@ -114,39 +114,39 @@ impl<'a> Stretches<'a> {
         false
     }
 
-    /// The branches that a branch leads to in the next stretch, apart from those already seen.
-    fn follow(&mut self, branch: &Branch, budget: &mut Budget) -> Vec<Branch> {
+    /// The branches that a branch leads to in the next interval, apart from those already seen.
+    fn expand(&mut self, branch: &Branch, budget: &mut Budget) -> Vec<Branch> {
         let key = self.key;
-        let stretch = &mut self.all[branch.stretch];
-        let mut before = Configurations::new(BRANCHES);
+        let interval = &mut self.all[branch.interval];
+        let mut before = Configurations::new(MAX_BRANCHES);
         before.add(branch.values, &branch.marks, budget);
-        for new in &stretch.started {
+        for new in &interval.started {
             key.start(new, &mut before);
         }
-        let mut open = stretch.awaited.clone();
+        let mut open = interval.awaited.clone();
         if branch.may_spend {
             budget.spend(self.unanswered.len());
-            for (spare, start) in &self.unanswered {
-                let is_offered =
-                    |last: &Open| (last.effect, last.response) == (spare.effect, NEVER);
-                if *start < stretch.end
-                    && !branch.marks[done(spare.slot)]
-                    && !open.last().is_some_and(is_offered)
+            for (candidate, start) in &self.unanswered {
+                let is_duplicate =
+                    |last: &Open| (last.effect, last.response) == (candidate.effect, NEVER);
+                if *start < interval.end
+                    && !branch.marks[done(candidate.slot)]
+                    && !open.last().is_some_and(is_duplicate)
                 {
-                    open.push(*spare);
+                    open.push(*candidate);
                 }
             }
         }
-        let answered = &key.operations[key.events[stretch.end].1];
+        let answered = &key.operations[key.events[interval.end].1];
         let after = key.process_response(answered, &open, before, Unanswered::Once, budget);
-        let offered = &open[stretch.awaited.len()..];
+        let spendable = &open[interval.awaited.len()..];
         let mut next = Vec::new();
-        for (values, kept) in after.by_state {
-            for marks in kept {
-                if stretch.seen.add(values, &marks, budget) {
-                    let spent = offered.iter().filter(|open| marks[done(open.slot)]);
+        for (values, mark_sets) in after.by_state {
+            for marks in mark_sets {
+                if interval.seen.add(values, &marks, budget) {
+                    let spent = spendable.iter().filter(|open| marks[done(open.slot)]);
                     next.push(Branch {
-                        stretch: branch.stretch + 1,
+                        interval: branch.interval + 1,
                         values,
                         spent: branch.spent + spent.count() as isize,
                         marks,
@@ -168,7 +168,7 @@ impl Key<'_> {
         width: usize,
         budget: &mut Budget,
     ) -> Option<Search> {
-        match self.one_order(until, width, budget) {
+        match self.find_one_order(until, width, budget) {
             Ok(seen) => Some(Search::Explained(seen.into_iter().collect())),
             Err(stuck) => match self.sweep(until, stuck + 1, width, Unanswered::Repeatedly, budget)
             {
@@ -180,13 +180,13 @@ impl Key<'_> {
 
     /// Finds one order, and returns the state that [`crate::key::Effect::ReadAny`] saw in it. The
     /// error is the index of the first response that the search could not get past.
-    fn one_order(
+    fn find_one_order(
         &self,
         until: usize,
         width: usize,
         budget: &mut Budget,
     ) -> Result<Option<State>, usize> {
-        let mut stretches = Stretches {
+        let mut intervals = Intervals {
             key: self,
             until,
             width: width.min(self.configurations_max() / BACKTRACK_MAX).max(1),
@@ -195,43 +195,43 @@ impl Key<'_> {
         };
         // Sorted with the highest priority last.
         let mut branches = vec![Branch {
-            stretch: 0,
+            interval: 0,
             values: (self.initial, None),
             marks: Marks::with_capacity(2 * self.slots),
             spent: 0,
             may_spend: false,
         }];
         let branches_max = self.configurations_max().min(8 * BACKTRACK_MAX);
-        // The number of steps since the search last reached a new stretch.
-        let mut idle = 0;
+        // The number of steps since the search last reached a new interval.
+        let mut steps_without_progress = 0;
         while let Some(mut branch) = branches.pop() {
-            if branch.stretch == stretches.all.len() {
-                if !stretches.extend() {
+            if branch.interval == intervals.all.len() {
+                if !intervals.extend() {
                     return Ok(branch.values.1);
                 }
-                idle = 0;
+                steps_without_progress = 0;
             }
-            idle += 1;
-            if budget.is_over || idle > 4 * width + stretches.all.len() / 4 {
+            steps_without_progress += 1;
+            if budget.is_over || steps_without_progress > 4 * width + intervals.all.len() / 4 {
                 break;
             }
-            if branch.stretch + BACKTRACK_MAX < stretches.all.len() {
+            if branch.interval + BACKTRACK_MAX < intervals.all.len() {
                 continue;
             }
-            let mut next = stretches.follow(&branch, budget);
+            let mut next = intervals.expand(&branch, budget);
             if !branch.may_spend {
                 branch.may_spend = true;
                 next.push(branch);
             }
             for new in next {
-                let place = branches.partition_point(|old| old.priority() <= new.priority());
-                branches.insert(place, new);
+                let position = branches.partition_point(|old| old.priority() <= new.priority());
+                branches.insert(position, new);
             }
             if branches.len() > branches_max {
                 branches.drain(..branches_max / 2);
             }
         }
-        Err(stretches.all.last().map_or(0, |last| last.end))
+        Err(intervals.all.last().map_or(0, |last| last.end))
     }
 }
 
@@ -245,16 +245,16 @@ mod tests {
 
     /// Operations with arbitrary responses, of which about half never arrive.
     fn history(rng: &mut Pcg64Mcg) -> Vec<Operation> {
-        let operation = |place: u64| {
+        let operation = |position: u64| {
             let [a, b] = [0; 2].map(|_| Some(rng.random_range(0..3).to_string()));
-            let start = 2 * place + rng.random_range(0..3);
+            let start = 2 * position + rng.random_range(0..3);
             Operation {
                 client: 0,
                 key: String::new(),
                 action: match rng.random_range(0..7) {
                     0 | 1 => Action::Read { result: a },
                     2..5 => Action::Write { value: a },
-                    5 if place == 5 => Action::Append { text: "1".into() },
+                    5 if position == 5 => Action::Append { text: "1".into() },
                     _ => Action::Cas {
                         expected: a,
                         new: b,
@@ -272,15 +272,15 @@ mod tests {
     fn the_shortcut_agrees_with_the_full_search() {
         let mut explained = 0;
         let mut unexplained = 0;
-        let mut left = 0;
+        let mut undecided = 0;
         for seed in 0..3_000 {
             let history = history(&mut Pcg64Mcg::seed_from_u64(seed));
-            let places: Vec<usize> = (0..history.len()).collect();
+            let indices: Vec<usize> = (0..history.len()).collect();
             let history: Vec<&Operation> = history.iter().collect();
-            let key = Key::new(Model::Register, &history, &places, None);
+            let key = Key::new(Model::Register, &history, &indices, None);
             let until = key.events.len() - seed as usize % 4;
-            let mut go_on = || true;
-            let budget = &mut Budget::new(&mut go_on);
+            let mut should_continue = || true;
+            let budget = &mut Budget::new(&mut should_continue);
             // With so few events, `search` at width 2,000 does not use the shortcut, so it is an
             // independent reference.
             match (
@@ -291,13 +291,13 @@ mod tests {
                 (Some(Search::Unexplained(a)), Search::Unexplained(b)) if a == b => {
                     unexplained += 1
                 }
-                (None, _) => left += 1,
+                (None, _) => undecided += 1,
                 _ => panic!("seed {seed}: {history:?}"),
             }
         }
-        let counts = [explained, unexplained, left];
+        let counts = [explained, unexplained, undecided];
         assert!(
-            explained > 500 && unexplained > 500 && left > 0,
+            explained > 500 && unexplained > 500 && undecided > 0,
             "{counts:?}"
         );
     }

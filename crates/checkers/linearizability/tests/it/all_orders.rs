@@ -8,18 +8,18 @@ use proptest::test_runner::{Config, TestRunner};
 /// operation is ignored.
 type Apply = fn(&Value, &Action, pending: bool) -> Option<Value>;
 
-fn apply(held: &Value, action: &Action, pending: bool) -> Option<Value> {
+fn apply(current: &Value, action: &Action, pending: bool) -> Option<Value> {
     match action {
-        Action::Read { result } => (pending || result == held).then(|| held.clone()),
+        Action::Read { result } => (pending || result == current).then(|| current.clone()),
         Action::Write { value } => Some(value.clone()),
-        Action::Append { text } => Some(Some(held.clone().unwrap_or_default() + text)),
+        Action::Append { text } => Some(Some(current.clone().unwrap_or_default() + text)),
         Action::Cas {
             expected,
             new,
             changed,
         } => {
-            let finds = held == expected;
-            (pending || finds == *changed).then(|| if finds { new } else { held }.clone())
+            let finds = current == expected;
+            (pending || finds == *changed).then(|| if finds { new } else { current }.clone())
         }
     }
 }
@@ -27,18 +27,18 @@ fn apply(held: &Value, action: &Action, pending: bool) -> Option<Value> {
 /// A response's time and its operation's index, which breaks ties.
 type Response = (u64, usize);
 
-/// Whether some order of the operations at the indices `left` explains all responses up to `last`.
+/// Whether some order of the operations at the indices `remaining` explains all responses up to `last`.
 fn is_explained(
-    held: &Value,
+    current: &Value,
     history: &[Operation],
-    left: &[usize],
+    remaining: &[usize],
     last: Response,
     apply: Apply,
 ) -> bool {
-    let end = |place: usize| history[place].end.filter(|end| (*end, place) <= last);
-    left.iter().all(|place| end(*place).is_none())
-        || left.iter().any(|&next| {
-            let others: Vec<_> = left
+    let end = |index: usize| history[index].end.filter(|end| (*end, index) <= last);
+    remaining.iter().all(|index| end(*index).is_none())
+        || remaining.iter().any(|&next| {
+            let others: Vec<_> = remaining
                 .iter()
                 .copied()
                 .filter(|other| *other != next)
@@ -48,15 +48,15 @@ fn is_explained(
                 .iter()
                 .all(|other| end(*other).is_none_or(|end| end >= start));
             is_first
-                && apply(held, &history[next].action, end(next).is_none())
-                    .is_some_and(|held| is_explained(&held, history, &others, last, apply))
+                && apply(current, &history[next].action, end(next).is_none())
+                    .is_some_and(|current| is_explained(&current, history, &others, last, apply))
         })
 }
 
 /// Whether the history up to this response is linearizable.
 fn is_linearizable(model: Model, history: &[Operation], last: Response, apply: Apply) -> bool {
     let started: Vec<_> = (0..history.len())
-        .filter(|place| history[*place].start <= last.0)
+        .filter(|index| history[*index].start <= last.0)
         .collect();
     let initial = (model == Model::Kv).then(String::new);
     is_explained(&initial, history, &started, last, apply)
@@ -66,7 +66,7 @@ fn is_linearizable(model: Model, history: &[Operation], last: Response, apply: A
 fn first_unexplained(model: Model, history: &[Operation], apply: Apply) -> Option<usize> {
     let responses = history.iter().enumerate();
     let mut responses: Vec<Response> = responses
-        .filter_map(|(place, operation)| Some((operation.end?, place)))
+        .filter_map(|(index, operation)| Some((operation.end?, index)))
         .collect();
     responses.sort_unstable();
     let first = responses
@@ -76,7 +76,7 @@ fn first_unexplained(model: Model, history: &[Operation], apply: Apply) -> Optio
 }
 
 /// The checker's answer to the same question as `first_unexplained`.
-fn checked(model: Model, history: &[Operation]) -> Option<usize> {
+fn first_violation_by_checker(model: Model, history: &[Operation]) -> Option<usize> {
     match check(model, history, &mut || true) {
         Verdict::Linearizable => None,
         Verdict::NotLinearizable {
@@ -92,45 +92,46 @@ const TEXTS: [&str; 4] = ["a", "b", "ab", ""];
 
 /// The random choices for one operation: its kind, two values, its start, the delays until it takes
 /// effect and until it ends, and whether its response is lost or corrupted.
-type Draw = (u8, (usize, usize), (u64, u64, u64), u8);
+type RandomChoices = (u8, (usize, usize), (u64, u64, u64), u8);
 
 /// Builds the history of a correct store, except that a few responses are lost and a few are wrong.
-fn history(model: Model, draws: &[Draw]) -> Vec<Operation> {
-    let mut order: Vec<&Draw> = draws.iter().collect();
+fn history(model: Model, draws: &[RandomChoices]) -> Vec<Operation> {
+    let mut order: Vec<&RandomChoices> = draws.iter().collect();
     order.sort_by_key(|(_, _, (start, wait, _), _)| start + wait);
-    let mut held = (model == Model::Kv).then(String::new);
-    let operations = order
-        .into_iter()
-        .map(|(kind, (a, b), (start, wait, rest), fate)| {
+    let mut current = (model == Model::Kv).then(String::new);
+    let operations = order.into_iter().map(
+        |(kind, (a, b), (start, wait, response_delay), fault_roll)| {
             let text = |at: usize| TEXTS[at].to_owned();
             let value = |at: usize| (model == Model::Kv || at < 3).then(|| text(at));
-            let is_lost = *fate < 3;
-            let happens = *fate != 0;
-            let is_wrong = *fate == 3;
+            let is_lost = *fault_roll < 3;
+            let happens = *fault_roll != 0;
+            let is_wrong = *fault_roll == 3;
             let action = match (kind, model) {
                 (0, _) if is_wrong => Action::Read { result: value(*a) },
                 (0, _) => Action::Read {
-                    result: held.clone(),
+                    result: current.clone(),
                 },
                 (1, _) => Action::Write { value: value(*a) },
                 (_, Model::Kv) => Action::Append { text: text(*a) },
                 (_, Model::Register) => Action::Cas {
                     expected: value(*a),
                     new: value(*b),
-                    changed: (held == value(*a)) != is_wrong,
+                    changed: (current == value(*a)) != is_wrong,
                 },
             };
             if happens {
-                held = apply(&held, &action, true).expect("a pending operation is always valid");
+                current =
+                    apply(&current, &action, true).expect("a pending operation is always valid");
             }
             Operation {
                 client: 0,
                 key: String::new(),
                 action,
                 start: *start,
-                end: (!is_lost).then_some(start + wait + rest),
+                end: (!is_lost).then_some(start + wait + response_delay),
             }
-        });
+        },
+    );
     operations.collect()
 }
 
@@ -155,7 +156,7 @@ proptest! {
 
     #[test]
     fn the_verdict_is_that_of_all_orders((model, history) in histories()) {
-        prop_assert_eq!(checked(model, &history), first_unexplained(model, &history, apply));
+        prop_assert_eq!(first_violation_by_checker(model, &history), first_unexplained(model, &history, apply));
     }
 
     #[test]
@@ -187,33 +188,33 @@ fn canary_a_wrong_model_is_caught() {
     let wrong: [(&str, Apply); 4] = [
         (
             "a cas that ignores what it expects",
-            |held, action, pending| match action {
+            |current, action, pending| match action {
                 Action::Cas { new, .. } => Some(new.clone()),
-                _ => apply(held, action, pending),
+                _ => apply(current, action, pending),
             },
         ),
         (
             "an append that replaces",
-            |held, action, pending| match action {
+            |current, action, pending| match action {
                 Action::Append { text } => Some(Some(text.clone())),
-                _ => apply(held, action, pending),
+                _ => apply(current, action, pending),
             },
         ),
         (
             "a write that is lost on a key that was written",
-            |held, action, pending| match action {
-                Action::Write { .. } if held.is_some() => Some(held.clone()),
-                _ => apply(held, action, pending),
+            |current, action, pending| match action {
+                Action::Write { .. } if current.is_some() => Some(current.clone()),
+                _ => apply(current, action, pending),
             },
         ),
-        ("a read that may return anything", |held, action, _| {
-            apply(held, action, true)
+        ("a read that may return anything", |current, action, _| {
+            apply(current, action, true)
         }),
     ];
     for (rule, wrong) in wrong {
         let found = TestRunner::new(config(20_000)).run(&histories(), |(model, history)| {
             prop_assert_eq!(
-                checked(model, &history),
+                first_violation_by_checker(model, &history),
                 first_unexplained(model, &history, wrong)
             );
             Ok(())

@@ -7,7 +7,7 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
 use crate::all_orders::histories;
-use crate::stores::{Store, hard, record, spoil};
+use crate::stores::{Store, corrupt_late_read, hard_history, record};
 
 /// How long a client waits before it abandons an operation.
 const TIMEOUT: u64 = 30;
@@ -26,25 +26,25 @@ fn outcome(verdict: Verdict) -> Result<Option<usize>, Verdict> {
 }
 
 /// Sorts a history by start time, and feeds it to a new checker event by event.
-fn follow(model: Model, history: &mut [Operation]) -> Incremental {
+fn check_incrementally(model: Model, history: &mut [Operation]) -> Incremental {
     history.sort_by_key(|operation| operation.start);
     let mut events = Vec::new();
-    for (place, operation) in history.iter().enumerate() {
-        events.push((operation.start, false, place));
+    for (index, operation) in history.iter().enumerate() {
+        events.push((operation.start, false, index));
         events.push((
             operation.end.unwrap_or(operation.start + TIMEOUT),
             true,
-            place,
+            index,
         ));
     }
     events.sort_unstable();
     let mut checker = Incremental::new(model);
-    for (_, is_over, place) in events {
-        let operation = &history[place];
-        match (is_over, operation.end) {
-            (false, _) => assert_eq!(checker.begin(&operation.key, &operation.action), place),
-            (true, Some(_)) => checker.end(place, &operation.action),
-            (true, None) => checker.abandon(place),
+    for (_, is_end, index) in events {
+        let operation = &history[index];
+        match (is_end, operation.end) {
+            (false, _) => assert_eq!(checker.begin(&operation.key, &operation.action), index),
+            (true, Some(_)) => checker.end(index, &operation.action),
+            (true, None) => checker.abandon(index),
         }
     }
     checker
@@ -60,7 +60,7 @@ proptest! {
 
     #[test]
     fn short_histories_get_the_batch_verdict((model, mut history) in histories()) {
-        let found = outcome(follow(model, &mut history).verdict());
+        let found = outcome(check_incrementally(model, &mut history).verdict());
         prop_assert_eq!(found, outcome(check(model, &history, &mut || true)));
     }
 }
@@ -90,7 +90,7 @@ fn recordings_with_timeouts_and_a_corrupted_response_get_the_batch_verdict() {
             .iter_mut()
             .for_each(|operation| operation.key = "y".into());
         history.extend(second_key.into_iter().filter(|_| seed % 3 == 0));
-        let Ok(found) = outcome(follow(store.model, &mut history).verdict()) else {
+        let Ok(found) = outcome(check_incrementally(store.model, &mut history).verdict()) else {
             undecided += 1;
             continue;
         };
@@ -125,7 +125,7 @@ fn ten_times_the_history_takes_ten_times_the_work_and_no_more_memory() {
                 operations,
                 ..store
             };
-            follow(store.model, &mut record(store, 1))
+            check_incrementally(store.model, &mut record(store, 1))
         });
         assert_eq!(long.verdict(), Verdict::Linearizable);
         let work = [short.work(), long.work()];
@@ -143,16 +143,16 @@ fn timeouts_do_not_slow_down_later_operations() {
             .iter_mut()
             .step_by(5)
             .for_each(|operation| operation.end = None);
-        let work = follow(BUSY.model, &mut history).work();
-        let spoilt = loop {
-            let spoilt = spoil(&mut history);
-            if history[spoilt].end.is_some() {
-                break spoilt;
+        let work = check_incrementally(BUSY.model, &mut history).work();
+        let corrupted = loop {
+            let corrupted = corrupt_late_read(&mut history);
+            if history[corrupted].end.is_some() {
+                break corrupted;
             }
-            history.remove(spoilt);
+            history.remove(corrupted);
         };
-        let verdict = follow(BUSY.model, &mut history).verdict();
-        assert_eq!(outcome(verdict), Ok(Some(spoilt)));
+        let verdict = check_incrementally(BUSY.model, &mut history).verdict();
+        assert_eq!(outcome(verdict), Ok(Some(corrupted)));
         work
     });
     assert!(long < 14 * short, "{short} and {long}");
@@ -173,17 +173,17 @@ fn an_unanswered_write_takes_effect_at_any_time_but_only_once() {
     checker.end(lost, &read("never written"));
     for action in [write("a"), read("lost"), write("b"), read("lost")] {
         assert_eq!(checker.verdict(), Verdict::Linearizable);
-        let place = checker.begin("x", &action);
-        checker.end(place, &action);
+        let index = checker.begin("x", &action);
+        checker.end(index, &action);
     }
     assert_eq!(outcome(checker.verdict()), Ok(Some(4)));
 }
 
 #[test]
 fn too_many_orders_leave_a_history_undecided() {
-    let mut history = hard();
+    let mut history = hard_history();
     history
         .retain(|operation| operation.end.is_none() || !(500..100_000).contains(&operation.start));
-    let checker = follow(Model::Register, &mut history);
+    let checker = check_incrementally(Model::Register, &mut history);
     assert_eq!(checker.verdict(), Verdict::Undecided);
 }

@@ -24,27 +24,27 @@ pub fn record(store: Store, seed: u64) -> Vec<Operation> {
     let mut free_at = vec![0; store.clients];
     let mut history = Vec::new();
     let mut effects = Vec::new();
-    for place in 0..store.operations {
+    for index in 0..store.operations {
         let client = (0..store.clients).min_by_key(|client| free_at[*client]);
         let client = client.expect("a client");
         let start = free_at[client] + rng.random_range(1..4);
         let effect = start + rng.random_range(0..10);
         let end = effect + rng.random_range(0..10);
         free_at[client] = end;
-        let is_lost = place < store.lost;
+        let is_lost = index < store.lost;
         if !is_lost {
-            effects.push((effect, place));
+            effects.push((effect, index));
         } else if rng.random() {
-            effects.push((start + rng.random_range(0..200), place));
+            effects.push((start + rng.random_range(0..200), index));
         }
         let mut value = || match store.values {
-            0 => format!("<{place}>"),
+            0 => format!("<{index}>"),
             values => rng.random_range(0..values).to_string(),
         };
         let (value, other) = (value(), value());
         let action = match (rng.random_range(usize::from(is_lost)..3), store.model) {
             (0, _) => Action::Read { result: None },
-            (1, Model::Kv) if place % 5 > 0 => Action::Append { text: value },
+            (1, Model::Kv) if index % 5 > 0 => Action::Append { text: value },
             (2, Model::Register) if store.values > 0 => Action::Cas {
                 expected: Some(value),
                 new: Some(other),
@@ -62,20 +62,20 @@ pub fn record(store: Store, seed: u64) -> Vec<Operation> {
         });
     }
     effects.sort_unstable();
-    let mut held = (store.model == Model::Kv).then(String::new);
-    for (_, place) in effects {
-        match &mut history[place].action {
-            Action::Read { result } => result.clone_from(&held),
-            Action::Write { value } => held.clone_from(value),
-            Action::Append { text } => held = Some(held.unwrap_or_default() + text),
+    let mut current = (store.model == Model::Kv).then(String::new);
+    for (_, index) in effects {
+        match &mut history[index].action {
+            Action::Read { result } => result.clone_from(&current),
+            Action::Write { value } => current.clone_from(value),
+            Action::Append { text } => current = Some(current.unwrap_or_default() + text),
             Action::Cas {
                 expected,
                 new,
                 changed,
             } => {
-                *changed = held == *expected;
+                *changed = current == *expected;
                 if *changed {
-                    held.clone_from(new);
+                    current.clone_from(new);
                 }
             }
         }
@@ -84,19 +84,19 @@ pub fn record(store: Store, seed: u64) -> Vec<Operation> {
 }
 
 /// Makes a late read return a value that was never written, and returns its index.
-pub fn spoil(history: &mut [Operation]) -> usize {
+pub fn corrupt_late_read(history: &mut [Operation]) -> usize {
     let late = history.len() * 9 / 10;
-    let mut places = late..history.len();
-    let place = places
-        .find(|place| matches!(history[*place].action, Action::Read { .. }))
+    let mut late_indices = late..history.len();
+    let index = late_indices
+        .find(|index| matches!(history[*index].action, Action::Read { .. }))
         .expect("a late read");
-    history[place].action = Action::Read {
+    history[index].action = Action::Read {
         result: Some("?".to_owned()),
     };
-    place
+    index
 }
 
-const EIGHTY: Store = Store {
+const SMALL_STORE: Store = Store {
     model: Model::Register,
     operations: 80,
     clients: 5,
@@ -108,39 +108,39 @@ const EIGHTY: Store = Store {
 fn large_recordings_are_decided() {
     let kv = Store {
         model: Model::Kv,
-        ..EIGHTY
+        ..SMALL_STORE
     };
     let long = Store {
         operations: 5_000,
         lost: 0,
-        ..EIGHTY
+        ..SMALL_STORE
     };
-    let crowd = Store {
+    let many_clients = Store {
         operations: 200,
         clients: 30,
         lost: 0,
-        ..EIGHTY
+        ..SMALL_STORE
     };
-    let new_values = |store| Store { values: 0, ..store };
+    let with_unique_values = |store| Store { values: 0, ..store };
     let stores = [
-        EIGHTY,
-        new_values(EIGHTY),
+        SMALL_STORE,
+        with_unique_values(SMALL_STORE),
         kv,
-        new_values(kv),
+        with_unique_values(kv),
         long,
-        new_values(Store {
+        with_unique_values(Store {
             model: Model::Kv,
             ..long
         }),
-        crowd,
-        new_values(Store {
+        many_clients,
+        with_unique_values(Store {
             clients: 15,
-            ..crowd
+            ..many_clients
         }),
-        new_values(Store {
+        with_unique_values(Store {
             clients: 15,
             model: Model::Kv,
-            ..crowd
+            ..many_clients
         }),
     ];
     for store in stores {
@@ -148,14 +148,14 @@ fn large_recordings_are_decided() {
             let mut history = record(store, seed);
             let verdict = check(store.model, &history, &mut || true);
             assert_eq!(verdict, Verdict::Linearizable, "{store:?}, seed {seed}");
-            let spoilt = spoil(&mut history);
+            let corrupted = corrupt_late_read(&mut history);
             match check(store.model, &history, &mut || true) {
                 Verdict::NotLinearizable {
                     operation,
                     is_first: true,
                     possible,
                 } => {
-                    assert_eq!(operation, spoilt, "{store:?}, seed {seed}");
+                    assert_eq!(operation, corrupted, "{store:?}, seed {seed}");
                     // A key-value store's possible result is known only if another read has seen it
                     // too.
                     let has_hint = store.model == Model::Kv || !possible.is_empty();
@@ -168,12 +168,12 @@ fn large_recordings_are_decided() {
 }
 
 /// A recording that is too hard to decide quickly.
-pub fn hard() -> Vec<Operation> {
+pub fn hard_history() -> Vec<Operation> {
     let store = Store {
         operations: 1_000,
         lost: 200,
         values: 20,
-        ..EIGHTY
+        ..SMALL_STORE
     };
     let mut history = record(store, 1);
     // An unanswered write that would have to take effect twice.
@@ -185,12 +185,12 @@ pub fn hard() -> Vec<Operation> {
         actions
             .into_iter()
             .zip(0..)
-            .map(|(action, place)| Operation {
+            .map(|(action, index)| Operation {
                 client: 0,
                 key: String::new(),
                 action,
-                start: 100_000 + 2 * place,
-                end: (place > 0).then_some(100_001 + 2 * place),
+                start: 100_000 + 2 * index,
+                end: (index > 0).then_some(100_001 + 2 * index),
             }),
     );
     history
@@ -201,19 +201,23 @@ fn long_recordings_with_timeouts_take_little_work() {
     let store = Store {
         operations: 3_000,
         lost: 100,
-        ..EIGHTY
+        ..SMALL_STORE
     };
-    let within = |poll_limit: u32, history: &[Operation]| {
+    let check_within_polls = |poll_limit: u32, history: &[Operation]| {
         let mut polls = 0..poll_limit;
         check(Model::Register, history, &mut || polls.next().is_some())
     };
     for seed in 1..=3 {
         let mut history = record(store, seed);
-        assert_eq!(within(10, &history), Verdict::Linearizable, "seed {seed}");
-        let spoilt = spoil(&mut history);
-        let verdict = within(200, &history);
+        assert_eq!(
+            check_within_polls(10, &history),
+            Verdict::Linearizable,
+            "seed {seed}"
+        );
+        let corrupted = corrupt_late_read(&mut history);
+        let verdict = check_within_polls(200, &history);
         assert!(
-            matches!(verdict, Verdict::NotLinearizable { operation, is_first: true, .. } if operation == spoilt),
+            matches!(verdict, Verdict::NotLinearizable { operation, is_first: true, .. } if operation == corrupted),
             "seed {seed}: {verdict:?}"
         );
     }
@@ -222,7 +226,7 @@ fn long_recordings_with_timeouts_take_little_work() {
 #[test]
 fn an_exhausted_budget_gives_undecided() {
     let mut polls = 0;
-    let verdict = check(Model::Register, &hard(), &mut || {
+    let verdict = check(Model::Register, &hard_history(), &mut || {
         polls += 1;
         polls < 10
     });
@@ -231,7 +235,7 @@ fn an_exhausted_budget_gives_undecided() {
 
 #[test]
 fn a_certain_violation_is_reported_even_if_another_key_is_undecided() {
-    let mut history = hard();
+    let mut history = hard_history();
     let wrong = Operation {
         client: 0,
         key: "another".to_owned(),

@@ -1,7 +1,7 @@
 //! The commands for a rollout.
 
 use super::Canary;
-use super::process::{COORDINATOR, Order, Settings};
+use super::process::{COORDINATOR, NodeCommand, Settings};
 use faultline_runtime::commands::{Names, Words};
 use faultline_runtime::text::excerpt;
 use faultline_runtime::traffic::live;
@@ -48,21 +48,21 @@ pub const SPECS: &[CommandSpec] = &[
 /// The most requests per second at each node.
 const RATE_MAX: f64 = 500.0;
 
-type Own = OwnCommand<Canary>;
+type CanaryCommand = OwnCommand<Canary>;
 
 pub fn read(words: &Words, names: Names) -> ReadCommand<Canary> {
     match words.verb() {
-        "rollout" => Some(roll_out(words)),
-        "degrade" => Some(Own::for_node(words, names, Order::Degrade)),
-        "recover" => Some(Own::for_node(words, names, Order::Recover)),
-        "go-alone" => Some(Own::for_node(words, names, Order::GoAlone)),
-        "errors" => Some(errors(words)),
-        "extra-errors" => Some(extra_errors(words)),
+        "rollout" => Some(read_rollout(words)),
+        "degrade" => Some(CanaryCommand::for_node(words, names, NodeCommand::Degrade)),
+        "recover" => Some(CanaryCommand::for_node(words, names, NodeCommand::Recover)),
+        "go-alone" => Some(CanaryCommand::for_node(words, names, NodeCommand::GoAlone)),
+        "errors" => Some(read_errors(words)),
+        "extra-errors" => Some(read_extra_errors(words)),
         _ => live::read_pace(words, "predict_every", RATE_MAX, set_interval),
     }
 }
 
-fn roll_out(words: &Words) -> Result<Own, CommandError> {
+fn read_rollout(words: &Words) -> Result<CanaryCommand, CommandError> {
     let [given] = words.arguments("rollout <percent>")?;
     let percent = given.trim_end_matches('%').parse().ok();
     let percent: u32 = percent.filter(|percent| *percent <= 100).ok_or_else(|| {
@@ -72,46 +72,52 @@ fn roll_out(words: &Words) -> Result<Own, CommandError> {
         ))
     })?;
     let text = format!("rollout {percent}");
-    Ok(Own::new(text, move |run: &mut Scene<Canary>| {
+    Ok(CanaryCommand::new(text, move |run: &mut Scene<Canary>| {
         if run.is_up(COORDINATOR) && run.disk(COORDINATOR).in_doubt().is_some() {
             return Err(CommandError(
                 "the coordinator is still collecting votes; try again in a moment".into(),
             ));
         }
-        run.ask(COORDINATOR, Order::RollOut { percent })
+        run.ask(COORDINATOR, NodeCommand::RollOut { percent })
     }))
 }
 
 fn set_interval(run: &mut Scene<Canary>, interval: Span) -> Result<(), CommandError> {
     run.reconfigure(live::RATE_MARK).predict_every = interval;
     let sentence = format!("Each node's client {}.", live::sends(interval));
-    announce(run, &Order::Rate, sentence);
+    announce(run, &NodeCommand::Rate, sentence);
     Ok(())
 }
 
-fn errors(words: &Words) -> Result<Own, CommandError> {
+fn read_errors(words: &Words) -> Result<CanaryCommand, CommandError> {
     let percent = read_percent(words, "error_rate_percent")?;
-    Ok(Own::new(format!("errors {percent}"), move |run| {
-        run.reconfigure(&format!("{percent}% errors"))
-            .error_rate_percent = percent;
-        run.retitle();
-        announce(
-            run,
-            &Order::Errors,
-            format!("The base error rate is now {percent}%."),
-        );
-        Ok(())
-    }))
+    Ok(CanaryCommand::new(
+        format!("errors {percent}"),
+        move |run| {
+            run.reconfigure(&format!("{percent}% errors"))
+                .error_rate_percent = percent;
+            run.retitle();
+            announce(
+                run,
+                &NodeCommand::Errors,
+                format!("The base error rate is now {percent}%."),
+            );
+            Ok(())
+        },
+    ))
 }
 
-fn extra_errors(words: &Words) -> Result<Own, CommandError> {
+fn read_extra_errors(words: &Words) -> Result<CanaryCommand, CommandError> {
     let percent = read_percent(words, "canary_extra_errors_percent")?;
-    Ok(Own::new(format!("extra-errors {percent}"), move |run| {
-        run.reconfigure("v2 changed").canary_extra_errors_percent = percent;
-        let sentence = format!("An extra {percent}% of v2's requests now fail.");
-        announce(run, &Order::ExtraErrors, sentence);
-        Ok(())
-    }))
+    Ok(CanaryCommand::new(
+        format!("extra-errors {percent}"),
+        move |run| {
+            run.reconfigure("v2 changed").canary_extra_errors_percent = percent;
+            let sentence = format!("An extra {percent}% of v2's requests now fail.");
+            announce(run, &NodeCommand::ExtraErrors, sentence);
+            Ok(())
+        },
+    ))
 }
 
 fn read_percent(words: &Words, param: &str) -> Result<f64, CommandError> {
@@ -120,9 +126,9 @@ fn read_percent(words: &Words, param: &str) -> Result<f64, CommandError> {
 
 /// Narrates a new setting and notifies the nodes. A crashed node reads the setting when it
 /// restarts.
-fn announce(run: &mut Scene<Canary>, order: &Order, sentence: String) {
+fn announce(run: &mut Scene<Canary>, command: &NodeCommand, sentence: String) {
     run.system.journal.tell(run.world.now(), sentence);
     for node in run.ids() {
-        run.world.command(node, order.clone());
+        run.world.command(node, command.clone());
     }
 }

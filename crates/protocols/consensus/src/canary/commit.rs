@@ -85,14 +85,14 @@ impl Node {
     }
 
     /// The proposal with this transaction number, if this node is A and is collecting votes on it.
-    fn proposed(transaction: u32, out: &Out) -> Option<Routing> {
+    fn open_proposal(transaction: u32, out: &Out) -> Option<Routing> {
         let open = out.disk().in_doubt();
         open.filter(|state| state.transaction == transaction && out.me() == COORDINATOR)
     }
 
     /// Phase 2: one No aborts. Once all participants have voted Yes, A casts its own vote.
     pub fn on_vote(&mut self, from: NodeId, transaction: u32, vote: Vote, out: &mut Out) {
-        let Some(state) = Self::proposed(transaction, out) else {
+        let Some(state) = Self::open_proposal(transaction, out) else {
             return;
         };
         if !vote.yes {
@@ -115,7 +115,7 @@ impl Node {
     }
 
     pub fn on_votes_due(&mut self, transaction: u32, out: &mut Out) {
-        if let Some(state) = Self::proposed(transaction, out) {
+        if let Some(state) = Self::open_proposal(transaction, out) {
             let mut others = out.others();
             let silent = others.find(|id| !self.agreed.contains(id));
             let silent = silent.unwrap_or(COORDINATOR);
@@ -123,14 +123,18 @@ impl Node {
         }
     }
 
-    /// Commits or aborts according to the `last` vote. The decision is on disk before it is sent.
-    fn decide(&mut self, state: Routing, by: NodeId, last: Vote, out: &mut Out) {
-        let commit = last.yes;
-        self.settle(state, commit, out);
+    /// Commits or aborts according to the `deciding_vote` vote. The decision is on disk before it is sent.
+    fn decide(&mut self, state: Routing, voter: NodeId, deciding_vote: Vote, out: &mut Out) {
+        let commit = deciding_vote.yes;
+        self.record_decision(state, commit, out);
         out.log(if commit {
             format!("COMMIT {state}")
         } else {
-            format!("ABORT {state}: {}: {}", host_name(by), last.reason)
+            format!(
+                "ABORT {state}: {}: {}",
+                host_name(voter),
+                deciding_vote.reason
+            )
         });
         out.count(
             match (commit, state.why) {
@@ -146,15 +150,19 @@ impl Node {
         out.set_timer(Timer::Step, out.config().pause);
     }
 
-    /// A proposes a rollback to the last lower share if a node reports bad health.
-    pub fn watch(&mut self, health: Health, out: &mut Out) {
+    /// On the coordinator, proposes a rollback to the last lower share if a node reports bad
+    /// health.
+    pub fn roll_back_if_unhealthy(&mut self, health: Health, out: &mut Out) {
         let settings = out.config();
         let is_good = health.is_good(settings) || !settings.roll_back;
         if out.me() != COORDINATOR || is_good || self.routing.percent == 0 {
             return;
         }
-        let now = self.routing.percent;
-        let before = out.disk().committed().find(|state| state.percent < now);
+        let current_percent = self.routing.percent;
+        let before = out
+            .disk()
+            .committed()
+            .find(|state| state.percent < current_percent);
         let percent = before.map_or(0, |state| state.percent);
         self.propose(percent, Why::RollBack, out);
     }
@@ -179,7 +187,7 @@ impl Node {
         let open = disk.in_doubt();
         if open == Some(state) {
             // A duplicate `Prepare` gets the same vote.
-            return Self::answer(from, transaction, YES, out);
+            return Self::send_vote(from, transaction, YES, out);
         }
         if transaction <= disk.newest {
             return out.log(format!("Refuses {state}: it comes too late"));
@@ -192,20 +200,20 @@ impl Node {
             self.drift(out);
             self.vote(state, out)
         };
-        let (words, status) = if vote.yes {
+        let (verb, status) = if vote.yes {
             ("COMMIT", Status::Prepared)
         } else {
             ("ABORT", Status::Aborted)
         };
         out.write_disk(|disk| disk.add(state, status));
-        out.log(format!("Votes {words} on {state}: {}", vote.reason));
+        out.log(format!("Votes {verb} on {state}: {}", vote.reason));
         if vote.yes {
             Self::await_decision(transaction, out);
         }
-        Self::answer(from, transaction, vote, out);
+        Self::send_vote(from, transaction, vote, out);
     }
 
-    fn answer(to: NodeId, transaction: u32, vote: Vote, out: &mut Out) {
+    fn send_vote(to: NodeId, transaction: u32, vote: Vote, out: &mut Out) {
         out.send(to, Message::Vote { transaction, vote });
     }
 
@@ -214,15 +222,15 @@ impl Node {
         out.set_timer(Timer::DecisionDue { transaction }, wait);
     }
 
-    /// A prepared node has not heard the decision. It must not decide alone, so it asks the others
-    /// and keeps waiting.
+    /// Handles a prepared node's timeout for the decision. The node must not decide alone, so it
+    /// asks the others and keeps waiting.
     pub fn on_decision_due(&mut self, transaction: u32, out: &mut Out) {
         let open = out.disk().in_doubt();
         let Some(state) = open.filter(|state| state.transaction == transaction) else {
             return;
         };
         if !out.config().rules.waits_for_decision {
-            self.settle(state, false, out);
+            self.record_decision(state, false, out);
             return;
         }
         if self.asked == 0 {
@@ -248,7 +256,7 @@ impl Node {
             Some(Status::Committed) => true,
             Some(Status::Aborted) => false,
             None => {
-                self.settle(state, false, out);
+                self.record_decision(state, false, out);
                 false
             }
         };
@@ -256,9 +264,9 @@ impl Node {
     }
 
     pub fn on_decision(&mut self, state: Routing, commit: bool, out: &mut Out) {
-        if self.settle(state, commit, out) {
-            let words = if commit { "Commits" } else { "Aborts" };
-            out.log(format!("{words} {state}"));
+        if self.record_decision(state, commit, out) {
+            let verb = if commit { "Commits" } else { "Aborts" };
+            out.log(format!("{verb} {state}"));
         }
     }
 
@@ -272,7 +280,7 @@ impl Node {
     }
 
     /// Logs a decision and applies it. Returns `false` if the transaction was already decided here.
-    fn settle(&mut self, state: Routing, commit: bool, out: &mut Out) -> bool {
+    fn record_decision(&mut self, state: Routing, commit: bool, out: &mut Out) -> bool {
         let known = out.disk().status(state.transaction);
         if matches!(known, Some(Status::Committed | Status::Aborted)) {
             return false;
@@ -316,7 +324,7 @@ impl Node {
     pub fn go_alone(&mut self, out: &mut Out) {
         match out.disk().in_doubt().filter(|_| out.me() != COORDINATOR) {
             Some(state) => {
-                self.settle(state, true, out);
+                self.record_decision(state, true, out);
                 out.log(format!("Commits {state} alone"));
             }
             None => out.log("Waits for no decision"),

@@ -128,8 +128,10 @@ fn start(run: &Scene<Canary>, node: NodeId) -> Typed {
     let name = host_name(node);
     let read = move |lab: &Lab| {
         let run = lab.scene::<Canary>();
-        let own = run.log_after(since).filter(|(_, by, _)| *by == node);
-        let lines = own.map(|(.., line)| format!("[{name}] {line}"));
+        let node_lines = run
+            .log_after(since)
+            .filter(|(_, author, _)| *author == node);
+        let lines = node_lines.map(|(.., line)| format!("[{name}] {line}"));
         lines.collect::<Vec<_>>().join("\n")
     };
     Typed {

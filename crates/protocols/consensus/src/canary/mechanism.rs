@@ -1,5 +1,5 @@
-//! Two-phase commit at work: the coordinator's votes, who is prepared or blocked, and how each node
-//! splits its traffic.
+//! Draws the rollout's two-phase commit: the coordinator's votes, which nodes are prepared or
+//! blocked, and how each node splits its traffic.
 
 mod cluster;
 mod panels;
@@ -17,12 +17,12 @@ use super::process::{COORDINATOR, Recent};
 use super::{Canary, Phase, blocked};
 pub(super) use cluster::{cluster, interest};
 
-/// The protocol's messages, and the nodes that have prepared.
-pub(super) const PROTOCOL: Tone = Tone::Series(0);
-/// The new model.
-pub(super) const NEW: Tone = Tone::Series(1);
-/// The most entries of a log that are drawn, the latest.
-const ENTRIES: usize = 5;
+/// The colour of the protocol's messages, and of the nodes that have prepared.
+pub(super) const PROTOCOL_TONE: Tone = Tone::Series(0);
+/// The colour of the new model.
+pub(super) const NEW_MODEL_TONE: Tone = Tone::Series(1);
+/// How many of a log's latest entries are drawn.
+const MAX_LOG_ENTRIES: usize = 5;
 
 /// One node's traffic and its log.
 struct Member {
@@ -53,9 +53,9 @@ pub(super) fn diagram(run: &Scene<Canary>) -> Mechanism {
     let coordinator = Some(run.node(COORDINATOR)).filter(|_| !run.is_down(COORDINATOR));
     let member = |id: NodeId| {
         let disk = run.disk(id);
-        let mut log: Vec<(Routing, Status)> = Vec::with_capacity(ENTRIES);
-        for entry in disk.log.iter().rev().take(2 * ENTRIES) {
-            if log.len() < ENTRIES && log.iter().all(|(later, _)| *later != entry.0) {
+        let mut log: Vec<(Routing, Status)> = Vec::with_capacity(MAX_LOG_ENTRIES);
+        for entry in disk.log.iter().rev().take(2 * MAX_LOG_ENTRIES) {
+            if log.len() < MAX_LOG_ENTRIES && log.iter().all(|(later, _)| *later != entry.0) {
                 log.insert(0, *entry);
             }
         }
@@ -76,9 +76,9 @@ pub(super) fn diagram(run: &Scene<Canary>) -> Mechanism {
         }
     };
     let members: Vec<Member> = run.ids().map(member).collect();
-    let (headline, is_alarming) = match alarm(run, &members) {
+    let (headline, is_alarming) = match alarm_headline(run, &members) {
         Some(alarm) => (alarm, true),
-        None => (progress(run, last, &members), false),
+        None => (progress_headline(run, last, &members), false),
     };
     Mechanism::new(Rollout {
         members,
@@ -88,7 +88,7 @@ pub(super) fn diagram(run: &Scene<Canary>) -> Mechanism {
     })
 }
 
-fn alarm(run: &Scene<Canary>, members: &[Member]) -> Option<[String; 2]> {
+fn alarm_headline(run: &Scene<Canary>, members: &[Member]) -> Option<[String; 2]> {
     let stuck: Vec<_> = blocked(run).map(|id| run.name(id)).collect();
     if !stuck.is_empty() {
         let names = listed(stuck, "and");
@@ -105,17 +105,18 @@ fn alarm(run: &Scene<Canary>, members: &[Member]) -> Option<[String; 2]> {
 
 /// Whether the coordinator crashed while it collected the votes on its last proposal.
 fn was_interrupted(run: &Scene<Canary>) -> bool {
-    let mut was_asking = false;
+    let mut was_collecting = false;
     let mut interrupted = false;
     for (phase, ..) in run.system.phases.of(COORDINATOR, run.now()) {
-        let asks = matches!(phase, Phase::CollectsVotes);
-        interrupted = !asks && (interrupted || was_asking && matches!(phase, Phase::Down));
-        was_asking = asks;
+        let is_collecting = matches!(phase, Phase::CollectsVotes);
+        interrupted =
+            !is_collecting && (interrupted || was_collecting && matches!(phase, Phase::Down));
+        was_collecting = is_collecting;
     }
     interrupted
 }
 
-fn progress(
+fn progress_headline(
     run: &Scene<Canary>,
     last: Option<(Routing, Status)>,
     members: &[Member],
@@ -219,15 +220,15 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> ClusterLayout {
     let radius = (area.height * 0.095).clamp(1.15 * unit, 2.2 * unit);
     let top = area.y + (1.3 * radius).max(1.8 * unit);
     let bottom = area.bottom() - 1.3 * radius - 3.7 * unit;
-    let reach = (area.width / 2.0 - 4.6 * unit).min((bottom - top).max(7.0 * unit));
+    let half_spread = (area.width / 2.0 - 4.6 * unit).min((bottom - top).max(7.0 * unit));
     let middle = area.center().x;
-    let places = [
+    let positions = [
         (middle, top),
-        (middle - reach, bottom),
-        (middle + reach, bottom),
+        (middle - half_spread, bottom),
+        (middle + half_spread, bottom),
     ];
-    let places = places.map(|(x, y)| Point::new(x, y));
-    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    let positions = positions.map(|(x, y)| Point::new(x, y));
+    let mut layout = ClusterLayout::at(cluster, pen, area, &positions, radius);
     layout.spots[COORDINATOR.index()].side = Side::Right;
     layout
 }

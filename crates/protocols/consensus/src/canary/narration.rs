@@ -15,13 +15,13 @@ use crate::past::Events;
 /// everything else in it.
 #[derive(Clone, Default)]
 pub(super) struct Narrator {
-    seen: [Seen; NODES as usize],
+    seen: [Observed; NODES as usize],
     actions: Latest<(NodeId, Arc<str>)>,
 }
 
 /// A node's state after the previous event, kept to detect what has changed.
 #[derive(Clone, Copy, Default)]
-struct Seen {
+struct Observed {
     entries: usize,
     is_unhealthy: bool,
     is_blocked: bool,
@@ -31,7 +31,7 @@ impl Narrator {
     pub fn observe(&mut self, world: &World<Node>) {
         for id in world.running() {
             let log = &world.disk(id).log;
-            let now = Seen {
+            let now = Observed {
                 entries: log.len(),
                 is_unhealthy: !world.node(id).health.is_good(world.config()),
                 is_blocked: blocked(world).any(|other| other == id),
@@ -43,8 +43,8 @@ impl Narrator {
             }
             for (state, status) in log.iter().skip(before.entries) {
                 record(&match id {
-                    COORDINATOR => coordinates(world.node(id), *state, *status),
-                    _ => participates(world, id, *state, *status),
+                    COORDINATOR => describe_coordinator_entry(world.node(id), *state, *status),
+                    _ => describe_participant_entry(world, id, *state, *status),
                 });
             }
             if before.is_unhealthy && !now.is_unhealthy {
@@ -57,7 +57,11 @@ impl Narrator {
     }
 }
 
-fn coordinates(node: &Node, Routing { percent, why, .. }: Routing, status: Status) -> String {
+fn describe_coordinator_entry(
+    node: &Node,
+    Routing { percent, why, .. }: Routing,
+    status: Status,
+) -> String {
     match status {
         Status::Prepared if why == Why::RollBack => format!("proposes a rollback to {percent}%"),
         Status::Prepared => format!("proposes sending {percent}% of traffic to v2"),
@@ -67,7 +71,12 @@ fn coordinates(node: &Node, Routing { percent, why, .. }: Routing, status: Statu
     }
 }
 
-fn participates(world: &World<Node>, id: NodeId, state: Routing, status: Status) -> String {
+fn describe_participant_entry(
+    world: &World<Node>,
+    id: NodeId,
+    state: Routing,
+    status: Status,
+) -> String {
     let percent = state.percent;
     let decision = world.disk(COORDINATOR).status(state.transaction);
     let voted_yes = world.disk(id).aborted().is_some_and(|(_, yes)| yes);

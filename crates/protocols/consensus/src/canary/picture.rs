@@ -9,12 +9,12 @@ use faultline_view::picture::*;
 use faultline_view::{Tone, View};
 
 use super::log::Why;
-use super::mechanism::{self, NEW, PROTOCOL};
+use super::mechanism::{self, NEW_MODEL_TONE, PROTOCOL_TONE};
 use super::{COORDINATOR, Canary, Phase, blocked, newest};
 use crate::past::lane;
 
 /// The least and the most time that the charts show, in seconds.
-const SHOWN: std::ops::RangeInclusive<f64> = 15.0..=60.0;
+const CHART_SPAN_SECS: std::ops::RangeInclusive<f64> = 15.0..=60.0;
 
 pub(super) fn view(run: &Scene<Canary>) -> View {
     View {
@@ -50,7 +50,7 @@ fn headline(run: &Scene<Canary>) -> Block {
     shares.sort_unstable();
     shares.dedup();
     match (&*shares, run.system.agreement.is_decision_broken) {
-        ([least, .., most], true) => figure(format!("{least}% or {most}%"))
+        ([min, .., max], true) => figure(format!("{min}% or {max}%"))
             .tone(Tone::Bad)
             .and("of traffic goes to v2:\nthe nodes disagree"),
         _ => {
@@ -71,8 +71,15 @@ fn stage(run: &Scene<Canary>) -> Picture {
     let system = &run.system;
     let now = run.now();
     let share = run
-        .time_chart(Axis::new("Traffic sent to v2", "%").including(50.0), SHOWN)
-        .line(Line::new("", NEW, system.share.line(now)).steps().area());
+        .time_chart(
+            Axis::new("Traffic sent to v2", "%").including(50.0),
+            CHART_SPAN_SECS,
+        )
+        .line(
+            Line::new("", NEW_MODEL_TONE, system.share.line(now))
+                .steps()
+                .area(),
+        );
     let share = with_decisions(run, share);
     let with_phases = run.ids().fold(share.clone(), |chart, id| {
         let label = if run.is_up(id) && !run.node(id).health.is_good(run.config()) {
@@ -83,7 +90,10 @@ fn stage(run: &Scene<Canary>) -> Picture {
         chart.lane(&label, lane(&system.phases, id, now, lane_style))
     });
     let errors = run
-        .time_chart(Axis::new("Error rate of the worst node", "%"), SHOWN)
+        .time_chart(
+            Axis::new("Error rate of the worst node", "%"),
+            CHART_SPAN_SECS,
+        )
         .unlabelled_shades()
         .line(Line::new("", Tone::Bad, system.errors.line(now)).steps())
         .limit("Limit", run.config().error_rate_max_percent);
@@ -96,17 +106,17 @@ fn stage(run: &Scene<Canary>) -> Picture {
 
 /// Notes what each vote proposed and how it ended, at the time of the decision.
 fn with_decisions(run: &Scene<Canary>, mut chart: Chart) -> Chart {
-    let mut was_asking = false;
+    let mut was_collecting = false;
     for (phase, at, _) in run.system.phases.of(COORDINATOR, run.now()) {
         let (percent, result, tone) = match phase {
-            Phase::Serves(percent) if was_asking => (percent, "agreed", NEW),
-            Phase::Aborted(percent) if was_asking => (percent, "aborted", Tone::Muted),
+            Phase::Serves(percent) if was_collecting => (percent, "agreed", NEW_MODEL_TONE),
+            Phase::Aborted(percent) if was_collecting => (percent, "aborted", Tone::Muted),
             _ => {
-                was_asking |= phase == Phase::CollectsVotes;
+                was_collecting |= phase == Phase::CollectsVotes;
                 continue;
             }
         };
-        was_asking = false;
+        was_collecting = false;
         let point = (at.as_secs_f64(), percent.into());
         chart = chart.note(point, &format!("{percent}% {result}"), tone);
     }
@@ -119,7 +129,7 @@ fn lane_style(phase: Phase) -> (String, Tone) {
         Phase::Serves(percent) => (format!("{percent}%"), Tone::Hair),
         Phase::Aborted(percent) => (format!("{percent}% aborted"), Tone::Muted),
         Phase::Refused(percent) => (format!("No to {percent}%"), Tone::Series(3)),
-        Phase::CollectsVotes => ("Collecting votes".into(), PROTOCOL),
+        Phase::CollectsVotes => ("Collecting votes".into(), PROTOCOL_TONE),
         Phase::InDoubt => ("In doubt".into(), Tone::Series(2)),
     }
 }

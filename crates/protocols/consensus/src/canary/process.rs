@@ -16,10 +16,10 @@ pub const COORDINATOR: NodeId = NodeId(0);
 pub const NODES: u32 = 3;
 /// The most that a node's health drifts per vote, and the best that it can get: p95 latency in
 /// milliseconds, and error rate in percent.
-const DRIFT: Health = health(5.0, 1.0);
-const BEST: Health = health(60.0, 1.0);
+const MAX_DRIFT: Health = health(5.0, 1.0);
+const BEST_HEALTH: Health = health(60.0, 1.0);
 /// A degraded node's latency and error rate, as a multiple of their limits.
-const DEGRADED: f64 = 2.0;
+const DEGRADED_FACTOR: f64 = 2.0;
 /// The percentage of requests that are slower than the p95 latency.
 const TAIL_PERCENT: u32 = 5;
 
@@ -180,7 +180,7 @@ pub enum Timer {
 
 /// A user's command to a node.
 #[derive(Clone, Debug, Payload)]
-pub enum Order {
+pub enum NodeCommand {
     /// To A: propose this share for the new model.
     RollOut { percent: u32 },
     /// Become unhealthy.
@@ -237,9 +237,9 @@ pub struct Node {
     pub highest_heard: u32,
     /// The participants that have voted Yes to A's proposal.
     pub agreed: Vec<NodeId>,
-    /// The node that has voted No to it.
+    /// The node that has voted No to A's proposal.
     pub veto: Option<NodeId>,
-    /// How often it has asked the others for a decision.
+    /// How many times this node has asked the others for the pending decision.
     pub asked: u32,
     /// The last step of the roll-out that A has proposed since it started.
     pub tried_percent: u32,
@@ -283,8 +283,12 @@ impl Node {
             (value + change).max(best)
         };
         self.baseline = Health {
-            p95: drifted(self.baseline.p95, DRIFT.p95, BEST.p95),
-            error_rate: drifted(self.baseline.error_rate, DRIFT.error_rate, BEST.error_rate),
+            p95: drifted(self.baseline.p95, MAX_DRIFT.p95, BEST_HEALTH.p95),
+            error_rate: drifted(
+                self.baseline.error_rate,
+                MAX_DRIFT.error_rate,
+                BEST_HEALTH.error_rate,
+            ),
         };
         self.measure(out.config());
     }
@@ -333,7 +337,7 @@ impl Node {
         out.report("Heartbeat sent to peers");
         out.report("Health snapshots sent to peers");
         out.set_timer(Timer::Heartbeat, out.config().heartbeat_every);
-        self.watch(self.health, out);
+        self.roll_back_if_unhealthy(self.health, out);
     }
 }
 
@@ -347,7 +351,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = Order;
+    type Command = NodeCommand;
     type Line = Label;
 
     fn boot(settings: &Settings, _: NodeId) -> Self {
@@ -406,7 +410,7 @@ impl Process for Node {
                 tested_version,
             } => {
                 self.tested_version = self.tested_version.max(tested_version);
-                self.watch(health, out);
+                self.roll_back_if_unhealthy(health, out);
             }
         }
     }
@@ -421,33 +425,33 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
+    fn on_command(&mut self, command: NodeCommand, out: &mut Outbox<'_, Self>) {
         let settings = out.config();
-        match order {
-            Order::RollOut { percent } => self.propose(percent, Why::Asked, out),
-            Order::Degrade => {
+        match command {
+            NodeCommand::RollOut { percent } => self.propose(percent, Why::Asked, out),
+            NodeCommand::Degrade => {
                 self.is_degraded = true;
                 let p95 = settings.p95_max_ms;
                 let error_rate = settings.error_rate_max_percent;
-                self.baseline = health(p95 * DEGRADED, error_rate * DEGRADED);
+                self.baseline = health(p95 * DEGRADED_FACTOR, error_rate * DEGRADED_FACTOR);
                 self.measure(settings);
                 out.log(format!("Does badly: {}", self.health));
             }
-            Order::Recover => {
+            NodeCommand::Recover => {
                 self.is_degraded = false;
                 self.baseline = health(settings.p95_ms, settings.error_rate_percent);
                 self.measure(settings);
                 out.log(format!("Does well again: {}", self.health));
             }
-            Order::GoAlone => self.go_alone(out),
-            Order::Rate => self.schedule_request(out),
+            NodeCommand::GoAlone => self.go_alone(out),
+            NodeCommand::Rate => self.schedule_request(out),
             // A degraded node ignores the new error rate for now, and adopts it when it recovers.
-            Order::Errors if self.is_degraded => {}
-            Order::Errors => {
+            NodeCommand::Errors if self.is_degraded => {}
+            NodeCommand::Errors => {
                 self.baseline.error_rate = settings.error_rate_percent;
                 self.measure(settings);
             }
-            Order::ExtraErrors => self.measure(settings),
+            NodeCommand::ExtraErrors => self.measure(settings),
         }
     }
 

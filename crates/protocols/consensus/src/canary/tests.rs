@@ -10,7 +10,7 @@ use faultline_sim::{Network, NodeId, Purpose, Span, Stream, Time, World};
 use faultline_testing::seeds;
 
 use super::log::{Routing, Status};
-use super::process::{COORDINATOR, Message, NODES, Node, Order, Rules, Settings};
+use super::process::{COORDINATOR, Message, NODES, Node, NodeCommand, Rules, Settings};
 use super::{Agreement, Canary};
 
 /// All nodes start healthy.
@@ -33,7 +33,7 @@ fn expect_safe(lab: &Lab) {
 }
 
 #[track_caller]
-fn expect(lab: &Lab, expected: [u32; 3], blocked: f64) {
+fn expect_rollout(lab: &Lab, expected: [u32; 3], blocked: f64) {
     assert_eq!(percents(lab), expected, "{}", replay(lab));
     assert_eq!(number(lab, "blocked"), blocked, "{}", replay(lab));
     expect_safe(lab);
@@ -41,7 +41,7 @@ fn expect(lab: &Lab, expected: [u32; 3], blocked: f64) {
 
 /// With the guide's error rate, every proposal is aborted and all nodes keep the old model.
 #[test]
-fn the_guides_run() {
+fn default_error_rate_aborts_every_proposal() {
     let counts = ["commits", "aborts", "predictions_v2"];
     for seed in seeds(20, 200) {
         let lab = play::<Canary>("", "", "30s", seed);
@@ -69,21 +69,21 @@ fn the_guides_run() {
             "{}",
             replay(&healthy)
         );
-        expect(&healthy, [50; 3], 0.0);
+        expect_rollout(&healthy, [50; 3], 0.0);
         let all = play::<Canary>("error_rate_percent=1 to_all=true", "", "30s", seed);
-        expect(&all, [100; 3], 0.0);
+        expect_rollout(&all, [100; 3], 0.0);
     }
 }
 
 /// Any node can veto, including the coordinator.
 #[test]
-fn one_no_is_enough() {
+fn a_single_no_vote_aborts() {
     for node in ["A", "B", "C"] {
         // Schedule P01, with each node in turn voting No.
         let commands = format!("1s rollout 20; 3s degrade {node}; 3100ms rollout 50");
-        let set = format!("{MANUAL} roll_back=false");
-        let lab = play::<Canary>(&set, &commands, "10s", 1);
-        expect(&lab, [20; 3], 0.0);
+        let params = format!("{MANUAL} roll_back=false");
+        let lab = play::<Canary>(&params, &commands, "10s", 1);
+        expect_rollout(&lab, [20; 3], 0.0);
         assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
         let run = lab.scene::<Canary>();
         assert!(run.ids().all(|id| run.node(id).routing.percent == 20));
@@ -91,8 +91,12 @@ fn one_no_is_enough() {
         if node != "A" {
             expect_said(&lab, &["No to 50%"]);
         }
-        let back = format!("{commands}; 5s recover {node}; 6s rollout 50");
-        expect(&play::<Canary>(&set, &back, "10s", 1), [50; 3], 0.0);
+        let with_recovery = format!("{commands}; 5s recover {node}; 6s rollout 50");
+        expect_rollout(
+            &play::<Canary>(&params, &with_recovery, "10s", 1),
+            [50; 3],
+            0.0,
+        );
     }
     let dead = play::<Canary>(MANUAL, "1s crash C; 2s rollout 20", "3900ms", 1);
     assert_eq!(number(&dead, "aborts"), 0.0, "the votes have 2 s");
@@ -106,10 +110,10 @@ fn one_no_is_enough() {
 fn prepared_participants_block_without_the_coordinator() {
     for seed in seeds(20, 200) {
         // Messages take 100 ms, so B and C have voted Yes and A has not received their votes.
-        let set = "error_rate_percent=1 steps=false latency=100ms";
+        let params = "error_rate_percent=1 steps=false latency=100ms";
         let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms crash A";
-        let lab = play::<Canary>(set, commands, "600s", seed);
-        expect(&lab, [0; 3], 2.0);
+        let lab = play::<Canary>(params, commands, "600s", seed);
+        expect_rollout(&lab, [0; 3], 2.0);
         assert!(number(&lab, "blocked_ms") > 597_000.0, "{}", replay(&lab));
         expect_said(
             &lab,
@@ -119,34 +123,38 @@ fn prepared_participants_block_without_the_coordinator() {
                 "Node A down from 2.15 s to 600 s",
             ],
         );
-        let back = format!("{commands}; 600s restart A");
-        let lab = play::<Canary>(set, &back, "601s", seed);
-        expect(&lab, [0; 3], 0.0);
+        let with_recovery = format!("{commands}; 600s restart A");
+        let lab = play::<Canary>(params, &with_recovery, "601s", seed);
+        expect_rollout(&lab, [0; 3], 0.0);
         assert_eq!(number(&lab, "aborts"), 1.0, "{}", replay(&lab));
         // B and C cannot help each other, and A has lost its log.
         let empty = format!("{commands}; 600s restart A --empty; 603s rollout 50");
-        expect(&play::<Canary>(set, &empty, "620s", seed), [0; 3], 2.0);
+        expect_rollout(&play::<Canary>(params, &empty, "620s", seed), [0; 3], 2.0);
     }
 }
 
 /// P03: A crashes after deciding, before any participant hears. When it restarts, all commit.
 #[test]
-fn a_decision_in_the_log_holds() {
+fn a_logged_decision_survives_a_coordinator_crash() {
     let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms cut A>B; 2150ms cut A>C; \
                     2250ms crash A; 3s heal";
-    expect(&play::<Canary>(MANUAL, commands, "60s", 1), [20, 0, 0], 2.0);
-    let back = format!("{commands}; 60s restart A");
-    expect(&play::<Canary>(MANUAL, &back, "61s", 1), [20; 3], 0.0);
+    expect_rollout(&play::<Canary>(MANUAL, commands, "60s", 1), [20, 0, 0], 2.0);
+    let with_recovery = format!("{commands}; 60s restart A");
+    expect_rollout(
+        &play::<Canary>(MANUAL, &with_recovery, "61s", 1),
+        [20; 3],
+        0.0,
+    );
 }
 
 /// A participant that has heard the decision, or has not voted, can unblock the other.
 #[test]
 fn another_participant_can_supply_the_decision() {
     let heard = "1s latency 100-100ms; 2s rollout 20; 2150ms cut A>C; 2250ms crash A; 3s heal";
-    expect(&play::<Canary>(MANUAL, heard, "10s", 1), [20; 3], 0.0);
+    expect_rollout(&play::<Canary>(MANUAL, heard, "10s", 1), [20; 3], 0.0);
     let not_asked = "1s latency 100-100ms; 1900ms cut A>C; 2s rollout 20; 2150ms crash A; 3s heal";
     let lab = play::<Canary>(MANUAL, not_asked, "10s", 1);
-    expect(&lab, [0; 3], 0.0);
+    expect_rollout(&lab, [0; 3], 0.0);
     let run = lab.scene::<Canary>();
     let aborted = |id| run.disk(id).status(1) == Some(Status::Aborted);
     assert!(aborted(B) && aborted(C), "{}", replay(&lab));
@@ -178,15 +186,15 @@ fn bad_health_rolls_back() {
     let degraded = "10s degrade B; 12500ms recover B";
     let lab = play::<Canary>(HEALTHY, degraded, "30s", 1);
     expect_said(&lab, &["v2: rolled back"]);
-    expect(&lab, [20; 3], 0.0);
+    expect_rollout(&lab, [20; 3], 0.0);
     assert_eq!(number(&lab, "rollbacks"), 1.0, "{}", replay(&lab));
-    expect(
+    expect_rollout(
         &play::<Canary>(HEALTHY, "10s degrade A", "30s", 1),
         [0; 3],
         0.0,
     );
     let off = play::<Canary>("error_rate_percent=1 roll_back=false", degraded, "30s", 1);
-    expect(&off, [50; 3], 0.0);
+    expect_rollout(&off, [50; 3], 0.0);
 }
 
 #[test]
@@ -194,9 +202,9 @@ fn a_rollout_is_extended_only_after_the_canary_has_served_requests() {
     // Sparse traffic, and an outage that aborts the early steps.
     for (traffic, commands) in [("10s", ""), ("100ms", "1s crash C; 13s restart C")] {
         for seed in seeds(10, 200) {
-            let set =
+            let params =
                 format!("{HEALTHY} error_rate_max_percent=20 to_all=true predict_every={traffic}");
-            let mut lab = play::<Canary>(&set, commands, "0s", seed);
+            let mut lab = play::<Canary>(&params, commands, "0s", seed);
             let mut share = 0;
             let mut served = 0;
             while share < 100 {
@@ -220,15 +228,15 @@ fn a_rollout_is_extended_only_after_the_canary_has_served_requests() {
 #[test]
 fn a_user_cannot_send_all_traffic_to_an_untried_model() {
     let untried = play::<Canary>(MANUAL, "1s rollout 100", "9s", 1);
-    expect(&untried, [0; 3], 0.0);
+    expect_rollout(&untried, [0; 3], 0.0);
     assert_eq!(number(&untried, "aborts"), 1.0);
     let tried = play::<Canary>(MANUAL, "1s rollout 20; 6s rollout 100", "9s", 1);
-    expect(&tried, [100; 3], 0.0);
+    expect_rollout(&tried, [100; 3], 0.0);
 }
 
 #[test]
 fn health_follows_the_share_of_a_bad_model() {
-    let set = format!(
+    let params = format!(
         "{MANUAL} roll_back=false canary_extra_errors_percent=40 canary_extra_latency_ms=300"
     );
     for (commands, expected) in [
@@ -237,7 +245,7 @@ fn health_follows_the_share_of_a_bad_model() {
         ("1s rollout 50", [21.0, 420.0]),
         ("1s rollout 50; 9s rollout 0", [1.0, 120.0]),
     ] {
-        let lab = play::<Canary>(&set, commands, "20s", 1);
+        let lab = play::<Canary>(&params, commands, "20s", 1);
         let health = numbers(&lab, ["node.A.error_rate_percent", "node.A.p95_ms"]);
         assert_eq!(health, expected, "{commands}");
     }
@@ -246,9 +254,9 @@ fn health_follows_the_share_of_a_bad_model() {
 #[test]
 fn a_bad_model_is_rolled_back() {
     for seed in seeds(10, 200) {
-        let set = format!("{HEALTHY} to_all=true canary_extra_errors_percent=100");
-        let lab = play::<Canary>(&set, "", "30s", seed);
-        expect(&lab, [0; 3], 0.0);
+        let params = format!("{HEALTHY} to_all=true canary_extra_errors_percent=100");
+        let lab = play::<Canary>(&params, "", "30s", seed);
+        expect_rollout(&lab, [0; 3], 0.0);
         assert_eq!(
             numbers(&lab, ["commits", "rollbacks"]),
             [1.0, 1.0],
@@ -269,7 +277,7 @@ fn a_restart_finds_the_last_committed_state() {
         "8s",
         1,
     );
-    expect(&lab, [20; 3], 0.0);
+    expect_rollout(&lab, [20; 3], 0.0);
     let run = lab.scene::<Canary>();
     assert_eq!(run.disk(B).log.last().unwrap().1, Status::Aborted);
     assert!(run.ids().all(|id| run.node(id).routing.percent == 20));
@@ -279,15 +287,15 @@ fn a_restart_finds_the_last_committed_state() {
         "9s",
         1,
     );
-    expect(&emptied, [50; 3], 0.0);
+    expect_rollout(&emptied, [50; 3], 0.0);
 }
 
 /// Checks about 4,000 requests at 20%, to within four standard deviations.
 #[test]
 fn predictions_follow_the_weights() {
     for seed in seeds(20, 200) {
-        let set = "error_rate_percent=1 steps=false predict_every=10ms";
-        let lab = play::<Canary>(set, "1s rollout 20", "15s", seed);
+        let params = "error_rate_percent=1 steps=false predict_every=10ms";
+        let lab = play::<Canary>(params, "1s rollout 20", "15s", seed);
         let sampled = number(&lab, "weight_sampled");
         assert!((sampled - 0.2).abs() < 0.025, "{sampled}: {}", replay(&lab));
     }
@@ -298,21 +306,21 @@ fn predictions_follow_the_weights() {
 fn a_crash_at_every_step() {
     let start = || play::<Canary>(HEALTHY, "", "1900ms", 3);
     let mut lab = start();
-    let mut moments = BTreeSet::new();
+    let mut event_times = BTreeSet::new();
     while lab.now() < Time::from_millis(4_500) && lab.step() {
-        moments.insert(lab.now());
+        event_times.insert(lab.now());
     }
-    assert!(moments.len() > 50, "{}", moments.len());
+    assert!(event_times.len() > 50, "{}", event_times.len());
     let mut outcomes = BTreeSet::new();
     for node in ["A", "B", "C"] {
-        for at in &moments {
+        for at in &event_times {
             let mut lab = start();
             lab.insert(*at, &format!("crash {node}")).unwrap();
             lab.insert(*at + Span::from_secs(5), &format!("restart {node}"))
                 .unwrap();
             seek(&mut lab, "25s");
             let [percent, ..] = percents(&lab);
-            expect(&lab, [percent; 3], 0.0);
+            expect_rollout(&lab, [percent; 3], 0.0);
             outcomes.insert((percent, number(&lab, "aborts") as u32));
         }
     }
@@ -320,7 +328,7 @@ fn a_crash_at_every_step() {
 }
 
 /// A random fault or repair.
-fn fault(random: &mut Stream, empties: bool) -> String {
+fn random_fault(random: &mut Stream, may_erase_disks: bool) -> String {
     let node = ["A", "B", "C"][random.index(3)];
     let other = ["B", "C", "A"][random.index(3)];
     match random.index(14) {
@@ -330,7 +338,7 @@ fn fault(random: &mut Stream, empties: bool) -> String {
         8 if node != other => format!("cut {node}>{other}"),
         9 => format!("loss {}", random.index(30)),
         10 => format!("duplication {}", random.index(30)),
-        11 if empties => format!("restart {node} --empty"),
+        11 if may_erase_disks => format!("restart {node} --empty"),
         12 => format!("latency 5-{}ms", random.range(50, 900)),
         _ => "heal".to_owned(),
     }
@@ -349,7 +357,7 @@ fn all_nodes_eventually_agree_after_random_faults() {
             let text = match random.index(4) {
                 0 => format!("rollout {}", random.index(101)),
                 1 => format!("{} B", ["degrade", "recover"][random.index(2)]),
-                _ => fault(random, false),
+                _ => random_fault(random, false),
             };
             // A rejects commands while it is down or collecting votes.
             let _ = lab.insert(at, &text);
@@ -363,7 +371,7 @@ fn all_nodes_eventually_agree_after_random_faults() {
         }
         seek(&mut lab, "60s");
         let [percent, ..] = percents(&lab);
-        expect(&lab, [percent; 3], 0.0);
+        expect_rollout(&lab, [percent; 3], 0.0);
         for text in ["recover A", "recover B", "recover C"] {
             lab.insert(lab.now(), text).unwrap();
         }
@@ -375,12 +383,12 @@ fn all_nodes_eventually_agree_after_random_faults() {
             }
             seek(&mut lab, &format!("{}s", second + 3));
         }
-        expect(&lab, [33; 3], 0.0);
+        expect_rollout(&lab, [33; 3], 0.0);
     }
 }
 
 /// Runs with the given rules under random faults, for 60 s or until the nodes disagree.
-fn without(rules: Rules, empties: bool, seed: u64) -> Agreement {
+fn run_with_rules(rules: Rules, may_erase_disks: bool, seed: u64) -> Agreement {
     let values = Values::parse(Canary::info().params, &[("error_rate_percent", "1")]).unwrap();
     let settings = Settings {
         rules,
@@ -399,8 +407,8 @@ fn without(rules: Rules, empties: bool, seed: u64) -> Agreement {
             agreement.observe(&world);
         }
         let percent = random.index(101) as u32;
-        world.command(COORDINATOR, Order::RollOut { percent });
-        let text = fault(random, empties);
+        world.command(COORDINATOR, NodeCommand::RollOut { percent });
+        let text = random_fault(random, may_erase_disks);
         let fault = read_fault(&Words::new(&text).unwrap(), Names(&names));
         // Ignore faults that do not apply, such as restarting a running node.
         let _ = world.apply(&fault.unwrap().unwrap());
@@ -413,27 +421,28 @@ fn without(rules: Rules, empties: bool, seed: u64) -> Agreement {
 #[test]
 fn leaving_out_a_rule_breaks_agreement() {
     let all = Rules::default();
-    let alone = Rules {
+    let unilateral = Rules {
         waits_for_decision: false,
         ..all
     };
-    let old = Rules {
+    let reused_versions = Rules {
         versions_are_new: false,
         ..all
     };
-    let found = (1..=300).any(|seed| without(alone, false, seed).is_decision_broken);
+    let found = (1..=300).any(|seed| run_with_rules(unilateral, false, seed).is_decision_broken);
     assert!(found, "no unilateral abort broke atomicity");
-    let found = (1..=3_000).any(|seed| without(old, true, seed).is_version_broken);
+    let found =
+        (1..=3_000).any(|seed| run_with_rules(reused_versions, true, seed).is_version_broken);
     assert!(found, "no version was committed twice");
     for seed in seeds(200, 5_000) {
-        let agreement = without(all, true, seed);
+        let agreement = run_with_rules(all, true, seed);
         assert!(!agreement.is_broken(), "seed {seed}: {agreement:?}");
     }
 }
 
 /// Forces a state that the protocol forbids: B commits, A finds no decision and aborts.
 #[test]
-fn going_alone_splits_the_cluster() {
+fn a_unilateral_commit_breaks_agreement() {
     let commands = "1s latency 100-100ms; 2s rollout 20; 2150ms crash A; 2500ms crash C; \
                     3s go-alone B; 4s restart A; 5s restart C";
     let lab = play::<Canary>(MANUAL, commands, "20s", 1);
@@ -461,10 +470,10 @@ fn the_mechanism_shows_votes_and_then_the_commit() {
             .count(),
         2
     );
-    let said = view.mechanism.describe();
-    assert_eq!(said[1], "A holds 0 of 3 Yes votes.");
+    let description = view.mechanism.describe();
+    assert_eq!(description[1], "A holds 0 of 3 Yes votes.");
     assert_eq!(
-        said[3],
+        description[3],
         "B sends 0% of its requests to v2 and has 20% staged."
     );
 
@@ -485,7 +494,7 @@ fn the_mechanism_shows_votes_and_then_the_commit() {
 fn the_mechanism_names_a_veto_a_block_and_a_broken_promise() {
     let crash = "0s latency 100-100ms; 2s rollout 20; 2150ms crash A";
     let restart = format!("{crash}; 4s restart A");
-    let alone = format!("{crash}; 2500ms crash C; 3s go-alone B; 4s restart A");
+    let unilateral = format!("{crash}; 2500ms crash C; 3s go-alone B; 4s restart A");
     for (commands, expected) in [
         (
             "1s degrade C; 2s rollout 20",
@@ -494,18 +503,18 @@ fn the_mechanism_names_a_veto_a_block_and_a_broken_promise() {
         ("1s crash C; 2s rollout 20", "a Yes is missing"),
         (&restart, "A restarted with no decision in its log"),
         (crash, "Blocked: B and C voted Yes"),
-        (&alone, "20% is both committed and aborted."),
+        (&unilateral, "20% is both committed and aborted."),
     ] {
-        let said = play::<Canary>(MANUAL, commands, "8s", 1)
+        let description = play::<Canary>(MANUAL, commands, "8s", 1)
             .view()
             .mechanism
             .describe();
-        assert!(said[0].contains(expected), "{said:?}");
+        assert!(description[0].contains(expected), "{description:?}");
     }
 }
 
 /// A proposal of 20% at 2 s, whose votes are on their way from 2.3 s to 2.6 s.
-fn proposal(commands: &str) -> Lab {
+fn play_proposal(commands: &str) -> Lab {
     let commands = format!("0s latency 300-300ms; 2s rollout 20; {commands}");
     play::<Canary>(
         "error_rate_percent=1 steps=false roll_back=false",
@@ -517,7 +526,7 @@ fn proposal(commands: &str) -> Lab {
 
 #[test]
 fn the_charts_show_the_share_the_time_in_doubt_and_the_errors() {
-    let view = proposal("5s degrade C").view();
+    let view = play_proposal("5s degrade C").view();
     let charts = view.stage.charts();
     assert_eq!(
         charts[0].lines()[0].points(),
@@ -526,7 +535,7 @@ fn the_charts_show_the_share_the_time_in_doubt_and_the_errors() {
     let lane = "Node B: 0% from 0 s to 2.3 s, In doubt from 2.3 s to 2.9 s, 20% from 2.9 s to 8 s.";
     assert!(charts[0].describe().contains(&lane.into()));
     assert!(charts[0].says("20% agreed"));
-    let vetoed = proposal("2100ms degrade C").view().stage;
+    let vetoed = play_proposal("2100ms degrade C").view().stage;
     assert!(!vetoed.charts()[0].says("20% agreed"));
     assert_eq!(charts[1].lines()[0].points().last(), Some(&(8.0, 10.0)));
 }
@@ -534,7 +543,7 @@ fn the_charts_show_the_share_the_time_in_doubt_and_the_errors() {
 #[test]
 fn a_veto_and_a_blocked_round_are_narrated() {
     assert_eq!(
-        faultline_runtime::testing::told(&proposal("2100ms degrade C"), 6),
+        faultline_runtime::testing::told(&play_proposal("2100ms degrade C"), 6),
         [
             "Node A proposes sending 20% of traffic to v2.",
             "Node C becomes unhealthy.",
@@ -545,7 +554,7 @@ fn a_veto_and_a_blocked_round_are_narrated() {
         ]
     );
     assert_eq!(
-        faultline_runtime::testing::told(&proposal("2450ms crash A; 8s go-alone B"), 4),
+        faultline_runtime::testing::told(&play_proposal("2450ms crash A; 8s go-alone B"), 4),
         [
             "Node A crashes.",
             "Node B is blocked, as it cannot learn the decision.",

@@ -6,7 +6,7 @@ use faultline_linearizability::{Action, Incremental, Model, Operation, Verdict};
 
 /// The checker and its findings so far.
 #[derive(Clone, Debug)]
-pub struct Judge {
+pub struct HistoryChecker {
     pub checker: Incremental,
     /// How many operations have been passed to the checker.
     begun: usize,
@@ -15,24 +15,24 @@ pub struct Judge {
     /// The number of responses in the part of the history that is linearizable.
     pub explained: u64,
     /// The first response that is known to make the history not linearizable.
-    pub wrong: Option<Wrong>,
+    pub violation: Option<Violation>,
 }
 
-impl Default for Judge {
+impl Default for HistoryChecker {
     fn default() -> Self {
         Self {
             checker: Incremental::new(Model::Kv),
             begun: 0,
             awaited: Vec::new(),
             explained: 0,
-            wrong: None,
+            violation: None,
         }
     }
 }
 
 /// A response that no linearization explains.
 #[derive(Clone, Debug)]
-pub struct Wrong {
+pub struct Violation {
     pub answer: Arc<Operation>,
 }
 
@@ -44,19 +44,19 @@ pub fn value(operation: &Operation) -> Option<&str> {
     }
 }
 
-impl Judge {
+impl HistoryChecker {
     /// As [`Verdict::is_linearizable`], for all keys together.
     pub fn is_linearizable(&self) -> Option<bool> {
         self.checker.verdict().is_linearizable()
     }
 
     /// Passes on the operations that have begun or ended since the previous call.
-    pub fn observe(&mut self, operations: &[Arc<Operation>], answered: u64) {
-        if self.wrong.is_some() {
+    pub fn observe(&mut self, operations: &[Arc<Operation>], response_count: u64) {
+        if self.violation.is_some() {
             return;
         }
         for new in &operations[self.begun..] {
-            self.take_answers(operations, new.start);
+            self.feed_responses(operations, new.start);
             // A client that starts a new operation has given up on its last one, or has crashed.
             let is_given_up = |index: &mut usize| {
                 let old = &operations[*index];
@@ -68,19 +68,19 @@ impl Judge {
             self.awaited.push(self.checker.begin(&new.key, &new.action));
         }
         self.begun = operations.len();
-        self.take_answers(operations, u64::MAX);
+        self.feed_responses(operations, u64::MAX);
         match self.checker.verdict() {
-            Verdict::Linearizable => self.explained = answered,
+            Verdict::Linearizable => self.explained = response_count,
             Verdict::Undecided => {}
             Verdict::NotLinearizable { operation, .. } => {
                 let answer = Arc::clone(&operations[operation]);
-                self.wrong = Some(Wrong { answer });
+                self.violation = Some(Violation { answer });
             }
         }
     }
 
     /// Passes on the responses that arrived before a time, in order of arrival.
-    fn take_answers(&mut self, operations: &[Arc<Operation>], before: u64) {
+    fn feed_responses(&mut self, operations: &[Arc<Operation>], before: u64) {
         let answer = |index: &usize| Some((operations[*index].end?, *index));
         while let Some((end, index)) = self.awaited.iter().filter_map(answer).min()
             && end < before

@@ -1,4 +1,4 @@
-//! The store at work: clients above their nearest replicas, and the value that each node stores or
+//! Draws the store: clients above their nearest replicas, and the value that each node stores or
 //! has read. Colours stand for values.
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
@@ -98,7 +98,7 @@ fn replica_node(run: &Scene<Kv>, id: NodeId, server: &Server) -> TopologyNode {
 
 /// Shows a client's pending operation, or else the outcome of its last one.
 fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
-    let took;
+    let latency_text;
     let (state, caption, tone) = match (&client.open, &client.last) {
         (Some(open), _) => match operands(&open.ask) {
             (key, Some(value)) => (format!("writing {key} = {value}"), "", colour(value)),
@@ -109,8 +109,12 @@ fn client_node(run: &Scene<Kv>, client: &Client) -> TopologyNode {
             ((key, Some(value)), _) => (format!("wrote {key} = {value}"), "", colour(value)),
             ((key, None), Some(value)) => {
                 let is_stale = run.system.commits.is_stale(key, value, last.since);
-                took = format!("{:.0} ms", last.until.since(last.since).as_millis_f64());
-                let caption = if is_stale { STALE_READ } else { took.as_str() };
+                latency_text = format!("{:.0} ms", last.until.since(last.since).as_millis_f64());
+                let caption = if is_stale {
+                    STALE_READ
+                } else {
+                    latency_text.as_str()
+                };
                 (format!("read {key} = {value}"), caption, colour(value))
             }
         },
@@ -227,25 +231,25 @@ impl Store {
             area.width - 2.0 * margin,
             area.height - top - bottom,
         );
-        let across = |position: usize, count: usize| match count {
+        let x_fraction = |position: usize, count: usize| match count {
             1 => 0.5,
             _ => position as f32 / (count - 1) as f32,
         };
-        let mut places = vec![Point::default(); cluster.nodes.len()];
+        let mut positions = vec![Point::default(); cluster.nodes.len()];
         let mut sides = vec![Side::Below; cluster.nodes.len()];
         let outward = |x: f32| if x < 0.5 { Side::Left } else { Side::Right };
         for (position, id) in self.clients.iter().enumerate() {
-            let x = across(position, self.clients.len());
-            places[id.index()] = inner.at(x, 0.0);
+            let x = x_fraction(position, self.clients.len());
+            positions[id.index()] = inner.at(x, 0.0);
             sides[id.index()] = if is_wide { outward(x) } else { Side::Above };
         }
         for (position, id) in self.replicas.iter().enumerate() {
-            let x = across(position, self.replicas.len());
+            let x = x_fraction(position, self.replicas.len());
             let rise = if self.replicas.len() > 2 { 0.36 } else { 0.0 };
-            places[id.index()] = inner.at(x, 1.0 - rise * (2.0 * x - 1.0) * (2.0 * x - 1.0));
+            positions[id.index()] = inner.at(x, 1.0 - rise * (2.0 * x - 1.0) * (2.0 * x - 1.0));
             sides[id.index()] = if is_wide { outward(x) } else { Side::Below };
         }
-        let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+        let mut layout = ClusterLayout::at(cluster, pen, area, &positions, radius);
         for (spot, side) in layout.spots.iter_mut().zip(sides) {
             spot.side = side;
         }

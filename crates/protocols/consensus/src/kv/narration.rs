@@ -16,9 +16,10 @@ pub(super) fn latest_events(run: &Scene<Kv>, count: usize) -> Events {
     // within one client is that also the order in which they end.
     for client in run.config().clients() {
         let all = run.operations().iter().rev();
-        let own = all.filter(|operation| operation.client == u64::from(client.0));
+        let client_operations = all.filter(|operation| operation.client == u64::from(client.0));
         events.extend(
-            own.filter_map(|operation| response(run, client, operation))
+            client_operations
+                .filter_map(|operation| response(run, client, operation))
                 .take(count),
         );
     }

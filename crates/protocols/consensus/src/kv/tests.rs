@@ -10,7 +10,7 @@ use faultline_runtime::testing::{
 };
 use faultline_testing::seeds;
 
-use super::{Judge, Kv};
+use super::{HistoryChecker, Kv};
 
 /// Checks that the incremental checker agrees with the lab's, which sees the whole history at once.
 fn expect_verdict(lab: &Lab, is_linearizable: bool) {
@@ -39,8 +39,8 @@ fn expect_verdict(lab: &Lab, is_linearizable: bool) {
 fn leader_and_log_reads_are_linearizable_under_random_faults() {
     for seed in seeds(200, 5_000) {
         let reads = ["leader", "log"][seed as usize % 2];
-        let set = format!("reads={reads} every=300ms keys=2");
-        let mut lab = play::<Kv>(&set, "", "0s", seed);
+        let params = format!("reads={reads} every=300ms keys=2");
+        let mut lab = play::<Kv>(&params, "", "0s", seed);
         for (at, text) in troubles(seed, &["1", "2", "3", "Ann", "Bob"], 30) {
             lab.insert(at, &text)
                 .unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -70,13 +70,13 @@ fn follower_reads_can_be_stale() {
 #[test]
 fn follower_reads_are_faster() {
     for seed in seeds(20, 200) {
-        let took = |reads| {
+        let read_latency = |reads| {
             number(
                 &play::<Kv>(&format!("reads={reads}"), "", "30s", seed),
                 "read_ms",
             )
         };
-        let [near, leader, log] = ["follower", "leader", "log"].map(took);
+        let [near, leader, log] = ["follower", "leader", "log"].map(read_latency);
         assert!(
             near * 1.5 < leader.min(log),
             "{near} {leader} {log}: seed {seed}"
@@ -87,11 +87,14 @@ fn follower_reads_are_faster() {
 #[test]
 fn an_undecided_history_has_no_verdict() {
     let mut history: Vec<_> = undecided_history().into_iter().map(Arc::new).collect();
-    let mut judge = Judge::default();
-    judge.observe(&history[..1], 1);
-    assert_eq!((judge.is_linearizable(), judge.explained), (Some(true), 1));
-    judge.observe(&history, 31);
-    assert_eq!((judge.is_linearizable(), judge.explained), (None, 1));
+    let mut checker = HistoryChecker::default();
+    checker.observe(&history[..1], 1);
+    assert_eq!(
+        (checker.is_linearizable(), checker.explained),
+        (Some(true), 1)
+    );
+    checker.observe(&history, 31);
+    assert_eq!((checker.is_linearizable(), checker.explained), (None, 1));
     // A correct read of another key leaves the verdict undecided, while an impossible read makes it
     // a violation.
     for (answered, read, expected) in [(32, "", None), (33, "7", Some(false))] {
@@ -104,8 +107,11 @@ fn an_undecided_history_has_no_verdict() {
             start: answered * 10,
             end: Some(answered * 10 + 1),
         }));
-        judge.observe(&history, answered);
-        assert_eq!((judge.is_linearizable(), judge.explained), (expected, 1));
+        checker.observe(&history, answered);
+        assert_eq!(
+            (checker.is_linearizable(), checker.explained),
+            (expected, 1)
+        );
     }
 }
 
@@ -116,20 +122,24 @@ fn the_mechanism_shows_a_stale_read_and_the_replica_that_served_it() {
     let mut nodes = view.cluster.nodes.iter();
     let replica = nodes.find(|node| &*node.name == "3").unwrap();
     assert_eq!(&*replica.caption, "stale");
-    let said = view.mechanism.describe().join("\n");
+    let description = view.mechanism.describe().join("\n");
     let expected = format!("Bob read {}, which is a stale read.", replica.state);
-    assert!(said.contains(&expected), "{said}");
+    assert!(description.contains(&expected), "{description}");
 }
 
 #[test]
 fn the_mechanism_never_calls_a_linearizable_read_stale() {
     for reads in ["leader", "log"] {
-        let set = format!("reads={reads} partition=true every=300ms keys=2");
-        let mut lab = play::<Kv>(&set, "", "0s", 1);
+        let params = format!("reads={reads} partition=true every=300ms keys=2");
+        let mut lab = play::<Kv>(&params, "", "0s", 1);
         for at in (0..25_000).step_by(70) {
             seek(&mut lab, &format!("{at}ms"));
-            let said = lab.view().mechanism.describe().join("\n");
-            assert!(!said.contains("stale read"), "{said}\n{}", replay(&lab));
+            let description = lab.view().mechanism.describe().join("\n");
+            assert!(
+                !description.contains("stale read"),
+                "{description}\n{}",
+                replay(&lab)
+            );
         }
     }
 }
@@ -163,9 +173,9 @@ fn the_incremental_checker_blames_the_same_operation_as_a_full_search() {
             Verdict::NotLinearizable { operation, .. } => Some(&lab.shared_operations()[operation]),
             _ => None,
         };
-        let wrong = lab.scene::<Kv>().system.judge.wrong.as_ref();
+        let violation = lab.scene::<Kv>().system.history.violation.as_ref();
         assert_eq!(
-            wrong.map(|wrong| &wrong.answer),
+            violation.map(|violation| &violation.answer),
             expected,
             "{}",
             replay(&lab)
@@ -180,7 +190,7 @@ fn the_checkers_work_is_linear_in_the_length_of_the_run() {
         let [short, long] = ["1m", "10m"].map(|until| {
             let lab = play::<Kv>("", commands, until, 1);
             assert_eq!(number(&lab, "explained"), number(&lab, "answered"));
-            lab.scene::<Kv>().system.judge.checker.work()
+            lab.scene::<Kv>().system.history.checker.work()
         });
         assert!(short > 100 && long < 13 * short, "{short} and {long}");
     }

@@ -272,9 +272,9 @@ fn matches(pattern: &str, name: &str) -> bool {
         return pattern == name;
     };
     let (between, end) = rest.rsplit_once('*').unwrap_or(("", rest));
-    let mut left = name.strip_prefix(start);
+    let mut remaining = name.strip_prefix(start);
     for piece in between.split('*').filter(|piece| !piece.is_empty()) {
-        left = left.and_then(|left| Some(left.split_once(piece)?.1));
+        remaining = remaining.and_then(|remaining| Some(remaining.split_once(piece)?.1));
     }
-    left.is_some_and(|left| left.ends_with(end))
+    remaining.is_some_and(|remaining| remaining.ends_with(end))
 }

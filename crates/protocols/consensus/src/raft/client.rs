@@ -19,7 +19,7 @@ const GIVE_UP_AFTER_TIMEOUTS: f64 = 1.5;
 /// The most user requests that can be queued behind the one in progress.
 const WAITING_MAX: usize = 100;
 /// A test that takes longer has failed.
-const TEST_TIME: Span = Span::from_secs(10);
+const TEST_TIMEOUT: Span = Span::from_secs(10);
 
 /// The lines that the client logs at the end of a test.
 pub const TEST_PASSED: &str = "Test passed.";
@@ -52,6 +52,7 @@ pub struct Client {
     has_accounts: bool,
     /// Whether a user or a test has made any request.
     pub has_user: bool,
+    /// The latest request that was answered or given up.
     pub last: Option<Finished>,
 }
 
@@ -61,7 +62,7 @@ pub struct Finished {
     pub ask: Ask,
     pub since: Time,
     pub until: Time,
-    /// None if it was given up.
+    /// The response; `None` if the client gave up.
     pub answer: Option<Label>,
 }
 
@@ -168,9 +169,9 @@ impl Client {
         let key: Label = KEYS[out.random().index(keys as usize)].into();
         let settings = out.config();
         if !self.reads_next {
-            let written = out.life() * 1_000 + self.texts - 1;
+            let write_number = out.life() * 1_000 + self.texts - 1;
             let position = settings.client(out.me()).unwrap_or(0);
-            let value = written * settings.users.clients + position + 1;
+            let value = write_number * settings.users.clients + position + 1;
             let value = value.to_string().into();
             return Ask::Write(Request::Put { key, value });
         }
@@ -209,13 +210,13 @@ impl Client {
         if self.open.is_some() {
             return;
         }
-        let tested = match &mut self.test {
+        let test_request = match &mut self.test {
             Test::Runs(steps, _) => steps.pop_front(),
             _ => None,
         };
-        let is_test = tested.is_some();
-        let tested = tested.map(|request| (Ask::Write(request), false));
-        let Some((ask, is_from_user)) = tested.or_else(|| self.waiting.pop_front()) else {
+        let is_test = test_request.is_some();
+        let test_request = test_request.map(|request| (Ask::Write(request), false));
+        let Some((ask, is_from_user)) = test_request.or_else(|| self.waiting.pop_front()) else {
             return;
         };
         self.has_user |= is_from_user || is_test;
@@ -293,10 +294,10 @@ impl Client {
         self.last = Some(open.finished(Some(answer.to_string().into()), out.now()));
         open.operation.end(answer, out);
         out.count("answered", 1);
-        let took = out.now().since(open.since).as_millis_f64();
-        out.sample("answer_ms", took);
+        let latency_ms = out.now().since(open.since).as_millis_f64();
+        out.sample("answer_ms", latency_ms);
         if let Ask::Get(_) | Ask::Write(Request::Get { .. }) = open.ask {
-            out.sample("read_ms", took);
+            out.sample("read_ms", latency_ms);
         }
         if open.is_from_user || open.is_test {
             out.log(answer.to_string());
@@ -322,7 +323,7 @@ impl Client {
             return out.log("A test runs already.");
         }
         let steps = test_steps(self.has_accounts, self.passed + 1);
-        self.test = Test::Runs(steps, out.set_timer(Timer::TestOver, TEST_TIME));
+        self.test = Test::Runs(steps, out.set_timer(Timer::TestOver, TEST_TIMEOUT));
         self.send_next(out);
     }
 
@@ -412,16 +413,16 @@ impl Operation {
     }
 
     pub fn end(self, answer: &Answer, out: &mut Out) {
-        let Some((id, asked)) = self.0 else { return };
+        let Some((id, invoked)) = self.0 else { return };
         let action = match answer {
             Answer::NotLeader(_) | Answer::Transferring(_) => return,
             Answer::Value(value) | Answer::Done(Ok(value))
-                if matches!(asked, Action::Read { .. }) =>
+                if matches!(invoked, Action::Read { .. }) =>
             {
                 let result = Some(value.to_string());
                 Action::Read { result }
             }
-            Answer::Done(_) | Answer::Value(_) => asked,
+            Answer::Done(_) | Answer::Value(_) => invoked,
             Answer::Texts(_) if !out.records_operations() => return,
             Answer::Texts(texts) => {
                 let mut lines =

@@ -9,7 +9,7 @@ use faultline_view::Label;
 
 use super::chat::{Request, hash};
 use super::console::{fail_node, show_status};
-use super::process::{Answer, Ask, CLIENT, Node, Order, Rule};
+use super::process::{Answer, Ask, CLIENT, Node, NodeCommand, Rule};
 use super::server::Role;
 use super::target::{LEADER, current_leader};
 use super::{Raft, leader, rate};
@@ -21,9 +21,9 @@ const RATE_MAX: f64 = 10.0;
 /// The most nodes there can be.
 pub const NODES_MAX: u32 = 12;
 /// The verb that may add a node to the world.
-pub const ADD: &str = "add-member";
+pub const ADD_MEMBER: &str = "add-member";
 /// The verbs whose response the client prints.
-pub const CHAT: &[&str] = &[
+pub const CHAT_VERBS: &[&str] = &[
     "test", "account", "login", "list", "send", "messages", "delete", "write",
 ];
 
@@ -119,7 +119,7 @@ pub const SPECS: &[CommandSpec] = &[
     live::EVERY,
 ];
 
-type Own = OwnCommand<Raft>;
+type RaftCommand = OwnCommand<Raft>;
 
 pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
     let verb = words.verb();
@@ -133,12 +133,13 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
             _ => Ok((node, format!("{verb} {}", names.of(node)))),
         }
     };
-    let to_node =
-        |usage, order: Order| node(usage).map(|(node, text)| order_command(node, order, text));
+    let to_node = |usage, command: NodeCommand| {
+        node(usage).map(|(node, text)| node_command(node, command, text))
+    };
     Some(match verb {
         "write" => text("write <text>", words.rest()).map(|text| {
-            let written = format!("write {text}");
-            ask(CLIENT, Ask::Write(Request::Say { text }), written)
+            let command_text = format!("write {text}");
+            ask(CLIENT, Ask::Write(Request::Say { text }), command_text)
         }),
         "read" if words.rest().is_empty() => Ok(ask(CLIENT, Ask::Read, "read".into())),
         "read" => words.arguments("read <node>").and_then(|[name]| {
@@ -153,55 +154,63 @@ pub fn read(words: &Words, names: Names) -> ReadCommand<Raft> {
             })?
         }
         "say" => say(words, names),
-        "timeout" => to_node("timeout <node>", Order::Timeout),
-        "snapshot" if words.rest().is_empty() => Ok(Own::new("snapshot".to_owned(), |run| {
-            order_leader(run, Order::Snapshot)
-        })),
-        "snapshot" => to_node("snapshot [node]", Order::Snapshot),
-        "transfer" => node("transfer <node>")
-            .map(|(to, text)| Own::new(text, move |run: &mut Scene<Raft>| transfer(run, to))),
-        ADD => match words.rest() {
-            "" => Ok(Own::new(ADD.to_owned(), |run: &mut Scene<Raft>| {
-                join(run, None)
-            })),
+        "timeout" => to_node("timeout <node>", NodeCommand::Timeout),
+        "snapshot" if words.rest().is_empty() => {
+            Ok(RaftCommand::new("snapshot".to_owned(), |run| {
+                command_leader(run, NodeCommand::Snapshot)
+            }))
+        }
+        "snapshot" => to_node("snapshot [node]", NodeCommand::Snapshot),
+        "transfer" => node("transfer <node>").map(|(to, text)| {
+            RaftCommand::new(text, move |run: &mut Scene<Raft>| transfer(run, to))
+        }),
+        ADD_MEMBER => match words.rest() {
+            "" => Ok(RaftCommand::new(
+                ADD_MEMBER.to_owned(),
+                |run: &mut Scene<Raft>| add_member(run, None),
+            )),
             _ => node("add-member [node]").map(|(node, text)| {
-                Own::new(text, move |run: &mut Scene<Raft>| join(run, Some(node)))
+                RaftCommand::new(text, move |run: &mut Scene<Raft>| {
+                    add_member(run, Some(node))
+                })
             }),
         },
-        "remove-member" => node("remove-member <node>")
-            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| leave(run, node))),
+        "remove-member" => node("remove-member <node>").map(|(node, text)| {
+            RaftCommand::new(text, move |run: &mut Scene<Raft>| remove_member(run, node))
+        }),
         "test" => words
             .arguments::<0>("test")
-            .map(|_| order_command(CLIENT, Order::Test, "test".into())),
+            .map(|_| node_command(CLIENT, NodeCommand::Test, "test".into())),
         "status" => words
             .arguments::<0>("status")
-            .map(|_| Own::new("status".to_owned(), show_status)),
+            .map(|_| RaftCommand::new("status".to_owned(), show_status)),
         "fail" if words.rest().eq_ignore_ascii_case(LEADER) => {
-            Ok(Own::new(format!("fail {LEADER}"), |run| {
+            Ok(RaftCommand::new(format!("fail {LEADER}"), |run| {
                 fail_node(run, current_leader(run)?)
             }))
         }
-        "fail" => node("fail <node>")
-            .map(|(node, text)| Own::new(text, move |run: &mut Scene<Raft>| fail_node(run, node))),
+        "fail" => node("fail <node>").map(|(node, text)| {
+            RaftCommand::new(text, move |run: &mut Scene<Raft>| fail_node(run, node))
+        }),
         _ => return chat_request(words),
     })
 }
 
-/// A command that delivers an order to a node.
-fn order_command(to: NodeId, order: Order, text: String) -> Own {
-    Own::new(text, move |run: &mut Scene<Raft>| {
-        run.ask(to, order.clone())
+/// A timeline command that delivers `command` to a node.
+fn node_command(to: NodeId, command: NodeCommand, text: String) -> RaftCommand {
+    RaftCommand::new(text, move |run: &mut Scene<Raft>| {
+        run.ask(to, command.clone())
     })
 }
 
-fn ask(at: NodeId, ask: Ask, text: String) -> Own {
-    order_command(at, Order::Ask { ask }, text)
+fn ask(at: NodeId, ask: Ask, text: String) -> RaftCommand {
+    node_command(at, NodeCommand::Ask { ask }, text)
 }
 
-fn order_leader(run: &mut Scene<Raft>, order: Order) -> Result<(), CommandError> {
+fn command_leader(run: &mut Scene<Raft>, command: NodeCommand) -> Result<(), CommandError> {
     let (leader, _) =
         leader(run).ok_or_else(|| CommandError("there is no leader right now".into()))?;
-    run.ask(leader, order)
+    run.ask(leader, command)
 }
 
 /// Starts a leadership transfer to `to`. A transfer blocks writes, so one that is pointless or
@@ -223,43 +232,46 @@ fn transfer(run: &mut Scene<Raft>, to: NodeId) -> Result<(), CommandError> {
     };
     match obstacle {
         Some(obstacle) => Err(CommandError(format!("node {to} {obstacle}"))),
-        None => run.ask(id, Order::Transfer { to }),
+        None => run.ask(id, NodeCommand::Transfer { to }),
     }
 }
 
 /// Parses `say`, which posts a message directly at a server.
-fn say(words: &Words, names: Names) -> Result<Own, CommandError> {
+fn say(words: &Words, names: Names) -> Result<RaftCommand, CommandError> {
     let usage = "say <node> <text>";
     let (name, rest) = words.rest().split_once(' ').unwrap_or((words.rest(), ""));
     let node = (!name.eq_ignore_ascii_case(LEADER)).then(|| names.node(name));
     let node = node.transpose()?;
     let text = text(usage, rest.trim())?;
     let name = node.map_or(LEADER.into(), |node| names.of(node));
-    let written = format!("say {name} {text}");
-    Ok(Own::new(written, move |run: &mut Scene<Raft>| {
-        let node = node.map_or_else(|| current_leader(run), Ok)?;
-        // The node may not exist yet, because an `add-member` later on the timeline already makes
-        // its name valid.
-        if run.status(node).is_none() {
-            return Err(CommandError(format!("there is no node {node} yet")));
-        }
-        if let Node::Server(server) = run.node(node)
-            && let Some(to) = server.transfer_target()
-            && run.is_up(node)
-        {
-            return Err(CommandError(Answer::Transferring(to).to_string()));
-        }
-        let leads = matches!(run.node(node), Node::Server(server) if matches!(server.role, Role::Leader(_)));
-        if run.is_up(node) && !leads {
-            let leader = leader(run).map(|(leader, _)| leader);
-            return Err(CommandError(Answer::NotLeader(leader).to_string()));
-        }
-        let ask = Ask::Write(Request::Say { text: text.clone() });
-        run.ask(node, Order::Ask { ask })?;
-        let now = run.now();
-        run.system.local_writes.begin(now, node, text.clone());
-        Ok(())
-    }))
+    let command_text = format!("say {name} {text}");
+    Ok(RaftCommand::new(
+        command_text,
+        move |run: &mut Scene<Raft>| {
+            let node = node.map_or_else(|| current_leader(run), Ok)?;
+            // The node may not exist yet, because an `add-member` later on the timeline already makes
+            // its name valid.
+            if run.status(node).is_none() {
+                return Err(CommandError(format!("there is no node {node} yet")));
+            }
+            if let Node::Server(server) = run.node(node)
+                && let Some(to) = server.transfer_target()
+                && run.is_up(node)
+            {
+                return Err(CommandError(Answer::Transferring(to).to_string()));
+            }
+            let leads = matches!(run.node(node), Node::Server(server) if matches!(server.role, Role::Leader(_)));
+            if run.is_up(node) && !leads {
+                let leader = leader(run).map(|(leader, _)| leader);
+                return Err(CommandError(Answer::NotLeader(leader).to_string()));
+            }
+            let ask = Ask::Write(Request::Say { text: text.clone() });
+            run.ask(node, NodeCommand::Ask { ask })?;
+            let now = run.now();
+            run.system.local_writes.begin(now, node, text.clone());
+            Ok(())
+        },
+    ))
 }
 
 /// Refuses a membership change while another is uncommitted.
@@ -277,7 +289,7 @@ fn check_may_change(run: &Scene<Raft>) -> Result<(), CommandError> {
 
 /// Adds `node` to the cluster or, by default, the first node that is not a member. A node that does
 /// not exist yet is spawned.
-fn join(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError> {
+fn add_member(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError> {
     check_may_change(run)?;
     let members = members(run);
     let free = |node: &NodeId| !members.contains(node);
@@ -293,10 +305,10 @@ fn join(run: &mut Scene<Raft>, node: Option<NodeId>) -> Result<(), CommandError>
     while run.node_count() <= node.0 {
         run.world.spawn();
     }
-    order_leader(run, Order::Join { node })
+    command_leader(run, NodeCommand::Join { node })
 }
 
-fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
+fn remove_member(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
     check_may_change(run)?;
     let is_last_voter = leader(run).is_some_and(
         |(id, _)| matches!(&*run.disk(id).log.members().voters, [only] if only.node == node),
@@ -304,7 +316,7 @@ fn leave(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
     match &*members(run) {
         [last] if *last == node => Err(CommandError(format!("node {node} is the last member"))),
         _ if is_last_voter => Err(CommandError(format!("node {node} is the last voter"))),
-        members if members.contains(&node) => order_leader(run, Order::Leave { node }),
+        members if members.contains(&node) => command_leader(run, NodeCommand::Leave { node }),
         _ => Err(CommandError(format!("node {node} is not a member"))),
     }
 }

@@ -1,4 +1,4 @@
-//! The terminal's answers to the chat's commands.
+//! The terminal commands of the chat guide, and what they print.
 
 use faultline_runtime::commands::Names;
 use faultline_runtime::typed::{CommandLine, Endpoint, Guide, Prints, Script, Typed, UNDECIDED};
@@ -6,20 +6,20 @@ use faultline_runtime::{CommandError, Lab, Scene};
 use faultline_sim::{Fault, NodeId, Status};
 use faultline_view::Label;
 
-use super::commands::CHAT;
+use super::commands::CHAT_VERBS;
 use super::demo::{self, Machine};
-use super::local_writes::{Fate, LocalWrite};
-use super::process::{CLIENT, Node, Order};
+use super::local_writes::{LocalWrite, WriteOutcome};
+use super::process::{CLIENT, Node, NodeCommand};
 use super::server::FIRST_LEADER;
 use super::{Raft, leaders, nodes};
 
 /// A node's client port is this plus its number.
-const PORTS_AFTER: u32 = 50_050;
+const PORT_BASE: u32 = 50_050;
 
 pub const GUIDE: Guide = Guide::new(&SCRIPTS, endpoints);
 
-const SCRIPTS: [Script; 4 + CHAT.len()] = {
-    let mut scripts = [const { Script::new("", &["..."], chat) }; 4 + CHAT.len()];
+const SCRIPTS: [Script; 4 + CHAT_VERBS.len()] = {
+    let mut scripts = [const { Script::new("", &["..."], chat) }; 4 + CHAT_VERBS.len()];
     scripts[0] = Script::new(
         "distributed_demo.py",
         &["--machine-id ID", "--fail-leader", "--skip-clear"],
@@ -29,8 +29,8 @@ const SCRIPTS: [Script; 4 + CHAT.len()] = {
     scripts[2] = Script::new("say", &["..."], say);
     scripts[3] = Script::new("status", &["..."], status);
     let mut verb = 0;
-    while verb < CHAT.len() {
-        scripts[4 + verb].program = CHAT[verb];
+    while verb < CHAT_VERBS.len() {
+        scripts[4 + verb].program = CHAT_VERBS[verb];
         verb += 1;
     }
     scripts
@@ -39,7 +39,7 @@ const SCRIPTS: [Script; 4 + CHAT.len()] = {
 fn endpoints(lab: &Lab) -> Vec<Endpoint> {
     let nodes = nodes(lab.scene::<Raft>());
     nodes
-        .map(|node| Endpoint::local(node, PORTS_AFTER + node.0))
+        .map(|node| Endpoint::local(node, PORT_BASE + node.0))
         .collect()
 }
 
@@ -71,7 +71,9 @@ fn chat(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
     let since = lab.scene::<Raft>().line_count();
     Ok(Typed::answer([line.text.clone()], move |lab| {
         let run = lab.scene::<Raft>();
-        let by_client = run.log_after(since).filter(|(_, by, _)| *by == CLIENT);
+        let by_client = run
+            .log_after(since)
+            .filter(|(_, author, _)| *author == CLIENT);
         let lines: Vec<&str> = by_client.map(|(.., line)| &**line).collect();
         lines.join("\n")
     }))
@@ -88,29 +90,38 @@ fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
             return String::new();
         };
         // A node that was paused may turn the write down when it resumes.
-        let mut lines = run.log_after(since).filter(|(_, by, _)| *by == write.node);
+        let mut lines = run
+            .log_after(since)
+            .filter(|(_, author, _)| *author == write.node);
         match lines.find(|(.., line)| is_response(line)) {
             Some((.., line)) if write.index().is_none() => format!("{}: {line}", write.node),
-            _ if write.fate == Fate::Uncommitted => format!("{} {UNDECIDED}", outcome(write)),
-            _ => outcome(write),
+            _ if write.fate == WriteOutcome::Uncommitted => {
+                format!("{} {UNDECIDED}", describe_outcome(write))
+            }
+            _ => describe_outcome(write),
         }
     }))
 }
 
 /// Whether a line of a node's log answers a write.
 fn is_response(line: &str) -> bool {
-    let beginnings = ["added", "Not the leader", "Leadership is being transferred"];
-    beginnings.iter().any(|words| line.starts_with(words))
+    let prefixes = ["added", "Not the leader", "Leadership is being transferred"];
+    prefixes.iter().any(|prefix| line.starts_with(prefix))
 }
 
-fn outcome(write: &LocalWrite) -> String {
-    let fate = match (write.fate, write.index()) {
+fn describe_outcome(write: &LocalWrite) -> String {
+    let outcome = match (write.fate, write.index()) {
         (_, None) => "is in no log".to_owned(),
-        (Fate::Uncommitted, Some(index)) => format!("is still uncommitted, at index {index}"),
-        (Fate::Committed, Some(index)) => format!("was committed at index {index}"),
-        (Fate::Overwritten { .. }, _) => "was overwritten, never committed".to_owned(),
+        (WriteOutcome::Uncommitted, Some(index)) => {
+            format!("is still uncommitted, at index {index}")
+        }
+        (WriteOutcome::Committed, Some(index)) => format!("was committed at index {index}"),
+        (WriteOutcome::Overwritten { .. }, _) => "was overwritten, never committed".to_owned(),
     };
-    format!("The write “{}” at node {} {fate}.", write.text, write.node)
+    format!(
+        "The write “{}” at node {} {outcome}.",
+        write.text, write.node
+    )
 }
 
 /// A sentence for each write at a node that is lost or still uncommitted, the oldest first.
@@ -118,8 +129,8 @@ pub fn unsuccessful_writes(run: &Scene<Raft>) -> impl Iterator<Item = String> {
     let writes = run.system.local_writes.newest_first().rev();
     let appended = writes.filter(|write| write.index().is_some());
     appended
-        .filter(|write| write.fate != Fate::Committed)
-        .map(outcome)
+        .filter(|write| write.fate != WriteOutcome::Committed)
+        .map(describe_outcome)
 }
 
 pub fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
@@ -135,8 +146,8 @@ pub fn check_may_fail(run: &Scene<Raft>, node: NodeId) -> Result<(), CommandErro
 /// Crashes a node. Like the guide's demo, it protects the first leader unless `fail_leader` is set.
 pub fn fail_node(run: &mut Scene<Raft>, node: NodeId) -> Result<(), CommandError> {
     check_may_fail(run, node)?;
-    let done = run.world.apply(&Fault::Crash { node });
-    done.map_err(|error| CommandError(error.to_string()))
+    let result = run.world.apply(&Fault::Crash { node });
+    result.map_err(|error| CommandError(error.to_string()))
 }
 
 /// A line for each node: whether it runs, on which of the two computers, and where it listens.
@@ -145,7 +156,7 @@ pub fn show_status(run: &mut Scene<Raft>) -> Result<(), CommandError> {
         .map(|node| status_line(run, node).into())
         .collect();
     for line in lines {
-        run.ask(CLIENT, Order::Show { line })?;
+        run.ask(CLIENT, NodeCommand::Show { line })?;
     }
     Ok(())
 }
@@ -171,13 +182,13 @@ fn status_line(run: &Scene<Raft>, node: NodeId) -> String {
         _ => "○ Offline",
     };
     let here = run.system.demo.machine().unwrap_or(Machine::First);
-    let place = if Machine::of(node) == here {
+    let location = if Machine::of(node) == here {
         "Local"
     } else {
         "Remote"
     };
     format!(
-        "Node {node}  {status}  {place:<6}  port {}",
-        PORTS_AFTER + node.0
+        "Node {node}  {status}  {location:<6}  port {}",
+        PORT_BASE + node.0
     )
 }

@@ -139,7 +139,7 @@ pub fn start(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
         "This terminal is now on machine {machine}, which runs nodes {}.",
         listed(&local, "and")
     )];
-    notes.push(way_to(run, machine.other()));
+    notes.push(switch_instructions(run, machine.other()));
     if local.iter().any(|node| is_erased(*node)) {
         notes.push(format!(
             "Their data was erased, so they will copy the chat from machine {}; --skip-clear \
@@ -172,7 +172,7 @@ pub fn start(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
 }
 
 /// Instructions for moving the terminal to a machine.
-fn way_to(run: &Scene<Raft>, machine: Machine) -> String {
+fn switch_instructions(run: &Scene<Raft>, machine: Machine) -> String {
     if run.system.demo.runs_on(machine) {
         format!("To switch to machine {machine}, type \"machine {machine}\".")
     } else {
@@ -191,7 +191,7 @@ pub fn typed(run: &Scene<Raft>, line: &CommandLine) -> ReadTyped {
         ENTER => match line.positional().and_then(Machine::parse) {
             None => Err(CommandError("use machine 1 or machine 2".into())),
             Some(machine) if !run.system.demo.runs_on(machine) => {
-                Err(CommandError(way_to(run, machine)))
+                Err(CommandError(switch_instructions(run, machine)))
             }
             Some(machine) => Ok(command(
                 format!("{ENTER} {machine}"),
@@ -241,9 +241,9 @@ fn local_node(
         Ok(node)
     } else if here.other().nodes(run).contains(&node) {
         let other = here.other();
-        let way = way_to(run, here.other());
+        let instructions = switch_instructions(run, here.other());
         Err(CommandError(format!(
-            "Node {node} is not local: it runs on machine {other}. {way}"
+            "Node {node} is not local: it runs on machine {other}. {instructions}"
         )))
     } else {
         let verb = &line.program;

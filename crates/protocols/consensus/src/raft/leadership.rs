@@ -15,7 +15,7 @@ use crate::past::{Events, lane};
 const CLUSTER: NodeId = super::CLIENT;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-enum Standing {
+enum RoleState {
     Follower,
     PreVote,
     Candidate { term: u32 },
@@ -24,7 +24,7 @@ enum Standing {
     Down,
 }
 
-impl Standing {
+impl RoleState {
     fn of(world: &World<Node>, node: NodeId) -> Self {
         let Node::Server(server) = world.node(node) else {
             return Self::Follower;
@@ -41,7 +41,7 @@ impl Standing {
     }
 
     /// Describes the change from `before`, unless a fault's sentence already covers it.
-    fn change_from(self, before: Self) -> Option<String> {
+    fn describe_change_from(self, before: Self) -> Option<String> {
         Some(match (before, self) {
             (Self::Paused, _) => return None,
             (_, Self::PreVote) => "hears no leader and asks for pre-votes".into(),
@@ -57,35 +57,35 @@ impl Standing {
 
 /// The roles of all nodes over time.
 #[derive(Clone, Debug, Default)]
-pub struct Leadership(States<Standing>);
+pub struct Leadership(States<RoleState>);
 
 impl Leadership {
     pub fn observe(&mut self, world: &World<Node>) {
         let leader = super::leader(world).map_or(CLUSTER, |(id, _)| id);
         let rows = [leader].into_iter().chain(super::nodes(world));
         self.0
-            .record(world.now(), rows.map(|id| Standing::of(world, id)));
+            .record(world.now(), rows.map(|id| RoleState::of(world, id)));
     }
 
     /// The successive leaders, and the gaps between them.
     pub fn leaders(&self, now: Time) -> Vec<Stretch> {
-        lane(&self.0, CLUSTER, now, |standing| match standing {
-            Standing::Leader { node, term } => (format!("Node {node}"), term_tone(term)),
+        lane(&self.0, CLUSTER, now, |state| match state {
+            RoleState::Leader { node, term } => (format!("Node {node}"), term_tone(term)),
             _ => ("No leader".into(), Tone::Bad),
         })
     }
 
     /// The successive roles of one node.
     pub fn roles(&self, node: NodeId, now: Time) -> Vec<Stretch> {
-        lane(&self.0, node, now, |standing| match standing {
-            Standing::Follower => ("Follower".into(), Tone::Hair),
-            Standing::PreVote => ("Pre-vote".into(), Tone::Muted),
-            Standing::Candidate { .. } => ("Candidate".into(), Tone::Muted),
-            Standing::Leader { term, .. } => (format!("Leads term {term}"), term_tone(term)),
+        lane(&self.0, node, now, |state| match state {
+            RoleState::Follower => ("Follower".into(), Tone::Hair),
+            RoleState::PreVote => ("Pre-vote".into(), Tone::Muted),
+            RoleState::Candidate { .. } => ("Candidate".into(), Tone::Muted),
+            RoleState::Leader { term, .. } => (format!("Leads term {term}"), term_tone(term)),
             // These states have a neutral colour, because the chart already shades faults, and
             // reserves vermillion for the gaps between leaders.
-            Standing::Paused => ("Paused".into(), Tone::Surface),
-            Standing::Down => ("Down".into(), Tone::Surface),
+            RoleState::Paused => ("Paused".into(), Tone::Surface),
+            RoleState::Down => ("Down".into(), Tone::Surface),
         })
     }
 
@@ -96,7 +96,10 @@ impl Leadership {
             let roles: Vec<_> = self.0.of(node, now).collect();
             let changes = roles.windows(2).rev().filter_map(|pair| {
                 let ((before, ..), (after, at, _)) = (pair[0], pair[1]);
-                Some((at, format!("Node {node} {}.", after.change_from(before)?)))
+                Some((
+                    at,
+                    format!("Node {node} {}.", after.describe_change_from(before)?),
+                ))
             });
             events.extend(changes.take(count));
         }

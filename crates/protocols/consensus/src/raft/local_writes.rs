@@ -12,12 +12,12 @@ use super::log::{Entry, EntryId, Update};
 use super::process::Node;
 use super::{most_applied, servers};
 
-/// All such writes, the oldest first.
+/// The writes that users have made directly at a node, the oldest first.
 #[derive(Clone, Default)]
 pub struct LocalWrites {
     all: Vec<LocalWrite>,
     /// How many of them have no outcome yet.
-    open: usize,
+    undecided: usize,
 }
 
 #[derive(Clone)]
@@ -25,13 +25,13 @@ pub struct LocalWrite {
     pub at: Time,
     pub node: NodeId,
     pub text: Label,
-    pub fate: Fate,
+    pub fate: WriteOutcome,
     /// Its entry and its request number, once it is in a log.
-    place: Option<(EntryId, u32)>,
+    logged_as: Option<(EntryId, u32)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Fate {
+pub enum WriteOutcome {
     Uncommitted,
     Committed,
     Overwritten {
@@ -43,13 +43,13 @@ pub enum Fate {
 
 impl LocalWrites {
     pub fn begin(&mut self, at: Time, node: NodeId, text: Label) {
-        self.open += 1;
+        self.undecided += 1;
         self.all.push(LocalWrite {
             at,
             node,
             text,
-            fate: Fate::Uncommitted,
-            place: None,
+            fate: WriteOutcome::Uncommitted,
+            logged_as: None,
         });
     }
 
@@ -58,19 +58,19 @@ impl LocalWrites {
     }
 
     pub fn observe(&mut self, world: &World<Node>) {
-        if self.open == 0 {
+        if self.undecided == 0 {
             return;
         }
         for index in 0..self.all.len() {
-            if self.all[index].fate != Fate::Uncommitted {
+            if self.all[index].fate != WriteOutcome::Uncommitted {
                 continue;
             }
-            if self.all[index].place.is_none() {
-                self.all[index].place = self.find(&self.all[index], world);
+            if self.all[index].logged_as.is_none() {
+                self.all[index].logged_as = self.find(&self.all[index], world);
             }
             let write = &mut self.all[index];
-            write.fate = write.fate_in(world);
-            self.open -= usize::from(write.fate != Fate::Uncommitted);
+            write.fate = write.outcome_in(world);
+            self.undecided -= usize::from(write.fate != WriteOutcome::Uncommitted);
         }
     }
 
@@ -80,11 +80,14 @@ impl LocalWrites {
     fn find(&self, write: &LocalWrite, world: &World<Node>) -> Option<(EntryId, u32)> {
         servers(world).find_map(|(id, _)| {
             let log = &world.disk(id).log;
-            let indices = (1..=log.last().index).rev().take(self.open);
+            let indices = (1..=log.last().index).rev().take(self.undecided);
             let unclaimed = indices.filter_map(|index| {
                 let number = write.number_in(log.entry(index)?)?;
                 let claims = |other: &LocalWrite| {
-                    other.node == write.node && other.place.is_some_and(|(_, own)| own == number)
+                    other.node == write.node
+                        && other
+                            .logged_as
+                            .is_some_and(|(_, claimed)| claimed == number)
                 };
                 (!self.all.iter().any(claims)).then_some((log.id_at(index)?, number))
             });
@@ -100,7 +103,7 @@ impl LocalWrites {
 impl LocalWrite {
     /// The index at which it was appended, if it has been.
     pub fn index(&self) -> Option<u32> {
-        Some(self.place?.0.index)
+        Some(self.logged_as?.0.index)
     }
 
     /// The request number of an entry that has this text from this node.
@@ -118,9 +121,9 @@ impl LocalWrite {
     /// Determines whether the write is committed, lost or still open. Being overwritten in one log
     /// is not enough to lose it, since another node may still have the entry and become the leader.
     /// It is lost only once a conflicting entry is also committed.
-    fn fate_in(&self, world: &World<Node>) -> Fate {
-        let Some((id, number)) = self.place else {
-            return Fate::Uncommitted;
+    fn outcome_in(&self, world: &World<Node>) -> WriteOutcome {
+        let Some((id, number)) = self.logged_as else {
+            return WriteOutcome::Uncommitted;
         };
         let holds = |node: NodeId| {
             let entry = world.disk(node).log.entry(id.index);
@@ -138,15 +141,15 @@ impl LocalWrite {
                 || log.entry(id.index).is_none()
                     && server.chat.response(self.node, number).is_some()
             {
-                return Fate::Committed;
+                return WriteOutcome::Committed;
             } else {
                 is_ruled_out = true;
             }
         }
         if !is_ruled_out || holds(self.node) {
-            return Fate::Uncommitted;
+            return WriteOutcome::Uncommitted;
         }
-        Fate::Overwritten {
+        WriteOutcome::Overwritten {
             at: world.now(),
             after_texts: most_applied(world).map_or(0, |(_, server)| server.chat.texts.len()),
         }

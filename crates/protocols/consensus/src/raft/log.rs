@@ -133,8 +133,8 @@ impl Log {
 
     /// The entry at an index; `None` if it is past the end or has been compacted into the snapshot.
     pub fn entry(&self, index: u32) -> Option<&Entry> {
-        let after = index.checked_sub(self.snapshot.last.index + 1)?;
-        self.entries.get(after as usize)
+        let offset = index.checked_sub(self.snapshot.last.index + 1)?;
+        self.entries.get(offset as usize)
     }
 
     /// The id of the entry at an index, if its term is still known.
@@ -176,8 +176,8 @@ impl Log {
 
     /// All entries from an index on.
     pub fn entries_from(&self, index: u32) -> &[Entry] {
-        let before = index.saturating_sub(self.snapshot.last.index + 1);
-        self.entries.get(before as usize..).unwrap_or_default()
+        let offset = index.saturating_sub(self.snapshot.last.index + 1);
+        self.entries.get(offset as usize..).unwrap_or_default()
     }
 
     /// Appends a leader's entries after the one at `index`, which both logs have. A conflicting
@@ -190,12 +190,15 @@ impl Log {
             if index <= self.snapshot.last.index {
                 continue;
             }
-            if self.entry(index).is_some_and(|own| own.term == entry.term) {
+            if self
+                .entry(index)
+                .is_some_and(|existing| existing.term == entry.term)
+            {
                 continue;
             }
-            let kept = (index - self.snapshot.last.index - 1) as usize;
-            if kept < self.entries.len() {
-                self.entries.truncate(kept);
+            let keep_count = (index - self.snapshot.last.index - 1) as usize;
+            if keep_count < self.entries.len() {
+                self.entries.truncate(keep_count);
                 self.truncations += 1;
                 self.members_index = self.members_up_to(u32::MAX).0;
             }

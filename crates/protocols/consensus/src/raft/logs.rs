@@ -14,15 +14,15 @@ use super::process::Node;
 use super::server::Role;
 
 /// No view shows more entries of a log than this.
-pub const SHOWN_MAX: u32 = 8;
+pub const MAX_ENTRIES_SHOWN: u32 = 8;
 /// The palette's colours without grey and black.
-const COLOURS: u32 = 6;
+const COLOUR_COUNT: u32 = 6;
 
 /// The colour of a term.
 pub fn term_tone(term: u32) -> Tone {
     match term {
         0 => Tone::Muted,
-        _ => Tone::Series(((term - 1) % COLOURS) as u8),
+        _ => Tone::Series(((term - 1) % COLOUR_COUNT) as u8),
     }
 }
 
@@ -59,7 +59,7 @@ impl Logs {
     pub fn of(world: &World<Node>) -> Self {
         let last = nodes(world).map(|id| world.disk(id).log.last().index);
         let last = last.max().unwrap_or(0);
-        let first = last.saturating_sub(SHOWN_MAX) + 1;
+        let first = last.saturating_sub(MAX_ENTRIES_SHOWN) + 1;
         // Group the rows by side of the partition. Otherwise an isolated node in the middle would
         // make it look as if there were three sides.
         let group = |node| world.network().group(node);
@@ -178,8 +178,8 @@ fn wordings(entry: &Entry) -> Vec<Label> {
     };
     // A user's text can be longer than any box, so also offer shortened forms of it.
     let length = full.chars().count();
-    let starts = [8, 4].into_iter().filter(|chars| length > chars + 2);
-    let starts: Vec<String> = starts.map(|chars| shortened(&full, chars)).collect();
-    let all = [full].into_iter().chain(short).chain(starts);
+    let prefixes = [8, 4].into_iter().filter(|chars| length > chars + 2);
+    let prefixes: Vec<String> = prefixes.map(|chars| shortened(&full, chars)).collect();
+    let all = [full].into_iter().chain(short).chain(prefixes);
     all.map(Label::from).collect()
 }

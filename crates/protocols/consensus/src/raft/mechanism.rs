@@ -1,4 +1,5 @@
-//! Raft at work: roles, terms, votes and election timers, with the logs and the chat beside them.
+//! Draws the Raft cluster: roles, terms, votes and election timers, with the logs and the chat
+//! beside them.
 
 mod chat;
 mod logs;
@@ -12,7 +13,7 @@ use faultline_view::mechanism::{CONTROLS, Diagram, Mechanism, Pen};
 use faultline_view::{NodeKind, Topology, TopologyNode};
 
 use super::logs::{Logs, term_tone};
-use super::picture::has_texts;
+use super::picture::has_writes;
 use super::process::{CLIENT, Node, Timer};
 use super::server::{Role, Server};
 use super::{Raft, nodes};
@@ -30,7 +31,7 @@ const GOAL_LOGS_WIDTH: f32 = 14.5;
 const CHAT_WIDTH: f32 = 10.5;
 /// If the canvas's ratio of width to height exceeds this, there is no result picture beside it, so
 /// the mechanism draws the logs itself.
-const ALONE: f32 = 2.3;
+const FULL_STAGE_ASPECT: f32 = 2.3;
 
 struct Replication {
     ring: Ring,
@@ -73,7 +74,7 @@ pub(super) fn view(run: &Scene<Raft>) -> (Topology, Mechanism) {
             has_hosts: settings.two_hosts && run.node_count() == 6,
             tallies: nodes(run).filter_map(|id| tally(run, id)).collect(),
         },
-        logs: (client.is_some() || has_texts(run)).then(|| Logs::of(run)),
+        logs: (client.is_some() || has_writes(run)).then(|| Logs::of(run)),
         chat: client
             .filter(|client| client.has_user || settings.users.keys == 0)
             .map(|client| ChatWindow::of(run, client)),
@@ -169,7 +170,7 @@ fn describe(run: &Scene<Raft>, id: NodeId) -> Option<String> {
     let disk = run.disk(id);
     let term = disk.current_term;
     let needed = disk.log.members().majority();
-    let doing = match (&server.role, server.leader) {
+    let activity = match (&server.role, server.leader) {
         _ if run.is_down(id) => format!("crashed in term {term}"),
         _ if !run.is_up(id) => format!("is paused in term {term}"),
         (Role::Leader(_), _) => format!("is the leader of term {term}"),
@@ -182,38 +183,38 @@ fn describe(run: &Scene<Raft>, id: NodeId) -> Option<String> {
         (Role::Follower, Some(leader)) => format!("follows node {leader} in term {term}"),
         (Role::Follower, None) => format!("knows no leader in term {term}"),
     };
-    Some(format!("Node {id} {doing}."))
+    Some(format!("Node {id} {activity}."))
 }
 
 impl Diagram for Replication {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         let unit = pen.unit;
-        let whole = pen.area;
+        let full_area = pen.area;
         let chat = self.chat.as_ref().filter(|_| pen.shows("chat"));
         let logs = self.logs.as_ref().filter(|_| pen.shows("logs"));
         let is_goal = !pen.shows(CONTROLS);
-        let has_more = chat.is_some() || self.ring.has_hosts && pen.shows("hosts");
+        let has_extras = chat.is_some() || self.ring.has_hosts && pen.shows("hosts");
         if let Some(logs) =
-            logs.filter(|logs| is_goal && !has_more && rows::fit(cluster, logs, pen))
+            logs.filter(|logs| is_goal && !has_extras && rows::fit(cluster, logs, pen))
         {
             return rows::paint(&revealed(cluster, pen), logs, pen);
         }
         let ring_width = (RING_WIDTH + CLIENT_WIDTH * f32::from(self.ring.has_client)) * unit;
-        let fits_beside = whole.width >= ring_width + CHAT_WIDTH * unit;
+        let fits_beside = full_area.width >= ring_width + CHAT_WIDTH * unit;
         match (chat, logs) {
             (Some(chat), _) if fits_beside => {
-                let width = (whole.width * 0.17).max(CHAT_WIDTH * unit);
-                let (window, rest) = whole.split_left(width);
+                let width = (full_area.width * 0.17).max(CHAT_WIDTH * unit);
+                let (window, rest) = full_area.split_left(width);
                 chat.paint_column(window, pen);
                 pen.area = rest.split_left(unit * 0.6).1;
             }
             (Some(chat), _) if self.has_user => {
-                let (rest, strip) = whole.split_bottom(unit * 2.4);
+                let (rest, strip) = full_area.split_bottom(unit * 2.4);
                 chat.paint_strip(strip, pen);
                 pen.area = rest.split_bottom(unit * 0.2).0;
             }
             (_, Some(logs)) if pen.is_narrow() => {
-                let (rest, table) = whole.split_bottom(logs::least_height(logs, unit));
+                let (rest, table) = full_area.split_bottom(logs::min_height(logs, unit));
                 if rest.height >= 15.0 * unit {
                     logs::paint(logs, table, pen);
                     pen.area = rest;
@@ -224,10 +225,12 @@ impl Diagram for Replication {
         // The logs are normally in the result picture. During a goal the checklist replaces that
         // picture, so draw them here.
         let needs_logs = is_goal && chat.is_none() && !pen.is_narrow();
-        if let Some(logs) = logs.filter(|_| needs_logs || whole.width > ALONE * whole.height) {
+        if let Some(logs) =
+            logs.filter(|_| needs_logs || full_area.width > FULL_STAGE_ASPECT * full_area.height)
+        {
             let free = (pen.area.width - ring_width).min(pen.area.width * 0.45);
-            let has_room = needs_logs || free >= LOGS_WIDTH.0 * unit;
-            if has_room && whole.height >= logs::least_height(logs, unit) {
+            let logs_fit = needs_logs || free >= LOGS_WIDTH.0 * unit;
+            if logs_fit && full_area.height >= logs::min_height(logs, unit) {
                 let width = free.clamp(GOAL_LOGS_WIDTH * unit, LOGS_WIDTH.1 * unit);
                 let (rest, table) = pen.area.split_right(width);
                 logs::paint(logs, table, pen);

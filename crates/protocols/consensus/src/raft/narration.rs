@@ -8,13 +8,13 @@ use faultline_sim::{Entry, Kind};
 use super::Raft;
 use super::chat::Request;
 use super::client::{TEST_FAILED, TEST_PASSED};
-use super::local_writes::Fate;
+use super::local_writes::WriteOutcome;
 use super::log::Update;
 use super::process::Node;
 use crate::past::{Events, first_field};
 
 /// A user's text is cut to this many characters.
-const QUOTED: usize = 20;
+const MAX_QUOTE_CHARS: usize = 20;
 
 pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
     let mut events = run.narrate_log(count, |_, line| match &**line {
@@ -22,25 +22,25 @@ pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
         TEST_FAILED => Some("Alice cannot send her message, so the test fails.".into()),
         _ => None,
     });
-    events.extend(losses(run));
+    events.extend(lost_writes(run));
     events.extend(commits(run, count));
     events.extend(run.system.leadership.events(run.now(), count));
     events.extend(run.system.journal.latest(count));
     newest(events, count)
 }
 
-fn losses(run: &Scene<Raft>) -> Events {
+fn lost_writes(run: &Scene<Raft>) -> Events {
     let writes = run.system.local_writes.newest_first();
-    let losses = writes.filter_map(|write| {
-        let Fate::Overwritten { at, .. } = write.fate else {
+    let lost_writes = writes.filter_map(|write| {
+        let WriteOutcome::Overwritten { at, .. } = write.fate else {
             return None;
         };
-        let text = shortened(&write.text, QUOTED);
+        let text = shortened(&write.text, MAX_QUOTE_CHARS);
         let node = write.node;
-        let words = format!("Node {node}'s uncommitted “{text}” is overwritten and lost.");
-        Some((at, words))
+        let sentence = format!("Node {node}'s uncommitted “{text}” is overwritten and lost.");
+        Some((at, sentence))
     });
-    losses.collect()
+    lost_writes.collect()
 }
 
 fn commits(run: &Scene<Raft>, count: usize) -> Events {
@@ -52,12 +52,12 @@ fn commits(run: &Scene<Raft>, count: usize) -> Events {
     }
     let commits = times.iter().enumerate().rev().filter_map(|(position, at)| {
         let index = position + 1;
-        let what = match run.system.safety.applied(index)? {
+        let description = match run.system.safety.applied(index)? {
             Update::NoOp => "its no-op".into(),
             Update::Members(_) => "a membership change".into(),
             Update::Request { request, .. } => match request {
                 Request::Say { text } | Request::Send { text, .. } => {
-                    format!("“{}”", shortened(text, QUOTED))
+                    format!("“{}”", shortened(text, MAX_QUOTE_CHARS))
                 }
                 Request::CreateAccount { .. } => "a sign-up".into(),
                 Request::Login { .. } => "a login".into(),
@@ -67,7 +67,10 @@ fn commits(run: &Scene<Raft>, count: usize) -> Events {
                 _ => "a query".into(),
             },
         };
-        Some((*at, format!("The leader commits {what} at index {index}.")))
+        Some((
+            *at,
+            format!("The leader commits {description} at index {index}."),
+        ))
     });
     commits.take(count).collect()
 }
@@ -77,7 +80,7 @@ pub fn narrate<S: System<Process = Node>>(run: &Scene<S>, entry: &Entry) -> Opti
     if !matches!(entry.kind, Kind::Commanded | Kind::TimerFired { .. }) {
         return None;
     }
-    let field = || shortened(&first_field(entry), QUOTED);
+    let field = || shortened(&first_field(entry), MAX_QUOTE_CHARS);
     let action = match &*entry.payload.as_ref()?.label() {
         "Unanswered" => "times out waiting for a result".into(),
         "Ask" => format!("takes a user's request: “{}”", field()),

@@ -19,7 +19,7 @@ use super::{Raft, leader, leaders, mechanism, nodes, servers};
 mod table;
 
 /// The least and the most time that a chart shows, in seconds.
-const SHOWN: std::ops::RangeInclusive<f64> = 10.0..=30.0;
+const CHART_SPAN_SECS: std::ops::RangeInclusive<f64> = 10.0..=30.0;
 
 pub(super) fn view(run: &Scene<Raft>) -> View {
     let (cluster, mechanism) = mechanism::view(run);
@@ -47,7 +47,7 @@ pub(super) fn view(run: &Scene<Raft>) -> View {
 fn results(run: &Scene<Raft>) -> View {
     let is_steady = run.config().write_every < IDLE;
     let leaders = chart(leader_chart(run, "Who led when"));
-    if !is_steady && !has_texts(run) {
+    if !is_steady && !has_writes(run) {
         return View {
             headline: downtime(run),
             stage: Picture::new(either([chart(role_chart(run)), leaders])),
@@ -57,9 +57,9 @@ fn results(run: &Scene<Raft>) -> View {
     let (headline, stage) = if is_steady {
         let roles = either([chart(role_chart(run)), leaders.clone()]).high(1.0);
         let full = column([roles.clone(), table::logs(run)]).gap(0.2);
-        let [low, lowest] = [true, false]
+        let [compact, most_compact] = [true, false]
             .map(|has_text| column([leaders.clone(), table::compact(run, has_text)]).gap(0.2));
-        (downtime(run), either([full, low, lowest, roles]))
+        (downtime(run), either([full, compact, most_compact, roles]))
     } else {
         (headline(run), table::logs(run))
     };
@@ -74,7 +74,7 @@ fn results(run: &Scene<Raft>) -> View {
 }
 
 fn downtime(run: &Scene<Raft>) -> Block {
-    let now = match leader(run) {
+    let current_leader = match leader(run) {
         Some((id, _)) => format!("Node {id} now leads term {}", run.disk(id).current_term),
         None => "Nobody leads now".into(),
     };
@@ -82,13 +82,16 @@ fn downtime(run: &Scene<Raft>) -> Block {
         .tone(Tone::Bad)
         .and("in total without a leader\n")
         .strong()
-        .and(now)
+        .and(current_leader)
 }
 
 fn leader_chart(run: &Scene<Raft>, heading: &str) -> Chart {
     let leaders = run.system.leadership.leaders(run.now());
-    run.time_chart(Axis::new(heading, "each election starts a term"), SHOWN)
-        .lane("Leader", leaders)
+    run.time_chart(
+        Axis::new(heading, "each election starts a term"),
+        CHART_SPAN_SECS,
+    )
+    .lane("Leader", leaders)
 }
 
 fn role_chart(run: &Scene<Raft>) -> Chart {
@@ -118,9 +121,9 @@ pub(crate) fn who_leads(world: &World<Node>) -> Panel {
 }
 
 /// Whether anything has been written. Until then, the picture is only about elections.
-pub(super) fn has_texts(run: &Scene<Raft>) -> bool {
+pub(super) fn has_writes(run: &Scene<Raft>) -> bool {
     let mut logs = nodes(run).map(|id| &run.disk(id).log);
-    logs.any(|log| log.snapshot.last.index > 0 || last_text(log).is_some())
+    logs.any(|log| log.snapshot.last.index > 0 || last_request(log).is_some())
 }
 
 /// The configuration in the leader's log or, without a leader, in node 1's.
@@ -137,8 +140,10 @@ fn vote(run: &Scene<Raft>, id: NodeId) -> Option<(u32, NodeId)> {
 
 /// How many nodes have voted for this one in its term.
 fn votes(run: &Scene<Raft>, id: NodeId) -> usize {
-    let mine = Some((run.disk(id).current_term, id));
-    nodes(run).filter(|id| vote(run, *id) == mine).count()
+    let vote_for_this_node = Some((run.disk(id).current_term, id));
+    nodes(run)
+        .filter(|id| vote(run, *id) == vote_for_this_node)
+        .count()
 }
 
 /// The candidates of the newest term.
@@ -162,14 +167,14 @@ fn candidates(run: &Scene<Raft>) -> Vec<NodeId> {
 /// The votes during an election; otherwise, how many nodes have the latest write.
 fn headline(run: &Scene<Raft>) -> Block {
     let members = members(run);
-    let all = members.voters.len();
+    let total = members.voters.len();
     let leader = leader(run).map(|(id, _)| id);
     if let Node::Client(client) = run.node(CLIENT)
         && !matches!(client.test, Test::None)
     {
         let up = servers(run).count();
-        let all = nodes(run).count();
-        return figure(format!("{up} of {all}"))
+        let total = nodes(run).count();
+        return figure(format!("{up} of {total}"))
             .and("nodes are up:\n")
             .and(match client.test {
                 Test::Passed => "Alice can write",
@@ -181,10 +186,10 @@ fn headline(run: &Scene<Raft>) -> Block {
     let leader = match (&*candidates(run), leader) {
         ([], None) => {
             let up = servers(run).count();
-            return figure(format!("{up} of {all}")).and("nodes are up,\nwith no leader");
+            return figure(format!("{up} of {total}")).and("nodes are up,\nwith no leader");
         }
         ([candidate], None) => {
-            return figure(format!("{} of {all}", votes(run, *candidate)))
+            return figure(format!("{} of {total}", votes(run, *candidate)))
                 .and("votes for\n")
                 .and(format!("candidate {}", run.name(*candidate)));
         }
@@ -197,13 +202,14 @@ fn headline(run: &Scene<Raft>) -> Block {
         }
         (_, Some(leader)) => leader,
     };
-    let texts = nodes(run).filter_map(|id| last_text(&run.disk(id).log));
-    let Some((entry_id, text)) = texts.max_by_key(|(entry_id, _)| (entry_id.index, entry_id.term))
+    let requests = nodes(run).filter_map(|id| last_request(&run.disk(id).log));
+    let Some((entry_id, text)) =
+        requests.max_by_key(|(entry_id, _)| (entry_id.index, entry_id.term))
     else {
         return downtime(run);
     };
-    let have = nodes(run).filter(|id| run.disk(*id).log.id_at(entry_id.index) == Some(entry_id));
-    let have = have.count();
+    let holders = nodes(run).filter(|id| run.disk(*id).log.id_at(entry_id.index) == Some(entry_id));
+    let holders = holders.count();
     let is_committed = servers(run).any(|(id, server)| {
         server.commit_index >= entry_id.index
             && run.disk(id).log.id_at(entry_id.index) == Some(entry_id)
@@ -211,11 +217,11 @@ fn headline(run: &Scene<Raft>) -> Block {
     // The leader will commit an entry that it has, but it counts replicas only for entries of its
     // own term (section 5.4.2).
     let log = &run.disk(leader).log;
-    let is_own = entry_id.term == run.disk(leader).current_term;
-    let is_pending =
-        log.id_at(entry_id.index) == Some(entry_id) && (is_own || have < members.majority());
-    figure(format!("{have} of {all}"))
-        .and(if have == 1 {
+    let is_current_term = entry_id.term == run.disk(leader).current_term;
+    let is_pending = log.id_at(entry_id.index) == Some(entry_id)
+        && (is_current_term || holders < members.majority());
+    figure(format!("{holders} of {total}"))
+        .and(if holders == 1 {
             "nodes has "
         } else {
             "nodes have "
@@ -230,13 +236,13 @@ fn headline(run: &Scene<Raft>) -> Block {
 }
 
 /// The last client request in a log that is not compacted, with its id.
-fn last_text(log: &Log) -> Option<(EntryId, &Request)> {
+fn last_request(log: &Log) -> Option<(EntryId, &Request)> {
     let indexes = (log.snapshot.last.index + 1..=log.last().index).rev();
-    let mut texts = indexes.filter_map(|index| match &log.entry(index)?.update {
+    let mut requests = indexes.filter_map(|index| match &log.entry(index)?.update {
         Update::Request { request, .. } => Some((log.id_at(index)?, request)),
         Update::NoOp | Update::Members(_) => None,
     });
-    texts.next()
+    requests.next()
 }
 
 /// A node's role, in a few words.

@@ -281,7 +281,7 @@ pub enum Timer {
 
 /// A user's command to a node.
 #[derive(Clone, Debug, Payload)]
-pub enum Order {
+pub enum NodeCommand {
     /// To a server: start an election now, without a pre-vote.
     Timeout,
     /// To the leader: transfer leadership to this node.
@@ -334,7 +334,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = Order;
+    type Command = NodeCommand;
     type Line = Label;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
@@ -377,23 +377,27 @@ impl Process for Node {
         self.assert_invariants(prior, out);
     }
 
-    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
+    fn on_command(&mut self, command: NodeCommand, out: &mut Outbox<'_, Self>) {
         let prior = self.prior_state(out);
-        match (&mut *self, order) {
-            (Self::Server(server), Order::Timeout) => server.start_election(Election::Regular, out),
-            (Self::Server(server), Order::Transfer { to }) => server.transfer_leadership(to, out),
-            (Self::Server(server), Order::Snapshot) => server.take_snapshot(out),
-            (Self::Server(server), Order::Join { node }) => {
+        match (&mut *self, command) {
+            (Self::Server(server), NodeCommand::Timeout) => {
+                server.start_election(Election::Regular, out)
+            }
+            (Self::Server(server), NodeCommand::Transfer { to }) => {
+                server.transfer_leadership(to, out)
+            }
+            (Self::Server(server), NodeCommand::Snapshot) => server.take_snapshot(out),
+            (Self::Server(server), NodeCommand::Join { node }) => {
                 server.change_members(|members| members.with_learner(node), out);
             }
-            (Self::Server(server), Order::Leave { node }) => {
+            (Self::Server(server), NodeCommand::Leave { node }) => {
                 server.change_members(|members| members.without(node), out);
             }
-            (Self::Server(server), Order::Ask { ask }) => server.ask(ask, out),
-            (Self::Client(client), Order::Ask { ask }) => client.ask(ask, true, out),
-            (Self::Client(client), Order::Test) => client.test(out),
-            (Self::Client(client), Order::Rate) => client.follow_rate(out),
-            (Self::Client(_), Order::Show { line }) => out.log(line),
+            (Self::Server(server), NodeCommand::Ask { ask }) => server.ask(ask, out),
+            (Self::Client(client), NodeCommand::Ask { ask }) => client.ask(ask, true, out),
+            (Self::Client(client), NodeCommand::Test) => client.test(out),
+            (Self::Client(client), NodeCommand::Rate) => client.follow_rate(out),
+            (Self::Client(_), NodeCommand::Show { line }) => out.log(line),
             _ => {}
         }
         self.assert_invariants(prior, out);

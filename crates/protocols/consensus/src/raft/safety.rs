@@ -20,7 +20,7 @@ pub struct Safety {
     /// an entry that a snapshot replaced before it could be observed.
     applied: SharedVec<Option<(Entry, u32)>>,
     /// Each node's state at the previous observation.
-    seen: Vec<Seen>,
+    seen: Vec<Observation>,
     /// Each log's last entry at the previous observation. Its id would not be enough, because an
     /// entry that is overwritten in the same term keeps its id.
     tails: Vec<Option<Entry>>,
@@ -30,7 +30,7 @@ pub struct Safety {
 
 /// A node's state at one observation.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-struct Seen {
+struct Observation {
     last: EntryId,
     applied: u32,
     /// The node's term, if it is a leader.
@@ -94,10 +94,10 @@ impl Safety {
     /// Checks the nodes whose state has changed since the previous observation.
     pub fn observe(&mut self, world: &World<Node>) {
         self.seen
-            .resize(world.node_count() as usize, Seen::default());
+            .resize(world.node_count() as usize, Observation::default());
         self.tails.resize(self.seen.len(), None);
         for (id, server, disk) in servers(world) {
-            let now = Seen {
+            let now = Observation {
                 last: disk.log.last(),
                 applied: server.last_applied,
                 leader_term: matches!(server.role, Role::Leader(_)).then_some(disk.current_term),
@@ -115,12 +115,12 @@ impl Safety {
             if now.leader_term != before.leader_term {
                 self.check_leader(id, now, disk);
             } else if now.leader_term.is_some() {
-                let is_kept = disk
+                let has_previous_last = disk
                     .log
                     .id_at(before.last.index)
                     .is_none_or(|id| id == before.last);
                 self.broken.leader_append_only |=
-                    now.last < before.last || !is_kept || is_rewritten;
+                    now.last < before.last || !has_previous_last || is_rewritten;
             }
             if now.last != before.last || is_rewritten {
                 self.check_log(id, world);
@@ -140,7 +140,7 @@ impl Safety {
             || !others.all(|other| self.matching.holds(replica(id), other));
     }
 
-    fn check_leader(&mut self, id: NodeId, now: Seen, disk: &Disk) {
+    fn check_leader(&mut self, id: NodeId, now: Observation, disk: &Disk) {
         let Some(term) = now.leader_term else { return };
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
             Ok(found) => self.broken.election_safety |= self.leaders[found].1 != id,
@@ -148,7 +148,7 @@ impl Safety {
         }
         // A leader must have every entry that was committed up to its term. Delayed votes can elect
         // a leader of an old term, which lacks later entries but can do no harm.
-        let has = |(index, applied): (u32, &Option<(Entry, u32)>)| match applied {
+        let has_entry = |(index, applied): (u32, &Option<(Entry, u32)>)| match applied {
             Some((entry, committed_in)) if *committed_in <= term => {
                 disk.log.entry(index) == Some(entry)
             }
@@ -156,7 +156,7 @@ impl Safety {
         };
         let compacted = disk.log.snapshot.last.index;
         let applied = self.applied.iter_from(compacted as usize);
-        self.broken.leader_completeness |= !(compacted + 1..).zip(applied).all(has);
+        self.broken.leader_completeness |= !(compacted + 1..).zip(applied).all(has_entry);
     }
 
     /// No two nodes apply different entries at one index.

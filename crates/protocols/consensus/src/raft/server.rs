@@ -457,11 +457,11 @@ impl Server {
 }
 
 impl Leader {
-    /// The highest value that a majority has reached, given the leader's `own` value and each
+    /// The highest value that a majority has reached, given the leader's `leader_value` value and each
     /// peer's. Only voters count, and only with the disk that the configuration names.
     fn majority_value<T: Ord + Copy + Default>(
         &self,
-        own: T,
+        leader_value: T,
         of_peer: impl Fn(&Peer) -> T,
         out: &Out,
     ) -> T {
@@ -469,7 +469,7 @@ impl Leader {
         let peers = self.peers.iter();
         let voters = peers.filter(|peer| members.has_voter(peer.node, peer.disk));
         let mut values: Vec<T> = voters.map(of_peer).collect();
-        values.extend(is_voter(out).then_some(own));
+        values.extend(is_voter(out).then_some(leader_value));
         values.sort_unstable_by(|a, b| b.cmp(a));
         values
             .get(members.majority() - 1)
@@ -526,7 +526,10 @@ fn send_append_reply(leader: NodeId, result: AppendResult, sent: Time, out: &mut
 /// The leader's entries before `previous` have no higher term, so any here that do are skipped.
 fn last_possible_match(log: &Log, previous: EntryId) -> u32 {
     let mut index = log.last().index.min(previous.index - 1);
-    while log.id_at(index).is_some_and(|own| own.term > previous.term) {
+    while log
+        .id_at(index)
+        .is_some_and(|entry| entry.term > previous.term)
+    {
         index -= 1;
     }
     index

@@ -21,7 +21,7 @@ use super::Raft;
 use super::process::{Node, Rule, Settings};
 use super::safety::{Broken, Safety};
 
-const ALWAYS: [&str; 6] = [
+const INVARIANTS: [&str; 6] = [
     "election_safety",
     "leader_append_only",
     "log_matching",
@@ -31,7 +31,7 @@ const ALWAYS: [&str; 6] = [
 ];
 
 fn expect_properties_hold(lab: &Lab) {
-    for name in ALWAYS {
+    for name in INVARIANTS {
         let state = property(lab, name);
         let is_broken = matches!(state, PropertyState::Violated { .. });
         assert!(!is_broken, "{name}: {}", replay(lab));
@@ -46,9 +46,9 @@ fn refusals(lab: &Lab) -> Vec<String> {
         .collect()
 }
 
-/// Random faults, all repaired at `until`. With `empties`, disks are erased too, which can leave
+/// Random faults, all repaired at `until`. With `may_erase_disks`, disks are erased too, which can leave
 /// too few voters to elect a leader.
-fn faults(seed: u64, empties: bool, until: Time) -> Vec<(Time, String)> {
+fn random_faults(seed: u64, may_erase_disks: bool, until: Time) -> Vec<(Time, String)> {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
     let mut commands = Vec::new();
     let mut at = Time::from_secs(2);
@@ -66,7 +66,7 @@ fn faults(seed: u64, empties: bool, until: Time) -> Vec<(Time, String)> {
             11 => format!("remove-member {node}"),
             12 => format!("add-member {node}"),
             13 => format!("transfer {node}"),
-            14 if empties => format!("restart {node} --empty"),
+            14 if may_erase_disks => format!("restart {node} --empty"),
             _ => format!("latency 5-{}ms", random.range(50, 900)),
         };
         commands.push((at, text));
@@ -78,15 +78,15 @@ fn faults(seed: u64, empties: bool, until: Time) -> Vec<(Time, String)> {
     commands
 }
 
-fn run_with_faults(seed: u64, lease: &str, empties: bool) -> Lab {
-    let set = [
+fn run_with_faults(seed: u64, lease: &str, may_erase_disks: bool) -> Lab {
+    let params = [
         ("write_every", "300ms"),
         ("snapshot_after", "8"),
         ("lease_reads", lease),
     ];
-    let values = Values::parse(Raft::info().params, &set).unwrap();
+    let values = Values::parse(Raft::info().params, &params).unwrap();
     let mut lab = Lab::start::<Raft>(&values, seed);
-    for (at, text) in faults(seed, empties, Time::from_secs(30)) {
+    for (at, text) in random_faults(seed, may_erase_disks, Time::from_secs(30)) {
         lab.insert(at, &text)
             .unwrap_or_else(|error| panic!("{text}: {error}"));
     }
@@ -102,11 +102,11 @@ fn verdict(lab: &Lab) -> Verdict {
 fn properties_and_linearizability_hold_under_random_faults() {
     for seed in seeds(200, 5_000) {
         let lease = if seed % 2 == 0 { "true" } else { "false" };
-        let empties = seed % 4 > 1;
-        let lab = run_with_faults(seed, lease, empties);
+        let may_erase_disks = seed % 4 > 1;
+        let lab = run_with_faults(seed, lease, may_erase_disks);
         expect_properties_hold(&lab);
         let leads = number(&lab, "leader") > 0.0;
-        assert!(leads || empties, "no leader: {}", replay(&lab));
+        assert!(leads || may_erase_disks, "no leader: {}", replay(&lab));
         assert_eq!(verdict(&lab), Verdict::Linearizable, "{}", replay(&lab));
     }
 }
@@ -117,15 +117,15 @@ fn a_lease_needs_an_accurate_clock() {
     let commands = "4s clock 2 0.1; 5s partition client,1,2|3,4,5; 13s say 3 new; 13s say 4 new; \
                     13s say 5 new; 14s read 2; 15s heal";
     let lease = "lease_reads=true write_every=60s";
-    let is_stale = |set: &str, commands: &str, seed| {
-        let lab = play::<Raft>(set, commands, "20s", seed);
+    let is_stale = |params: &str, commands: &str, seed| {
+        let lab = play::<Raft>(params, commands, "20s", seed);
         expect_properties_hold(&lab);
         !matches!(verdict(&lab), Verdict::Linearizable)
     };
-    let right_clock = commands.replace("0.1", "1");
+    let accurate_clock = commands.replace("0.1", "1");
     for seed in seeds(20, 200) {
         assert!(is_stale(lease, commands, seed), "seed {seed}");
-        assert!(!is_stale(lease, &right_clock, seed), "seed {seed}");
+        assert!(!is_stale(lease, &accurate_clock, seed), "seed {seed}");
         assert!(!is_stale("write_every=60s", commands, seed), "seed {seed}");
     }
 }
@@ -137,8 +137,13 @@ fn a_removed_node_does_not_disrupt_the_leader() {
         let commands = "5s partition 1; 6s remove-member 1; 10s heal; 11s timeout 1; \
                         12s timeout 1; 13s timeout 1";
         let lab = play::<Raft>("", commands, "25s", seed);
-        let begun = number(&play::<Raft>("", "", "5s", seed), "leaderless_ms");
-        assert_eq!(number(&lab, "leaderless_ms"), begun, "{}", replay(&lab));
+        let startup_leaderless_ms = number(&play::<Raft>("", "", "5s", seed), "leaderless_ms");
+        assert_eq!(
+            number(&lab, "leaderless_ms"),
+            startup_leaderless_ms,
+            "{}",
+            replay(&lab)
+        );
         expect_properties_hold(&lab);
     }
 }
@@ -226,15 +231,15 @@ fn a_leader_hands_over() {
     }
 }
 
-/// Runs without one rule, under many more crashes than [`faults`] has. With `--empty`, restarts
+/// Runs without one rule, under many more crashes than [`random_faults`] has. With `--restart_flag`, restarts
 /// erase the disk.
-fn without(left_out: Rule, empty: &str, seed: u64) -> Broken {
-    let set = [
+fn run_without_rule(left_out: Rule, restart_flag: &str, seed: u64) -> Broken {
+    let params = [
         ("nodes", "3"),
         ("write_every", "200ms"),
         ("latency", "150ms"),
     ];
-    let values = Values::parse(Raft::info().params, &set).unwrap();
+    let values = Values::parse(Raft::info().params, &params).unwrap();
     let settings = Settings {
         left_out,
         pre_vote: false,
@@ -256,7 +261,7 @@ fn without(left_out: Rule, empty: &str, seed: u64) -> Broken {
         let node = random.range(1, 3);
         let text = match random.index(5) {
             0 => format!("crash {node}"),
-            1 => format!("restart {node}{empty}"),
+            1 => format!("restart {node}{restart_flag}"),
             2 => format!("cut {node}>{}", node % 3 + 1),
             3 => "heal".to_owned(),
             _ => format!("partition {node}"),
@@ -274,15 +279,16 @@ fn without(left_out: Rule, empty: &str, seed: u64) -> Broken {
 #[test]
 fn leaving_out_a_rule_violates_safety() {
     let cases = [(Rule::SavedVotes, ""), (Rule::EmptyDisks, " --empty")];
-    for (left_out, empty) in cases {
-        let breaks = |seed: &u64| without(left_out, empty, *seed) != Broken::default();
+    for (left_out, restart_flag) in cases {
+        let breaks =
+            |seed: &u64| run_without_rule(left_out, restart_flag, *seed) != Broken::default();
         assert!(
             (1..=3_000).any(|seed| breaks(&seed)),
             "{left_out:?}: no violation"
         );
     }
     for seed in 1..=300 {
-        let broken = without(Rule::None, " --empty", seed);
+        let broken = run_without_rule(Rule::None, " --empty", seed);
         assert_eq!(broken, Broken::default(), "seed {seed}");
     }
 }

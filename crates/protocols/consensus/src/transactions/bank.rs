@@ -56,7 +56,7 @@ impl Request {
         match self {
             Self::Get(accounts) => accounts.0.clone(),
             Self::Put(new) => new.iter().map(|(account, _)| *account).collect(),
-            Self::Swap(two) | Self::Transfer(two, _) => two.to_vec(),
+            Self::Swap(pair) | Self::Transfer(pair, _) => pair.to_vec(),
         }
     }
 

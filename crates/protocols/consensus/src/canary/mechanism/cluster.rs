@@ -1,10 +1,10 @@
-//! Each node's part in the protocol, and each message's name.
+//! Builds the cluster diagram: each node's role and state, and each message's label.
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::{Tone, Topology, TopologyNode};
 
-use super::PROTOCOL;
+use super::PROTOCOL_TONE;
 use crate::canary::log::Status;
 use crate::canary::process::{COORDINATOR, Message, Timer};
 use crate::canary::{Canary, blocked};
@@ -76,7 +76,7 @@ fn describe(run: &Scene<Canary>, id: NodeId) -> TopologyNode {
         caption: caption.into(),
         tone: match (is_blocked, staged.is_some() || id == COORDINATOR) {
             (true, _) => Tone::Bad,
-            (_, true) => PROTOCOL,
+            (_, true) => PROTOCOL_TONE,
             _ => Tone::Muted,
         },
         lead: id == COORDINATOR,

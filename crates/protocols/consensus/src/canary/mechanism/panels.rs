@@ -1,10 +1,11 @@
-//! Beside the cluster: the coordinator's state and votes, the traffic split, and the logs.
+//! Draws the panels beside the cluster: the coordinator's state and votes, the traffic split, and
+//! the logs.
 
 use faultline_view::Tone;
 use faultline_view::display::{Dash, Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 
-use super::{NEW, PROTOCOL, Rollout};
+use super::{NEW_MODEL_TONE, PROTOCOL_TONE, Rollout};
 use crate::canary::ballot;
 use crate::canary::log::Status;
 
@@ -80,26 +81,29 @@ fn traffic(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
         let height = (row.height * 0.38).min(unit);
         let bar = Rect::new(rest.x, rest.center().y - height * 0.9, rest.width, height);
         if member.is_down {
-            pen.bar(bar, 0.0, NEW);
+            pen.bar(bar, 0.0, NEW_MODEL_TONE);
             pen.text("down", figure.at(1.0, 0.5), pen.small(Tone::Bad).right());
             continue;
         }
-        pen.bar(bar, member.live as f32 / 100.0, NEW);
-        let style = pen.body(NEW).bold().right();
+        pen.bar(bar, member.live as f32 / 100.0, NEW_MODEL_TONE);
+        let style = pen.body(NEW_MODEL_TONE).bold().right();
         pen.text(&format!("{}%", member.live), figure.at(1.0, 0.5), style);
         if let Some(staged) = member.staged {
             let width = (bar.width * staged as f32 / 100.0).max(1.0);
-            let edge = Stroke::new(PROTOCOL, 1.5).dashed(Dash::Dashed);
+            let edge = Stroke::new(PROTOCOL_TONE, 1.5).dashed(Dash::Dashed);
             let outline = Rect { width, ..bar }.inset(0.0, -1.0);
             pen.list.rect(outline, 2.0, None, Some(edge));
         }
         let pitch = (height * 0.7).max(bar.width / 40.0);
         let y = bar.bottom() + height * 0.65;
-        let places = (bar.width / pitch) as usize;
-        for (is_new, paint) in [(false, Paint::new(Tone::Muted, 0.35)), (true, NEW.into())] {
-            let latest = member.recent.iter().take(places).enumerate();
-            let alike = latest.filter(|(_, went_to_new)| *went_to_new == is_new);
-            let dots = alike.map(|(age, _)| Point::new(bar.x + (age as f32 + 0.5) * pitch, y));
+        let capacity = (bar.width / pitch) as usize;
+        for (is_new, paint) in [
+            (false, Paint::new(Tone::Muted, 0.35)),
+            (true, NEW_MODEL_TONE.into()),
+        ] {
+            let latest = member.recent.iter().take(capacity).enumerate();
+            let of_model = latest.filter(|(_, went_to_new)| *went_to_new == is_new);
+            let dots = of_model.map(|(age, _)| Point::new(bar.x + (age as f32 + 0.5) * pitch, y));
             pen.list.circles(dots, height * 0.26, Some(paint), None);
         }
     }
@@ -126,32 +130,32 @@ fn decision(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
             at.moved(1.35 * unit, 0.0),
             0.55 * unit,
             member.vote,
-            PROTOCOL,
+            PROTOCOL_TONE,
             pen,
         );
     }
 
-    let half = ((states.height - 0.5 * unit) / 4.0).min(0.95 * unit);
-    let wide = (states.width * 0.2).min(2.4 * unit);
+    let half_height = ((states.height - 0.5 * unit) / 4.0).min(0.95 * unit);
+    let half_width = (states.width * 0.2).min(2.4 * unit);
     let state = |x: f32, down: f32| {
-        let y = states.center().y + 0.1 * unit + down * (half + 0.12 * unit);
-        Rect::around(Point::new(x, y), wide, half)
+        let y = states.center().y + 0.1 * unit + down * (half_height + 0.12 * unit);
+        Rect::around(Point::new(x, y), half_width, half_height)
     };
-    let prepare = state(states.x + wide, 0.0);
-    let right = states.right() - wide;
+    let prepare = state(states.x + half_width, 0.0);
+    let right = states.right() - half_width;
     for (status, name, rect, condition) in [
         (Status::Prepared, "Prepare", prepare, ""),
         (Status::Committed, "Commit", state(right, -1.0), "all Yes"),
         (Status::Aborted, "Abort", state(right, 1.0), "otherwise"),
     ] {
-        let is_lit = rollout.status == Some(status);
+        let is_current = rollout.status == Some(status);
         let tone = match status {
-            _ if !is_lit => Tone::Muted,
+            _ if !is_current => Tone::Muted,
             Status::Aborted => Tone::Bad,
-            _ => PROTOCOL,
+            _ => PROTOCOL_TONE,
         };
         let mut style = pen.small(tone).centered();
-        if is_lit {
+        if is_current {
             pen.list.rect(rect, 0.4 * unit, Some(tone.into()), None);
             style = style.bold().on(tone);
         } else {
@@ -166,11 +170,11 @@ fn decision(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
         let (from, to) = (prepare.at(1.0, 0.5), rect.at(0.0, 0.5).moved(-1.0, 0.0));
         let fork = from.x + 0.6 * unit;
         let corners = [from, Point::new(fork, from.y), Point::new(fork, to.y), to];
-        let stroke = Stroke::new(tone, if is_lit { 2.0 } else { 1.0 });
+        let stroke = Stroke::new(tone, if is_current { 2.0 } else { 1.0 });
         // If there is room, break the arrow and write its condition in the gap.
         let label = pen.small(tone).centered();
         let middle = (fork + to.x) / 2.0 - 0.2 * unit;
-        let reach = label.width(condition) / 2.0 + 3.0;
+        let half_gap = label.width(condition) / 2.0 + 3.0;
         if to.x - fork < label.width("otherwise") + 1.6 * unit {
             pen.arrow(&corners, stroke);
             continue;
@@ -178,10 +182,10 @@ fn decision(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
         let first = corners[..3]
             .iter()
             .copied()
-            .chain([Point::new(middle - reach, to.y)]);
+            .chain([Point::new(middle - half_gap, to.y)]);
         pen.list.polyline(first, false, None, Some(stroke));
         pen.text(condition, Point::new(middle, to.y), label);
-        pen.arrow(&[Point::new(middle + reach, to.y), to], stroke);
+        pen.arrow(&[Point::new(middle + half_gap, to.y), to], stroke);
     }
 }
 
@@ -196,23 +200,23 @@ fn logs(rollout: &Rollout, rect: Rect, pen: &mut Pen) {
         if member.log.is_empty() {
             pen.text("empty", row.at(0.0, 0.5), pen.small(Tone::Muted));
         }
-        let places = (row.width / (4.1 * unit)).max(1.0) as usize;
-        let pitch = (row.width / places as f32).min(5.0 * unit);
-        let latest = &member.log[member.log.len().saturating_sub(places)..];
+        let capacity = (row.width / (4.1 * unit)).max(1.0) as usize;
+        let pitch = (row.width / capacity as f32).min(5.0 * unit);
+        let latest = &member.log[member.log.len().saturating_sub(capacity)..];
         for (index, (state, status)) in latest.iter().enumerate() {
             let center = row.at(0.0, 0.5).moved((index as f32 + 0.5) * pitch, 0.0);
-            let half = (row.height * 0.43).min(0.9 * unit);
-            let rect = Rect::around(center, pitch / 2.0 - 2.0, half);
+            let half_height = (row.height * 0.43).min(0.9 * unit);
+            let rect = Rect::around(center, pitch / 2.0 - 2.0, half_height);
             let share = format!("{}%", state.percent);
             if *status == Status::Aborted {
-                let ground = Some(Paint::new(Tone::Bad, 0.12));
-                pen.list.rect(rect, half * 0.44, ground, None);
+                let background = Some(Paint::new(Tone::Bad, 0.12));
+                pen.list.rect(rect, half_height * 0.44, background, None);
                 let sign = rect.at(0.0, 0.5).moved(0.6 * unit, 0.0);
                 ballot::vote(sign, 0.4 * unit, Some(false), Tone::Bad, pen);
                 let style = pen.small(Tone::Bad).bold().centered();
                 pen.text(&share, center.moved(0.5 * unit, 0.0), style);
             } else {
-                pen.entry(rect, &[&share], PROTOCOL, *status == Status::Committed);
+                pen.entry(rect, &[&share], PROTOCOL_TONE, *status == Status::Committed);
             }
         }
     }

@@ -7,12 +7,12 @@ use faultline_view::{Label, Tone, measure};
 
 use crate::raft::chat::Request;
 use crate::raft::client::{Client, automatic_number};
-use crate::raft::local_writes::Fate;
+use crate::raft::local_writes::WriteOutcome;
 use crate::raft::process::{Ask, CLIENT};
 use crate::raft::{Raft, most_applied};
 
 /// The most messages that are shown, since no canvas has room for more.
-const SHOWN_MAX: usize = 12;
+const MAX_MESSAGES_SHOWN: usize = 12;
 
 const PROMPTS: &[&str] = &["Type a message", "Chat\u{2026}"];
 /// The command that sends what is typed.
@@ -38,10 +38,10 @@ struct Bubble {
 }
 
 impl Bubble {
-    fn new(between: Option<(&Label, &Label)>, text: &Label, state: State) -> Self {
-        let is_automatic = between.is_none() && automatic_number(text).is_some();
+    fn new(sender_and_recipient: Option<(&Label, &Label)>, text: &Label, state: State) -> Self {
+        let is_automatic = sender_and_recipient.is_none() && automatic_number(text).is_some();
         Self {
-            heading: match between {
+            heading: match sender_and_recipient {
                 _ if state == State::Lost => "lost: overwritten".into(),
                 Some((from, to)) => format!("{from} to {to}"),
                 None if is_automatic => "automatic client".into(),
@@ -89,26 +89,26 @@ impl ChatWindow {
         });
         let mut bubbles: Vec<_> = sending.collect();
         let local = || run.system.local_writes.newest_first();
-        let pending =
-            local().filter(|write| write.fate == Fate::Uncommitted && write.index().is_some());
+        let pending = local()
+            .filter(|write| write.fate == WriteOutcome::Uncommitted && write.index().is_some());
         bubbles.extend(pending.map(|write| Bubble::new(None, &write.text, State::Pending)));
         // A lost message is shown at the position that the chat had reached when it was lost.
         let lost_after = |count: usize| {
             let lost = local().filter(move |write| {
-                matches!(write.fate, Fate::Overwritten { after_texts, .. } if after_texts == count)
+                matches!(write.fate, WriteOutcome::Overwritten { after_texts, .. } if after_texts == count)
             });
             lost.map(|write| Bubble::new(None, &write.text, State::Lost))
         };
         let mut count = chat.texts.len();
         bubbles.extend(lost_after(count));
-        for (between, text) in chat.newest_first().take(SHOWN_MAX) {
-            bubbles.push(Bubble::new(between, text, State::Committed));
-            if between.is_none() {
+        for (sender_and_recipient, text) in chat.newest_first().take(MAX_MESSAGES_SHOWN) {
+            bubbles.push(Bubble::new(sender_and_recipient, text, State::Committed));
+            if sender_and_recipient.is_none() {
                 count -= 1;
                 bubbles.extend(lost_after(count));
             }
         }
-        bubbles.truncate(SHOWN_MAX);
+        bubbles.truncate(MAX_MESSAGES_SHOWN);
         Self(bubbles)
     }
 
@@ -134,14 +134,14 @@ impl ChatWindow {
         let style = pen.body(Tone::Ink).bold();
         pen.panel(area);
         pen.reserve(area);
-        let (heading, room) = area.inset(unit * 0.5, unit * 0.5).split_top(unit * 1.7);
-        let (room, field) = room.split_bottom(unit * 2.0);
+        let (heading, message_area) = area.inset(unit * 0.5, unit * 0.5).split_top(unit * 1.7);
+        let (message_area, field) = message_area.split_bottom(unit * 2.0);
         pen.field(field, PROMPTS, WRITE);
         let title = pen.text("Chat", heading.at(0.0, 0.4).moved(2.0, 0.0), style);
         let end = heading.at(1.0, 0.4).moved(-2.0, 0.0);
-        let key = pen.text("committed", end, small.right());
-        if key.x - title.right() > unit * 1.4 {
-            let at = Point::new(key.x - unit * 0.7, end.y);
+        let legend = pen.text("committed", end, small.right());
+        if legend.x - title.right() > unit * 1.4 {
+            let at = Point::new(legend.x - unit * 0.7, end.y);
             pen.badge(at, unit * 0.45, Badge::Check, Tone::Ink);
         }
         let line = style.line_height();
@@ -149,19 +149,22 @@ impl ChatWindow {
         let mut fitting = Vec::new();
         let mut used = 0.0;
         for bubble in &self.0 {
-            let lines = wrap(&bubble.text, room.width - unit * 2.2, style);
+            let lines = wrap(&bubble.text, message_area.width - unit * 2.2, style);
             let height = line * (lines.len() + 1) as f32 + unit * 0.5;
-            if used + height > room.height {
+            if used + height > message_area.height {
                 break;
             }
             used += height + gap;
             fitting.push((bubble, lines, height));
         }
-        let mut y = room.y;
+        let mut y = message_area.y;
         for (bubble, lines, height) in fitting.into_iter().rev() {
-            bubble.frame(Rect::new(room.x, y, room.width, height), pen);
-            let mut at = Point::new(room.x + unit * 0.6, y + unit * 0.25 + line / 2.0);
-            let width = room.width - unit * 1.2;
+            bubble.frame(
+                Rect::new(message_area.x, y, message_area.width, height),
+                pen,
+            );
+            let mut at = Point::new(message_area.x + unit * 0.6, y + unit * 0.25 + line / 2.0);
+            let width = message_area.width - unit * 1.2;
             let (short, small, style) = if bubble.state == State::Lost {
                 ("lost", pen.small(Tone::Bad), style)
             } else if bubble.is_automatic {
@@ -170,9 +173,9 @@ impl ChatWindow {
                 ("private", small, style)
             };
             pen.text_within(&[&bubble.heading, short], at, small, width);
-            for words in lines {
+            for line_text in lines {
                 at.y += line;
-                pen.text(words, at, style);
+                pen.text(line_text, at, style);
             }
             y += height + gap;
         }
@@ -187,13 +190,13 @@ impl ChatWindow {
         let (field, _) = area.inset(unit * 0.35, unit * 0.25).split_left(unit * 4.2);
         pen.field(field, PROMPTS, WRITE);
         let mut x = field.right() + unit * 0.5;
-        let room = area.right() - x;
+        let available_width = area.right() - x;
         let padding = unit * 2.2;
         let gap = unit * 0.35;
         let mut fitting = Vec::new();
         let mut used = 0.0;
         for bubble in &self.0 {
-            let limit = room - padding - gap - 1.0;
+            let limit = available_width - padding - gap - 1.0;
             let prefix = match bubble.state {
                 State::Lost => "lost: ",
                 _ if bubble.is_automatic => "auto: ",
@@ -202,11 +205,11 @@ impl ChatWindow {
             let text = format!("{prefix}{}", bubble.text);
             let text = match measure::fit(&text, limit, style.size, style.weight, Family::Sans) {
                 (start, true) => format!("{start}…"),
-                (whole, false) => whole.to_owned(),
+                (full, false) => full.to_owned(),
             };
             let width = style.width(&text) + padding;
             used += width + gap;
-            if used > room {
+            if used > available_width {
                 break;
             }
             fitting.push((bubble, text, width));

@@ -6,39 +6,40 @@ use faultline_view::Tone;
 use faultline_view::display::{Paint, Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 
-use crate::raft::logs::{Logs, Row, SHOWN_MAX};
+use crate::raft::logs::{Logs, MAX_ENTRIES_SHOWN, Row};
 
 /// The least and the greatest distance between rows, in units.
-const PITCH: (f32, f32) = (1.45, 2.5);
-/// The width of the column of names, in units. The next two constants are the width of the
-/// narrowest entry and the height of a caption.
-const NAMES: f32 = 2.7;
-pub(super) const ENTRY: f32 = 3.9;
-pub(super) const CAPTION: f32 = 1.25;
+const ROW_PITCH: (f32, f32) = (1.45, 2.5);
+/// The width of the column of names, in units.
+const NAME_COLUMN_WIDTH: f32 = 2.7;
+/// The width of the narrowest entry, in units.
+pub(super) const MIN_ENTRY_WIDTH: f32 = 3.9;
+/// The height of a line of captions, in units.
+pub(super) const CAPTION_HEIGHT: f32 = 1.25;
 
-pub(super) fn least_height(logs: &Logs, unit: f32) -> f32 {
-    (CAPTION + PITCH.0 * logs.rows.len() as f32) * unit
+pub(super) fn min_height(logs: &Logs, unit: f32) -> f32 {
+    (CAPTION_HEIGHT + ROW_PITCH.0 * logs.rows.len() as f32) * unit
 }
 
 pub(super) fn paint(logs: &Logs, area: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let rows = logs.rows.len() as f32;
     // Show the terms and the legend only if there is room for three more lines of captions.
-    let has_notes = area.height >= least_height(logs, unit) + 3.0 * CAPTION * unit;
-    let captions = CAPTION * unit * if has_notes { 4.0 } else { 1.0 };
-    let pitch = ((area.height - captions) / rows).min(PITCH.1 * unit);
+    let has_notes = area.height >= min_height(logs, unit) + 3.0 * CAPTION_HEIGHT * unit;
+    let captions = CAPTION_HEIGHT * unit * if has_notes { 4.0 } else { 1.0 };
+    let pitch = ((area.height - captions) / rows).min(ROW_PITCH.1 * unit);
     let mut area = area.inset(0.0, (area.height - captions - pitch * rows) / 2.0);
     pen.reserve(area);
     if has_notes {
-        let (heading, rest) = area.split_top(CAPTION * unit * 1.5);
-        key(heading, pen);
+        let (heading, rest) = area.split_top(CAPTION_HEIGHT * unit * 1.5);
+        paint_legend(heading, pen);
         area = rest;
     }
-    let (header, body) = area.split_top(CAPTION * unit);
-    let columns = Columns::new(logs, area.split_left(NAMES * unit).1, unit);
+    let (header, body) = area.split_top(CAPTION_HEIGHT * unit);
+    let columns = Columns::new(logs, area.split_left(NAME_COLUMN_WIDTH * unit).1, unit);
     columns.indexes(header.at(0.0, 0.5), pen);
-    for (place, row) in logs.rows.iter().enumerate() {
-        let top = body.y + place as f32 * pitch;
+    for (position, row) in logs.rows.iter().enumerate() {
+        let top = body.y + position as f32 * pitch;
         name(row, Point::new(area.x + 2.0, top + pitch / 2.0), pen);
         columns.entries(row, top, pitch, pen);
         if row.is_cut_off {
@@ -66,7 +67,7 @@ pub(super) struct Columns {
 
 impl Columns {
     pub fn new(logs: &Logs, area: Rect, unit: f32) -> Self {
-        let count = ((area.width / (ENTRY * unit)) as u32).clamp(1, SHOWN_MAX);
+        let count = ((area.width / (MIN_ENTRY_WIDTH * unit)) as u32).clamp(1, MAX_ENTRIES_SHOWN);
         Self {
             window: logs.window(count),
             left: area.x,
@@ -126,25 +127,25 @@ fn name(row: &Row, at: Point, pen: &mut Pen) {
 
 fn entry(row: &Row, index: u32, is_first: bool, slot: Rect, pen: &mut Pen) {
     if let Some(cell) = row.cell(index) {
-        let wordings = cell.wordings.iter().map(|words| &**words);
+        let wordings = cell.wordings.iter().map(|label| &**label);
         let wordings: Vec<&str> = wordings.chain(["…"]).collect();
         return pen.entry(slot, &wordings, cell.tone(), index <= row.committed);
     }
-    let ground = Some(Paint::new(Tone::Muted, 0.08));
-    pen.list.rect(slot, slot.height * 0.22, ground, None);
+    let background = Some(Paint::new(Tone::Muted, 0.08));
+    pen.list.rect(slot, slot.height * 0.22, background, None);
     if is_first && row.last > 0 {
         let style = pen.small(Tone::Muted).centered();
         pen.text(&format!("← {}", row.last), slot.center(), style);
     }
 }
 
-pub(super) fn key(heading: Rect, pen: &mut Pen) {
+pub(super) fn paint_legend(heading: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let style = pen.small(Tone::Muted).right();
     pen.text("Logs", heading.at(0.0, 0.4), pen.body(Tone::Ink).bold());
     let mut end = heading.at(1.0, 0.4);
-    for (words, is_solid) in [("uncommitted", false), ("committed", true)] {
-        end.x = pen.text(words, end, style).x - unit * 0.9;
+    for (label, is_solid) in [("uncommitted", false), ("committed", true)] {
+        end.x = pen.text(label, end, style).x - unit * 0.9;
         let sample = Rect::around(end, unit * 0.55, unit * 0.42);
         pen.entry(sample, &[], Tone::Muted, is_solid);
         end.x -= unit * 1.3;

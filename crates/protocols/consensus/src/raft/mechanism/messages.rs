@@ -1,4 +1,5 @@
-//! Raft's messages under their names in the paper, and how much each is worth watching.
+//! Labels Raft's messages with their names in the paper, and decides for which of them playback
+//! slows down.
 
 use faultline_runtime::text::shortened;
 use faultline_runtime::{Interest, MessageStyle};
@@ -11,7 +12,7 @@ use crate::raft::process::{Answer, Ask, Message, Node};
 use crate::raft::rpc::{AppendEntries, AppendReply, InstallSnapshot, RequestVote, Vote};
 use crate::raft::server::Role;
 
-/// A message between servers has the colour of its term.
+/// A message's label and colour. One between servers has the colour of its term.
 pub fn style(message: &Message) -> MessageStyle {
     let (style, term, entries) = match message {
         Message::Request { ask, .. } => return request(ask).tone(Tone::Ink),

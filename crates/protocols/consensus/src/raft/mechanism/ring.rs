@@ -6,11 +6,11 @@ use faultline_view::mechanism::{ClusterLayout, Pen, Side};
 use faultline_view::{NodeKind, Tone, Topology};
 
 /// The width of a node's label, and the height of its three lines, in units.
-const LABEL: (f32, f32) = (5.9, 3.8);
+const LABEL_SIZE: (f32, f32) = (5.9, 3.8);
 /// The ring's maximum ratio of width to height, without the client and with it.
-const ASPECT: [f32; 2] = [1.35, 1.65];
+const MAX_ASPECT: [f32; 2] = [1.35, 1.65];
 /// If the ring's height is less than this many units, its labels are shortened.
-const ROOMY: f32 = 20.0;
+const FULL_LABELS_MIN_HEIGHT: f32 = 20.0;
 
 pub(super) struct Ring {
     /// The cluster's first node is the client.
@@ -33,16 +33,18 @@ impl Ring {
         let area = pen.area;
         // Reserve room for the heading even while it is hidden, so that revealing it moves nothing.
         let heading = if self.has_hosts { unit * 1.3 } else { 0.0 };
-        let room = area.split_top(heading).1.inset(0.0, heading * 0.15);
-        let is_upright = pen.is_narrow() && !self.has_client && room.height > 0.8 * room.width;
+        let ring_area = area.split_top(heading).1.inset(0.0, heading * 0.15);
+        let is_upright =
+            pen.is_narrow() && !self.has_client && ring_area.height > 0.8 * ring_area.width;
         let corners = self.corners(cluster.nodes.len(), is_upright);
         let crowding = (6.0 / corners.len() as f32).min(1.0);
-        let radius = (room.height.min(room.width) * 0.085 * crowding).clamp(unit * 0.8, unit * 2.2);
+        let radius = (ring_area.height.min(ring_area.width) * 0.085 * crowding)
+            .clamp(unit * 0.8, unit * 2.2);
         let radius = radius.min(if pen.is_narrow() { unit * 1.6 } else { radius });
-        if room.height < ROOMY * unit {
-            forget_settled_votes(&mut cluster);
+        if ring_area.height < FULL_LABELS_MIN_HEIGHT * unit {
+            hide_settled_votes(&mut cluster);
         }
-        if crowding < 1.0 && (pen.is_narrow() || room.height < ROOMY * unit) {
+        if crowding < 1.0 && (pen.is_narrow() || ring_area.height < FULL_LABELS_MIN_HEIGHT * unit) {
             // When the ring is crowded, leave out the followers' role and caption: a node without a
             // role is a follower.
             for node in cluster
@@ -55,21 +57,25 @@ impl Ring {
         }
         let cluster = &cluster;
         let rim = radius * 1.25 + 1.0;
-        let beside = rim + LABEL.0 * unit;
+        let beside = rim + LABEL_SIZE.0 * unit;
         let (left, right, below) = match (is_upright, self.has_client) {
-            (true, _) => (LABEL.0 * unit / 2.0, LABEL.0 * unit / 2.0, LABEL.1 * unit),
+            (true, _) => (
+                LABEL_SIZE.0 * unit / 2.0,
+                LABEL_SIZE.0 * unit / 2.0,
+                LABEL_SIZE.1 * unit,
+            ),
             (false, true) if pen.is_narrow() => (beside * 0.5, beside, 0.0),
             (false, true) => (rim + unit * 4.0, beside, 0.0),
             (false, false) => (beside, beside, 0.0),
         };
-        let height = room.height - 2.0 * rim - below;
-        let free = room.width - left - right;
-        let width = free.min(height * ASPECT[usize::from(self.has_client)]);
-        let x = room.x + left + (free - width) / 2.0;
-        let inner = Rect::new(x, room.y + rim, width, height);
-        let places: Vec<Point> = corners.iter().map(|at| inner.at(at.x, at.y)).collect();
+        let height = ring_area.height - 2.0 * rim - below;
+        let free = ring_area.width - left - right;
+        let width = free.min(height * MAX_ASPECT[usize::from(self.has_client)]);
+        let x = ring_area.x + left + (free - width) / 2.0;
+        let inner = Rect::new(x, ring_area.y + rim, width, height);
+        let positions: Vec<Point> = corners.iter().map(|at| inner.at(at.x, at.y)).collect();
 
-        let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+        let mut layout = ClusterLayout::at(cluster, pen, area, &positions, radius);
         for (spot, corner) in layout.spots.iter_mut().zip(&corners) {
             spot.side = if is_upright && corner.y > 0.6 {
                 Side::Below
@@ -83,8 +89,8 @@ impl Ring {
         }
         let index = |node: NodeId| node.index() - usize::from(!self.has_client);
         if self.has_hosts && pen.shows("hosts") {
-            let x = |node| places[index(NodeId(node))].x;
-            hosts(area, (x(1).max(x(2)) + x(3).min(x(5))) / 2.0, pen);
+            let x = |node| positions[index(NodeId(node))].x;
+            paint_hosts(area, (x(1).max(x(2)) + x(3).min(x(5))) / 2.0, pen);
         }
         if !pen.is_narrow() {
             reserve_lanes(&layout, pen);
@@ -92,7 +98,7 @@ impl Ring {
         layout.paint(cluster, pen);
         for tally in self.tallies.iter().filter(|_| radius >= unit * 1.35) {
             let index = index(tally.node);
-            tally.paint(places[index], radius, cluster.nodes[index].tone, pen);
+            tally.paint(positions[index], radius, cluster.nodes[index].tone, pen);
         }
     }
 
@@ -153,7 +159,7 @@ impl Tally {
 }
 
 /// Drops "voted for" in every term that has a leader.
-fn forget_settled_votes(cluster: &mut Topology) {
+fn hide_settled_votes(cluster: &mut Topology) {
     let leaders = cluster.nodes.iter().filter(|node| node.lead);
     let terms: Vec<_> = leaders.map(|node| node.state.clone()).collect();
     for node in cluster.nodes.iter_mut().filter(|node| !node.candidate) {
@@ -181,7 +187,7 @@ fn reserve_lanes(layout: &ClusterLayout, pen: &mut Pen) {
     }
 }
 
-fn hosts(area: Rect, border: f32, pen: &mut Pen) {
+fn paint_hosts(area: Rect, border: f32, pen: &mut Pen) {
     let unit = pen.unit;
     let style = pen.small(Tone::Muted);
     let (first, rest) = area.split_left(border - area.x - unit * 0.3);

@@ -7,14 +7,14 @@ use faultline_view::measure;
 use faultline_view::picture::*;
 
 use crate::raft::Raft;
-use crate::raft::logs::{Cell, Logs, Row, SHOWN_MAX};
+use crate::raft::logs::{Cell, Logs, MAX_ENTRIES_SHOWN, Row};
 
 /// Up to this many rows with text fit on every screen.
 const ROWS_WITH_TEXT: usize = 6;
 /// Text up to this width, in ems, fits the narrowest entry.
-const ALWAYS_FITS: f32 = 2.9;
+const NARROWEST_ENTRY_EMS: f32 = 2.9;
 /// The preferred width of an entry in the long table, in a drawing's units.
-const ROOMY_ENTRY: f32 = 150.0;
+const PREFERRED_ENTRY_WIDTH: f32 = 150.0;
 
 /// The number of entries that fit on every screen.
 const COLUMNS: u32 = 5;
@@ -33,7 +33,7 @@ enum Detail {
     },
 }
 
-/// A low table, which at least shows how far each log reaches.
+/// A short table, which at least shows how far each log reaches.
 pub(super) fn compact(run: &Scene<Raft>, has_text: bool) -> Block {
     table(run, &Logs::of(run), COLUMNS, Detail::Compact { has_text })
 }
@@ -42,14 +42,14 @@ pub(super) fn compact(run: &Scene<Raft>, has_text: bool) -> Block {
 pub(super) fn logs(run: &Scene<Raft>) -> Block {
     let logs = Logs::of(run);
     let table = |columns, detail| table(run, &logs, columns, detail);
-    let given_room = |entries: u32, columns| {
-        let width = drawing(ROOMY_ENTRY * entries as f32, 0.0, |_| {});
+    let with_min_width = |entries: u32, columns| {
+        let width = drawing(PREFERRED_ENTRY_WIDTH * entries as f32, 0.0, |_| {});
         column([width, table(columns, Detail::Full)]).gap(0.0)
     };
-    let mut tables = vec![given_room(SHOWN_MAX, SHOWN_MAX)];
+    let mut tables = vec![with_min_width(MAX_ENTRIES_SHOWN, MAX_ENTRIES_SHOWN)];
     if ends_in_long_entry(&logs) {
         // The names take about as much room as one more entry.
-        tables.push(given_room(COLUMNS + 1, COLUMNS));
+        tables.push(with_min_width(COLUMNS + 1, COLUMNS));
         tables.push(column([table(WIDE_COLUMNS, Detail::Full)]));
     } else {
         tables.push(column([table(COLUMNS, Detail::Full)]));
@@ -65,12 +65,12 @@ fn ends_in_long_entry(logs: &Logs) -> bool {
         let mut latest = logs
             .window(WIDE_COLUMNS)
             .filter_map(|index| row.cell(index));
-        latest.any(|cell| !cell.wordings.iter().any(|words| always_fits(words)))
+        latest.any(|cell| !cell.wordings.iter().any(|wording| always_fits(wording)))
     })
 }
 
-fn always_fits(words: &str) -> bool {
-    measure::width(words, 1.0, Weight::Strong, Family::Sans) <= ALWAYS_FITS
+fn always_fits(wording: &str) -> bool {
+    measure::width(wording, 1.0, Weight::Strong, Family::Sans) <= NARROWEST_ENTRY_EMS
 }
 
 fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, detail: Detail) -> Block {
@@ -121,9 +121,9 @@ fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, detail: Detail) -> Block 
         .terms(window)
         .into_iter()
         .map(|(first, last, term, tone)| {
-            let label = |words: String| caption(&words.replace(' ', "\u{a0}")).tone(tone);
+            let label = |wording: String| caption(&wording.replace(' ', "\u{a0}")).tone(tone);
             let wordings = [format!("term {term}"), term, String::new()];
-            let wordings = wordings.map(|words| label(words).bracketed(tone));
+            let wordings = wordings.map(|wording| label(wording).bracketed(tone));
             (first, last, either(wordings))
         });
     // An empty caption keeps this row at its height before the first entry is written.
@@ -131,8 +131,8 @@ fn table(run: &Scene<Raft>, logs: &Logs, columns: u32, detail: Detail) -> Block 
     grid(rows).gap(if has_text { 0.35 } else { 0.1 }).high(0.0)
 }
 
-fn caption(words: &str) -> Block {
-    text(words).quiet().size(TextSize::Small)
+fn caption(wording: &str) -> Block {
+    text(wording).quiet().size(TextSize::Small)
 }
 
 /// A node's name and state. Without a heading the name needs the prefix "Node", which leaves no
@@ -169,21 +169,21 @@ fn entry(cell: &Cell, is_committed: bool, has_text: bool) -> Block {
     if !has_text {
         return framed(Block::default());
     }
-    let worded = |words: &str| {
-        let words = text(words.replace(' ', "\u{a0}"));
-        framed(words.strong().size(TextSize::Small).centred())
+    let labelled = |wording: &str| {
+        let wording = text(wording.replace(' ', "\u{a0}"));
+        framed(wording.strong().size(TextSize::Small).centred())
     };
     let full = &cell.wordings[0];
     if always_fits(full) {
-        return worded(full);
+        return labelled(full);
     }
-    let wordings = cell.wordings.iter().map(|words| &**words);
-    either(wordings.chain(["…"]).map(worded)).high(1.0)
+    let wordings = cell.wordings.iter().map(|wording| &**wording);
+    either(wordings.chain(["…"]).map(labelled)).high(1.0)
 }
 
 /// A partition between two rows.
 fn zigzag(columns: u32) -> Block {
-    let teeth = columns * if columns == SHOWN_MAX { 24 } else { 16 };
+    let teeth = columns * if columns == MAX_ENTRIES_SHOWN { 24 } else { 16 };
     let line = drawing(teeth as f32 * 6.5, 7.0, |list| {
         let corner = |tooth: u32| Point::new(tooth as f32 * 6.5, 1.0 + (tooth % 2) as f32 * 5.0);
         let stroke = Some(Stroke::new(Tone::Bad, 2.0));

@@ -17,7 +17,7 @@ pub struct Replica<'a> {
 #[derive(Clone, Copy, Debug, Default)]
 struct Agreement {
     index: u32,
-    losses: [(u32, u32); 2],
+    generations: [(u32, u32); 2],
 }
 
 /// The known agreement of each pair of logs.
@@ -42,9 +42,13 @@ impl Matching {
             self.pairs.resize(pair + 1, Agreement::default());
         }
         let known = &mut self.pairs[pair];
-        let losses = [low, high].map(|replica| (replica.incarnation, replica.log.truncations()));
-        if known.losses != losses {
-            *known = Agreement { index: 0, losses };
+        let generations =
+            [low, high].map(|replica| (replica.incarnation, replica.log.truncations()));
+        if known.generations != generations {
+            *known = Agreement {
+                index: 0,
+                generations,
+            };
         }
         let (left, right) = (left.log, right.log);
         let compacted = left.snapshot.last.index.max(right.snapshot.last.index);
@@ -72,7 +76,7 @@ mod tests {
     use crate::raft::chat::Request;
     use crate::raft::log::{Entry, Snapshot, Update};
 
-    fn from_scratch(left: &Log, right: &Log) -> bool {
+    fn logs_match_by_full_comparison(left: &Log, right: &Log) -> bool {
         let first = left.snapshot.last.index.max(right.snapshot.last.index) + 1;
         let both = first..=left.last().index.min(right.last().index);
         let mut common = both.filter(|index| left.id_at(*index) == right.id_at(*index));
@@ -126,7 +130,7 @@ mod tests {
             for _ in 0..1_000 {
                 change(&mut logs, random);
                 let [left, right] = [0; 2].map(|_| replica(&logs, random.index(3)));
-                let expected = from_scratch(left.log, right.log);
+                let expected = logs_match_by_full_comparison(left.log, right.log);
                 assert_eq!(matching.holds(left, right), expected);
                 verdicts[usize::from(expected)] += 1;
             }

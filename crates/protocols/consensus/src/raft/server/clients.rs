@@ -97,7 +97,8 @@ impl Server {
             .map(|read| ((read.client, read.number), "the read has failed"));
         for ((client, number), outcome) in writes.chain(reads) {
             if client == out.me() {
-                self.local_requests.retain(|(asked, _)| *asked != number);
+                self.local_requests
+                    .retain(|(pending, _)| *pending != number);
                 out.report(format!("Leadership lost: {outcome}"));
             }
         }
@@ -143,8 +144,8 @@ impl Server {
             response.is_none()
         });
         leader.reads.retain(|read| {
-            let done = applied >= read.index && (has_lease || confirmed >= read.since);
-            if done {
+            let is_ready = applied >= read.index && (has_lease || confirmed >= read.since);
+            if is_ready {
                 let answer = match &read.ask {
                     Ask::Get(key) => Answer::Value(chat.value(key)),
                     _ => Answer::Texts(chat.texts.clone()),
@@ -152,7 +153,7 @@ impl Server {
                 let number = read.number;
                 out.send(read.client, Message::Reply { number, answer });
             }
-            !done
+            !is_ready
         });
     }
 
@@ -172,7 +173,7 @@ impl Server {
         let position = self
             .local_requests
             .iter()
-            .position(|(asked, _)| *asked == number);
+            .position(|(pending, _)| *pending == number);
         if let Some(position) = position {
             self.local_requests.remove(position).1.end(answer, out);
             out.log(answer.to_string());
@@ -180,6 +181,6 @@ impl Server {
     }
 }
 
-fn is_request(entry: &Entry, by: NodeId, request: u32) -> bool {
-    matches!(&entry.update, Update::Request { client, number, .. } if (*client, *number) == (by, request))
+fn is_request(entry: &Entry, sender: NodeId, request: u32) -> bool {
+    matches!(&entry.update, Update::Request { client, number, .. } if (*client, *number) == (sender, request))
 }

@@ -59,11 +59,11 @@ impl Server {
         }
     }
 
-    fn abort_transfer(&mut self, why: &str, out: &mut Out) {
+    fn abort_transfer(&mut self, reason: &str, out: &mut Out) {
         if let Role::Leader(leader) = &mut self.role
             && let Some((to, _)) = leader.transfer.take()
         {
-            out.report(format!("aborts the transfer to node {to}: {why}"));
+            out.report(format!("aborts the transfer to node {to}: {reason}"));
         }
     }
 }

@@ -7,7 +7,7 @@ use faultline_runtime::{Lab, System};
 use faultline_sim::{NodeId, Purpose, Span, Stream, Time, World};
 use faultline_testing::seeds;
 
-use super::faults;
+use super::random_faults;
 use crate::raft::Raft;
 use crate::raft::log::{Entries, Entry, EntryId, Update};
 use crate::raft::process::{Message, Node};
@@ -18,7 +18,7 @@ const LEADER: NodeId = NodeId(2);
 const FAULTY: NodeId = NodeId(3);
 
 /// Damages a healthy cluster in term 1, as a bug might, and lets it run on.
-fn damage(bug: impl FnOnce(&mut World<Node>)) {
+fn run_with_bug(bug: impl FnOnce(&mut World<Node>)) {
     let lab = play::<Raft>("", "", "5s", 42);
     let mut world = lab.scene::<Raft>().world.clone();
     bug(&mut world);
@@ -39,13 +39,13 @@ fn first_entry(term: u32) -> Message {
 #[test]
 #[should_panic(expected = "a committed entry was overwritten")]
 fn a_leader_without_the_committed_entries_is_caught() {
-    damage(|world| _ = world.send(FAULTY, FOLLOWER, first_entry(2)));
+    run_with_bug(|world| _ = world.send(FAULTY, FOLLOWER, first_entry(2)));
 }
 
 #[test]
 #[should_panic(expected = "a term has two leaders")]
 fn a_second_leader_in_a_term_is_caught() {
-    damage(|world| _ = world.send(FAULTY, LEADER, first_entry(1)));
+    run_with_bug(|world| _ = world.send(FAULTY, LEADER, first_entry(1)));
 }
 
 #[test]
@@ -58,16 +58,16 @@ fn an_acknowledgement_of_unsent_entries_is_caught() {
         disk: 0,
         sent: Time::ZERO,
     });
-    damage(|world| _ = world.send(FAULTY, LEADER, reply));
+    run_with_bug(|world| _ = world.send(FAULTY, LEADER, reply));
 }
 
 #[test]
 #[should_panic(expected = "a leader has not voted for itself")]
 fn a_lost_vote_is_caught() {
-    damage(|world| world.disk_mut(LEADER).voted_for = None);
+    run_with_bug(|world| world.disk_mut(LEADER).voted_for = None);
 }
 
-/// Random settings, with more kinds of fault than [`faults`] has.
+/// Random settings, with more kinds of fault than [`random_faults`] has.
 fn random_run(left_out: &str, seed: u64) -> Lab {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 2);
     let mut pick = |options: &[&'static str]| options[random.index(options.len())];
@@ -83,7 +83,7 @@ fn random_run(left_out: &str, seed: u64) -> Lab {
         ("write_every", "200ms"),
     ];
     let mut lab = Lab::start::<Raft>(&Raft::info().values(&settings).unwrap(), seed);
-    let mut commands = faults(seed, true, Time::from_secs(30));
+    let mut commands = random_faults(seed, true, Time::from_secs(30));
     for _ in 0..40 {
         let node = random.range(1, 5);
         let text = match random.index(12) {

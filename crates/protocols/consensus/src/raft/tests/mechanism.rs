@@ -36,9 +36,12 @@ fn node(lab: &Lab, name: &str) -> TopologyNode {
 
 #[track_caller]
 fn expect_described(lab: &Lab, expected: &[&str]) {
-    let said = lab.view().mechanism.describe().join("\n");
-    for words in expected {
-        assert!(said.contains(words), "no {words:?} in {said}");
+    let description = lab.view().mechanism.describe().join("\n");
+    for phrase in expected {
+        assert!(
+            description.contains(phrase),
+            "no {phrase:?} in {description}"
+        );
     }
 }
 
@@ -120,12 +123,12 @@ fn in_a_goal_each_node_is_level_with_its_log() {
 
 #[test]
 fn heartbeats_are_routine_and_replication_is_notable() {
-    let set = "write_every=60s latency=100ms";
+    let params = "write_every=60s latency=100ms";
     for (until, name, interest) in [
         ("3010ms", "AppendEntries", Interest::Notable),
         ("5s", "Heartbeat", Interest::Routine),
     ] {
-        let mut lab = play::<Raft>(set, "3s say leader hi", until, 1);
+        let mut lab = play::<Raft>(params, "3s say leader hi", until, 1);
         let end = lab.now() + Span::from_secs(1);
         while lab.now() < end
             && lab
@@ -164,7 +167,7 @@ fn the_chat_tells_the_automatic_client_from_a_user() {
 }
 
 #[test]
-fn a_fault_strikes_whoever_leads_when_it_applies() {
+fn a_leader_fault_targets_the_leader_at_the_time_it_applies() {
     let commands = "3s crash leader; 3100ms pause leader; 10s pause leader";
     let mut lab = play::<Raft>("", commands, "9900ms", 1);
     let successor = number(&lab, "leader").to_string();
@@ -183,8 +186,8 @@ fn a_fault_strikes_whoever_leads_when_it_applies() {
 }
 
 /// Everything illegible in a run's mechanism and result, at a few moments.
-fn illegible(mut lab: Lab, place: &str) -> Vec<String> {
-    let mut faults = Vec::new();
+fn legibility_problems(mut lab: Lab, context: &str) -> Vec<String> {
+    let mut problems = Vec::new();
     let mut list = DisplayList::new();
     for at in (0..22_000).step_by(1_370) {
         lab.seek(Time::from_millis(at), u64::MAX);
@@ -201,12 +204,12 @@ fn illegible(mut lab: Lab, place: &str) -> Vec<String> {
                         .map(|fault| format!("result: {fault}")),
                 );
             }
-            let place = format!("{place}, {width}x{height} at {at} ms");
-            faults.extend(found.iter().map(|fault| format!("{place}: {fault}")));
+            let context = format!("{context}, {width}x{height} at {at} ms");
+            problems.extend(found.iter().map(|fault| format!("{context}: {fault}")));
         }
     }
-    faults.extend(refusals(&lab));
-    faults
+    problems.extend(refusals(&lab));
+    problems
 }
 
 #[test]
@@ -228,32 +231,35 @@ fn every_partition_has_a_button_that_heals_it() {
 
 #[test]
 fn every_scenario_plays_legibly() {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for scenario in Raft::info().playground.scenarios {
-        faults.extend(illegible(start::<Raft>(scenario), scenario.title));
+        problems.extend(legibility_problems(start::<Raft>(scenario), scenario.title));
     }
     for scenario in Kv::info().playground.scenarios {
-        faults.extend(illegible(start::<Kv>(scenario), scenario.title));
+        problems.extend(legibility_problems(start::<Kv>(scenario), scenario.title));
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn small_and_large_clusters_are_legible() {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let commands = "3s write a message that takes up forty characters; 6s crash leader";
-    for set in [
+    for params in [
         "nodes=1", "nodes=2", "nodes=3", "nodes=5", "nodes=7", "nodes=9",
     ] {
-        faults.extend(illegible(play::<Raft>(set, commands, "0s", 1), set));
-    }
-    for set in ["nodes=1 clients=1", "nodes=5 clients=5 keys=5", "nodes=9"] {
-        faults.extend(illegible(
-            play::<Kv>(set, "", "0s", 1),
-            &format!("kv {set}"),
+        problems.extend(legibility_problems(
+            play::<Raft>(params, commands, "0s", 1),
+            params,
         ));
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    for params in ["nodes=1 clients=1", "nodes=5 clients=5 keys=5", "nodes=9"] {
+        problems.extend(legibility_problems(
+            play::<Kv>(params, "", "0s", 1),
+            &format!("kv {params}"),
+        ));
+    }
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]

@@ -4,7 +4,7 @@ use super::*;
 
 #[test]
 fn a_partitioned_leader_that_removes_itself_still_gets_a_successor() {
-    for (set, more) in [
+    for (params, extra_commands) in [
         ("nodes=2", ""),
         ("nodes=2 pre_vote=false", ""),
         ("nodes=2 check_quorum=false", "4s crash 2; 5s restart 2"),
@@ -12,8 +12,8 @@ fn a_partitioned_leader_that_removes_itself_still_gets_a_successor() {
         ("nodes=3", "2s remove-member 3"),
     ] {
         for seed in seeds(10, 200) {
-            let commands = format!("3s partition 2; 3s remove-member 2; 6s heal; {more}");
-            let lab = play::<Raft>(set, &commands, "60s", seed);
+            let commands = format!("3s partition 2; 3s remove-member 2; 6s heal; {extra_commands}");
+            let lab = play::<Raft>(params, &commands, "60s", seed);
             let found = ["leaders", "leader"].map(|name| number(&lab, name));
             assert_eq!(found, [1.0, 1.0], "{}", replay(&lab));
             assert!(number(&lab, "answered") > 20.0, "{}", replay(&lab));
@@ -54,9 +54,9 @@ fn the_last_voter_cannot_leave_a_learner_behind() {
 fn changes_overlap_only_when_the_rule_is_left_out() {
     for second in ["remove-member 4", "add-member"] {
         for (left_out, refused, last) in [("none", 1, 2.0), ("single-changes", 0, 3.0)] {
-            let set = format!("write_every=60s left_out={left_out}");
+            let params = format!("write_every=60s left_out={left_out}");
             let commands = format!("3s remove-member 5; 3001ms {second}");
-            let lab = play::<Raft>(&set, &commands, "3002ms", 1);
+            let lab = play::<Raft>(&params, &commands, "3002ms", 1);
             assert_eq!(refusals(&lab).len(), refused, "{}", replay(&lab));
             assert_eq!(number(&lab, "node.2.last"), last, "{}", replay(&lab));
         }

@@ -9,16 +9,16 @@ use faultline_runtime::testing::{number, play, seek};
 
 use super::Raft;
 
-const PAPER: &str =
+const PAPER_SETTINGS: &str =
     "election_timeout=150ms heartbeat_every=75ms write_every=60s pre_vote=false check_quorum=false";
 
 /// The times without a leader in milliseconds, ascending. A trial is given up after 10 s.
 fn downtimes(random_ms: f64, trials: u64) -> Vec<f64> {
-    let set = format!("{PAPER} timeout_randomness={}", random_ms / 1.5);
+    let params = format!("{PAPER_SETTINGS} timeout_randomness={}", random_ms / 1.5);
     let trial = |seed| {
         let crash = 300 + seed * 75 / trials;
         let commands = format!("0s latency 7-8ms; {crash}ms crash 2");
-        let mut lab = play::<Raft>(&set, &commands, "1s", seed);
+        let mut lab = play::<Raft>(&params, &commands, "1s", seed);
         if number(&lab, "leader") == 0.0 {
             seek(&mut lab, "10500ms");
         }

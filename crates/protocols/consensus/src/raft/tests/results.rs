@@ -9,22 +9,22 @@ use super::Raft;
 
 /// Node 2 leads from 1.2 s, and no timeout expires by itself.
 fn scripted(commands: &str) -> Lab {
-    let set = "write_every=60s election_timeout=60s check_quorum=false";
+    let params = "write_every=60s election_timeout=60s check_quorum=false";
     let commands = format!("0s latency 100-100ms; 1s timeout 2; {commands}");
-    play::<Raft>(set, &commands, "8s", 1)
+    play::<Raft>(params, &commands, "8s", 1)
 }
 
 #[test]
 fn the_chart_shows_each_period_without_a_leader() {
     let lab = scripted("3s crash 2; 5s timeout 4");
     let view = lab.view();
-    let said = view.stage.charts()[0].describe();
+    let description = view.stage.charts()[0].describe();
     assert_eq!(
-        said[1],
+        description[1],
         "Leader: No leader from 0 s to 1.2 s, Node 2 from 1.2 s to 3 s, \
          No leader from 3 s to 5.2 s, Node 4 from 5.2 s to 8 s."
     );
-    assert_eq!(said.last().unwrap(), "Node 2 down from 3 s to 8 s.");
+    assert_eq!(description.last().unwrap(), "Node 2 down from 3 s to 8 s.");
     assert!(says(&view, "3.4 s"));
     assert_eq!(
         numbers(&lab, ["leaderless_ms", "election_ms"]),

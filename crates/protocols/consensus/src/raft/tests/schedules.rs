@@ -8,7 +8,7 @@ use faultline_view::Label;
 
 use crate::raft::chat::{Request, hash};
 use crate::raft::log::{Entries, Entry, EntryId, Update};
-use crate::raft::process::{Ask, CLIENT, Message, Node, Order, Rule, Settings};
+use crate::raft::process::{Ask, CLIENT, Message, Node, NodeCommand, Rule, Settings};
 use crate::raft::rpc::{AppendEntries, RequestVote, Vote};
 use crate::raft::safety::{Broken, Safety};
 use crate::raft::server::{Role, Server};
@@ -24,13 +24,13 @@ struct Schedule {
 impl Schedule {
     /// Plays lines such as "1500 crash 2": milliseconds, and a command.
     fn play(left_out: Rule, lines: &str) -> Self {
-        Self::with(5, left_out, lines)
+        Self::play_with_members(5, left_out, lines)
     }
 
     /// Like `play`, but only the first `members` of the five nodes are members.
-    fn with(members: u32, left_out: Rule, lines: &str) -> Self {
-        let set = [("election_timeout", "60s")];
-        let values = Values::parse(Raft::info().params, &set).unwrap();
+    fn play_with_members(members: u32, left_out: Rule, lines: &str) -> Self {
+        let params = [("election_timeout", "60s")];
+        let values = Values::parse(Raft::info().params, &params).unwrap();
         let settings = Settings {
             left_out,
             nodes: members,
@@ -48,13 +48,13 @@ impl Schedule {
         };
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (at, command) = line.split_once(' ').unwrap();
-            schedule.until(Time::from_millis(at.parse().unwrap()));
-            schedule.order(command);
+            schedule.advance_to(Time::from_millis(at.parse().unwrap()));
+            schedule.apply_command(command);
         }
         schedule
     }
 
-    fn until(&mut self, at: Time) {
+    fn advance_to(&mut self, at: Time) {
         while self.world.next_time().is_some_and(|next| next <= at) {
             self.world.run_until(at, 1);
             self.safety.observe(&self.world);
@@ -62,7 +62,7 @@ impl Schedule {
         self.world.run_until(at, 1);
     }
 
-    fn order(&mut self, text: &str) {
+    fn apply_command(&mut self, text: &str) {
         let words = Words::new(text).unwrap();
         let names = ["client", "1", "2", "3", "4", "5"].map(Into::into);
         let node = || NodeId(words.rest().parse().unwrap());
@@ -79,17 +79,23 @@ impl Schedule {
         };
         if let Some(request) = request {
             let ask = Ask::Write(request);
-            assert!(self.world.command(CLIENT, Order::Ask { ask }));
+            assert!(self.world.command(CLIENT, NodeCommand::Ask { ask }));
             return self.safety.observe(&self.world);
         }
         match words.verb() {
-            "join" => assert!(self.world.command(leader(), Order::Join { node: node() })),
-            "leave" => assert!(self.world.command(leader(), Order::Leave { node: node() })),
-            "timeout" => assert!(self.world.command(node(), Order::Timeout)),
-            "snapshot" => assert!(self.world.command(node(), Order::Snapshot)),
+            "join" => assert!(
+                self.world
+                    .command(leader(), NodeCommand::Join { node: node() })
+            ),
+            "leave" => assert!(
+                self.world
+                    .command(leader(), NodeCommand::Leave { node: node() })
+            ),
+            "timeout" => assert!(self.world.command(node(), NodeCommand::Timeout)),
+            "snapshot" => assert!(self.world.command(node(), NodeCommand::Snapshot)),
             "read" => {
                 let at = if name().is_empty() { CLIENT } else { node() };
-                assert!(self.world.command(at, Order::Ask { ask: Ask::Read }));
+                assert!(self.world.command(at, NodeCommand::Ask { ask: Ask::Read }));
             }
             _ => {
                 let fault = read_fault(&words, Names(&names)).unwrap().unwrap();
@@ -102,24 +108,24 @@ impl Schedule {
     /// Starts a node from a disk whose log has entries of these terms.
     fn set_log(&mut self, id: u32, term: u32, terms: &[u32]) {
         let node = NodeId(id);
-        self.order(&format!("crash {id}"));
+        self.apply_command(&format!("crash {id}"));
         let disk = self.world.disk_mut(node);
         disk.current_term = term;
         disk.log.entries = entries(terms).0;
-        self.order(&format!("restart {id}"));
+        self.apply_command(&format!("restart {id}"));
     }
 
     /// Sends a message on behalf of node `from`, and returns the reply.
-    fn ask(&mut self, from: u32, to: u32, message: Message) -> Message {
+    fn exchange(&mut self, from: u32, to: u32, message: Message) -> Message {
         self.world.send(NodeId(from), NodeId(to), message);
-        self.until(self.world.now() + Span::from_millis(10));
+        self.advance_to(self.world.now() + Span::from_millis(10));
         let mut answers = self.world.in_flight();
         let answer = answers.find(|flight| (flight.from, flight.to) == (NodeId(to), NodeId(from)));
         answer.expect("an answer").message.clone()
     }
 
     /// Whether `node` votes for `candidate` in a term; `last` is the candidate's last log entry.
-    fn votes(&mut self, node: u32, candidate: u32, term: u32, last: (u32, u32)) -> bool {
+    fn grants_vote(&mut self, node: u32, candidate: u32, term: u32, last: (u32, u32)) -> bool {
         let request = Message::RequestVote(RequestVote {
             term,
             last: entry_id(last),
@@ -127,13 +133,20 @@ impl Schedule {
             transfer: false,
         });
         matches!(
-            self.ask(candidate, node, request),
+            self.exchange(candidate, node, request),
             Message::Vote(Vote { granted: true, .. })
         )
     }
 
     /// Delivers an `AppendEntries` from node 1, with entries of these terms after `previous`.
-    fn appends(&mut self, node: u32, term: u32, previous: (u32, u32), terms: &[u32], commit: u32) {
+    fn deliver_append(
+        &mut self,
+        node: u32,
+        term: u32,
+        previous: (u32, u32),
+        terms: &[u32],
+        commit: u32,
+    ) {
         let message = Message::AppendEntries(AppendEntries {
             term,
             previous: entry_id(previous),
@@ -141,7 +154,7 @@ impl Schedule {
             leader_commit: commit,
             sent: Time::ZERO,
         });
-        self.ask(1, node, message);
+        self.exchange(1, node, message);
     }
 
     fn terms(&self, id: u32) -> Vec<u32> {
@@ -199,12 +212,12 @@ fn reads_are_never_stale() {
         "100 timeout 1 \n 500 write one \n 700 write two \n 900 crash 1 \n 1000 timeout 2
         1100 read",
     );
-    failover.until(Time::from_secs(70));
+    failover.advance_to(Time::from_secs(70));
     assert_eq!(last_read(&failover).as_deref(), Some("one\ntwo\n"));
-    failover.order("crash 2");
-    failover.order("timeout 3");
-    failover.order("read");
-    failover.until(Time::from_secs(200));
+    failover.apply_command("crash 2");
+    failover.apply_command("timeout 3");
+    failover.apply_command("read");
+    failover.advance_to(Time::from_secs(200));
     assert!(leads(&failover, 3));
     assert_eq!(last_read(&failover).as_deref(), Some("one\ntwo\n"));
 
@@ -213,11 +226,11 @@ fn reads_are_never_stale() {
         "100 timeout 1 \n 500 write one \n 700 partition client,1|2,3,4,5 \n 800 timeout 2
         1000 read",
     );
-    old.until(Time::from_secs(50));
+    old.advance_to(Time::from_secs(50));
     assert!(leads(&old, 1) && leads(&old, 2));
     assert_eq!(last_read(&old), None);
-    old.order("heal");
-    old.until(Time::from_secs(200));
+    old.apply_command("heal");
+    old.advance_to(Time::from_secs(200));
     assert_eq!(last_read(&old).as_deref(), Some("one\n"));
 
     for all in [failover, old] {
@@ -246,11 +259,11 @@ fn known_schedules_have_the_expected_outcome() {
     // succeeds.
     let split = "100 crash 5 \n 200 cut 1>4 \n 200 cut 2>3 \n 201 timeout 1 \n 201 timeout 2";
     let mut split = play(split);
-    split.until(Time::from_secs(1));
+    split.advance_to(Time::from_secs(1));
     assert!((1..=4).all(|id| !leads(&split, id)));
-    split.order("heal");
-    split.order("timeout 1");
-    split.until(Time::from_secs(2));
+    split.apply_command("heal");
+    split.apply_command("timeout 1");
+    split.advance_to(Time::from_secs(2));
     assert!(leads(&split, 1) && term(&split, 1) == 2);
 
     // The client gets its response only once a majority has the entry.
@@ -263,7 +276,7 @@ fn known_schedules_have_the_expected_outcome() {
         ),
         (1, 0)
     );
-    minority.until(Time::from_secs(2));
+    minority.advance_to(Time::from_secs(2));
     assert_eq!(
         (
             minority.server(1).commit_index,
@@ -273,51 +286,71 @@ fn known_schedules_have_the_expected_outcome() {
     );
 
     // A leader in the minority appends an entry, which is overwritten when the partition heals.
-    let mut other = play(
+    let mut overwritten = play(
         "100 timeout 1 \n 500 partition client,1,2|3,4,5 \n 600 write lost \n 700 timeout 3
         1000 crash client \n 1000 heal",
     );
-    other.until(Time::from_secs(3));
-    assert!(leads(&other, 3) && !leads(&other, 1) && other.texts(1).is_empty());
+    overwritten.advance_to(Time::from_secs(3));
+    assert!(leads(&overwritten, 3) && !leads(&overwritten, 1) && overwritten.texts(1).is_empty());
     assert_eq!(
-        other.world.disk(NodeId(1)).log.last(),
-        other.world.disk(NodeId(3)).log.last()
+        overwritten.world.disk(NodeId(1)).log.last(),
+        overwritten.world.disk(NodeId(3)).log.last()
     );
 
     // A follower that is behind the leader's snapshot gets the snapshot instead of entries.
-    let mut late = play(
+    let mut lagging = play(
         "100 timeout 1 \n 300 partition 5 \n 400 write one \n 500 write two \n 600 write three
         800 snapshot 1 \n 900 heal \n 1000 write four",
     );
-    late.until(Time::from_secs(3));
-    assert_eq!(late.texts(5), ["one", "two", "three", "four"]);
-    assert_eq!(late.world.disk(NodeId(5)).log.snapshot.last.index, 4);
+    lagging.advance_to(Time::from_secs(3));
+    assert_eq!(lagging.texts(5), ["one", "two", "three", "four"]);
+    assert_eq!(lagging.world.disk(NodeId(5)).log.snapshot.last.index, 4);
 
     // A retried write is applied once: the leader commits it, but crashes before its reply arrives.
-    let mut twice = play(
+    let mut retried = play(
         "100 timeout 1 \n 500 cut 1>client \n 501 write hello \n 700 crash 1 \n 800 timeout 2",
     );
-    twice.until(Time::from_secs(100));
-    assert_eq!(twice.texts(2), ["hello"]);
+    retried.advance_to(Time::from_secs(100));
+    assert_eq!(retried.texts(2), ["hello"]);
     assert_eq!(
-        twice.world.counter("answered"),
+        retried.world.counter("answered"),
         1,
         "the retry gets the original response"
     );
 
     // The same, when the next leader has restarted from a snapshot.
-    let mut again = play(
+    let mut retried_after_snapshot = play(
         "100 timeout 1 \n 500 cut 1>client \n 501 write hello \n 650 snapshot 2 \n 660 crash 2
         670 restart 2 \n 700 crash 1 \n 800 timeout 2",
     );
-    again.until(Time::from_secs(100));
-    assert_eq!(again.world.disk(NodeId(2)).log.snapshot.last.index, 2);
+    retried_after_snapshot.advance_to(Time::from_secs(100));
     assert_eq!(
-        (again.texts(2).len(), again.world.counter("answered")),
+        retried_after_snapshot
+            .world
+            .disk(NodeId(2))
+            .log
+            .snapshot
+            .last
+            .index,
+        2
+    );
+    assert_eq!(
+        (
+            retried_after_snapshot.texts(2).len(),
+            retried_after_snapshot.world.counter("answered")
+        ),
         (1, 1)
     );
 
-    for all in [first, split, minority, other, late, twice, again] {
+    for all in [
+        first,
+        split,
+        minority,
+        overwritten,
+        lagging,
+        retried,
+        retried_after_snapshot,
+    ] {
         assert_eq!(all.safety.broken, Broken::default());
     }
 }
@@ -349,17 +382,17 @@ const FIGURE_8: &str = "
 
 #[test]
 fn an_entry_on_a_majority_can_still_be_lost() {
-    let mut kept = Schedule::play(Rule::None, FIGURE_8);
-    kept.until(Time::from_secs(4));
-    assert_eq!(kept.safety.broken, Broken::default());
+    let mut with_all_rules = Schedule::play(Rule::None, FIGURE_8);
+    with_all_rules.advance_to(Time::from_secs(4));
+    assert_eq!(with_all_rules.safety.broken, Broken::default());
     assert_eq!(
-        kept.world.counter("answered"),
+        with_all_rules.world.counter("answered"),
         0,
         "the write was never acknowledged"
     );
-    assert!(matches!(kept.server(5).role, Role::Leader(_)));
+    assert!(matches!(with_all_rules.server(5).role, Role::Leader(_)));
     assert!(
-        (1..=5).all(|id| kept.texts(id).is_empty()),
+        (1..=5).all(|id| with_all_rules.texts(id).is_empty()),
         "the entry is lost"
     );
     let broken = Schedule::play(Rule::OwnTerm, FIGURE_8).safety.broken;
@@ -370,24 +403,29 @@ fn an_entry_on_a_majority_can_still_be_lost() {
 #[test]
 fn a_node_votes_once_a_term_for_a_log_as_new_as_its_own() {
     let mut run = Schedule::play(Rule::None, "");
-    assert!(run.votes(3, 1, 2, (0, 0)));
-    assert!(!run.votes(3, 2, 2, (0, 0)) && run.votes(3, 1, 2, (0, 0)));
-    run.order("crash 3");
-    run.order("restart 3");
-    assert!(!run.votes(3, 2, 2, (0, 0)), "the vote survives a restart");
+    assert!(run.grants_vote(3, 1, 2, (0, 0)));
+    assert!(!run.grants_vote(3, 2, 2, (0, 0)) && run.grants_vote(3, 1, 2, (0, 0)));
+    run.apply_command("crash 3");
+    run.apply_command("restart 3");
+    assert!(
+        !run.grants_vote(3, 2, 2, (0, 0)),
+        "the vote survives a restart"
+    );
 
     // The last entry's term counts first, the length only if those are equal.
     run.set_log(4, 2, &[1, 1]);
     assert!(
-        !run.votes(4, 1, 3, (1, 1)) && run.votes(4, 1, 4, (1, 2)) && run.votes(4, 1, 5, (2, 1))
+        !run.grants_vote(4, 1, 3, (1, 1))
+            && run.grants_vote(4, 1, 4, (1, 2))
+            && run.grants_vote(4, 1, 5, (2, 1))
     );
     run.set_log(4, 5, &[2]);
-    assert!(!run.votes(4, 1, 6, (1, 2)));
+    assert!(!run.grants_vote(4, 1, 6, (1, 2)));
 
     // A heartbeat does not make it forget its vote, so a late request of that term gets none.
-    assert!(run.votes(5, 1, 7, (1, 1)));
-    run.appends(5, 7, (0, 0), &[], 0);
-    assert!(!run.votes(5, 2, 7, (1, 9)));
+    assert!(run.grants_vote(5, 1, 7, (1, 1)));
+    run.deliver_append(5, 7, (0, 0), &[], 0);
+    assert!(!run.grants_vote(5, 2, 7, (1, 9)));
 }
 
 /// Late and empty messages neither delete what is committed nor commit what is not.
@@ -396,18 +434,18 @@ fn a_follower_commits_and_truncates_only_what_a_message_covers() {
     // The logs match up to index 2 and the leader has committed 4, but entry 3 differs here.
     let mut run = Schedule::play(Rule::None, "");
     run.set_log(3, 1, &[1, 1, 1]);
-    run.appends(3, 2, (1, 2), &[], 4);
+    run.deliver_append(3, 2, (1, 2), &[], 4);
     assert_eq!(
         (run.server(3).commit_index, run.terms(3)),
         (2, vec![1, 1, 1])
     );
 
     // The node restarts from a snapshot, and a late message has entries from before it.
-    run.appends(3, 2, (1, 3), &[2, 2, 2], 5);
-    run.order("snapshot 3");
-    run.order("crash 3");
-    run.order("restart 3");
-    run.appends(3, 2, (1, 1), &[1, 1], 3);
+    run.deliver_append(3, 2, (1, 3), &[2, 2, 2], 5);
+    run.apply_command("snapshot 3");
+    run.apply_command("crash 3");
+    run.apply_command("restart 3");
+    run.deliver_append(3, 2, (1, 1), &[1, 1], 3);
     let log = &run.world.disk(NodeId(3)).log;
     assert_eq!(
         (log.snapshot.last, log.last()),
@@ -429,12 +467,12 @@ fn divergent_logs_converge_on_the_leaders() {
     for (id, log) in (1..).zip(logs) {
         run.set_log(id, 7, log);
     }
-    run.order("timeout 1");
-    run.until(Time::from_millis(100));
+    run.apply_command("timeout 1");
+    run.advance_to(Time::from_millis(100));
     let votes = |id: u32| run.world.disk(NodeId(id)).voted_for == Some(NodeId(1));
     assert_eq!([2, 3, 4, 5].map(votes), [true, false, true, true]);
-    run.order("write hello");
-    run.until(Time::from_secs(70));
+    run.apply_command("write hello");
+    run.advance_to(Time::from_secs(70));
     let all = [logs[0], &[8, 8]].concat();
     assert!((1..=5).all(|id| run.terms(id) == all));
 }
@@ -450,13 +488,13 @@ fn old_entries_wait_for_a_new_one() {
     // Node 2 has entry 2 from term 1, and its own entry 3. It replicates them one after the other,
     // so wait until nodes 3 and 4 have only the first.
     while run.terms(3).len() < 2 || run.terms(4).len() < 2 {
-        run.until(run.world.now() + Span::from_millis(1));
+        run.advance_to(run.world.now() + Span::from_millis(1));
     }
     let has_old = |id: u32| run.terms(id) == [1, 1];
     assert!(has_old(3) && has_old(4));
-    run.until(run.world.now() + Span::from_millis(15));
+    run.advance_to(run.world.now() + Span::from_millis(15));
     assert_eq!(run.server(2).commit_index, 1, "three of five have it");
-    run.until(run.world.now() + Span::from_millis(30));
+    run.advance_to(run.world.now() + Span::from_millis(30));
     assert_eq!(run.server(2).commit_index, 3, "and now its own entry");
 }
 
@@ -468,11 +506,11 @@ fn a_new_leader_reads_acknowledged_writes() {
         "100 timeout 2 \n 500 write hello \n 550 crash 2 \n 560 timeout 1 \n 585 cut 3>1
         585 cut 4>1 \n 585 cut 5>1 \n 600 read 1",
     );
-    run.until(Time::from_secs(1));
+    run.advance_to(Time::from_secs(1));
     assert!(leads(&run, 1) && run.server(1).commit_index < 2);
     assert_eq!(last_read(&run), None);
-    run.order("heal");
-    run.until(Time::from_secs(70));
+    run.apply_command("heal");
+    run.advance_to(Time::from_secs(70));
     assert_eq!(last_read(&run).as_deref(), Some("hello\n"));
 }
 
@@ -485,19 +523,19 @@ fn a_snapshot_replaces_the_state() {
         800 heal",
     );
     assert!(run.server(5).chat != run.server(1).chat);
-    run.until(Time::from_secs(2));
+    run.advance_to(Time::from_secs(2));
     assert!(run.server(5).chat == run.server(1).chat);
 }
 
 /// Members change one at a time, even across a change of leader.
 #[test]
 fn members_change_one_at_a_time() {
-    let run = |lines| Schedule::with(3, Rule::None, lines);
+    let run = |lines| Schedule::play_with_members(3, Rule::None, lines);
     let cut = "100 timeout 1 \n 400 partition 1,4,5|2,3,client \n 500 join 4 \n 600 join 5";
     let mut cut = run(cut);
     assert_eq!(cut.members(1), "1, 2, 3 (4 learns)");
-    cut.order("heal");
-    cut.until(Time::from_secs(1));
+    cut.apply_command("heal");
+    cut.advance_to(Time::from_secs(1));
     assert_eq!(cut.members(1), "1, 2, 3, 4");
 
     // The change is appended but not known to be committed, so the next leader waits too.
@@ -507,9 +545,9 @@ fn members_change_one_at_a_time() {
     );
     assert!(leads(&next, 2));
     assert_eq!(next.members(2), "1, 2, 3 (4 learns)");
-    next.until(Time::from_secs(1));
-    next.order("join 5");
-    next.until(Time::from_secs(2));
+    next.advance_to(Time::from_secs(1));
+    next.apply_command("join 5");
+    next.advance_to(Time::from_secs(2));
     assert_eq!(next.members(2), "1, 2, 3, 4, 5");
 }
 
@@ -533,8 +571,8 @@ const TWO_CHANGES: &str = "
 #[test]
 fn a_premature_membership_change_loses_a_committed_entry() {
     let outcome = |left_out| {
-        let mut run = Schedule::with(4, left_out, TWO_CHANGES);
-        run.until(Time::from_secs(3));
+        let mut run = Schedule::play_with_members(4, left_out, TWO_CHANGES);
+        run.advance_to(Time::from_secs(3));
         run.safety.broken
     };
     assert_eq!(outcome(Rule::None), Broken::default());

@@ -50,12 +50,12 @@ fn a_pointless_or_impossible_transfer_is_refused_and_blocks_nothing() {
     }
 }
 
-const STUCK: &str = "2s partition 3; 3s transfer 3";
+const STUCK_TRANSFER: &str = "2s partition 3; 3s transfer 3";
 
 #[test]
 fn writes_are_rejected_until_the_first_deadline_however_often_a_transfer_is_repeated() {
     let lab = run(&format!(
-        "{STUCK}; 4s say 2 x; 4400ms transfer 3; 5s say 2 y"
+        "{STUCK_TRANSFER}; 4s say 2 x; 4400ms transfer 3; 5s say 2 y"
     ));
     let expected = [
         "Leadership is being transferred to node 3. Try again",
@@ -72,14 +72,16 @@ fn writes_are_rejected_until_the_first_deadline_however_often_a_transfer_is_repe
 #[test]
 fn a_transfer_can_be_cancelled_or_replaced() {
     for (command, leader) in [("transfer 2", 2), ("remove-member 3", 2), ("transfer 4", 4)] {
-        let lab = run(&format!("{STUCK}; 3100ms {command}; 3500ms say {leader} x"));
+        let lab = run(&format!(
+            "{STUCK_TRANSFER}; 3100ms {command}; 3500ms say {leader} x"
+        ));
         expect_leader(&lab, leader, "x");
     }
 }
 
 #[test]
 fn a_clients_write_is_committed_once_whenever_it_meets_a_transfer() {
-    for (transfer, leader) in [("3s transfer 3", 3), (STUCK, 2)] {
+    for (transfer, leader) in [("3s transfer 3", 3), (STUCK_TRANSFER, 2)] {
         for at in (2_700..3_400).step_by(50) {
             expect_leader(&run(&format!("{transfer}; {at}ms write x")), leader, "x");
         }
@@ -88,13 +90,13 @@ fn a_clients_write_is_committed_once_whenever_it_meets_a_transfer() {
 
 #[test]
 fn reads_are_served_during_a_transfer() {
-    let lab = run(&format!("{STUCK}; 3100ms read 2; 3100ms read 4"));
+    let lab = run(&format!("{STUCK_TRANSFER}; 3100ms read 2; 3100ms read 4"));
     assert_eq!(lab.text().matches("0 texts").count(), 2, "{}", lab.text());
 }
 
 #[test]
 fn a_write_that_cannot_proceed_is_reported() {
-    let paused = format!("{STUCK}; 3100ms pause 2; 3200ms say 2 x; 3300ms resume 2");
+    let paused = format!("{STUCK_TRANSFER}; 3100ms pause 2; 3200ms say 2 x; 3300ms resume 2");
     assert!(run(&paused).text().contains("being transferred to node 3"));
     assert!(
         run("3s partition 2; 3s say 2 x")

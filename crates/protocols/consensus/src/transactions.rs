@@ -258,7 +258,7 @@ impl System for Transactions {
             history: History::new(initial_transaction(&settings)),
             blocked: Elapsed::default(),
             ledger: Ledger::default(),
-            crash: crash::moment(&world),
+            crash: crash::find_time_and_node(&world),
             longest_interval: settings.every,
             journal: Journal::default(),
             settings,

@@ -27,7 +27,7 @@ use faultline_view::{Label, View};
 use election::LatestElection;
 use events::Narrator;
 use process::{Election, Message, Node, id};
-use settings::{PollsAsk, Settings, Trouble};
+use settings::{NetworkFault, PollsAsk, Settings};
 use summary::Takeovers;
 #[doc(hidden)]
 pub use summary::{Summary, Takeover};
@@ -82,7 +82,7 @@ const PLAYGROUND: Playground = Playground {
 };
 
 /// The range of a slow link's latency, as fractions of the timeout. A round trip always times out.
-const SLOW_TIMEOUTS: (f64, f64) = (0.6, 0.9);
+const SLOW_LINK_LATENCY_FRACTIONS: (f64, f64) = (0.6, 0.9);
 
 /// The bully system, and the history that its views and metrics need.
 #[derive(Clone, Default)]
@@ -91,7 +91,7 @@ pub struct Bully {
     leaders: Curve,
     leaderless: Stopwatch,
     /// The time with more than one leader.
-    several: Stopwatch,
+    multiple_leaders: Stopwatch,
     election: LatestElection,
     takeovers: Takeovers,
     narrator: Narrator,
@@ -166,7 +166,7 @@ impl System for Bully {
         "leaderless_ms" ["ms"] = run.system.leaderless.total(run.now());
 
         /// Time with more than one leader.
-        "two_leaders_ms" ["ms"] = run.system.several.total(run.now());
+        "two_leaders_ms" ["ms"] = run.system.multiple_leaders.total(run.now());
 
         /// Messages sent by all nodes.
         "messages_sent" = run.counts().sent;
@@ -185,13 +185,13 @@ impl System for Bully {
             PollsAsk::Leadership => "Pings check leadership",
             PollsAsk::Life => "Pings check only for life",
         };
-        let trouble = match world.config().trouble {
-            Trouble::None => "",
-            Trouble::SlowLink => ", slow links to the highest",
-            Trouble::LostAnswers => ", replies to node 1 are lost",
+        let fault_note = match world.config().trouble {
+            NetworkFault::None => "",
+            NetworkFault::SlowLink => ", slow links to the highest",
+            NetworkFault::LostAnswers => ", replies to node 1 are lost",
         };
         let nodes = world.node_count();
-        [title.into(), format!("{nodes} nodes{trouble}")]
+        [title.into(), format!("{nodes} nodes{fault_note}")]
     }
 
     fn on_line(&mut self, world: &World<Node>, node: NodeId, line: &Label) {
@@ -213,7 +213,7 @@ impl System for Bully {
             .record(now, world.ids().map(|id| role(world, id)));
         self.leaders.record(now, leaders as f64);
         self.leaderless.record(now, leaders == 0);
-        self.several.record(now, leaders > 1);
+        self.multiple_leaders.record(now, leaders > 1);
     }
 
     /// If there are several leaders, `leader` in a command means the highest of them.
@@ -228,7 +228,7 @@ impl System for Bully {
             "one_leader",
             "Two nodes never lead at once for longer than the timeout",
             &[FaultKind::Crash],
-            |run| run.system.several.longest(run.now()) <= run.config().timeout,
+            |run| run.system.multiple_leaders.longest(run.now()) <= run.config().timeout,
         );
         monitor.eventually_within(
             "everyone_agrees",
@@ -242,9 +242,9 @@ impl System for Bully {
             },
             |run| match run.running().count() {
                 0 => LivenessState::Idle,
-                all => {
-                    LivenessState::met_if(leaders(run).any(|leader| followers(run, leader) == all))
-                }
+                running => LivenessState::met_if(
+                    leaders(run).any(|leader| followers(run, leader) == running),
+                ),
             },
         );
         monitor.sometimes(
@@ -295,18 +295,18 @@ fn network(settings: &Settings) -> Network {
     let mut network = Network::around(settings.latency);
     let highest = NodeId(settings.nodes - 1);
     match settings.trouble {
-        Trouble::None => {}
-        Trouble::SlowLink => {
+        NetworkFault::None => {}
+        NetworkFault::SlowLink => {
             let slow = Link::new(Latency::Uniform {
-                min: settings.timeout.scaled(SLOW_TIMEOUTS.0),
-                max: settings.timeout.scaled(SLOW_TIMEOUTS.1),
+                min: settings.timeout.scaled(SLOW_LINK_LATENCY_FRACTIONS.0),
+                max: settings.timeout.scaled(SLOW_LINK_LATENCY_FRACTIONS.1),
             });
             for other in (0..highest.0).map(NodeId) {
                 network.set_link(highest, other, slow);
                 network.set_link(other, highest, slow);
             }
         }
-        Trouble::LostAnswers => {
+        NetworkFault::LostAnswers => {
             // Lose the replies of the second-highest node, which is the one that must answer node 1
             // once the highest has crashed. With only two nodes, lose those of the highest.
             let silent = NodeId(highest.0.saturating_sub(1).max(1));

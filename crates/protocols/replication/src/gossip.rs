@@ -179,8 +179,8 @@ fn live(world: &World<Node>) -> impl Iterator<Item = NodeId> {
 
 impl Gossip {
     fn is_informed(&self, node: &Node) -> bool {
-        let known = |update: Update| node.versions.of(update.node.0) >= update.version;
-        self.last_update.is_some_and(known)
+        let has_update = |update: Update| node.versions.of(update.node.0) >= update.version;
+        self.last_update.is_some_and(has_update)
     }
 
     fn census(&self, world: &World<Node>) -> Census {
@@ -190,8 +190,8 @@ impl Gossip {
         for node in live(world).map(|id| world.node(id)) {
             census.live += 1;
             census.informed += u32::from(self.is_informed(node));
-            let own = node.versions.digest();
-            agreed &= *digest.get_or_insert(own) == own;
+            let node_digest = node.versions.digest();
+            agreed &= *digest.get_or_insert(node_digest) == node_digest;
         }
         census.agreed = agreed && census.live > 0;
         census
@@ -351,7 +351,7 @@ impl System for Gossip {
             let loss_percent = world.network().default_link().loss_percent;
             last_update.loss_percent = last_update
                 .loss_percent
-                .filter(|usual| *usual == loss_percent);
+                .filter(|rate| *rate == loss_percent);
         }
         let counters = Counters {
             changes: world.counter("changes"),

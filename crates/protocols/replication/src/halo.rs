@@ -3,7 +3,8 @@
 use faultline_view::mechanism::{ClusterLayout, Pen};
 use faultline_view::{Tone, Topology};
 
-/// Call this before painting the cluster, whose nodes then cover all but the rim of each halo.
+/// Draws a halo behind each node that the narration names. Call this before painting the cluster,
+/// whose nodes then cover all but the rim of each halo.
 pub(crate) fn around_named_nodes(cluster: &Topology, layout: &ClusterLayout, pen: &mut Pen) {
     for (node, spot) in cluster.nodes.iter().zip(&layout.spots) {
         if pen.is_marked(&format!("node {}", node.name)) {

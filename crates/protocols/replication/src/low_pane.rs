@@ -1,15 +1,16 @@
-//! Results for a pane that is too low for a chart, as when two runs share a phone.
+//! Simpler result pictures for a pane that is too short for a chart, as when two runs share a
+//! phone's screen.
 
 use faultline_runtime::text::grouped;
 use faultline_view::Tone;
 use faultline_view::picture::{Block, dots, either, grid, group, text, with_least_height};
 
 /// The least height at which a chart is legible, in multiples of the font size.
-const LEAST_CHART_HEIGHT: f32 = 8.94;
+const MIN_CHART_HEIGHT: f32 = 8.94;
 
 /// The chart or, where its lines would merge, a simpler picture.
 pub(crate) fn chart_or(chart: Block, simpler: Block) -> Block {
-    either([with_least_height(chart, LEAST_CHART_HEIGHT), simpler])
+    either([with_least_height(chart, MIN_CHART_HEIGHT), simpler])
 }
 
 /// The chart, or a heap of dots for each count, such as "7 stale".

@@ -110,9 +110,9 @@ pub struct Quorum {
     availability: Availability,
     journal: Journal,
     /// The highest version that a read has returned, over time.
-    read: Latest<u32>,
+    highest_read: Latest<u32>,
     /// Reads that missed no acknowledged write, but returned an older version than an earlier read.
-    reads_back: u64,
+    non_monotonic_reads: u64,
     /// The text output's lines about crashes and restarts.
     crashes: Latest<String>,
     /// The nodes that were down after the previous event.
@@ -144,11 +144,11 @@ fn replica_values(world: &World<Node>) -> impl Iterator<Item = &Versioned> {
 /// Alice is nearest to the first replica and Bob to the last. No latency is random, so that a
 /// learner can tell whose reply comes first.
 fn network_between(bob: NodeId, settings: &Settings) -> Network {
-    let (nearest, further) = DISTANCE_MS;
+    let (nearest, step) = DISTANCE_MS;
     let mut network = Network::constant(Span::from_millis(nearest));
     for node in settings.nodes() {
         for (client, rank) in [(CLIENT, node.0 - 1), (bob, settings.n - node.0)] {
-            let latency = Span::from_millis(nearest + further * u64::from(rank));
+            let latency = Span::from_millis(nearest + step * u64::from(rank));
             let link = Link::new(Latency::Constant(latency));
             network.set_link(client, node, link);
             network.set_link(node, client, link);
@@ -164,35 +164,37 @@ impl Quorum {
     }
 
     /// The newest version that has been acknowledged or read.
-    fn known(&self) -> u32 {
-        let read = self.read.at(Time::MAX).copied();
+    fn newest_known_version(&self) -> u32 {
+        let read = self.highest_read.at(Time::MAX).copied();
         self.version().max(read.unwrap_or(0))
     }
 
     /// If a read was stale: the newer version, acknowledged before the read began, that it missed.
-    fn missed(&self, request: &Request) -> Option<u32> {
+    fn missed_version(&self, request: &Request) -> Option<u32> {
         let answer = request.answer.as_ref()?;
         let version = *self.acknowledged.at(request.started)?;
         (request.kind == Kind::Read && answer.version < version).then_some(version)
     }
 
     /// Whether a read returned an older version than a read that had finished before it began.
-    fn goes_back(&self, request: &Request) -> bool {
+    fn is_non_monotonic(&self, request: &Request) -> bool {
         let answer = request.answer.as_ref().map(|answer| answer.version);
         request.kind == Kind::Read
-            && answer.is_some_and(|version| Some(&version) < self.read.at(request.started))
+            && answer.is_some_and(|version| Some(&version) < self.highest_read.at(request.started))
     }
 
     fn outcome(&self, request: &Request) -> Outcome {
         match request.answer {
             None => Outcome::Failed,
-            Some(_) if self.missed(request).is_some() || self.goes_back(request) => Outcome::Stale,
+            Some(_) if self.missed_version(request).is_some() || self.is_non_monotonic(request) => {
+                Outcome::Stale
+            }
             Some(_) => Outcome::Good,
         }
     }
 
     /// A request as the workshop's program prints it.
-    fn printed(&self, request: &Request) -> String {
+    fn format_request(&self, request: &Request) -> String {
         let needed = request.needed;
         let mut out = match &request.kind {
             Kind::Read => format!("Requesting key '{KEY}' from all nodes (R={needed})...\n"),
@@ -206,7 +208,7 @@ impl Quorum {
             }
         }
         let _ = writeln!(out, "{request}");
-        if let Some(version) = self.missed(request) {
+        if let Some(version) = self.missed_version(request) {
             let _ = writeln!(out, "  ⚠️ STALE: Version {version} had been acknowledged");
         }
         out
@@ -250,7 +252,7 @@ impl Quorum {
             if is_down == self.down.contains(&id) {
                 continue;
             }
-            let what = match (is_down, self.down.is_empty()) {
+            let heading = match (is_down, self.down.is_empty()) {
                 (true, true) => "💥 DISASTER: KILLING",
                 (true, false) => "💥 CATASTROPHE: KILLING",
                 (false, _) => "🔄 RECOVERY: RESTARTING",
@@ -262,7 +264,7 @@ impl Quorum {
                 CLIENT => "THE CLIENT".into(),
                 node => format!("NODE {node}"),
             };
-            let line = format!("\n--- {what} {name} ---\n");
+            let line = format!("\n--- {heading} {name} ---\n");
             self.crashes.record(world.now(), line);
             self.down.retain(|node| *node != id);
             self.down.extend(is_down.then_some(id));
@@ -296,7 +298,7 @@ impl System for Quorum {
 
         /// Reads that returned an older version than an earlier read did, although no newer write
         /// had been acknowledged.
-        "reads_back" = run.system.reads_back;
+        "reads_back" = run.system.non_monotonic_reads;
 
         /// The last version that was acknowledged; all nodes start at 1.
         "version" = run.system.version();
@@ -355,8 +357,8 @@ impl System for Quorum {
             reads: Default::default(),
             availability: Availability::default(),
             journal: Journal::default(),
-            read: Latest::default(),
-            reads_back: 0,
+            highest_read: Latest::default(),
+            non_monotonic_reads: 0,
             crashes: Latest::default(),
             down: Vec::new(),
             last_successes: [0; 2],
@@ -432,11 +434,10 @@ impl System for Quorum {
     fn is_awaited(run: &Scene<Self>) -> bool {
         // Ignore a roaming client's automatic requests, because in an outage one of them is always
         // open.
-        let counts =
+        let is_relevant =
             |request: &Request| request.origin == Origin::Command || !run.config().is_roaming();
-        let waits =
-            |id| matches!(run.node(id), Node::Client(client) if client.open.iter().any(counts));
-        waits(CLIENT) || waits(run.config().reader())
+        let is_waiting = |id| matches!(run.node(id), Node::Client(client) if client.open.iter().any(is_relevant));
+        is_waiting(CLIENT) || is_waiting(run.config().reader())
     }
 
     fn observe(&mut self, world: &World<Node>) {
@@ -454,12 +455,13 @@ impl System for Quorum {
         {
             match &request.kind {
                 Kind::Read => {
-                    let misses = self.missed(request).is_some();
+                    let misses = self.missed_version(request).is_some();
                     self.stale_reads += u64::from(misses);
-                    self.reads_back += u64::from(!misses && self.goes_back(request));
+                    self.non_monotonic_reads +=
+                        u64::from(!misses && self.is_non_monotonic(request));
                     let version = request.answer.as_ref().map_or(0, |answer| answer.version);
-                    if Some(&version) > self.read.at(Time::MAX) {
-                        self.read.record(now, version);
+                    if Some(&version) > self.highest_read.at(Time::MAX) {
+                        self.highest_read.record(now, version);
                     }
                 }
                 Kind::Write(new) if new.version > self.version() => {
@@ -484,7 +486,7 @@ impl System for Quorum {
             "acknowledged_kept",
             "The last acknowledged write is on at least one disk",
             FaultKind::BUT_EMPTY,
-            |run| replica_values(run).any(|held| held.version >= run.system.version()),
+            |run| replica_values(run).any(|stored| stored.version >= run.system.version()),
         );
         monitor.eventually_within(
             "a_read_succeeds",
@@ -545,14 +547,14 @@ impl System for Quorum {
         let system = &run.system;
         let requests = run
             .log()
-            .map(|(at, _, request)| (*at, system.printed(request)));
+            .map(|(at, _, request)| (*at, system.format_request(request)));
         let mut steps: Vec<(Time, String)> =
             requests.chain(system.crashes.iter().cloned()).collect();
         steps.sort_by_key(|(at, _)| *at);
-        let shown = &steps[steps.len().saturating_sub(STEPS_MAX)..];
+        let listed_steps = &steps[steps.len().saturating_sub(STEPS_MAX)..];
         let is_request = |(_, text): &&(Time, String)| !text.starts_with('\n');
-        let requests = shown.iter().filter(is_request).count() as u64;
-        let begins_with_crash = shown
+        let requests = listed_steps.iter().filter(is_request).count() as u64;
+        let begins_with_crash = listed_steps
             .first()
             .is_some_and(|(_, text)| text.starts_with("\n--- 💥"));
         let mut out = match run.counter("closed") - requests {
@@ -560,7 +562,7 @@ impl System for Quorum {
             0 => "--- SYSTEM HEALTHY ---\n".into(),
             earlier => format!("... {} earlier operations ...\n", grouped(earlier)),
         };
-        out.extend(shown.iter().map(|(_, text)| &**text));
+        out.extend(listed_steps.iter().map(|(_, text)| &**text));
         out = out.trim_start().into();
         if run.config().scenario == Scenario::Guide {
             return out;

@@ -154,8 +154,8 @@ fn asked(run: &Scene<Sharding>) -> Option<(&LookUp, StoreId)> {
 
 /// Each storage node's name, and the number of keys that it holds, as `holders` counts them.
 fn loads(run: &Scene<Sharding>) -> Vec<(Label, u32)> {
-    let held = holders(run, run.system.nodes());
-    let load = |node: StoreId| held[node.index()].count_ones(..) as u32;
+    let keys_by_node = holders(run, run.system.nodes());
+    let load = |node: StoreId| keys_by_node[node.index()].count_ones(..) as u32;
     let loads = stores(run).map(|(node, _)| (run.name(node.node()), load(node)));
     loads.collect()
 }
@@ -177,8 +177,8 @@ fn max_over_mean(run: &Scene<Sharding>) -> f64 {
 /// How far the load of the members is from equal shares.
 fn unevenness(run: &Scene<Sharding>) -> f64 {
     let nodes = run.system.nodes();
-    let held = holders(run, run.system.nodes());
-    let load = |node: &StoreId| held[node.index()].count_ones(..) as u32;
+    let keys_by_node = holders(run, run.system.nodes());
+    let load = |node: &StoreId| keys_by_node[node.index()].count_ones(..) as u32;
     chi_square(&nodes.members.iter().map(load).collect::<Vec<_>>())
 }
 
@@ -343,10 +343,10 @@ impl System for Sharding {
             Planned::None => return Vec::new(),
         };
         let planned = OwnCommand::new(edit.command(node), move |run: &mut Scene<Self>| {
-            let done = change(run, node, edit);
+            let result = change(run, node, edit);
             // If the planned change is refused, the run has no change left to wait for.
-            run.system.awaits_change &= done.is_ok();
-            done
+            run.system.awaits_change &= result.is_ok();
+            result
         });
         vec![(CHANGE_AT, planned)]
     }
@@ -590,7 +590,12 @@ fn read_key(words: &Words) -> Result<Label, CommandError> {
             "'{verb}' is not complete; use {verb} <key>"
         ))),
         1..=KEY_CHARS_MAX => Ok(key.into()),
-        _ if own_keys::installed().iter().any(|own| own == key) => Ok(key.into()),
+        _ if own_keys::installed()
+            .iter()
+            .any(|installed| installed == key) =>
+        {
+            Ok(key.into())
+        }
         _ => Err(CommandError(format!(
             "key '{}' is too long; use at most {KEY_CHARS_MAX} characters",
             excerpt(key)

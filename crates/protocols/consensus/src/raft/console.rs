@@ -95,7 +95,7 @@ fn say(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
             .filter(|(_, author, _)| *author == write.node);
         match lines.find(|(.., line)| is_response(line)) {
             Some((.., line)) if write.index().is_none() => format!("{}: {line}", write.node),
-            _ if write.fate == WriteOutcome::Uncommitted => {
+            _ if write.outcome == WriteOutcome::Uncommitted => {
                 format!("{} {UNDECIDED}", describe_outcome(write))
             }
             _ => describe_outcome(write),
@@ -110,7 +110,7 @@ fn is_response(line: &str) -> bool {
 }
 
 fn describe_outcome(write: &LocalWrite) -> String {
-    let outcome = match (write.fate, write.index()) {
+    let status = match (write.outcome, write.index()) {
         (_, None) => "is in no log".to_owned(),
         (WriteOutcome::Uncommitted, Some(index)) => {
             format!("is still uncommitted, at index {index}")
@@ -119,7 +119,7 @@ fn describe_outcome(write: &LocalWrite) -> String {
         (WriteOutcome::Overwritten { .. }, _) => "was overwritten, never committed".to_owned(),
     };
     format!(
-        "The write “{}” at node {} {outcome}.",
+        "The write “{}” at node {} {status}.",
         write.text, write.node
     )
 }
@@ -129,7 +129,7 @@ pub fn unsuccessful_writes(run: &Scene<Raft>) -> impl Iterator<Item = String> {
     let writes = run.system.local_writes.newest_first().rev();
     let appended = writes.filter(|write| write.index().is_some());
     appended
-        .filter(|write| write.fate != WriteOutcome::Committed)
+        .filter(|write| write.outcome != WriteOutcome::Committed)
         .map(describe_outcome)
 }
 

@@ -25,7 +25,7 @@ pub struct LocalWrite {
     pub at: Time,
     pub node: NodeId,
     pub text: Label,
-    pub fate: WriteOutcome,
+    pub outcome: WriteOutcome,
     /// Its entry and its request number, once it is in a log.
     logged_as: Option<(EntryId, u32)>,
 }
@@ -48,7 +48,7 @@ impl LocalWrites {
             at,
             node,
             text,
-            fate: WriteOutcome::Uncommitted,
+            outcome: WriteOutcome::Uncommitted,
             logged_as: None,
         });
     }
@@ -62,15 +62,15 @@ impl LocalWrites {
             return;
         }
         for index in 0..self.all.len() {
-            if self.all[index].fate != WriteOutcome::Uncommitted {
+            if self.all[index].outcome != WriteOutcome::Uncommitted {
                 continue;
             }
             if self.all[index].logged_as.is_none() {
                 self.all[index].logged_as = self.find(&self.all[index], world);
             }
             let write = &mut self.all[index];
-            write.fate = write.outcome_in(world);
-            self.undecided -= usize::from(write.fate != WriteOutcome::Uncommitted);
+            write.outcome = write.outcome_in(world);
+            self.undecided -= usize::from(write.outcome != WriteOutcome::Uncommitted);
         }
     }
 

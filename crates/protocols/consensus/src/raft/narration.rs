@@ -31,8 +31,8 @@ pub(super) fn latest_events(run: &Scene<Raft>, count: usize) -> Events {
 
 fn lost_writes(run: &Scene<Raft>) -> Events {
     let writes = run.system.local_writes.newest_first();
-    let lost_writes = writes.filter_map(|write| {
-        let WriteOutcome::Overwritten { at, .. } = write.fate else {
+    let losses = writes.filter_map(|write| {
+        let WriteOutcome::Overwritten { at, .. } = write.outcome else {
             return None;
         };
         let text = shortened(&write.text, MAX_QUOTE_CHARS);
@@ -40,7 +40,7 @@ fn lost_writes(run: &Scene<Raft>) -> Events {
         let sentence = format!("Node {node}'s uncommitted “{text}” is overwritten and lost.");
         Some((at, sentence))
     });
-    lost_writes.collect()
+    losses.collect()
 }
 
 fn commits(run: &Scene<Raft>, count: usize) -> Events {

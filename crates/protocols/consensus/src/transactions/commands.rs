@@ -1,7 +1,7 @@
 //! The commands that run a transaction.
 
 use super::bank::{Account, Accounts, Request};
-use super::process::{Node, Order, Settings};
+use super::process::{Node, NodeCommand, Settings};
 use super::{Transactions, coordinators};
 use faultline_runtime::commands::Words;
 use faultline_runtime::text::excerpt;
@@ -41,7 +41,7 @@ const COINS_MAX: i64 = 1_000_000;
 const RATE_MAX: f64 = 20.0;
 
 pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
-    let names = Names(settings.accounts().collect());
+    let names = AccountNames(settings.accounts().collect());
     let request = match words.verb() {
         "get" => names.get(words),
         "put" => names.put(words),
@@ -59,7 +59,7 @@ pub fn read(words: &Words, settings: &Settings) -> ReadCommand<Transactions> {
             let free = free.ok_or_else(|| CommandError("no coordinator is up".into()))?;
             run.ask(
                 free,
-                Order::Run {
+                NodeCommand::Run {
                     request: request.clone(),
                 },
             )
@@ -75,15 +75,15 @@ fn set_interval(run: &mut Scene<Transactions>, interval: Span) -> Result<(), Com
     let sentence = live::clients_send(run.config().coordinators, interval, true);
     run.system.journal.tell(run.world.now(), sentence);
     for coordinator in coordinators(run) {
-        run.world.command(coordinator, Order::Rate);
+        run.world.command(coordinator, NodeCommand::Rate);
     }
     Ok(())
 }
 
 /// The accounts that a command can name.
-struct Names(Vec<Account>);
+struct AccountNames(Vec<Account>);
 
-impl Names {
+impl AccountNames {
     fn get(&self, words: &Words) -> Result<Request, CommandError> {
         let named = self.read(words.rest().split_whitespace())?;
         let accounts = if named.is_empty() {

@@ -9,7 +9,7 @@ use faultline_runtime::traffic::live::NEVER;
 use faultline_sim::{NodeId, Outbox, Span, Time, TimerId};
 
 use super::bank::{Account, Accounts, Balance, Balances, Request};
-use super::process::{Id, Line, Node, Obstacle, Settings, Timer};
+use super::process::{AbortReason, Id, Line, Node, Settings, Timer};
 
 /// The most requests that can be queued. Further ones are dropped.
 const QUEUE_MAX: usize = 100;
@@ -157,9 +157,9 @@ impl Coordinator {
     }
 
     /// Queues an aborted request for a retry, unless that is pointless, and backs off at random.
-    pub(super) fn finish_aborted(&mut self, attempt: Attempt, why: Obstacle, out: &mut Out) {
+    pub(super) fn finish_aborted(&mut self, attempt: Attempt, reason: AbortReason, out: &mut Out) {
         out.count("aborts", 1);
-        if why != Obstacle::Funds {
+        if reason != AbortReason::Funds {
             self.queue.push_front(attempt.pending);
         }
         let backoff_max = out.config().timeout.scaled(0.5);

@@ -8,23 +8,23 @@ use super::process::{Crash, Node};
 use super::{Transactions, leader, shard};
 
 /// The earliest time of the crash, which lets some transactions succeed first.
-const NOT_BEFORE: Time = Time::from_secs(3);
+const EARLIEST_CRASH: Time = Time::from_secs(3);
 /// The search for the moment gives up after this many events.
 const EVENTS_MAX: u64 = 100_000;
 
 /// The time and node of the crash that the settings ask for. Runs are deterministic, so this finds
 /// the moment by running a copy of the world ahead.
-pub fn moment(world: &World<Node>) -> Option<(Time, NodeId)> {
+pub fn find_time_and_node(world: &World<Node>) -> Option<(Time, NodeId)> {
     if world.config().crash == Crash::None {
         return None;
     }
-    let mut ahead = world.clone();
+    let mut lookahead = world.clone();
     for _ in 0..EVENTS_MAX {
-        let before = ahead.now();
-        ahead.step();
-        if let Some(victim) = victim(&ahead).filter(|_| ahead.now() > NOT_BEFORE) {
-            let is_before = matches!(ahead.config().crash, Crash::CoordinatorBeforePrepare);
-            return Some((if is_before { before } else { ahead.now() }, victim));
+        let before = lookahead.now();
+        lookahead.step();
+        if let Some(victim) = victim(&lookahead).filter(|_| lookahead.now() > EARLIEST_CRASH) {
+            let is_before = matches!(lookahead.config().crash, Crash::CoordinatorBeforePrepare);
+            return Some((if is_before { before } else { lookahead.now() }, victim));
         }
     }
     None
@@ -37,22 +37,22 @@ fn victim(world: &World<Node>) -> Option<NodeId> {
     let Node::Coordinator(node) = world.node(coordinator) else {
         return None;
     };
-    let open = node.attempt.as_ref()?;
-    let shards = open.participants(world.config());
-    if shards.len() < 2 || !matches!(open.pending.request, Request::Transfer(..)) {
+    let attempt = node.attempt.as_ref()?;
+    let shards = attempt.participants(world.config());
+    if shards.len() < 2 || !matches!(attempt.pending.request, Request::Transfer(..)) {
         return None;
     }
     let is_prepared = |number: &u32| {
         shard(world, *number)
             .prepared()
-            .any(|prepared| prepared.id == open.id)
+            .any(|prepared| prepared.id == attempt.id)
     };
     let prepared = shards.iter().filter(|number| is_prepared(number)).count();
     let is_decided = world
         .disk(coordinator)
         .commit_records
         .iter()
-        .any(|decision| decision.id == open.id);
+        .any(|decision| decision.id == attempt.id);
     let participant = leader(world, shards[1]);
     match world.config().crash {
         Crash::None => None,

@@ -27,12 +27,12 @@ impl Display for Version {
 
 /// A replica's copy of the shard's state.
 #[derive(Clone, Debug, Default)]
-pub struct Copy {
+pub struct ShardCopy {
     pub version: Version,
     pub shard: Shard,
 }
 
-impl Display for Copy {
+impl Display for ShardCopy {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.version)
     }
@@ -44,7 +44,7 @@ pub enum Role {
     /// Follows this leader, if one is known.
     Follower(Option<NodeId>),
     /// Runs a view change: the replicas that have replied, and the newest state among them.
-    Candidate(Vec<NodeId>, Copy),
+    Candidate(Vec<NodeId>, ShardCopy),
     /// Leads, and tracks the sequence number that each other replica has acknowledged.
     Leader(Vec<(NodeId, u32)>),
 }
@@ -172,9 +172,9 @@ impl Replica {
         let Role::Leader(acknowledged) = &self.role else {
             return;
         };
-        let own = out.disk().copy.version.number;
+        let leader_number = out.disk().copy.version.number;
         let mut numbers: Vec<u32> = acknowledged.iter().map(|(_, number)| *number).collect();
-        numbers.push(own);
+        numbers.push(leader_number);
         numbers.sort_unstable_by(|a, b| b.cmp(a));
         let replicated = numbers.get(Self::majority(out) - 1).copied().unwrap_or(0);
         while self
@@ -188,7 +188,7 @@ impl Replica {
     }
 
     /// Stores a leader's state and follows that leader, unless a newer view has begun.
-    fn on_hold(&mut self, from: NodeId, copy: Copy, out: &mut Out) {
+    fn on_hold(&mut self, from: NodeId, copy: ShardCopy, out: &mut Out) {
         let Version { view, .. } = copy.version;
         if view >= out.disk().view {
             if copy.version > out.disk().copy.version {
@@ -230,9 +230,9 @@ impl Replica {
     fn start_view_change(&mut self, out: &mut Out) {
         let group: Vec<NodeId> = out.config().group(self.shard).collect();
         let next = out.disk().view + 1;
-        let is_own = |view: &u32| group[*view as usize % group.len()] == out.me();
+        let is_assigned_to_me = |view: &u32| group[*view as usize % group.len()] == out.me();
         let view = (next..)
-            .find(is_own)
+            .find(is_assigned_to_me)
             .expect("every replica owns some views");
         out.write_disk(|disk| disk.view = view);
         self.role = Role::Candidate(vec![out.me()], out.disk().copy.clone());
@@ -250,7 +250,7 @@ impl Replica {
         }
     }
 
-    fn on_follow(&mut self, from: NodeId, view: u32, copy: Copy, out: &mut Out) {
+    fn on_follow(&mut self, from: NodeId, view: u32, copy: ShardCopy, out: &mut Out) {
         if let Role::Candidate(answered, newest) = &mut self.role
             && view == out.disk().view
             && !answered.contains(&from)
@@ -274,7 +274,7 @@ impl Replica {
         }
         let view = out.disk().view;
         let number = newest.version.number + 1;
-        let copy = Copy {
+        let copy = ShardCopy {
             version: Version { view, number },
             shard: newest.shard.clone(),
         };

@@ -25,18 +25,18 @@ pub struct History {
     /// Each account's value after all transactions, as long as their order explains every read.
     serial: Option<Vec<(String, String)>>,
     /// The cached result of the search, until the history next changes.
-    searched: OnceCell<Option<bool>>,
+    search_result: OnceCell<Option<bool>>,
 }
 
 impl History {
     /// A history that starts with the transaction that sets the initial balances.
-    pub fn new(opening: Transaction) -> Self {
+    pub fn new(initial: Transaction) -> Self {
         let mut history = Self {
             all: Vec::new(),
             serial: Some(Vec::new()),
-            searched: OnceCell::new(),
+            search_result: OnceCell::new(),
         };
-        history.decide(Id::START, &Rc::new(opening));
+        history.decide(Id::START, &Rc::new(initial));
         history
     }
 
@@ -47,7 +47,7 @@ impl History {
                 .serial
                 .take()
                 .and_then(|balances| apply(balances, record));
-            self.searched.take();
+            self.search_result.take();
         }
     }
 
@@ -56,7 +56,7 @@ impl History {
             let record = Rc::make_mut(record);
             record.outcome = Outcome::Committed;
             record.end = Some(now.as_nanos());
-            self.searched.take();
+            self.search_result.take();
         }
     }
 
@@ -72,7 +72,7 @@ impl History {
     pub fn is_serializable(&self) -> Option<bool> {
         match self.serial {
             Some(_) => Some(true),
-            None => *self.searched.get_or_init(|| self.search()),
+            None => *self.search_result.get_or_init(|| self.search()),
         }
     }
 

@@ -1,4 +1,4 @@
-//! Balances, locks and outcomes over time.
+//! Records balances, locks and outcomes over time, for the charts and the narration.
 
 use faultline_runtime::{Curve, States};
 use faultline_sim::{NodeId, World};
@@ -9,11 +9,11 @@ use super::{coins, shard, totals};
 
 /// The most accounts that are followed in detail. With more, a chart line for each balance and a
 /// sentence for each lock would be too much.
-const FOLLOWED: usize = 2;
+const MAX_DETAILED_ACCOUNTS: usize = 2;
 
 /// Whether each account is followed in detail.
 pub fn is_small(settings: &Settings) -> bool {
-    settings.accounts as usize <= FOLLOWED
+    settings.accounts as usize <= MAX_DETAILED_ACCOUNTS
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -30,7 +30,7 @@ pub struct Ledger {
     /// A row for each account.
     pub locks: States<Lock>,
     /// The committed balances of a [small](is_small) bank, and their sum.
-    pub balances: [Curve; FOLLOWED],
+    pub balances: [Curve; MAX_DETAILED_ACCOUNTS],
     pub total: Curve,
     pub commits: Curve,
     pub aborts: Curve,

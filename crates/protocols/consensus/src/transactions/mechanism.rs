@@ -1,5 +1,5 @@
-//! Transactions at work: coordinators above, and beneath them shards with their accounts and locks.
-//! A transaction and its locks have the colour of its coordinator.
+//! Draws the transactions: coordinators above, and beneath them shards with their accounts and
+//! locks. A transaction and its locks have the colour of its coordinator.
 
 mod cluster;
 mod paint;
@@ -65,8 +65,8 @@ pub(super) fn diagram(run: &Scene<Transactions>) -> Mechanism {
     })
 }
 
-/// A coordinator's memory, unless it has crashed.
-fn memory(run: &Scene<Transactions>, id: NodeId) -> Option<&Coordinator> {
+/// A coordinator's volatile state, unless it has crashed.
+fn volatile_state(run: &Scene<Transactions>, id: NodeId) -> Option<&Coordinator> {
     match run.node(id) {
         Node::Coordinator(coordinator) if !run.is_down(id) => Some(coordinator),
         _ => None,
@@ -75,13 +75,13 @@ fn memory(run: &Scene<Transactions>, id: NodeId) -> Option<&Coordinator> {
 
 /// The account that a coordinator's transaction waits for, and the coordinator that has locked it.
 fn awaited_lock(run: &Scene<Transactions>, id: NodeId) -> Option<(Account, NodeId)> {
-    let own = memory(run, id)?.attempt.as_ref()?.id;
+    let attempt_id = volatile_state(run, id)?.attempt.as_ref()?.id;
     shards(run)
         .find_map(|shard| {
             let waiting = shard
                 .open
                 .iter()
-                .find(|transaction| transaction.id == own && !transaction.is_prepared)?;
+                .find(|transaction| transaction.id == attempt_id && !transaction.is_prepared)?;
             shard.prepared().find_map(|holder| {
                 let shared = |account: &&Account| waiting.accounts.contains(account);
                 Some((*holder.accounts.iter().find(shared)?, holder.id))
@@ -96,7 +96,7 @@ fn is_deadlocked(run: &Scene<Transactions>, id: NodeId) -> bool {
         let (account, holder) = awaited_lock(run, *from)?;
         // Follow a wait only if the lock belongs to the holder's current transaction. The lock of a
         // finished transaction will be released anyway, so it is not part of a deadlock.
-        let open = memory(run, holder)?.attempt.as_ref()?.id;
+        let open = volatile_state(run, holder)?.attempt.as_ref()?.id;
         let mut prepared = shard(run, account.shard(run.config().shards)).prepared();
         let holds = prepared
             .any(|transaction| transaction.id == open && transaction.accounts.contains(&account));
@@ -109,16 +109,16 @@ fn is_deadlocked(run: &Scene<Transactions>, id: NodeId) -> bool {
 }
 
 fn coordinator_view(run: &Scene<Transactions>, id: NodeId) -> CoordinatorView {
-    let memory = memory(run, id);
+    let volatile_state = volatile_state(run, id);
     let decisions = &run.disk(id).commit_records;
-    let open = memory.and_then(|coordinator| coordinator.attempt.as_ref());
+    let open = volatile_state.and_then(|coordinator| coordinator.attempt.as_ref());
     let is_deadlocked = is_deadlocked(run, id);
-    let fixed = |wordings: [&str; 3]| wordings.map(str::to_owned);
-    let status = match (memory, open, awaited_lock(run, id)) {
+    let owned = |wordings: [&str; 3]| wordings.map(str::to_owned);
+    let status = match (volatile_state, open, awaited_lock(run, id)) {
         (None, ..) if decisions.is_empty() => {
-            fixed(["no decision in its log", "no decision", "empty log"])
+            owned(["no decision in its log", "no decision", "empty log"])
         }
-        (None, ..) => fixed(["Commit is in its log", "Commit logged", "logged"]),
+        (None, ..) => owned(["Commit is in its log", "Commit logged", "logged"]),
         (_, _, Some((account, holder))) => {
             let holder = coordinator_name(holder);
             let (long, short) = (
@@ -140,14 +140,14 @@ fn coordinator_view(run: &Scene<Transactions>, id: NodeId) -> CoordinatorView {
             }
         }
         (_, Some(open), _) if decisions.iter().any(|decision| decision.id == open.id) => {
-            fixed(["all voted Yes: logs Commit", "logs Commit", "logging"])
+            owned(["all voted Yes: logs Commit", "logs Commit", "logging"])
         }
-        (_, Some(_), _) => fixed(["Phase 1: collects votes", "collects votes", "Phase 1"]),
-        (Some(memory), ..) if !memory.queue.is_empty() => {
-            fixed(["aborted and will retry", "will retry", "will retry"])
+        (_, Some(_), _) => owned(["Phase 1: collects votes", "collects votes", "Phase 1"]),
+        (Some(volatile_state), ..) if !volatile_state.queue.is_empty() => {
+            owned(["aborted and will retry", "will retry", "will retry"])
         }
         _ if !decisions.is_empty() => {
-            fixed(["Phase 2: Commit, awaits Acks", "Phase 2: Commit", "Phase 2"])
+            owned(["Phase 2: Commit, awaits Acks", "Phase 2: Commit", "Phase 2"])
         }
         (
             Some(Coordinator {
@@ -160,9 +160,9 @@ fn coordinator_view(run: &Scene<Transactions>, id: NodeId) -> CoordinatorView {
             format!("read {sum} coins"),
             "idle".into(),
         ],
-        _ => fixed(["idle"; 3]),
+        _ => owned(["idle"; 3]),
     };
-    let retried = || memory?.queue.front();
+    let retried = || volatile_state?.queue.front();
     let votes = open.map(|open| {
         let has_voted = |shard| (shard, open.has_voted(shard));
         open.participants(run.config())
@@ -174,7 +174,7 @@ fn coordinator_view(run: &Scene<Transactions>, id: NodeId) -> CoordinatorView {
         request: (open.map(|open| &open.pending).or_else(retried))
             .map(|pending| wordings(&pending.request)),
         status,
-        is_stuck: is_deadlocked || memory.is_none(),
+        is_stuck: is_deadlocked || volatile_state.is_none(),
         votes: votes.unwrap_or_default(),
     }
 }
@@ -183,8 +183,8 @@ fn wordings(request: &Request) -> Wordings {
     let names = listed(request.accounts(), "and");
     match request {
         Request::Get(accounts) if accounts.0.len() > 2 => {
-            let some = format!("Read {} accounts", accounts.0.len());
-            [some.clone(), some, "Read".into()]
+            let count_label = format!("Read {} accounts", accounts.0.len());
+            [count_label.clone(), count_label, "Read".into()]
         }
         Request::Get(_) => [
             format!("Read {names}"),
@@ -209,7 +209,7 @@ fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
     let shard = shard(run, number);
     let has_locks = run.config().without != super::Without::Locks;
     let accounts = shard.held.iter().map(|(account, balance)| {
-        let wanting = |is_prepared: bool| {
+        let find_coordinator = |is_prepared: bool| {
             let mut all = shard
                 .open
                 .iter()
@@ -221,8 +221,8 @@ fn shard_view(run: &Scene<Transactions>, number: u32) -> ShardView {
             account: *account,
             balance: balance.coins,
             decided: coins(run, *account),
-            holder: wanting(true).filter(|_| has_locks),
-            waiter: wanting(false),
+            holder: find_coordinator(true).filter(|_| has_locks),
+            waiter: find_coordinator(false),
         }
     });
     let (status, is_stuck) = match leader(run, number) {

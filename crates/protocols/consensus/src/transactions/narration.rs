@@ -7,7 +7,7 @@ use faultline_sim::NodeId;
 use super::Transactions;
 use super::bank::{Account, Request};
 use super::ledger::{Lock, is_small};
-use super::process::{Id, Line, Obstacle};
+use super::process::{AbortReason, Id, Line};
 use crate::past::Events;
 
 pub(super) fn latest_events(run: &Scene<Transactions>, count: usize) -> Events {
@@ -25,14 +25,14 @@ fn sentence(run: &Scene<Transactions>, node: NodeId, line: &Line) -> Option<Stri
     let name = run.name(node);
     let title = run.title(node);
     Some(match line {
-        Line::Began { request, .. } => format!("{name} starts a {}.", noun(request)),
+        Line::Began { request, .. } => format!("{name} starts a {}.", describe_request(request)),
         Line::Decided { id, .. } => format!("{name} commits the {}.", request_of(run, *id)),
         Line::Answered { .. } => return None,
         Line::Aborted { why, .. } => {
             let why = match why {
-                Obstacle::Silence => "a shard has not voted in time",
-                Obstacle::Lock => "an older transaction holds a lock",
-                Obstacle::Funds => "the balance is too low",
+                AbortReason::Silence => "a shard has not voted in time",
+                AbortReason::Lock => "an older transaction holds a lock",
+                AbortReason::Funds => "the balance is too low",
             };
             format!("{name} aborts, because {why}.")
         }
@@ -46,15 +46,15 @@ fn sentence(run: &Scene<Transactions>, node: NodeId, line: &Line) -> Option<Stri
     })
 }
 
-fn request_of(run: &Scene<Transactions>, wanted: Id) -> String {
+fn request_of(run: &Scene<Transactions>, target_id: Id) -> String {
     let found = run.log().rev().find_map(|(.., line)| match line {
-        Line::Began { id, request } if *id == wanted => Some(noun(request)),
+        Line::Began { id, request } if *id == target_id => Some(describe_request(request)),
         _ => None,
     });
     found.unwrap_or_else(|| "transaction".into())
 }
 
-fn noun(request: &Request) -> String {
+fn describe_request(request: &Request) -> String {
     let accounts = match &*request.accounts() {
         [only] => format!("{only}'s account"),
         all => format!("{} accounts", all.len()),

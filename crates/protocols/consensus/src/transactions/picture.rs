@@ -15,12 +15,12 @@ use super::{Transactions, blocked, coordinators, mechanism, totals};
 use crate::past::lane;
 
 /// The least and the most time that the chart shows, in seconds.
-const SHOWN: std::ops::RangeInclusive<f64> = 8.0..=30.0;
+const CHART_SPAN_SECS: std::ops::RangeInclusive<f64> = 8.0..=30.0;
 /// How high the chart's axis reaches, so that the line for the total of two accounts stays below
 /// the fault labels.
-const HEADROOM: f64 = 250.0;
+const AXIS_MAX_COINS: f64 = 250.0;
 /// Colours that no coordinator has.
-const ACCOUNTS: [Tone; 2] = [Tone::Series(4), Tone::Series(5)];
+const ACCOUNT_TONES: [Tone; 2] = [Tone::Series(4), Tone::Series(5)];
 
 pub(super) fn view(run: &Scene<Transactions>) -> View {
     View {
@@ -45,36 +45,36 @@ fn legend(run: &Scene<Transactions>) -> Block {
 
 /// The money lost or created, or else how long shards have been blocked, or else the total.
 fn headline(run: &Scene<Transactions>) -> Block {
-    let [held, expected] = totals(run);
-    if held != expected {
-        let words = if held < expected {
+    let [actual, expected] = totals(run);
+    if actual != expected {
+        let caption = if actual < expected {
             "have been lost"
         } else {
             "have been created"
         };
-        return figure(format!("{} coins", held.abs_diff(expected)))
+        return figure(format!("{} coins", actual.abs_diff(expected)))
             .tone(Tone::Bad)
-            .and(words);
+            .and(caption);
     }
-    let mut silent: Vec<Label> = blocked(run)
+    let mut down_coordinators: Vec<Label> = blocked(run)
         .map(|id| coordinator_name(id.by).into())
         .collect();
-    silent.dedup();
+    down_coordinators.dedup();
     if let Some(waited) = run
         .system
         .blocked
         .span(run.now())
-        .filter(|_| !silent.is_empty())
+        .filter(|_| !down_coordinators.is_empty())
     {
-        let silent = match &silent[..] {
+        let down_coordinators = match &down_coordinators[..] {
             [only] => format!("coordinator {only}"),
-            _ => format!("coordinators {}", listed(silent, "and")),
+            _ => format!("coordinators {}", listed(down_coordinators, "and")),
         };
         return figure(seconds(waited))
             .tone(Tone::Bad)
-            .and(format!("blocked, waiting for\n{silent}"));
+            .and(format!("blocked, waiting for\n{down_coordinators}"));
     }
-    figure(format!("{held} coins")).and("in total:\nmoney is conserved")
+    figure(format!("{actual} coins")).and("in total:\nmoney is conserved")
 }
 
 /// The fullest chart that fits, above the totals that coordinators have read.
@@ -93,7 +93,7 @@ fn stage(run: &Scene<Transactions>) -> Picture {
     } else {
         text(format!("{} coins", reads.join(", "))).strong()
     };
-    let locks = run.time_chart(Axis::new("Locks on each account", ""), SHOWN);
+    let locks = run.time_chart(Axis::new("Locks on each account", ""), CHART_SPAN_SECS);
     let lines = lines(run);
     let charts = [
         with_locks(run, lines.clone()),
@@ -110,18 +110,22 @@ fn lines(run: &Scene<Transactions>) -> Chart {
         return run
             .time_chart(
                 Axis::new("Transactions so far", "").whole().including(4.0),
-                SHOWN,
+                CHART_SPAN_SECS,
             )
             .line(line("Aborted", Tone::Bad, &ledger.aborts))
             .line(line("Committed", Tone::Ink, &ledger.commits));
     }
     let total = run
         .time_chart(
-            Axis::new("Committed balances", "coins").including(HEADROOM),
-            SHOWN,
+            Axis::new("Committed balances", "coins").including(AXIS_MAX_COINS),
+            CHART_SPAN_SECS,
         )
         .line(line("Total", Tone::Ink, &ledger.total));
-    let accounts = run.config().accounts().zip(ACCOUNTS).zip(&ledger.balances);
+    let accounts = run
+        .config()
+        .accounts()
+        .zip(ACCOUNT_TONES)
+        .zip(&ledger.balances);
     accounts.fold(total, |chart, ((account, tone), curve)| {
         chart.line(line(account.name(), tone, curve))
     })

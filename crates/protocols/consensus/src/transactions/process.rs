@@ -9,7 +9,7 @@ use faultline_sim::{NodeId, Outbox, Process, Span, Time};
 
 use super::bank::{Account, Accounts, Balances, Request};
 use super::coordinator::Coordinator;
-use super::group::{Copy, Replica, Version};
+use super::group::{Replica, ShardCopy, Version};
 use super::shard::Vote;
 use super::two_phase_commit::CommitRecord;
 
@@ -164,13 +164,13 @@ pub enum Message {
     #[payload(label = "Ask")]
     Inquiry { id: Id, shard: u32 },
     /// The leader's state, which also serves as its heartbeat.
-    Hold { copy: Copy },
+    Hold { copy: ShardCopy },
     /// Acknowledges a version, or informs a stale leader of a newer view.
     Holds { version: Version },
     /// Starts a view change, and asks for each replica's state.
     Lead { view: u32 },
     /// A replica's reply to `Lead`, with its state.
-    Follow { view: u32, copy: Copy },
+    Follow { view: u32, copy: ShardCopy },
 }
 
 /// The timers of coordinators and replicas.
@@ -194,7 +194,7 @@ pub enum Timer {
 
 /// A user's command to a coordinator.
 #[derive(Clone, Debug, Payload)]
-pub enum Order {
+pub enum NodeCommand {
     /// Run a transaction. The label is part of a run's fingerprint.
     #[payload(label = "Order")]
     Run { request: Request },
@@ -208,7 +208,7 @@ pub enum Line {
     /// A coordinator starts an attempt.
     Began { id: Id, request: Request },
     /// A coordinator aborts an attempt.
-    Aborted { id: Id, why: Obstacle },
+    Aborted { id: Id, why: AbortReason },
     /// A restarted coordinator finds a commit record on its disk.
     Recovered { id: Id },
     /// A prepared shard asks for the decision.
@@ -229,9 +229,9 @@ impl Display for Line {
             Self::Began { id, request } => write!(f, "{id}: {request}"),
             Self::Aborted { id, why } => {
                 let why = match why {
-                    Obstacle::Silence => "not all shards answer",
-                    Obstacle::Lock => "an older one has the lock",
-                    Obstacle::Funds => "there is too little",
+                    AbortReason::Silence => "not all shards answer",
+                    AbortReason::Lock => "an older one has the lock",
+                    AbortReason::Funds => "there is too little",
                 };
                 write!(f, "{id}: aborts, {why}")
             }
@@ -251,7 +251,7 @@ impl Display for Line {
 
 /// Why a coordinator aborts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Obstacle {
+pub enum AbortReason {
     /// A shard has not voted in time.
     Silence,
     /// An older transaction holds a lock.
@@ -269,7 +269,7 @@ pub struct Disk {
     pub paid_in: i64,
     /// The newest view that this replica has seen, including one whose view change is unfinished.
     pub view: u32,
-    pub copy: Copy,
+    pub copy: ShardCopy,
 }
 
 #[derive(Clone, Debug)]
@@ -283,7 +283,7 @@ impl Process for Node {
     type Message = Message;
     type Timer = Timer;
     type Disk = Disk;
-    type Command = Order;
+    type Command = NodeCommand;
     type Line = Line;
 
     fn boot(settings: &Settings, id: NodeId) -> Self {
@@ -314,11 +314,11 @@ impl Process for Node {
         }
     }
 
-    fn on_command(&mut self, order: Order, out: &mut Outbox<'_, Self>) {
+    fn on_command(&mut self, command: NodeCommand, out: &mut Outbox<'_, Self>) {
         if let Self::Coordinator(coordinator) = self {
-            match order {
-                Order::Run { request } => coordinator.submit(request, out),
-                Order::Rate => coordinator.schedule_request(out),
+            match command {
+                NodeCommand::Run { request } => coordinator.submit(request, out),
+                NodeCommand::Rate => coordinator.schedule_request(out),
             }
         }
     }

@@ -19,7 +19,7 @@ pub enum Vote {
 impl Display for Vote {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Yes(held) => write!(f, "yes: {held}"),
+            Self::Yes(balances) => write!(f, "yes: {balances}"),
             Self::No => f.write_str("no: an older one has the lock"),
         }
     }
@@ -39,6 +39,7 @@ pub struct Open {
 /// The state that is replicated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Shard {
+    /// The accounts that this shard stores, with their balances.
     pub held: Vec<(Account, Balance)>,
     /// The transactions that hold or await locks, in order of arrival.
     pub open: Vec<Open>,
@@ -48,13 +49,13 @@ pub struct Shard {
 
 impl Shard {
     pub fn new(shard: u32, settings: &Settings) -> Self {
-        let own = settings
+        let local_accounts = settings
             .accounts()
             .filter(|account| account.shard(settings.shards) == shard);
         let coins = INITIAL_BALANCE;
         let by = Id::START;
         Self {
-            held: own
+            held: local_accounts
                 .map(|account| (account, Balance { coins, by }))
                 .collect(),
             ..Self::default()
@@ -71,7 +72,7 @@ impl Shard {
         let id = request.id;
         if let Some(open) = self.open.iter().find(|open| open.id == id) {
             // A duplicate request gets the same vote.
-            return open.is_prepared.then(|| self.yes(open));
+            return open.is_prepared.then(|| self.yes_vote(open));
         }
         if !self.record_if_new(id) {
             return None;
@@ -117,13 +118,13 @@ impl Shard {
         let open = self.open.iter_mut().find(|open| open.id == id)?;
         open.is_prepared = true;
         let open = open.clone();
-        Some(self.yes(&open))
+        Some(self.yes_vote(&open))
     }
 
-    fn yes(&self, open: &Open) -> Vote {
-        let held = self.held.iter();
-        let wanted = held.filter(|(account, _)| open.accounts.contains(account));
-        Vote::Yes(Balances(wanted.copied().collect()))
+    fn yes_vote(&self, open: &Open) -> Vote {
+        let balances = self.held.iter();
+        let requested = balances.filter(|(account, _)| open.accounts.contains(account));
+        Vote::Yes(Balances(requested.copied().collect()))
     }
 
     /// Ends a transaction: applies its writes, which are empty for an abort, and passes its locks

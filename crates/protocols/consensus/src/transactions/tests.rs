@@ -16,7 +16,7 @@ const K: NodeId = NodeId(0);
 const A: NodeId = NodeId(2);
 
 /// The steps at which a node can crash during a transfer.
-const STEPS: [&str; 6] = [
+const CRASH_POINTS: [&str; 6] = [
     "coordinator-before-prepare",
     "coordinator-after-prepare",
     "coordinator-after-decision",
@@ -39,7 +39,7 @@ fn stored_balances(lab: &Lab) -> [i64; 3] {
 
 /// Steps the run until a condition holds.
 #[track_caller]
-fn until(lab: &mut Lab, happened: impl Fn(&Scene<Transactions>) -> bool) {
+fn step_until(lab: &mut Lab, happened: impl Fn(&Scene<Transactions>) -> bool) {
     let end = lab.now() + Span::from_secs(30);
     while !happened(lab.scene::<Transactions>()) {
         assert!(lab.step() && lab.now() < end, "{}", replay(lab));
@@ -77,13 +77,13 @@ fn expect_safe(lab: &Lab) {
 
 /// P01: A and B vote Yes. C votes No, because an older transaction has locked Cleo's account.
 #[test]
-fn one_no_is_enough() {
+fn a_single_no_vote_aborts() {
     let mut lab = play::<Transactions>(MANUAL, "1s get Cleo", "1s", 1);
-    until(&mut lab, |run| prepared(run, &[2]));
+    step_until(&mut lab, |run| prepared(run, &[2]));
     command(&mut lab, "crash K");
     command(&mut lab, "put Ann=1 Ben=2 Cleo=3");
-    until(&mut lab, |run| prepared(run, &[0, 1]));
-    until(&mut lab, |run| {
+    step_until(&mut lab, |run| prepared(run, &[0, 1]));
+    step_until(&mut lab, |run| {
         run.counter("aborts") > 0 && !prepared(run, &[0]) && !prepared(run, &[1])
     });
     assert_eq!(
@@ -103,7 +103,7 @@ fn one_no_is_enough() {
 #[test]
 fn prepared_shards_block_without_the_coordinator() {
     let mut lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "1s", 1);
-    until(&mut lab, |run| prepared(run, &[0, 1]));
+    step_until(&mut lab, |run| prepared(run, &[0, 1]));
     command(&mut lab, "crash K");
     command(&mut lab, "transfer Ben Cleo 5");
     seek(&mut lab, "40s");
@@ -122,9 +122,9 @@ fn prepared_shards_block_without_the_coordinator() {
 
 /// P03: K crashes after logging the commit, before sending it. When K restarts, all shards commit.
 #[test]
-fn a_decision_on_the_disk_holds() {
+fn a_logged_commit_survives_a_coordinator_crash() {
     let mut lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "1s", 1);
-    until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
+    step_until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
     command(&mut lab, "crash K");
     seek(&mut lab, "40s");
     assert_eq!(stored_balances(&lab), [100; 3], "{}", replay(&lab));
@@ -138,12 +138,12 @@ fn a_decision_on_the_disk_holds() {
 /// writes.
 #[test]
 fn a_partly_applied_commit_is_never_read() {
-    let half = |set: &str| {
-        let set = format!("{MANUAL} {set}");
-        let mut lab = play::<Transactions>(&set, "1s transfer Ann Ben 30", "1s", 1);
-        until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
+    let play_partial_commit = |params: &str| {
+        let params = format!("{MANUAL} {params}");
+        let mut lab = play::<Transactions>(&params, "1s transfer Ann Ben 30", "1s", 1);
+        step_until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
         command(&mut lab, "cut K>B");
-        until(&mut lab, |run| !prepared(run, &[0]));
+        step_until(&mut lab, |run| !prepared(run, &[0]));
         assert_eq!(stored_balances(&lab), [70, 100, 100]);
         // Crash K, so that L runs the read.
         command(&mut lab, "crash K");
@@ -151,7 +151,7 @@ fn a_partly_applied_commit_is_never_read() {
         seek(&mut lab, "20s");
         lab
     };
-    let mut lab = half("");
+    let mut lab = play_partial_commit("");
     assert_eq!(
         number(&lab, "commits"),
         1.0,
@@ -164,7 +164,7 @@ fn a_partly_applied_commit_is_never_read() {
     assert_eq!(number(&lab, "commits"), 2.0, "{}", replay(&lab));
     expect_safe(&lab);
     // Without locks the reader misses 30 coins.
-    let lab = half("without=locks");
+    let lab = play_partial_commit("without=locks");
     assert_eq!(
         numbers(&lab, ["commits", "serializable"]),
         [2.0, 0.0],
@@ -176,12 +176,12 @@ fn a_partly_applied_commit_is_never_read() {
 /// P05: a prepared shard that hears no decision asks K, and does not decide alone.
 #[test]
 fn a_shard_in_doubt_asks_for_the_decision() {
-    for (set, conserved) in [
+    for (params, conserved) in [
         (MANUAL.to_owned(), 1.0),
         (format!("{MANUAL} without=waiting"), 0.0),
     ] {
-        let mut lab = play::<Transactions>(&set, "1s transfer Ann Ben 30", "1s", 1);
-        until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
+        let mut lab = play::<Transactions>(&params, "1s transfer Ann Ben 30", "1s", 1);
+        step_until(&mut lab, |run| !run.disk(K).commit_records.is_empty());
         command(&mut lab, "cut K>B");
         seek(&mut lab, "10s");
         assert_eq!(stored_balances(&lab), [70, 100, 100], "{}", replay(&lab));
@@ -216,7 +216,7 @@ fn an_old_request_is_refused() {
     assert_eq!(world.disk(A).copy.shard.open, []);
     // The same with a delay: the first `Prepare` arrives only after its retry has committed.
     lab = play::<Transactions>(MANUAL, "1s transfer Ann Ben 30", "1s", 1);
-    until(&mut lab, |run| run.in_flight().any(|flight| flight.to == A));
+    step_until(&mut lab, |run| run.in_flight().any(|flight| flight.to == A));
     let first = lab.trace(0, 100_000).into_iter().rev();
     let first = first
         .filter(|entry| entry.peer.as_deref() == Some("A"))
@@ -238,10 +238,10 @@ fn an_old_request_is_refused() {
 #[test]
 fn a_crash_at_any_step_loses_no_money() {
     for seed in seeds(20, 300) {
-        for step in STEPS {
+        for step in CRASH_POINTS {
             for copies in [1, 3] {
-                let set = format!("crash={step} copies={copies}");
-                let lab = play::<Transactions>(&set, "", "20s", seed);
+                let params = format!("crash={step} copies={copies}");
+                let lab = play::<Transactions>(&params, "", "20s", seed);
                 expect_safe(&lab);
                 let [commits, prepared] = numbers(&lab, ["commits", "blocked"]);
                 assert!(
@@ -274,11 +274,12 @@ fn a_shard_survives_the_crash_of_one_replica() {
         let mut doomed = Vec::new();
         for (at, _, line) in alone.scene::<Transactions>().log_after(0) {
             let line = line.to_string();
-            let (id, what) = line.split_once(": ").unwrap_or_default();
-            if *at >= Time::from_secs(3) && (what.contains("Ann") || what.contains("Dan")) {
+            let (id, event) = line.split_once(": ").unwrap_or_default();
+            if *at >= Time::from_secs(3) && (event.contains("Ann") || event.contains("Dan")) {
                 doomed.push(id.to_owned());
             }
-            let commits = what.contains("commit") && doomed.iter().any(|doomed_id| doomed_id == id);
+            let commits =
+                event.contains("commit") && doomed.iter().any(|doomed_id| doomed_id == id);
             assert!(!commits, "{line}: {}", replay(&alone));
         }
         let aborts = number(&alone, "aborts");
@@ -290,25 +291,25 @@ fn a_shard_survives_the_crash_of_one_replica() {
 #[test]
 fn wait_die_prevents_deadlock() {
     let crossing = "1s transfer Ann Ben 10; 1s transfer Ben Ann 10";
-    let crosses = |set: &str, seed| {
-        let set = format!("{MANUAL} timeout=10s {set}");
-        let mut lab = play::<Transactions>(&set, crossing, "9s", seed);
+    let commits_after_crossing = |params: &str, seed| {
+        let params = format!("{MANUAL} timeout=10s {params}");
+        let mut lab = play::<Transactions>(&params, crossing, "9s", seed);
         let commits = number(&lab, "commits");
         seek(&mut lab, "50s");
         expect_safe(&lab);
         commits
     };
-    let all = |set: &str| {
+    let min_commits = |params: &str| {
         seeds(20, 200)
-            .map(|seed| crosses(set, seed))
+            .map(|seed| commits_after_crossing(params, seed))
             .fold(2.0, f64::min)
     };
-    assert_eq!(all(""), 2.0);
-    assert_eq!(all("without=wait-die"), 0.0, "some seed deadlocks");
+    assert_eq!(min_commits(""), 2.0);
+    assert_eq!(min_commits("without=wait-die"), 0.0, "some seed deadlocks");
 }
 
 /// Random faults, all repaired at `until`.
-fn faults(seed: u64, until: Time) -> Vec<(Time, String)> {
+fn random_faults(seed: u64, until: Time) -> Vec<(Time, String)> {
     const NAMES: [&str; 11] = [
         "K", "L", "A1", "A2", "A3", "B1", "B2", "B3", "C1", "C2", "C3",
     ];
@@ -340,7 +341,7 @@ fn faults(seed: u64, until: Time) -> Vec<(Time, String)> {
 fn transactions_are_atomic_under_random_faults() {
     for seed in seeds(60, 1_000) {
         let mut lab = play::<Transactions>("every=300ms", "", "0s", seed);
-        for (at, text) in faults(seed, Time::from_secs(30)) {
+        for (at, text) in random_faults(seed, Time::from_secs(30)) {
             lab.insert(at, &text)
                 .unwrap_or_else(|error| panic!("{text}: {error}"));
         }
@@ -392,18 +393,22 @@ fn the_mechanism_shows_a_lock_that_outlasts_its_coordinator() {
 fn the_mechanism_finds_a_deadlock_only_without_wait_die() {
     let commands = "1s transfer Ann Ben 30; 1s transfer Ben Ann 10";
     for (without, is_expected) in [("wait-die", true), ("nothing", false)] {
-        let set = format!("{TWO_ACCOUNTS} latency=400ms without={without}");
-        let view = play::<Transactions>(&set, commands, "3s", 1).view();
-        let said = view.mechanism.describe().join(" ");
-        assert_eq!(said.contains("Deadlock"), is_expected, "{said}");
+        let params = format!("{TWO_ACCOUNTS} latency=400ms without={without}");
+        let view = play::<Transactions>(&params, commands, "3s", 1).view();
+        let description = view.mechanism.describe().join(" ");
+        assert_eq!(
+            description.contains("Deadlock"),
+            is_expected,
+            "{description}"
+        );
     }
 }
 
 #[test]
 fn the_chart_and_the_story_show_how_an_impatient_shard_loses_money() {
-    let set = "shards=2 accounts=2 copies=1 coordinators=1 every=60s timeout=3s write_time=300ms without=waiting";
+    let params = "shards=2 accounts=2 copies=1 coordinators=1 every=60s timeout=3s write_time=300ms without=waiting";
     let commands = "0s latency 400-400ms; 1s transfer Ann Ben 30; 2s cut K>B; 3s crash K";
-    let lab = play::<Transactions>(set, commands, "7s", 1);
+    let lab = play::<Transactions>(params, commands, "7s", 1);
     let view = lab.view();
     let chart = view.stage.charts()[0];
     assert_eq!(
@@ -444,8 +449,8 @@ fn the_running_verdict_is_that_of_a_search_through_the_whole_history() {
     let mut verdicts = Vec::new();
     for seed in seeds(12, 600) {
         let without = ["nothing", "locks", "waiting"][seed as usize % 3];
-        let set = format!("without={without} accounts=3 every=200ms");
-        let mut lab = play::<Transactions>(&set, "", "0s", seed);
+        let params = format!("without={without} accounts=3 every=200ms");
+        let mut lab = play::<Transactions>(&params, "", "0s", seed);
         for (at, text) in troubles(seed, &["K", "L", "A1", "B1"], 10) {
             lab.insert(at, &text).unwrap();
         }

@@ -43,7 +43,7 @@ use faultline_sim::{NodeId, Outbox};
 use super::bank::{Accounts, Balances};
 use super::coordinator::{Attempt, Coordinator};
 use super::group::{Replica, Role};
-use super::process::{Id, Line, Message, Node, Obstacle, Prepare, Timer, Without};
+use super::process::{AbortReason, Id, Line, Message, Node, Prepare, Timer, Without};
 use super::shard::Vote;
 
 /// How many times the coordinator sends `Prepare` before it aborts.
@@ -101,14 +101,14 @@ impl Coordinator {
             return;
         };
         match vote {
-            Vote::No => return self.abort(Obstacle::Lock, out),
+            Vote::No => return self.abort(AbortReason::Lock, out),
             Vote::Yes(_) if attempt.has_voted(shard) => return,
             Vote::Yes(balances) => attempt.votes.push((shard, balances)),
         }
         if attempt.missing_votes(out.config()).is_empty() {
             match attempt.writes() {
                 Some(writes) => write_commit_record(attempt, writes, out),
-                None => self.abort(Obstacle::Funds, out),
+                None => self.abort(AbortReason::Funds, out),
             }
         }
     }
@@ -124,14 +124,14 @@ impl Coordinator {
             return;
         }
         if attempt.prepare_rounds == PREPARE_ROUNDS_MAX {
-            return self.abort(Obstacle::Silence, out);
+            return self.abort(AbortReason::Silence, out);
         }
         self.rotate_contacts(&missing, out.config());
         self.send_prepares(out);
     }
 
     /// Step 4 for an abort, which needs no record on disk.
-    fn abort(&mut self, why: Obstacle, out: &mut Out) {
+    fn abort(&mut self, why: AbortReason, out: &mut Out) {
         let Some(attempt) = self.attempt.take() else {
             return;
         };

@@ -1,4 +1,4 @@
-//! The results: how many nodes led when, above what each node was doing.
+//! The result charts: the number of leaders over time, above a lane for each node's role.
 
 use std::ops::RangeInclusive;
 
@@ -11,15 +11,15 @@ use faultline_view::picture::{Picture, chart, either};
 use super::process::id;
 use super::{Bully, Role};
 
-const SECONDS: RangeInclusive<f64> = 10.0..=60.0;
+const CHART_SPAN_SECS: RangeInclusive<f64> = 10.0..=60.0;
 /// Each lane is labelled with its node, so one colour and one legend entry serve all leaders.
-const LEADS: Tone = Tone::Series(0);
-const SILENCE: Tone = Tone::Series(2);
+const LEADER_TONE: Tone = Tone::Series(0);
+const SILENCE_TONE: Tone = Tone::Series(2);
 
 pub(super) fn results(run: &Scene<Bully>) -> Picture {
     let axis = Axis::new("Number of leaders", "").whole().including(2.0);
     let line = Line::new("", Tone::Ink, run.system.leaders.line(run.now()));
-    let leaders = run.time_chart(axis, SECONDS).line(line.steps());
+    let leaders = run.time_chart(axis, CHART_SPAN_SECS).line(line.steps());
 
     // A smaller pane keeps the lanes of the two highest nodes, and of any other that has led.
     let all: Vec<NodeId> = (0..run.node_count()).rev().map(NodeId).collect();
@@ -29,15 +29,19 @@ pub(super) fn results(run: &Scene<Bully>) -> Picture {
             .of(node, run.now())
             .any(|(role, ..)| role == Role::Leads)
     };
-    let mut rivals = all.clone();
-    rivals.retain(|node| all[..2].contains(node) || has_led(*node));
-    let smallest = match rivals.len() {
-        2 => with_roles(run, &rivals, run.time_chart(Axis::new("Role", ""), SECONDS)),
+    let mut contenders = all.clone();
+    contenders.retain(|node| all[..2].contains(node) || has_led(*node));
+    let smallest = match contenders.len() {
+        2 => with_roles(
+            run,
+            &contenders,
+            run.time_chart(Axis::new("Role", ""), CHART_SPAN_SECS),
+        ),
         _ => leaders.clone(),
     };
     let charts = [
         with_roles(run, &all, leaders.clone()),
-        with_roles(run, &rivals, leaders),
+        with_roles(run, &contenders, leaders),
         smallest,
     ];
     Picture::new(either(charts.map(chart)))
@@ -64,9 +68,9 @@ fn with_roles(run: &Scene<Bully>, nodes: &[NodeId], chart: Chart) -> Chart {
     nodes.iter().fold(chart, |chart, &node| {
         let stretch = |(role, from, to): (Role, Time, Time)| {
             let (label, tone) = match role {
-                Role::Leads => ("Leads".to_owned(), LEADS),
+                Role::Leads => ("Leads".to_owned(), LEADER_TONE),
                 Role::Follows(leader) => (format!("Follows {}", id(leader)), Tone::Hair),
-                Role::Silence => ("Silence".to_owned(), SILENCE),
+                Role::Silence => ("Silence".to_owned(), SILENCE_TONE),
                 Role::Paused => ("Paused".to_owned(), Tone::Muted),
                 Role::Down => ("Crashed".to_owned(), Tone::Bad),
             };

@@ -109,7 +109,7 @@ impl LatestElection {
             self.sent[counter] += 1;
             self.total_sent += 1;
             step.peers |= 1 << peer.0;
-            step.lost |= u16::from(!is_under_way(world, from, to)) << peer.0;
+            step.lost |= u16::from(!is_in_flight(world, from, to)) << peer.0;
         }
         let previous = self
             .steps
@@ -132,7 +132,7 @@ impl LatestElection {
 }
 
 /// Whether an election message that `from` has just sent to `to` is in flight and can arrive.
-fn is_under_way(world: &World<Node>, from: NodeId, to: NodeId) -> bool {
+fn is_in_flight(world: &World<Node>, from: NodeId, to: NodeId) -> bool {
     world.status(to) != Some(Status::Down)
         && world.in_flight().any(|flight| {
             (flight.from, flight.to, flight.sent) == (from, to, world.now())

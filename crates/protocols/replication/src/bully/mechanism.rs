@@ -1,4 +1,4 @@
-//! The election at work: who leads, who challenges whom, and who is waiting for a timeout.
+//! Draws the election: who leads, who challenges whom, and who is waiting for a timeout.
 
 mod cluster;
 mod sequence;
@@ -19,7 +19,7 @@ pub(super) use cluster::{cluster, interest};
 
 /// A running node's relation to another, drawn as a line between them.
 #[derive(Clone, Copy, PartialEq)]
-enum Tie {
+enum Relation {
     Follows,
     /// It has sent an Election or a ping, and the answer is outstanding.
     Awaits,
@@ -29,22 +29,22 @@ struct ElectionDiagram {
     nodes: u32,
     leaders: Vec<NodeId>,
     /// The banner's text, in a long and a short wording.
-    verdict: [String; 2],
-    ties: Vec<(NodeId, Tie, NodeId)>,
+    banner_text: [String; 2],
+    relations: Vec<(NodeId, Relation, NodeId)>,
     election: LatestElection,
 }
 
 pub(super) fn diagram(run: &Scene<Bully>) -> Mechanism {
-    let mut ties = Vec::new();
+    let mut relations = Vec::new();
     for node in run.running() {
         match (run.node(node).election, run.node(node).leader) {
             (Election::AwaitingAnswer(_), _) => {
                 let higher = (node.0 + 1..run.node_count()).map(NodeId);
-                ties.extend(higher.map(|other| (node, Tie::Awaits, other)));
+                relations.extend(higher.map(|other| (node, Relation::Awaits, other)));
             }
-            (_, Some(leader)) if leader != node => match cluster::overdue(run, node) {
-                Some(_) => ties.push((node, Tie::Awaits, leader)),
-                None => ties.push((node, Tie::Follows, leader)),
+            (_, Some(leader)) if leader != node => match cluster::time_until_timeout(run, node) {
+                Some(_) => relations.push((node, Relation::Awaits, leader)),
+                None => relations.push((node, Relation::Follows, leader)),
             },
             _ => {}
         }
@@ -52,14 +52,14 @@ pub(super) fn diagram(run: &Scene<Bully>) -> Mechanism {
     let leaders: Vec<NodeId> = leaders(run).collect();
     Mechanism::new(ElectionDiagram {
         nodes: run.node_count(),
-        verdict: verdict(run, &leaders),
+        banner_text: banner_text(run, &leaders),
         leaders,
-        ties,
+        relations,
         election: run.system.election.clone(),
     })
 }
 
-fn verdict(run: &Scene<Bully>, leaders: &[NodeId]) -> [String; 2] {
+fn banner_text(run: &Scene<Bully>, leaders: &[NodeId]) -> [String; 2] {
     match *leaders {
         [] => {
             let why = if run.running().any(|node| run.node(node).in_election()) {
@@ -126,7 +126,7 @@ impl Diagram for ElectionDiagram {
             pen.reserve(top.rect().inset(-0.24 * layout.radius - 0.9 * unit, 0.0));
         }
         halo::around_named_nodes(cluster, &layout, pen);
-        self.ties(&layout, pen);
+        self.relations(&layout, pen);
         if is_tight {
             layout.paint(&without_details(cluster), pen);
         } else {
@@ -135,7 +135,7 @@ impl Diagram for ElectionDiagram {
     }
 
     fn describe(&self) -> Vec<String> {
-        let mut sentences = vec![format!("{}.", self.verdict[0])];
+        let mut sentences = vec![format!("{}.", self.banner_text[0])];
         let [election, ok, coordinator] = self.election.sent;
         sentences.push(format!(
             "The latest election took {election} Election, {ok} OK and {coordinator} Coordinator \
@@ -163,14 +163,15 @@ impl ElectionDiagram {
         let rect = rect.split_top(1.8 * unit).0;
         let mut style = pen.scaled(1.05, Tone::Ink).bold();
         if tone == Tone::Bad {
-            let ground = Paint::new(tone, 0.14);
+            let background = Paint::new(tone, 0.14);
             let edge = Stroke::new(tone, 1.5);
-            pen.list.rect(rect, 0.4 * unit, Some(ground), Some(edge));
+            pen.list
+                .rect(rect, 0.4 * unit, Some(background), Some(edge));
             style.tone = tone;
         }
         let at = Point::new(rect.x + unit, rect.center().y);
         pen.badge(at, 0.6 * unit, badge, tone);
-        let wordings = self.verdict.each_ref().map(String::as_str);
+        let wordings = self.banner_text.each_ref().map(String::as_str);
         pen.text_within(
             &wordings,
             at.moved(unit, 0.0),
@@ -180,28 +181,30 @@ impl ElectionDiagram {
         pen.reserve(rect);
     }
 
-    fn ties(&self, layout: &ClusterLayout, pen: &mut Pen) {
-        for &(node, tie, other) in &self.ties {
+    fn relations(&self, layout: &ClusterLayout, pen: &mut Pen) {
+        for &(node, relation, other) in &self.relations {
             let Some((from, to)) = layout.route(node.0, other.0) else {
                 continue;
             };
-            let clear = layout.radius * 0.3;
-            let shortened = to.along(to.direction_to(from), clear);
-            match tie {
-                Tie::Follows => pen
+            let clearance = layout.radius * 0.3;
+            let shortened = to.along(to.direction_to(from), clearance);
+            match relation {
+                Relation::Follows => pen
                     .list
-                    .segments([(from, to)], following(colour(other, self.nodes), pen)),
-                Tie::Awaits => pen.arrow(&[from, shortened], awaiting(colour(node, self.nodes))),
+                    .segments([(from, to)], follows_stroke(colour(other, self.nodes), pen)),
+                Relation::Awaits => {
+                    pen.arrow(&[from, shortened], awaits_stroke(colour(node, self.nodes)))
+                }
             }
         }
     }
 }
 
-fn following(tone: Tone, pen: &Pen) -> Stroke {
+fn follows_stroke(tone: Tone, pen: &Pen) -> Stroke {
     Stroke::new(tone, pen.unit * 0.4).faded(0.22)
 }
 
-fn awaiting(tone: Tone) -> Stroke {
+fn awaits_stroke(tone: Tone) -> Stroke {
     Stroke::new(tone, 1.8).dashed(Dash::Dashed)
 }
 
@@ -210,12 +213,12 @@ fn legend(row: Rect, pen: &mut Pen) {
     let style = pen.small(Tone::Muted);
     let mut at = Point::new(row.x, row.center().y + 2.0);
     let line = (at, at.moved(1.5 * unit, 0.0));
-    pen.list.segments([line], following(Tone::Muted, pen));
+    pen.list.segments([line], follows_stroke(Tone::Muted, pen));
     at.x = pen
         .text("follows", at.moved(1.9 * unit, 0.0), style)
         .right()
         + unit;
-    pen.arrow(&[at, at.moved(1.8 * unit, 0.0)], awaiting(Tone::Muted));
+    pen.arrow(&[at, at.moved(1.8 * unit, 0.0)], awaits_stroke(Tone::Muted));
     at.x = pen
         .text("awaits a reply", at.moved(2.2 * unit, 0.0), style)
         .right()
@@ -238,30 +241,30 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
     // overlap the links to its neighbours.
     let is_top_above = !is_beside && count > 4;
     let above = if is_top_above { rim + label } else { rim };
-    let (across, below) = if is_beside {
+    let (side_margin, below) = if is_beside {
         (beside, rim)
     } else {
         (3.8 * unit, rim + label)
     };
-    let inner = area.inset(across, 0.0).split_top(above).1;
+    let inner = area.inset(side_margin, 0.0).split_top(above).1;
     let inner = inner.split_bottom(below).0;
     let width = inner.width.min(inner.height * 1.8);
     let step = 1.0 / count as f32;
     let on_circle = |index: usize| Point::default().at_turn(1.0, (count - 1 - index) as f32 * step);
-    let (wide, low) = (0..count)
+    let (max_x, max_y) = (0..count)
         .map(on_circle)
-        .fold((0.01_f32, 0.0_f32), |most, at| {
-            (most.0.max(at.x), most.1.max(at.y))
+        .fold((0.01_f32, 0.0_f32), |max_so_far, at| {
+            (max_so_far.0.max(at.x), max_so_far.1.max(at.y))
         });
-    let place = |at: Point| match count {
+    let position = |at: Point| match count {
         2 => inner.center().moved(-at.y * width / 2.0, 0.0),
         _ => Point::new(
-            inner.center().x + at.x / wide * width / 2.0,
-            inner.y + (at.y + 1.0) / (low + 1.0) * inner.height,
+            inner.center().x + at.x / max_x * width / 2.0,
+            inner.y + (at.y + 1.0) / (max_y + 1.0) * inner.height,
         ),
     };
-    let places: Vec<Point> = (0..count).map(on_circle).map(place).collect();
-    let mut layout = ClusterLayout::at(cluster, pen, area, &places, radius);
+    let positions: Vec<Point> = (0..count).map(on_circle).map(position).collect();
+    let mut layout = ClusterLayout::at(cluster, pen, area, &positions, radius);
     for spot in &mut layout.spots {
         let is_left = spot.center.x < inner.center().x - 1.0;
         let is_top = count > 2 && spot.center.y < inner.y + 1.0;
@@ -273,12 +276,12 @@ fn layout(cluster: &Topology, area: Rect, pen: &Pen) -> (ClusterLayout, bool) {
             (false, _) => Side::Below,
         };
     }
-    let room = if is_beside {
+    let available_height = if is_beside {
         inner.height
     } else {
         inner.height * 0.8
     };
-    let is_tight = count > 6 && !is_beside || room < count as f32 * 1.6 * unit;
+    let is_tight = count > 6 && !is_beside || available_height < count as f32 * 1.6 * unit;
     (layout, count > 4 && is_tight)
 }
 

@@ -23,8 +23,8 @@ pub struct Settings {
     pub polls_ask: PollsAsk,
     /// A permanent fault: links to the highest node so slow that it seems to have crashed, or a
     /// link that loses every reply to node 1.
-    #[param("Network fault", default = Trouble::None)]
-    pub trouble: Trouble,
+    #[param("Network fault", default = NetworkFault::None)]
+    pub trouble: NetworkFault,
     /// The mean time that a message takes. Each takes between half and one and a half times this.
     #[param("Message latency", default = "10ms", range = "1ms"..="10s")]
     pub latency: Span,
@@ -39,7 +39,7 @@ pub enum PollsAsk {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Choice)]
-pub enum Trouble {
+pub enum NetworkFault {
     #[choice("None")]
     None,
     #[choice("Slow links to the highest node")]

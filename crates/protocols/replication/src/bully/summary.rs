@@ -6,7 +6,7 @@ use faultline_sim::{Span, Time, World};
 use super::process::{Node, id};
 use super::{Bully, leaders};
 
-/// A node's taking office after a period without a leader. Internal: it may change in any release.
+/// The election of a leader after a period without one. Internal: it may change in any release.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Takeover {
@@ -96,7 +96,7 @@ impl Summary {
             leader: leaders(run).last().map(id),
             most_leaders: system.leaders.max() as u32,
             leaderless: system.leaderless.total(run.now()),
-            several: system.several.total(run.now()),
+            several: system.multiple_leaders.total(run.now()),
             takeover: system.takeovers.latest,
             election_messages: system.election.total_sent,
         }

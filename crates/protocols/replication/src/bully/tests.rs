@@ -19,9 +19,9 @@ fn assert_leads(lab: &Lab, leader: u32) {
 }
 
 /// Checks, over many seeds, which node leads at each of these times.
-fn check(set: Pairs, commands: Pairs, moments: &[(&str, u32)]) {
+fn assert_leaders_at(params: Pairs, commands: Pairs, moments: &[(&str, u32)]) {
     for seed in seeds(20, 100) {
-        let mut lab = run::<Bully>(set, commands, "0s", seed);
+        let mut lab = run::<Bully>(params, commands, "0s", seed);
         for (at, leader) in moments {
             seek(&mut lab, at);
             assert_leads(&lab, *leader);
@@ -46,7 +46,7 @@ fn the_latest_election_has_only_the_nodes_that_were_started() {
 #[test]
 fn the_highest_running_node_leads() {
     for nodes in 2..=9 {
-        check(&[("nodes", &nodes.to_string())], &[], &[("1s", nodes)]);
+        assert_leaders_at(&[("nodes", &nodes.to_string())], &[], &[("1s", nodes)]);
     }
     let crashes = [
         ("8s", "kill 5"),
@@ -57,7 +57,7 @@ fn the_highest_running_node_leads() {
         ("31s", "restart 1"),
     ];
     let moments = [("19s", 3), ("29s", 4), ("45s", 3)];
-    check(&[("nodes", "5")], &crashes, &moments);
+    assert_leaders_at(&[("nodes", "5")], &crashes, &moments);
     let losses = [
         ("0s", "loss 50"),
         ("5s", "latency 1-1500ms"),
@@ -66,10 +66,10 @@ fn the_highest_running_node_leads() {
         ("30s", "latency 5-15ms"),
         ("30s", "loss 0"),
     ];
-    check(&[], &losses, &[("45s", 3)]);
+    assert_leaders_at(&[], &losses, &[("45s", 3)]);
     // The timeout may exceed the poll interval.
     for timeout in ["3s", "4s", "10s"] {
-        check(
+        assert_leaders_at(
             &[("timeout", timeout)],
             &[("10s", "crash 3")],
             &[("50s", 2)],
@@ -83,7 +83,7 @@ fn the_highest_running_node_leads() {
 fn the_next_highest_takes_over_and_the_highest_takes_it_back() {
     let commands = [("10s", "kill 3"), ("20s", "restart 3")];
     let moments = [("9999ms", 3), ("19999ms", 2), ("21s", 3), ("40s", 3)];
-    check(&[], &commands, &moments);
+    assert_leaders_at(&[], &commands, &moments);
     let gap = |seed| {
         let lab = run::<Bully>(&[], &commands, "40s", seed);
         assert!(!is_violated(&lab, "one_leader"), "{}", replay(&lab));
@@ -117,9 +117,9 @@ fn a_partition_a_slow_link_and_lost_answers_make_two_leaders() {
         ),
         (&[("trouble", "slow-link")], &[], "30s", 1.0),
     ];
-    for (set, commands, until, leaders) in cases {
+    for (params, commands, until, leaders) in cases {
         for seed in seeds(20, 50) {
-            let lab = run::<Bully>(set, commands, until, seed);
+            let lab = run::<Bully>(params, commands, until, seed);
             assert!(number(&lab, "leaders") >= leaders, "{}", replay(&lab));
             assert_eq!(number(&lab, "leaders_max"), 2.0, "{}", replay(&lab));
             let caught = leaders < 2.0 || is_violated(&lab, "one_leader");
@@ -127,9 +127,9 @@ fn a_partition_a_slow_link_and_lost_answers_make_two_leaders() {
         }
     }
     // Node 2 finds that node 3 is back when it next polls the higher nodes.
-    check(&[], partition, &[("9s", 3), ("34s", 3)]);
-    let calm = run::<Bully>(&[], &[], "30s", 42).properties();
-    assert_eq!(calm[2].state, PropertyState::Open, "{calm:?}");
+    assert_leaders_at(&[], partition, &[("9s", 3), ("34s", 3)]);
+    let healthy = run::<Bully>(&[], &[], "30s", 42).properties();
+    assert_eq!(healthy[2].state, PropertyState::Open, "{healthy:?}");
 }
 
 #[test]

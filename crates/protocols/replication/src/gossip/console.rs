@@ -29,11 +29,11 @@ const SCRIPTS: &[Script] = &[
 ];
 
 /// The base of the nodes' ports: node 1 listens on this port plus one.
-const PORTS_AFTER: u32 = 7_000;
+const PORT_BASE: u32 = 7_000;
 const SCREEN_ROWS: u32 = 16;
 
 pub fn port(node: NodeId) -> u32 {
-    PORTS_AFTER + node.0 + 1
+    PORT_BASE + node.0 + 1
 }
 
 fn endpoints(lab: &Lab) -> Vec<Endpoint> {
@@ -84,7 +84,7 @@ fn curl(lab: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
 
 /// Reads `update 1`, also in its `curl` form.
 pub fn read_update(words: &Words, names: Names) -> ReadCommand<Gossip> {
-    OwnCommand::to_node((words, names), "update", PORTS_AFTER, Command::Update)
+    OwnCommand::to_node((words, names), "update", PORT_BASE, Command::Update)
 }
 
 /// The log line of a node whose version vector a peer has changed.

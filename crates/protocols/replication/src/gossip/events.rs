@@ -10,7 +10,7 @@ use super::versions::Version;
 use super::{Census, Gossip};
 
 /// The journal names this many nodes as they receive an update, and then reports only milestones.
-const NAMED: u32 = 16;
+const MAX_NAMED_NODES: u32 = 16;
 const MILESTONES_PERCENT: [u32; 7] = [5, 10, 25, 50, 75, 90, 99];
 
 pub(super) fn update(node: NodeId, version: Version) -> String {
@@ -25,7 +25,7 @@ pub(super) fn update(node: NodeId, version: Version) -> String {
 pub(super) fn infection(tree: &Tree, nodes: u32) -> Option<String> {
     let count = tree.infections.len() as u32;
     let last = tree.infections.last()?;
-    if count <= NAMED {
+    if count <= MAX_NAMED_NODES {
         let [child, parent] = [last, tree.parent(last)?].map(|infection| infection.node.0 + 1);
         return Some(format!("Node {child} hears the update from node {parent}."));
     }
@@ -41,8 +41,8 @@ pub(super) fn infection(tree: &Tree, nodes: u32) -> Option<String> {
 }
 
 pub(super) fn overwritten(census: Census) -> String {
-    let left = counted(census.informed.into(), "node", "nodes");
-    format!("An old value overwrites the update, leaving it on {left}.")
+    let remaining = counted(census.informed.into(), "node", "nodes");
+    format!("An old value overwrites the update, leaving it on {remaining}.")
 }
 
 pub(super) fn ending(progress: Progress, census: Census) -> Option<String> {

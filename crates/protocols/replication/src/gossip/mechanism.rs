@@ -1,4 +1,5 @@
-//! Draws gossip at work: which node informs which, and the infection tree that results.
+//! Draws how an update spreads: which node informs which, and the infection tree that results. A
+//! large cluster is drawn as a field of dots, called a *crowd* here.
 
 mod branches;
 mod cluster;
@@ -20,24 +21,24 @@ use super::tree::Tree;
 use super::{Census, Gossip};
 pub(super) use cluster::{cluster, interest};
 
-/// The update: the nodes that have it, and the messages that bring it to a new node.
-pub(super) const UPDATE: Tone = Tone::Series(0);
-/// Nodes that still pass a rumour on.
-const SPREADING: Tone = Tone::Series(2);
-/// Nodes that had the update and replaced it with an older version.
-const OVERWRITTEN: Tone = Tone::Series(3);
-/// Nodes in a crowd that got the update through anti-entropy.
-const REPAIRED: Tone = Tone::Ink;
+/// The colour of the nodes that have the update, and of the messages that bring it to a new node.
+pub(super) const UPDATE_TONE: Tone = Tone::Series(0);
+/// The colour of nodes that still pass a rumour on.
+const SPREADING_TONE: Tone = Tone::Series(2);
+/// The colour of nodes that had the update and replaced it with an older version.
+const OVERWRITTEN_TONE: Tone = Tone::Series(3);
+/// The colour of nodes in a crowd that got the update through anti-entropy.
+const REPAIRED_TONE: Tone = Tone::Ink;
 /// Up to this many nodes are drawn on a ring. A larger cluster is drawn as a crowd of dots.
-const RING_NODES: u32 = 16;
+const RING_MAX_NODES: u32 = 16;
 /// The least width and height, in units, at which the growth chart fits beside a crowd of dots.
-const GROWTH_ROOM: (f32, f32) = (58.0, 17.0);
+const GROWTH_CHART_MIN_SIZE: (f32, f32) = (58.0, 17.0);
 
 /// The colours of nodes with and without the update. A crowd is pale, so that arrows and messages
 /// stand out against it.
 const fn node_tones(nodes: u32) -> (Tone, Tone) {
     match nodes {
-        ..=RING_NODES => (UPDATE, Tone::Muted),
+        ..=RING_MAX_NODES => (UPDATE_TONE, Tone::Muted),
         _ => (Tone::Area(4), Tone::Area(6)),
     }
 }
@@ -65,7 +66,7 @@ struct Spread {
 /// The nodes of a crowd that anti-entropy informed. In push mode, those are the nodes that were
 /// informed by any message but a push.
 fn repaired(run: &Scene<Gossip>) -> Vec<NodeId> {
-    if !matches!(run.config().mode, Mode::Push) || run.node_count() <= RING_NODES {
+    if !matches!(run.config().mode, Mode::Push) || run.node_count() <= RING_MAX_NODES {
         return Vec::new();
     }
     let is_repaired = |id: &NodeId| {
@@ -123,25 +124,27 @@ impl Diagram for Spread {
     fn paint(&self, cluster: &Topology, pen: &mut Pen) {
         let unit = pen.unit;
         let mut area = pen.area;
-        let is_alone = !pen.shows("tree");
+        let is_tree_hidden = !pen.shows("tree");
         // If nodes can stop spreading or overwrite the update, their colours say more than the
         // growth chart does, so the chart is left out.
-        let may_grow =
-            is_alone && cluster.nodes.len() > RING_NODES as usize && self.darkens_fresh_nodes();
-        let has_room = area.width >= GROWTH_ROOM.0 * unit && area.height >= GROWTH_ROOM.1 * unit;
-        if may_grow && has_room && pen.shows("growth") {
+        let may_show_growth = is_tree_hidden
+            && cluster.nodes.len() > RING_MAX_NODES as usize
+            && self.darkens_fresh_nodes();
+        let growth_fits = area.width >= GROWTH_CHART_MIN_SIZE.0 * unit
+            && area.height >= GROWTH_CHART_MIN_SIZE.1 * unit;
+        if may_show_growth && growth_fits && pen.shows("growth") {
             return self.paint_beside_growth(cluster, pen);
         }
         // The other modes are compared with push on charts of their own.
-        if may_grow && self.is_push && pen.shows("curve") {
+        if may_show_growth && self.is_push && pen.shows("curve") {
             let (heading, columns) = area.split_top(2.8 * unit);
             pen.reserve(heading);
-            let is_thinned = false;
-            self.heading(is_thinned, heading, pen);
+            let is_sampled = false;
+            self.heading(is_sampled, heading, pen);
             growth::paint(self, columns, pen);
             return;
         }
-        if is_alone {
+        if is_tree_hidden {
             area = area.inset((area.width - 52.0 * unit).max(0.0) / 2.0, 0.0);
         }
         let is_upright = area.width < 1.3 * area.height;
@@ -154,12 +157,12 @@ impl Diagram for Spread {
             let (heading, rest) = area.split_top(2.8 * unit);
             (heading, rest, None)
         } else {
-            let aspect = if area.width > 60.0 * unit && !is_alone {
+            let aspect = if area.width > 60.0 * unit && !is_tree_hidden {
                 1.5
             } else {
                 1.15
             };
-            let width = if !is_alone || !has_legend_row {
+            let width = if !is_tree_hidden || !has_legend_row {
                 (area.height * aspect).min(area.width * 0.51)
             } else {
                 (area.height * 1.5).min(area.width * 0.62)
@@ -171,14 +174,14 @@ impl Diagram for Spread {
             }
             (heading, field, Some(tree))
         };
-        if is_alone && !is_upright {
+        if is_tree_hidden && !is_upright {
             heading.y = field.center().y - heading.height / 2.0;
         }
         pen.reserve(heading);
         self.heading(field::strides(cluster) != [1, 1], heading, pen);
         let tree = beside.filter(|area| pen.shows("tree") && area.height > 7.0 * unit);
         // In a small cluster every chain is easy to follow, so none is picked out.
-        let has_chain = tree.is_some() && cluster.nodes.len() > RING_NODES as usize;
+        let has_chain = tree.is_some() && cluster.nodes.len() > RING_MAX_NODES as usize;
         if let Some(area) = tree {
             branches::paint(self, has_chain, area, pen);
         }
@@ -253,7 +256,7 @@ impl Spread {
     }
 
     /// The round, and how many nodes have the update.
-    fn heading(&self, is_thinned: bool, rect: Rect, pen: &mut Pen) {
+    fn heading(&self, is_sampled: bool, rect: Rect, pen: &mut Pen) {
         let unit = pen.unit;
         let title = match self.progress {
             Progress::NoUpdate => "No update yet".to_owned(),
@@ -264,9 +267,9 @@ impl Spread {
         let converged = format!("converged in {:.1} s", self.elapsed.as_secs_f64());
         let (note, style) = match self.progress {
             Progress::Complete if pen.is_marked("converged") => {
-                ("converged", pen.small(UPDATE).bold())
+                ("converged", pen.small(UPDATE_TONE).bold())
             }
-            Progress::Complete => (&*converged, pen.small(UPDATE).bold()),
+            Progress::Complete => (&*converged, pen.small(UPDATE_TONE).bold()),
             Progress::DiedOut => ("rumour died out", pen.small(Tone::Bad).bold()),
             Progress::Lost => ("update lost", pen.small(Tone::Bad).bold()),
             _ => (&*self.rule, pen.small(Tone::Muted)),
@@ -279,16 +282,21 @@ impl Spread {
             style,
             (rect.right() - at.x).max(0.0),
         );
-        if is_thinned {
-            let taken = style.width(note);
+        if is_sampled {
+            let note_width = style.width(note);
             let end = Point::new(rect.right(), at.y);
             let style = pen.small(Tone::Muted).right();
-            let room = (end.x - at.x - taken - 0.6 * unit).max(0.0);
-            pen.text_within(&["messages sampled", "sampled", ""], end, style, room);
+            let available_width = (end.x - at.x - note_width - 0.6 * unit).max(0.0);
+            pen.text_within(
+                &["messages sampled", "sampled", ""],
+                end,
+                style,
+                available_width,
+            );
         }
 
         let at = Point::new(rect.x, rect.y + 2.15 * unit);
-        let count = pen.text(&self.count(), at, pen.body(UPDATE).bold());
+        let count = pen.text(&self.count(), at, pen.body(UPDATE_TONE).bold());
         let at = Point::new(count.right() + 0.3 * unit, at.y);
         let wordings = ["nodes have the update", "nodes have it", "nodes"];
         pen.text_within(&wordings, at, pen.body(Tone::Ink), rect.right() - at.x);
@@ -296,7 +304,7 @@ impl Spread {
 
     /// Explains the colours first, then as many of the other signs as the row has room for.
     fn legend(&self, cluster: &Topology, has_chain: bool, row: Rect, pen: &mut Pen) {
-        enum Key {
+        enum LegendSymbol {
             Dot(Tone),
             Hollow,
             Origin,
@@ -307,58 +315,70 @@ impl Spread {
         let unit = pen.unit;
         let style = pen.small(Tone::Muted);
         let chain = Stroke::new(Tone::Ink, 1.8);
-        let edge = Stroke::new(UPDATE, 1.8);
+        let edge = Stroke::new(UPDATE_TONE, 1.8);
         pen.reserve(row);
         let (informed, uninformed) = node_tones(cluster.nodes.len() as u32);
         let has_timers = !cluster.timer_name.is_empty();
-        let has_fresh = informed != UPDATE && self.darkens_fresh_nodes();
+        let has_fresh = informed != UPDATE_TONE && self.darkens_fresh_nodes();
         let keys = [
-            (true, Key::Dot(informed), "informed"),
+            (true, LegendSymbol::Dot(informed), "informed"),
             (
                 !self.repaired.is_empty(),
-                Key::Dot(REPAIRED),
+                LegendSymbol::Dot(REPAIRED_TONE),
                 "by anti-entropy",
             ),
-            (self.is_rumour, Key::Dot(SPREADING), "spreading"),
-            (self.can_overwrite, Key::Dot(OVERWRITTEN), "overwritten"),
-            (true, Key::Hollow, "not yet"),
-            (true, Key::Line(edge), "who told whom"),
-            (has_fresh, Key::Dot(UPDATE), "just told"),
-            (has_chain, Key::Line(chain), "longest chain"),
-            (!has_timers, Key::Origin, "origin"),
-            (true, Key::Message(UPDATE), "update"),
-            (true, Key::Message(uninformed), "nothing new"),
-            (has_timers, Key::Timer, "next round"),
+            (
+                self.is_rumour,
+                LegendSymbol::Dot(SPREADING_TONE),
+                "spreading",
+            ),
+            (
+                self.can_overwrite,
+                LegendSymbol::Dot(OVERWRITTEN_TONE),
+                "overwritten",
+            ),
+            (true, LegendSymbol::Hollow, "not yet"),
+            (true, LegendSymbol::Line(edge), "who told whom"),
+            (has_fresh, LegendSymbol::Dot(UPDATE_TONE), "just told"),
+            (has_chain, LegendSymbol::Line(chain), "longest chain"),
+            (!has_timers, LegendSymbol::Origin, "origin"),
+            (true, LegendSymbol::Message(UPDATE_TONE), "update"),
+            (true, LegendSymbol::Message(uninformed), "nothing new"),
+            (has_timers, LegendSymbol::Timer, "next round"),
         ];
         let mut at = Point::new(row.x, row.bottom() - 0.6 * unit);
-        for (_, key, words) in keys.into_iter().filter(|(is_shown, ..)| *is_shown) {
-            let is_long = matches!(key, Key::Line(_) | Key::Message(_));
+        for (_, key, label) in keys.into_iter().filter(|(is_shown, ..)| *is_shown) {
+            let is_long = matches!(key, LegendSymbol::Line(_) | LegendSymbol::Message(_));
             let width = if is_long { 1.3 * unit } else { 0.8 * unit };
             let start = at.moved(width + 0.3 * unit, 0.0);
-            if start.x + style.width(words) > row.right() {
+            if start.x + style.width(label) > row.right() {
                 break;
             }
             let center = at.moved(width - 0.4 * unit, 0.0);
             let radius = 0.34 * unit;
             match key {
-                Key::Dot(tone) => pen.list.circles([center], radius, Some(tone.into()), None),
-                Key::Hollow => {
+                LegendSymbol::Dot(tone) => {
+                    pen.list.circles([center], radius, Some(tone.into()), None)
+                }
+                LegendSymbol::Hollow => {
                     let edge = Some(Stroke::new(uninformed, 1.2));
                     pen.list.circles([center], radius * 0.9, None, edge);
                 }
-                Key::Origin => {
+                LegendSymbol::Origin => {
                     pen.list
                         .circles([center], radius * 0.6, Some(informed.into()), None);
                     pen.list.circles([center], radius * 1.1, None, Some(chain));
                 }
-                Key::Line(stroke) => pen.list.segments([(at, at.moved(width, 0.0))], stroke),
-                Key::Message(tone) => {
+                LegendSymbol::Line(stroke) => {
+                    pen.list.segments([(at, at.moved(width, 0.0))], stroke)
+                }
+                LegendSymbol::Message(tone) => {
                     let disc = (center, Point::new(1.0, 0.0));
                     pen.message(disc, (0.42 * unit, 0.9 * unit), (tone, false));
                 }
-                Key::Timer => pen.timer(center, radius, 0.7, Tone::Muted),
+                LegendSymbol::Timer => pen.timer(center, radius, 0.7, Tone::Muted),
             }
-            at.x = pen.text(words, start, style).right() + 0.8 * unit;
+            at.x = pen.text(label, start, style).right() + 0.8 * unit;
         }
     }
 }

@@ -9,7 +9,7 @@ use faultline_view::picture::{Block, Picture, chart, column, drawing, figure, te
 use faultline_view::plural::noun_for;
 use faultline_view::{Tone, View};
 
-use super::mechanism::UPDATE;
+use super::mechanism::UPDATE_TONE;
 use super::progress::Progress;
 use super::theory::Epidemic;
 use super::{Gossip, mechanism, row as node_row};
@@ -21,9 +21,9 @@ const ROWS_MAX: u32 = 16;
 /// time to spread.
 const CURVE_POINTS: u32 = 192;
 /// The time axis's initial length, as a multiple of the expected time to spread.
-const BEYOND: f64 = 1.1;
+const AXIS_LENGTH_FACTOR: f64 = 1.1;
 /// The time axis starts out no longer than this many seconds, however slow the spread.
-const FORESIGHT_SECONDS: f64 = 60.0;
+const INITIAL_AXIS_MAX_SECONDS: f64 = 60.0;
 /// An update that is still on its first node after this many seconds is called out.
 const STALLED_SECONDS: f64 = 5.0;
 /// A line below this percentage is indistinguishable from the axis.
@@ -73,23 +73,23 @@ fn columns(run: &Scene<Gossip>) -> Option<Block> {
             .div_ceil(settings.period.as_nanos()),
     };
     let counts = run.system.informed.points();
-    let shown = last.min(COLUMNS_MAX);
+    let column_count = last.min(COLUMNS_MAX);
     let (width, height) = (340.0, 64.0);
-    let pitch = width / shown.max(COLUMNS_MIN) as f32;
+    let pitch = width / column_count.max(COLUMNS_MIN) as f32;
     let columns = drawing(width, height, |list| {
-        for (place, round) in (last - shown + 1..=last).enumerate() {
+        for (position, round) in (last - column_count + 1..=last).enumerate() {
             let end = start + settings.period * round;
             let count = counts
                 .iter()
                 .rfind(|(at, _)| *at <= end)
                 .map_or(0.0, |point| point.1);
             let share = (count / f64::from(settings.nodes)).min(1.0) as f32;
-            let whole = Rect::new(place as f32 * pitch, 0.0, 0.8 * pitch, height);
-            list.rect(whole, 0.0, Some(Tone::Hair.into()), None);
+            let full_column = Rect::new(position as f32 * pitch, 0.0, 0.8 * pitch, height);
+            list.rect(full_column, 0.0, Some(Tone::Hair.into()), None);
             list.rect(
-                whole.split_bottom(share * height).1,
+                full_column.split_bottom(share * height).1,
                 0.0,
-                Some(UPDATE.into()),
+                Some(UPDATE_TONE.into()),
                 None,
             );
         }
@@ -146,10 +146,10 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     let settings = run.config();
     let share = Axis::new("Informed nodes", "%").between(0.0, 100.0);
     let now = run.now().as_secs_f64();
-    let usual = system.epidemic.spread_s() * BEYOND;
+    let expected_span = system.epidemic.spread_s() * AXIS_LENGTH_FACTOR;
     let Some(last_update) = system.last_update else {
         return run
-            .time_chart(share, usual..=usual)
+            .time_chart(share, expected_span..=expected_span)
             .placeholder("No update yet");
     };
     let start = last_update.at.as_secs_f64();
@@ -163,7 +163,7 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     let measured: Vec<_> = counts.map(|(at, count)| (at, percent(count))).collect();
 
     // The axis stops soon after the last change, so that a long calm does not squeeze the curve.
-    let changed = system
+    let last_change = system
         .informed
         .points()
         .last()
@@ -171,13 +171,13 @@ fn spread(run: &Scene<Gossip>) -> Chart {
     let period = settings.period.as_secs_f64();
     let finish = finish(run);
     let margin = if finish.is_none() {
-        2.0 * usual
+        2.0 * expected_span
     } else {
         period
     };
     let end = now
-        .min(changed + margin)
-        .max(start + usual.min(FORESIGHT_SECONDS));
+        .min(last_change + margin)
+        .max(start + expected_span.min(INITIAL_AXIS_MAX_SECONDS));
     let mut chart = run.mark_faults(Chart::new(
         Axis::time((start - period).max(0.0), end),
         share,
@@ -187,12 +187,12 @@ fn spread(run: &Scene<Gossip>) -> Chart {
         && Epidemic::describes(settings)
     {
         let epidemic = Epidemic::with_loss(settings, loss_percent);
-        let length = 3.0 * BEYOND * epidemic.spread_s();
+        let length = 3.0 * AXIS_LENGTH_FACTOR * epidemic.spread_s();
         // The theoretical curve also stops at the current time, or it would give away how the run
         // ends.
         let steps = (0..CURVE_POINTS).map(|step| f64::from(step) / f64::from(CURVE_POINTS));
         let times = steps
-            .map(|part| start + part * length)
+            .map(|fraction| start + fraction * length)
             .take_while(|at| *at < now);
         let expected = |at| (at, percent(epidemic.informed(at - start)));
         let points = times.chain([now]).map(expected).collect();
@@ -203,15 +203,15 @@ fn spread(run: &Scene<Gossip>) -> Chart {
         chart = chart.note(
             (at, percent(count)),
             &format!("Round {}", system.spread_rounds(run)),
-            UPDATE,
+            UPDATE_TONE,
         );
     }
     let is_stalled = system.tree.infections.len() == 1 && now - start >= STALLED_SECONDS;
     if is_stalled && system.census(run).informed == 1 && percent(1.0) < VISIBLE_PERCENT {
-        let words = format!("Only node {} has it", last_update.node.0 + 1);
-        return chart.note((now.min(end), percent(1.0)), &words, UPDATE);
+        let note = format!("Only node {} has it", last_update.node.0 + 1);
+        return chart.note((now.min(end), percent(1.0)), &note, UPDATE_TONE);
     }
-    chart.line(Line::new("This run", UPDATE, measured).steps().area())
+    chart.line(Line::new("This run", UPDATE_TONE, measured).steps().area())
 }
 
 /// The label of the theoretical curve, which says which of the run's faults it accounts for.

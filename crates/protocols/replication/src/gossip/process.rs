@@ -117,14 +117,14 @@ impl Node {
         ];
         for (timer, period) in periods {
             if period > Span::ZERO {
-                let after = match timer {
+                let delay = match timer {
                     Timer::Round if out.config().lockstep => {
                         let length = period.as_nanos();
                         Span::from_nanos(length - out.now().as_nanos() % length)
                     }
                     _ => out.random().span(Span::ZERO, period),
                 };
-                out.set_timer(timer, after);
+                out.set_timer(timer, delay);
             }
         }
     }
@@ -329,8 +329,8 @@ fn choose_partners(count: u32, peers: &[NodeId], out: &mut Outbox<'_, Node>) -> 
     };
     let mut chosen: Vec<u64> = Vec::with_capacity(count as usize);
     for last in candidates.saturating_sub(u64::from(count))..candidates {
-        let drawn = out.random().range(0, last);
-        let new = if chosen.contains(&drawn) { last } else { drawn };
+        let pick = out.random().range(0, last);
+        let new = if chosen.contains(&pick) { last } else { pick };
         chosen.push(new);
     }
     // Without a list of peers, the candidates are numbered as if this node were not there.

@@ -44,14 +44,15 @@ impl Summary {
             rounds,
             elapsed: system.spread.span(run.now()).unwrap_or_default(),
             messages: system.spread_messages(run),
-            tail_rounds: rounds.saturating_sub(round_of_most(run, census.live).unwrap_or(rounds)),
+            tail_rounds: rounds
+                .saturating_sub(round_reaching_90_percent(run, census.live).unwrap_or(rounds)),
         }
     }
 }
 
-fn round_of_most(run: &Scene<Gossip>, live: u32) -> Option<u64> {
+fn round_reaching_90_percent(run: &Scene<Gossip>, live: u32) -> Option<u64> {
     let infections = &run.system.tree.infections;
     let last = infections.get(((live * 9).div_ceil(10) as usize).checked_sub(1)?)?;
-    let taken = last.at.since(run.system.last_update?.at);
-    Some(taken.as_nanos().div_ceil(run.config().period.as_nanos()))
+    let elapsed = last.at.since(run.system.last_update?.at);
+    Some(elapsed.as_nanos().div_ceil(run.config().period.as_nanos()))
 }

@@ -11,17 +11,17 @@ use super::mechanism::UPDATE;
 use super::{Gossip, Summary};
 
 /// Each seed's time to spread, in milliseconds and sorted. Every run must inform every node.
-fn spreads(set: Pairs, until: &str, seeds: u64) -> Vec<f64> {
+fn spread_times(params: Pairs, until: &str, seeds: u64) -> Vec<f64> {
     let spread_ms = |seed| {
-        let lab = run::<Gossip>(set, &[("0s", "update 1")], until, seed);
+        let lab = run::<Gossip>(params, &[("0s", "update 1")], until, seed);
         let informed = number(&lab, "informed");
         assert_eq!(informed, number(&lab, "nodes_up"), "{}", replay(&lab));
         assert_eq!(number(&lab, "agreed"), 1.0, "{}", replay(&lab));
         number(&lab, "spread_ms")
     };
-    let mut spreads: Vec<f64> = (1..=seeds).map(spread_ms).collect();
-    spreads.sort_by(f64::total_cmp);
-    spreads
+    let mut spread_times: Vec<f64> = (1..=seeds).map(spread_ms).collect();
+    spread_times.sort_by(f64::total_cmp);
+    spread_times
 }
 
 fn mean(values: &[f64]) -> f64 {
@@ -31,9 +31,9 @@ fn mean(values: &[f64]) -> f64 {
 /// Measured on the workshop's program, 20,000 runs: mean 4.5 s, p95 8.2 s.
 #[test]
 fn four_nodes_learn_an_update_in_four_and_a_half_seconds() {
-    let spreads = spreads(&[], "30s", 200);
-    let mean = mean(&spreads);
-    let p95 = spreads[189];
+    let spread_times = spread_times(&[], "30s", 200);
+    let mean = mean(&spread_times);
+    let p95 = spread_times[189];
     // Allow two standard errors, for a standard deviation of about 2 s.
     assert!((4_220.0..4_780.0).contains(&mean), "mean {mean} ms");
     assert!((7_000.0..9_500.0).contains(&p95), "p95 {p95} ms");
@@ -65,7 +65,7 @@ fn a_thousand_nodes_are_informed_as_expected() {
 
 #[test]
 fn more_contacts_spread_faster() {
-    let mean_with = |name, value| mean(&spreads(&[("nodes", "50"), (name, value)], "60s", 20));
+    let mean_with = |name, value| mean(&spread_times(&[("nodes", "50"), (name, value)], "60s", 20));
     let push = mean_with("mode", "push");
     let faster = [mean_with("mode", "push-pull"), mean_with("fanout", "3")].map(|time| time / push);
     assert!(faster[0] < 0.75 && faster[1] < 0.6, "{faster:?}");
@@ -140,9 +140,12 @@ fn wrong_commands_say_what_is_allowed() {
     let commands = [("0s", "crash 2"), ("1s", "update 2")];
     let mut lab = run::<Gossip>(&[], &commands, "2s", 42);
     assert_eq!(lab.commands()[1].refused.as_deref(), Some("node 2 is down"));
-    let mut place = |text| lab.insert(lab.now(), text).unwrap_err().to_string();
-    assert_eq!(place("update 9"), "there is no node '9'; use 1, 2, 3 or 4");
-    let error = place("curl http://localhost:7009/update");
+    let mut error_of = |text| lab.insert(lab.now(), text).unwrap_err().to_string();
+    assert_eq!(
+        error_of("update 9"),
+        "there is no node '9'; use 1, 2, 3 or 4"
+    );
+    let error = error_of("curl http://localhost:7009/update");
     assert!(error.ends_with("with a port from 7001 to 7004"), "{error}");
     lab.insert(lab.now(), "curl -X POST http://localhost:7003/update")
         .unwrap();
@@ -178,17 +181,17 @@ fn only_keeping_the_last_received_loses_updates() {
 /// A rumour that nodes stop spreading misses some nodes, and anti-entropy reaches them.
 #[test]
 fn short_rumours_die_out_and_anti_entropy_repairs_them() {
-    let left_out = |anti_entropy: &str| {
-        let set = [
+    let uninformed_total = |anti_entropy: &str| {
+        let params = [
             ("nodes", "40"),
             ("hot_rounds", "2"),
             ("anti_entropy", anti_entropy),
         ];
-        let labs = (1..=10).map(|seed| run::<Gossip>(&set, &[], "120s", seed));
+        let labs = (1..=10).map(|seed| run::<Gossip>(&params, &[], "120s", seed));
         labs.map(|lab| 40.0 - number(&lab, "informed")).sum::<f64>()
     };
-    assert!(left_out("0s") > 10.0);
-    assert_eq!(left_out("10s"), 0.0);
+    assert!(uninformed_total("0s") > 10.0);
+    assert_eq!(uninformed_total("10s"), 0.0);
 }
 
 /// With fixed peers the update can only go from 1 to 3 to 2, and never reaches 4.
@@ -212,8 +215,8 @@ fn the_mechanism_shows_who_informed_whom() {
     seek(&mut lab, "10s");
     let view = lab.view();
     let nodes = view.cluster.nodes.iter();
-    let tinted: Vec<bool> = nodes.map(|node| node.filled).collect();
-    assert_eq!(tinted, [true, true, true, false]);
+    let filled: Vec<bool> = nodes.map(|node| node.filled).collect();
+    assert_eq!(filled, [true, true, true, false]);
     assert_eq!(
         view.mechanism.describe()[..2],
         [
@@ -261,7 +264,7 @@ fn the_chart_draws_the_spread_and_the_theory_only_up_to_the_present() {
 
 #[test]
 fn the_chart_has_no_theory_where_the_model_does_not_fit() {
-    for (set, commands) in [
+    for (params, commands) in [
         ("hot_rounds=2", ""),
         ("merge=latest", ""),
         ("latency=1s", ""),
@@ -270,13 +273,13 @@ fn the_chart_has_no_theory_where_the_model_does_not_fit() {
         ("nodes=100", "2s loss 50; 3s loss 0"),
         ("", "0s loss 100"),
     ] {
-        let stage = play::<Gossip>(set, commands, "5s", 1).view().stage;
+        let stage = play::<Gossip>(params, commands, "5s", 1).view().stage;
         let labels: Vec<_> = stage.charts()[0]
             .lines()
             .iter()
             .map(|line| line.label())
             .collect();
-        assert_eq!(labels, ["This run"], "{set} {commands}");
+        assert_eq!(labels, ["This run"], "{params} {commands}");
     }
 }
 
@@ -337,8 +340,10 @@ fn the_headline_of_a_lost_update_is_not_a_count_to_mistake_for_rounds() {
 fn the_theory_follows_the_loss_in_every_mode() {
     for mode in ["push", "pull", "push-pull"] {
         let ratio = |seed| {
-            let set = format!("nodes=100 mode={mode}");
-            let stage = play::<Gossip>(&set, "0s loss 50", "90s", seed).view().stage;
+            let params = format!("nodes=100 mode={mode}");
+            let stage = play::<Gossip>(&params, "0s loss 50", "90s", seed)
+                .view()
+                .stage;
             let half_at = |index: usize| {
                 let mut points = stage.charts()[0].lines()[index].points().iter();
                 points

@@ -23,22 +23,22 @@ impl Epidemic {
 
     /// A push needs one message to arrive, and a pull needs both the request and the reply.
     pub fn with_loss(settings: &Settings, loss_percent: f64) -> Self {
-        let arrives = 1.0 - loss_percent / 100.0;
+        let delivery_probability = 1.0 - loss_percent / 100.0;
         let deliveries = |mode| match mode {
-            Mode::Push => arrives,
-            Mode::Pull => arrives * arrives,
-            Mode::PushPull => arrives + arrives * arrives,
+            Mode::Push => delivery_probability,
+            Mode::Pull => delivery_probability * delivery_probability,
+            Mode::PushPull => delivery_probability + delivery_probability * delivery_probability,
         };
         let fanout = f64::from(settings.fanout.min(settings.nodes - 1));
-        let rounds = deliveries(settings.mode) * fanout / settings.period.as_secs_f64();
-        let repairs = match settings.anti_entropy {
+        let round_rate = deliveries(settings.mode) * fanout / settings.period.as_secs_f64();
+        let anti_entropy_rate = match settings.anti_entropy {
             Span::ZERO => 0.0,
             period => deliveries(Mode::PushPull) / period.as_secs_f64(),
         };
         let nodes = f64::from(settings.nodes);
         Self {
             nodes,
-            growth: (rounds + repairs) * nodes / (nodes - 1.0),
+            growth: (round_rate + anti_entropy_rate) * nodes / (nodes - 1.0),
         }
     }
 
@@ -56,8 +56,8 @@ impl Epidemic {
 
     /// The expected number of informed nodes, `seconds` after the update.
     pub fn informed(&self, seconds: f64) -> f64 {
-        let left = (self.nodes - 1.0) * libm::exp(-self.growth * seconds);
-        self.nodes / (1.0 + left)
+        let uninformed_ratio = (self.nodes - 1.0) * libm::exp(-self.growth * seconds);
+        self.nodes / (1.0 + uninformed_ratio)
     }
 
     /// The seconds until the expected number of uninformed nodes falls below one half.

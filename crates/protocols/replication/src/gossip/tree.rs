@@ -83,11 +83,11 @@ impl Tree {
         // For each subtree: the range of rows not yet assigned to its children, and whether its
         // next child goes above.
         let mut free: Vec<(u16, u16, bool)> = Vec::with_capacity(sizes.len());
-        let mut whole = (0, sizes.len() as u16, true);
+        let mut root_range = (0, sizes.len() as u16, true);
         for (infection, size) in self.infections.iter().zip(sizes) {
             let (low, high, above) = match infection.parent {
                 Some(parent) => &mut free[usize::from(parent)],
-                None => &mut whole,
+                None => &mut root_range,
             };
             let first = if *above { *low } else { *high - size };
             if *above {

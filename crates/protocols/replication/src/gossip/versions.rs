@@ -12,7 +12,7 @@ use faultline_sim::Fingerprint;
 /// Clusters up to this size are written out in full: `1:1, 2:0`.
 const FULL_TEXT_NODES_MAX: usize = 12;
 /// For a larger cluster, only this many of the updated nodes are listed.
-const NAMED_MAX: usize = 3;
+const MAX_LISTED_NODES: usize = 3;
 
 /// A version of a node. The greater is the newer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -154,12 +154,12 @@ impl Display for Versions {
         let updated: Vec<_> = versions
             .filter(|(_, version)| **version > Version::NONE)
             .collect();
-        let named = updated.iter().take(NAMED_MAX).copied().map(text);
+        let named = updated.iter().take(MAX_LISTED_NODES).copied().map(text);
         f.write_str(&named.collect::<Vec<_>>().join(", "))?;
         match updated.len() {
             0 => f.write_str("all 0"),
-            1..=NAMED_MAX => f.write_str(", others 0"),
-            many => write!(f, " and {} more", many - NAMED_MAX),
+            1..=MAX_LISTED_NODES => f.write_str(", others 0"),
+            many => write!(f, " and {} more", many - MAX_LISTED_NODES),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! When the clients could reach enough replicas, and how many requests succeeded.
+//! Records when the clients could reach enough replicas for a quorum, and computes the share of
+//! requests that succeeded.
 
 use faultline_runtime::States;
 use faultline_sim::{NodeId, Time, World};
@@ -69,7 +70,7 @@ impl Availability {
     }
 
     /// Whether reads or writes have ever been unavailable.
-    pub fn has_lapsed(&self, now: Time) -> bool {
+    pub fn has_been_unavailable(&self, now: Time) -> bool {
         self.was_expected(QuorumStatus::Unavailable, now)
     }
 
@@ -78,9 +79,9 @@ impl Availability {
         self.was_expected(QuorumStatus::Unreliable, now)
     }
 
-    fn was_expected(&self, wanted: QuorumStatus, now: Time) -> bool {
+    fn was_expected(&self, target: QuorumStatus, now: Time) -> bool {
         let [reads, writes] = [READS, WRITES].map(|row| self.expected.of(row, now));
-        reads.chain(writes).any(|(status, ..)| status == wanted)
+        reads.chain(writes).any(|(status, ..)| status == target)
     }
 
     /// The current status of reads and of writes.
@@ -103,11 +104,11 @@ impl Availability {
 /// The replicas that a client can exchange messages with; none while it is not running.
 pub(super) fn reachable(world: &World<Node>, client: NodeId) -> impl Iterator<Item = NodeId> {
     let network = world.network();
-    let passes = move |from, to| {
+    let delivers = move |from, to| {
         world.is_up(to) && !network.is_cut(from, to) && network.link(from, to).loss_percent < 100.0
     };
     let replicas = world.config().nodes();
-    replicas.filter(move |id| passes(client, *id) && passes(*id, client))
+    replicas.filter(move |id| delivers(client, *id) && delivers(*id, client))
 }
 
 /// The percentage of requests that succeeded, given the names of the success and failure counters.

@@ -8,25 +8,25 @@ use faultline_view::display::Dash;
 use faultline_view::picture::{Picture, chart, either};
 
 use super::availability::QuorumStatus;
-use super::mechanism::{READ, UNRELIABLE};
+use super::mechanism::{READ_TONE, UNRELIABLE_TONE};
 use super::settings::Scenario;
 use super::{Outcome, Quorum};
 use crate::low_pane::chart_or_heaps;
 
-const STALE: Tone = Tone::Series(2);
+const STALE_TONE: Tone = Tone::Series(2);
 
 pub(super) fn results(run: &Scene<Quorum>) -> Picture {
     let availability = &run.system.availability;
     let now = run.now();
     let reads = reads(run);
-    if !availability.has_lapsed(now) {
+    if !availability.has_been_unavailable(now) {
         let count = |outcome: Outcome| {
             let last = run.system.reads[outcome as usize].points().last();
             last.map_or(0, |(_, count)| *count as u64)
         };
         let counts = [
-            (count(Outcome::Good), "fresh", READ),
-            (count(Outcome::Stale), "stale", STALE),
+            (count(Outcome::Good), "fresh", READ_TONE),
+            (count(Outcome::Stale), "stale", STALE_TONE),
             (count(Outcome::Failed), "failed", Tone::Bad),
         ];
         return Picture::new(chart_or_heaps(chart(reads), &counts));
@@ -49,8 +49,8 @@ fn reads(run: &Scene<Quorum>) -> Chart {
         .time_chart(axis, seconds)
         .placeholder("No read has finished yet");
     for (outcome, label, tone, dash) in [
-        (Outcome::Good, "Fresh", READ, Dash::default()),
-        (Outcome::Stale, "Stale", STALE, Dash::default()),
+        (Outcome::Good, "Fresh", READ_TONE, Dash::default()),
+        (Outcome::Stale, "Stale", STALE_TONE, Dash::default()),
         (Outcome::Failed, "Failed", Tone::Bad, Dash::Dotted),
     ] {
         let mut points = run.system.reads[outcome as usize].line(run.now());
@@ -72,7 +72,7 @@ fn lane(states: impl Iterator<Item = (QuorumStatus, Time, Time)>) -> Vec<Stretch
     let stretch = |(status, from, to): (QuorumStatus, Time, Time)| {
         let (label, tone) = match status {
             QuorumStatus::Available => ("Available", Tone::Ok),
-            QuorumStatus::Unreliable => ("May fail", UNRELIABLE),
+            QuorumStatus::Unreliable => ("May fail", UNRELIABLE_TONE),
             QuorumStatus::Unavailable => ("Unavailable", Tone::Bad),
         };
         panels::stretch(from, to, label, tone)

@@ -29,20 +29,20 @@ fn write(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         Datum::Text(text) => text.clone(),
         Datum::Int(number) => number.to_string(),
         other => {
-            let what = other.describe();
-            return Err(format!("write() takes a string or an integer, not {what}").into());
+            let description = other.describe();
+            return Err(format!("write() takes a string or an integer, not {description}").into());
         }
     };
-    let stored = operate(program, &format!("write {key}={value}"))?;
+    let stored = run_operation(program, &format!("write {key}={value}"))?;
     Ok(Datum::Bool(stored.is_some()))
 }
 
 fn read(program: &mut dyn Caller, arguments: &[Datum]) -> Given {
     let key = key(&arguments[0])?;
-    let held = operate(program, "read")?;
-    let value = held
+    let stored = run_operation(program, "read")?;
+    let value = stored
         .as_deref()
-        .and_then(|held| held.strip_prefix(key)?.strip_prefix('='));
+        .and_then(|stored| stored.strip_prefix(key)?.strip_prefix('='));
     Ok(match value.map(|value| (value, value.parse())) {
         None => Datum::None,
         Some((_, Ok(number))) => Datum::Int(number),
@@ -59,7 +59,7 @@ fn key(given: &Datum) -> Result<&str, Refusal> {
 
 /// Runs a command on the client, and returns the value read or written. Returns none if too few
 /// replicas replied in time, or if the client is down.
-fn operate(program: &mut dyn Caller, command: &str) -> Result<Option<String>, Refusal> {
+fn run_operation(program: &mut dyn Caller, command: &str) -> Result<Option<String>, Refusal> {
     let mut last = 0;
     let mut timeout = Span::ZERO;
     program.wait(Span::ZERO, &mut |lab| {
@@ -76,7 +76,7 @@ fn operate(program: &mut dyn Caller, command: &str) -> Result<Option<String>, Re
             .as_ref()
             .filter(|request| request.number > last)?;
         let answer = request.answer.as_ref();
-        Some(answer.map_or(Datum::None, |held| Datum::Text(held.value.to_string())))
+        Some(answer.map_or(Datum::None, |stored| Datum::Text(stored.value.to_string())))
     })?;
     Ok(match decided {
         Some(Datum::Text(value)) => Some(value),

@@ -40,11 +40,11 @@ pub(super) fn decision(
     if request.kind != Kind::Read {
         return format!("{client} writes {value}, acknowledged by {quorum}.");
     }
-    match system.missed(request) {
+    match system.missed_version(request) {
         Some(missed) => {
             format!("{client} reads {value} from {quorum}, missing v{missed}: a stale read.")
         }
-        None if system.goes_back(request) => {
+        None if system.is_non_monotonic(request) => {
             format!("{client} reads {value}, although an earlier read was newer.")
         }
         None => format!("{client} reads {value} after hearing from {quorum}."),

@@ -1,4 +1,4 @@
-//! Quorums at work: which replicas made up the last write and the last read, what each replica
+//! Draws the quorums: which replicas made up the last write and the last read, what each replica
 //! holds, and whether enough of them can be reached.
 
 mod exchanges;
@@ -33,9 +33,9 @@ const QUORUMS: &str = "quorums";
 const VERSIONS: &str = "versions";
 
 /// Writes and the replicas that hold the newest one are blue; reads are green.
-const WRITE: Tone = Tone::Series(0);
-pub(super) const READ: Tone = Tone::Series(1);
-pub(super) const UNRELIABLE: Tone = Tone::Series(3);
+const WRITE_TONE: Tone = Tone::Series(0);
+pub(super) const READ_TONE: Tone = Tone::Series(1);
+pub(super) const UNRELIABLE_TONE: Tone = Tone::Series(3);
 
 /// The state of either the writes or the reads, for drawing.
 struct Operations {
@@ -56,7 +56,7 @@ struct Operations {
     /// How the last request ended, and whether that was a failure or a stale read.
     outcome: Option<(String, bool)>,
     /// Whether the client is waiting for such a request.
-    is_under_way: bool,
+    is_pending: bool,
     /// The price that the last request wrote or read, for its client's screen.
     price: Option<String>,
     /// How many replicas must be reachable for the next request.
@@ -86,7 +86,7 @@ struct Quorums {
 }
 
 /// The newest request that is not decided yet.
-fn awaited(run: &Scene<Quorum>, id: NodeId) -> Option<&Request> {
+fn pending_request(run: &Scene<Quorum>, id: NodeId) -> Option<&Request> {
     match run.node(id) {
         Node::Client(client) if !run.is_down(id) => {
             client.open.iter().rfind(|request| request.answer.is_none())
@@ -108,8 +108,8 @@ fn distances(run: &Scene<Quorum>, bob: NodeId) -> Vec<(NodeId, String)> {
 
 fn tone(kind: &Kind) -> Tone {
     match kind {
-        Kind::Read => READ,
-        Kind::Write(_) => WRITE,
+        Kind::Read => READ_TONE,
+        Kind::Write(_) => WRITE_TONE,
     }
 }
 
@@ -132,22 +132,24 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
             is_written_back: holders.is_some(),
             is_quorum: holders.is_some() || last.is_some_and(|last| last.answer.is_some()),
             outcome: last.map(|last| outcome(run, last)),
-            is_under_way: awaited(run, client).is_some_and(|open| self::tone(&open.kind) == tone),
+            is_pending: pending_request(run, client)
+                .is_some_and(|open| self::tone(&open.kind) == tone),
             price: last
                 .and_then(|last| last.answer.as_ref())
-                .filter(|held| has_prices && held.version > 0)
-                .map(|held| settings.name_of(held)),
+                .filter(|stored| has_prices && stored.version > 0)
+                .map(|stored| settings.name_of(stored)),
             needed,
             reachable: reachable(run, client).collect(),
             status,
         }
     };
-    let replied = awaited(run, CLIENT).map(|request| (request.replied(), tone(&request.kind)));
+    let replied =
+        pending_request(run, CLIENT).map(|request| (request.replied(), tone(&request.kind)));
     Mechanism::new(Quorums {
         replicas: n,
         write: operations(
             "Write",
-            WRITE,
+            WRITE_TONE,
             CLIENT,
             (w, w),
             system.last_write.as_deref(),
@@ -155,7 +157,7 @@ pub fn diagram(run: &Scene<Quorum>) -> Mechanism {
         ),
         read: operations(
             "Read",
-            READ,
+            READ_TONE,
             settings.reader(),
             (r, settings.needed_to_read()),
             system.last_read.as_deref(),
@@ -180,7 +182,7 @@ fn successive_reads(system: &Quorum, settings: &Settings) -> Option<[String; 2]>
     let (first, second) = (system.earlier_read.as_ref()?, system.last_read.as_ref()?);
     let answers = [first.answer.as_ref()?, second.answer.as_ref()?];
     (system.last_write.as_ref()?.started < first.started)
-        .then(|| answers.map(|held| settings.name_of(held)))
+        .then(|| answers.map(|stored| settings.name_of(stored)))
 }
 
 /// The quorum on which a read has stored the value of a failed write.
@@ -201,7 +203,7 @@ fn written_back_to(run: &Scene<Quorum>) -> Option<Vec<NodeId>> {
     let read = reads.find(|read| read.written_back(new.version).is_some())?;
     let counted = read.replies.iter().take(read.needed as usize);
     let earlier_holders: Vec<_> = counted
-        .filter(|(_, held)| held == new)
+        .filter(|(_, stored)| stored == new)
         .map(|(id, _)| *id)
         .collect();
     let is_new_holder = |id: &NodeId| {
@@ -232,16 +234,18 @@ fn members(run: &Scene<Quorum>, request: &Request, holders: Option<&[NodeId]>) -
 fn outcome(run: &Scene<Quorum>, request: &Request) -> (String, bool) {
     let count = request.replies.len() as u32;
     let needed = request.needed;
-    let name = |held| run.config().name_of(held);
+    let name = |stored| run.config().name_of(stored);
     let failure = match (&request.kind, &request.answer) {
         (Kind::Write(new), Some(_)) => return (format!("stored {}", name(new)), false),
         (Kind::Write(_), None) if count >= needed => "had an outdated version".to_owned(),
         (Kind::Write(_), None) => format!("failed: {count} of {needed} acks"),
         (Kind::Read, None) if count >= needed => "failed to write back".to_owned(),
         (Kind::Read, None) => format!("failed: {count} of {needed} replies"),
-        (Kind::Read, Some(answer)) => match run.system.missed(request) {
+        (Kind::Read, Some(answer)) => match run.system.missed_version(request) {
             Some(_) => format!("returned stale {}", name(answer)),
-            None if run.system.goes_back(request) => format!("went back to {}", name(answer)),
+            None if run.system.is_non_monotonic(request) => {
+                format!("went back to {}", name(answer))
+            }
             None if answer.version < run.system.version() => {
                 return (
                     format!("came before write v{}", run.system.version()),
@@ -258,8 +262,8 @@ pub fn cluster(run: &Scene<Quorum>) -> Topology {
     let settings = run.config();
     // Show a timeout only if there is one client: a timer holds just a request number, and Alice
     // and Bob use the same numbers.
-    let timed = awaited(run, CLIENT).filter(|_| settings.bob().is_none());
-    let is_awaited = |number| timed.is_some_and(|request| request.number == number);
+    let timed_request = pending_request(run, CLIENT).filter(|_| settings.bob().is_none());
+    let is_awaited = |number| timed_request.is_some_and(|request| request.number == number);
     ClusterView::of(run)
         .nodes(|id| {
             Some(if settings.is_client(id) {
@@ -278,9 +282,9 @@ pub fn cluster(run: &Scene<Quorum>) -> Topology {
 }
 
 fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
-    let awaited = awaited(run, id);
+    let pending_request = pending_request(run, id);
     let hints = &run.disk(id).hints;
-    let (state, caption) = match (awaited, &hints[..]) {
+    let (state, caption) = match (pending_request, &hints[..]) {
         (Some(request), _) => {
             let count = format!("{} of {}", request.replies.len(), request.needed);
             match &request.kind {
@@ -309,27 +313,27 @@ fn client(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
         kind: NodeKind::Client,
         state: state.into(),
         caption: caption.into(),
-        tone: awaited.map_or(Tone::Ink, |request| tone(&request.kind)),
+        tone: pending_request.map_or(Tone::Ink, |request| tone(&request.kind)),
         ..TopologyNode::default()
     }
 }
 
 fn replica(run: &Scene<Quorum>, id: NodeId) -> TopologyNode {
     let settings = run.config();
-    let held = &run.disk(id).held;
+    let stored = &run.disk(id).held;
     // The colour follows a write from replica to replica, even before it has succeeded.
     let is_overtaken = settings
         .nodes()
-        .any(|other| run.disk(other).held.version > held.version);
+        .any(|other| run.disk(other).held.version > stored.version);
     let is_new = is_new(run, id) && !is_overtaken;
-    let label = match held.version {
+    let label = match stored.version {
         0 => "–".to_owned(),
-        _ => settings.name_of(held),
+        _ => settings.name_of(stored),
     };
     TopologyNode {
         label: label.into(),
         state: state(run, id).into(),
-        tone: if is_new { WRITE } else { Tone::Muted },
+        tone: if is_new { WRITE_TONE } else { Tone::Muted },
         filled: is_new,
         ..TopologyNode::default()
     }
@@ -340,20 +344,20 @@ fn style(run: &Scene<Quorum>, message: &Message) -> MessageStyle {
         MessageStyle::request(format!("{name} {}", run.config().name_of(new)))
     };
     match message {
-        Message::Read { .. } => MessageStyle::request("Read").tone(READ),
-        Message::ReadReply { held, .. } => {
-            let is_old = held.version < run.system.known();
-            let name = match held.version {
+        Message::Read { .. } => MessageStyle::request("Read").tone(READ_TONE),
+        Message::ReadReply { held: stored, .. } => {
+            let is_old = stored.version < run.system.newest_known_version();
+            let name = match stored.version {
                 0 => "empty".to_owned(),
-                _ => run.config().name_of(held),
+                _ => run.config().name_of(stored),
             };
-            MessageStyle::reply(name).tone(if is_old { Tone::Muted } else { READ })
+            MessageStyle::reply(name).tone(if is_old { Tone::Muted } else { READ_TONE })
         }
-        Message::Write { new, .. } => carrying("Write", new).tone(WRITE),
-        Message::Repair { new } => carrying("Repair", new).tone(WRITE),
-        Message::Hint { new } => carrying("Hint", new).tone(WRITE),
+        Message::Write { new, .. } => carrying("Write", new).tone(WRITE_TONE),
+        Message::Repair { new } => carrying("Repair", new).tone(WRITE_TONE),
+        Message::Hint { new } => carrying("Hint", new).tone(WRITE_TONE),
         Message::WriteReply { .. } | Message::HintReply { .. } => {
-            MessageStyle::reply(ACK).tone(WRITE)
+            MessageStyle::reply(ACK).tone(WRITE_TONE)
         }
     }
 }
@@ -390,12 +394,12 @@ impl Quorums {
         // its disk.
         let written = &self.write.members;
         let read = &self.read.members;
-        let are_apart =
+        let are_disjoint =
             !written.is_empty() && !read.is_empty() && !read.iter().any(|id| self.is_in_both(*id));
         if w + r > n {
             (
                 format!("R + W = {} > N = {n}", w + r),
-                if are_apart {
+                if are_disjoint {
                     NO_OVERLAP
                 } else {
                     "quorums always overlap"

@@ -23,7 +23,7 @@ const REPLIES_LISTED_MAX: u32 = 4;
 pub(super) fn view(run: &Scene<Quorum>) -> View {
     View {
         headline: headline(run),
-        legend: text(if run.system.availability.has_lapsed(run.now()) {
+        legend: text(if run.system.availability.has_been_unavailable(run.now()) {
             "Stale: missed a newer write. Available: enough replicas can answer."
         } else {
             "A stale read returns an old value."
@@ -48,13 +48,13 @@ fn headline(run: &Scene<Quorum>) -> Block {
     let [ok, failed, writes_ok, writes_failed] =
         ["reads_ok", "reads_failed", "writes_ok", "writes_failed"].map(|name| run.counter(name));
     let stale = run.system.stale_reads;
-    let back = run.system.reads_back;
-    let reads = share(failed + stale + back, ok + failed);
+    let non_monotonic = run.system.non_monotonic_reads;
+    let reads = share(failed + stale + non_monotonic, ok + failed);
     if run.config().is_roaming() && ok + failed > 0 {
         if writes_failed == 0 {
             return reads.and("reads were stale\nor failed");
         }
-        if failed + stale + back == 0 {
+        if failed + stale + non_monotonic == 0 {
             return share(writes_failed, writes_ok + writes_failed).and("writes\nfailed");
         }
         let writes = format!(
@@ -66,13 +66,13 @@ fn headline(run: &Scene<Quorum>) -> Block {
     }
     let mut writes = run.system.availability.of_writes(run.now());
     let lacked_replicas = writes.any(|(status, ..)| status == QuorumStatus::Unavailable);
-    if failed + stale + back == 0 && writes_failed > 0 && lacked_replicas {
+    if failed + stale + non_monotonic == 0 && writes_failed > 0 && lacked_replicas {
         return share(writes_failed, writes_ok + writes_failed).and("writes\nfailed");
     }
     if ok + failed == 0 {
         return Block::default();
     }
-    reads.and(match (failed, stale, back) {
+    reads.and(match (failed, stale, non_monotonic) {
         (0, 0, 1..) => "reads went\nback in time",
         (0, ..) => "reads\nwere stale",
         (_, 0, 0) => "reads\nfailed",
@@ -82,7 +82,7 @@ fn headline(run: &Scene<Quorum>) -> Block {
 
 pub(super) fn is_new(run: &Scene<Quorum>, id: NodeId) -> bool {
     let held = &run.disk(id).held;
-    held.version > 0 && held.version >= run.system.known()
+    held.version > 0 && held.version >= run.system.newest_known_version()
 }
 
 /// How a replica's version compares with what clients know.
@@ -90,7 +90,7 @@ pub(super) fn state(run: &Scene<Quorum>, id: NodeId) -> &'static str {
     match run.disk(id).held.version {
         0 => "empty",
         // A write that is under way, or has failed, is ahead of what clients know.
-        version if version > run.system.known() => "pending",
+        version if version > run.system.newest_known_version() => "pending",
         _ if is_new(run, id) => "current",
         _ => "old",
     }
@@ -102,7 +102,11 @@ fn operations(run: &Scene<Quorum>) -> Panel {
     let mut closed: Vec<&Request> = closed.map(|(.., request)| &**request).collect();
     closed.sort_by_key(|request| Reverse((request.started, request.number)));
     let row_of = |request: &Request| {
-        let (kind, result) = match (&request.kind, &request.answer, run.system.missed(request)) {
+        let (kind, result) = match (
+            &request.kind,
+            &request.answer,
+            run.system.missed_version(request),
+        ) {
             (Kind::Read, None, _) => ("read", "failed".into()),
             (Kind::Read, Some(answer), None) => ("read", format!("version {}", answer.version)),
             (Kind::Read, Some(answer), Some(newer)) => {

@@ -209,11 +209,11 @@ impl Process for Node {
     }
 
     fn size_bytes(&self) -> usize {
-        let held = match self {
+        let heap_bytes = match self {
             Self::Client(client) => client.size_bytes(),
             Self::Replica => 0,
         };
-        size_of::<Self>() + held
+        size_of::<Self>() + heap_bytes
     }
 
     fn disk_size_bytes(disk: &Disk) -> usize {
@@ -483,17 +483,17 @@ impl Client {
     /// Rule 7: keeps a hint for each replica that did not acknowledge a write.
     fn keep_hints(&mut self, request: &Request, new: &Versioned, out: &mut Outbox<'_, Node>) {
         let nodes = out.config().nodes();
-        let silent: Vec<NodeId> = nodes
+        let unacknowledged: Vec<NodeId> = nodes
             .filter(|id| request.in_quorum(*id).is_none())
             .collect();
-        if silent.is_empty() {
+        if unacknowledged.is_empty() {
             return;
         }
         out.write_disk(|disk| {
-            for node in silent {
+            for node in unacknowledged {
                 match disk.hints.iter_mut().find(|(other, _)| *other == node) {
-                    Some((_, kept)) if kept.version >= new.version => {}
-                    Some((_, kept)) => *kept = new.clone(),
+                    Some((_, hint)) if hint.version >= new.version => {}
+                    Some((_, hint)) => *hint = new.clone(),
                     None => disk.hints.push((node, new.clone())),
                 }
             }
@@ -522,9 +522,10 @@ impl Client {
 
     /// Drops a replica's hint once it holds that version or a newer one.
     fn on_hint_reply(node: NodeId, version: u32, out: &mut Outbox<'_, Node>) {
-        let done = |(other, hint): &(NodeId, Versioned)| *other == node && hint.version <= version;
-        if out.disk().hints.iter().any(done) {
-            out.write_disk(|disk| disk.hints.retain(|hint| !done(hint)));
+        let is_delivered =
+            |(other, hint): &(NodeId, Versioned)| *other == node && hint.version <= version;
+        if out.disk().hints.iter().any(is_delivered) {
+            out.write_disk(|disk| disk.hints.retain(|hint| !is_delivered(hint)));
             out.count("hints_delivered", 1);
         }
     }

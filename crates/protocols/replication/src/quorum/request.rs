@@ -109,9 +109,9 @@ impl Request {
             Kind::Write(_) => ("writes_ok", "writes_failed", "write_ms"),
         };
         if let Some(answer) = &self.answer {
-            let took = out.now().since(self.started);
+            let elapsed = out.now().since(self.started);
             out.count(ok, 1);
-            out.sample(latency, took.as_millis_f64());
+            out.sample(latency, elapsed.as_millis_f64());
             out.end_operation(self.operation, self.kind.action(Some(answer)));
         } else {
             out.count(failed, 1);

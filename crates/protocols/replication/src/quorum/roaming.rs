@@ -27,14 +27,14 @@ pub(super) struct Route {
 
 impl Route {
     pub fn draw(kind: &Kind, replicas: u32, random: &mut Stream) -> Self {
-        let (least, most) = match kind {
+        let (min, max) = match kind {
             Kind::Read => READ_HOP,
             Kind::Write(_) => WRITE_HOP,
         };
         Self {
             replicas,
             nearest: random.range(1, replicas.into()) as u32,
-            hop: random.span(least, most),
+            hop: random.span(min, max),
         }
     }
 

@@ -28,7 +28,7 @@ impl Summary {
         Self {
             needed_to_read: run.config().needed_to_read(),
             reachable: reachable(run, CLIENT).count() as u32,
-            had_outage: availability.has_lapsed(run.now()),
+            had_outage: availability.has_been_unavailable(run.now()),
             had_loss: availability.has_been_lossy(run.now()),
         }
     }

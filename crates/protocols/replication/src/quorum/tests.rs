@@ -12,8 +12,8 @@ use faultline_testing::seeds;
 use super::Quorum;
 
 /// Runs for 14 s and checks these metrics.
-fn check(set: Pairs, commands: Pairs, seed: u64, expected: &[(&str, f64)]) -> Lab {
-    let lab = run::<Quorum>(set, commands, "14s", seed);
+fn run_and_check(params: Pairs, commands: Pairs, seed: u64, expected: &[(&str, f64)]) -> Lab {
+    let lab = run::<Quorum>(params, commands, "14s", seed);
     for (name, value) in expected {
         assert_eq!(number(&lab, name), *value, "{name}: {}", replay(&lab));
     }
@@ -43,14 +43,14 @@ Result: FAILURE. Only 1/3 nodes alive. R=2 not met.
 #[test]
 fn the_text_matches_the_workshops_output_exactly() {
     for seed in seeds(20, 200) {
-        let lab = check(&[], &[], seed, &[("reads_ok", 2.0), ("reads_failed", 1.0)]);
+        let lab = run_and_check(&[], &[], seed, &[("reads_ok", 2.0), ("reads_failed", 1.0)]);
         assert_eq!(lab.text(), GUIDE_TEXT, "{}", replay(&lab));
         assert!(lab.commands().is_empty());
     }
     // Other sizes of read quorum survive other numbers of crashes.
     for (r, ok) in [("1", 3.0), ("3", 1.0), ("4", 0.0)] {
         let expected = [("reads_ok", ok), ("reads_failed", 3.0 - ok)];
-        check(&[("r", r)], &[], 42, &expected);
+        run_and_check(&[("r", r)], &[], 42, &expected);
     }
 }
 
@@ -67,8 +67,8 @@ fn reads_are_stale_unless_quorums_overlap() {
     ] {
         let mut stale = 0.0;
         for seed in seeds(20, 200) {
-            let set = [LOSSY, ("n", n), ("r", r), ("w", w)];
-            let lab = check(&set, &[], seed, &[]);
+            let params = [LOSSY, ("n", n), ("r", r), ("w", w)];
+            let lab = run_and_check(&params, &[], seed, &[]);
             assert!(number(&lab, "reads_ok") > 5.0, "{}", replay(&lab));
             assert!(!is_violated(&lab, "acknowledged_kept"), "{}", replay(&lab));
             let found = number(&lab, "stale_reads");
@@ -97,7 +97,7 @@ fn overlapping_quorums_hold_through_crashes_with_disks() {
         ("11s", "restart 3"),
     ];
     for seed in seeds(20, 100) {
-        let lab = check(&[LOSSY], &commands, seed, &[]);
+        let lab = run_and_check(&[LOSSY], &commands, seed, &[]);
         for name in ["no_stale_read", "acknowledged_kept"] {
             assert!(!is_violated(&lab, name), "{name}: {}", replay(&lab));
         }
@@ -117,7 +117,7 @@ fn emptied_disks_are_caught_losing_a_write() {
         ("5s", "read"),
     ];
     let expected = [("writes_ok", 1.0), ("stale_reads", 1.0)];
-    let lab = check(&[MANUAL], &commands, 42, &expected);
+    let lab = run_and_check(&[MANUAL], &commands, 42, &expected);
     assert!(is_violated(&lab, "acknowledged_kept") && is_violated(&lab, "no_stale_read"));
     let text = lab.text();
     assert!(
@@ -126,18 +126,18 @@ fn emptied_disks_are_caught_losing_a_write() {
     );
 }
 
-/// Node 3 misses a write and comes back with what its disk held.
-fn missed(set: Pairs, then: Pairs, expected: &[(&str, f64)]) -> Lab {
+/// Runs a schedule in which node 3 misses a write and then restarts with its old value.
+fn run_with_missed_write(params: Pairs, then: Pairs, expected: &[(&str, f64)]) -> Lab {
     let commands = [("1s", "crash 3"), ("2s", "write new"), ("5s", "restart 3")];
-    let set = [&[MANUAL], set].concat();
-    check(&set, &[&commands, then].concat(), 42, expected)
+    let params = [&[MANUAL], params].concat();
+    run_and_check(&params, &[&commands, then].concat(), 42, expected)
 }
 
 #[test]
 fn read_repair_and_hinted_handoff_deliver_a_missed_write() {
     let read: Pairs = &[("6s", "read")];
     let behind = [("node.2.version", 2.0), ("node.3.version", 1.0)];
-    let lab = missed(&[], read, &[&behind[..], &[("nodes_behind", 1.0)]].concat());
+    let lab = run_with_missed_write(&[], read, &[&behind[..], &[("nodes_behind", 1.0)]].concat());
     let text = "--- 💥 DISASTER: KILLING NODE 3 ---\n\
          Writing key 'my_key' = 'new' as Version 2 to all nodes (W=2)...\n  \
          ❌ Node 3 is DOWN\n\
@@ -149,13 +149,13 @@ fn read_repair_and_hinted_handoff_deliver_a_missed_write() {
          \n\
          Reads: 1 ok, 0 failed, 0 stale. Writes: 1 ok, 0 failed.\n";
     assert_eq!(lab.text(), text);
-    missed(&[("read_repair", "on")], &[], &behind);
+    run_with_missed_write(&[("read_repair", "on")], &[], &behind);
     let repaired = [("node.3.version", 2.0), ("repairs", 1.0)];
-    missed(&[("read_repair", "on")], read, &repaired);
+    run_with_missed_write(&[("read_repair", "on")], read, &repaired);
     // The client's restart does not lose a hint.
     let restart: Pairs = &[("4s", "restart client")];
-    let handed = [("node.3.version", 2.0), ("hints_delivered", 1.0)];
-    let mut lab = missed(&[("hinted_handoff", "on")], restart, &handed);
+    let handed_off = [("node.3.version", 2.0), ("hints_delivered", 1.0)];
+    let mut lab = run_with_missed_write(&[("hinted_handoff", "on")], restart, &handed_off);
     seek(&mut lab, "4900ms");
     assert_eq!(number(&lab, "hints"), 1.0);
 }
@@ -173,7 +173,7 @@ fn a_client_without_its_disk_learns_its_counter_and_overwrites_nothing() {
     // The first write after the client loses its disk is refused, because the replicas hold a newer
     // version.
     let expected = [("writes_failed", 1.0), ("writes_ok", 3.0), ("version", 4.0)];
-    let lab = check(&[MANUAL], &commands, 42, &expected);
+    let lab = run_and_check(&[MANUAL], &commands, 42, &expected);
     let refused = "Result: FAILURE. Version 1 is older than what the nodes hold.\n";
     assert!(lab.text().contains(refused), "{}", lab.text());
     assert!(!is_violated(&lab, "no_stale_read"));
@@ -184,17 +184,18 @@ fn a_client_without_its_disk_learns_its_counter_and_overwrites_nothing() {
 fn the_recorded_operations_are_linearizable_if_quorums_overlap() {
     let verdict = |lab: &Lab| check_history(Model::Register, &lab.operations(), &mut || true);
     for seed in 1..=20 {
-        let mut lab = check(&[("scenario", "workload")], &[], seed, &[]);
+        let mut lab = run_and_check(&[("scenario", "workload")], &[], seed, &[]);
         assert_eq!(verdict(&lab), Verdict::Linearizable, "{}", replay(&lab));
         let mut operations = lab.operations();
         seek(&mut lab, "5s");
         operations.retain(|operation| operation.start <= lab.now().as_nanos());
         assert_eq!(lab.operations().len(), operations.len());
-        let lab = check(&[LOSSY, ("r", "1"), ("w", "1")], &[], seed, &[]);
+        let lab = run_and_check(&[LOSSY, ("r", "1"), ("w", "1")], &[], seed, &[]);
         let caught = matches!(verdict(&lab), Verdict::NotLinearizable { .. });
         assert!(caught, "{}", replay(&lab));
     }
-    let unanswered = missed(&[("w", "3")], &[], &[("writes_failed", 1.0)]).operations();
+    let unanswered =
+        run_with_missed_write(&[("w", "3")], &[], &[("writes_failed", 1.0)]).operations();
     let value = Some("new".to_owned());
     assert_eq!(unanswered[1].action, Action::Write { value });
     assert_eq!(unanswered[1].end, None);
@@ -214,16 +215,16 @@ fn reads_can_go_back_after_a_failed_write_unless_they_write_back() {
     let mut went_back = 0;
     for seed in 1..=20 {
         for write_back in ["off", "on"] {
-            let set = [MANUAL, ("write_back", write_back)];
+            let params = [MANUAL, ("write_back", write_back)];
             let expected = [
                 ("writes_failed", 1.0),
                 ("reads_ok", 8.0),
                 ("stale_reads", 0.0),
             ];
-            let lab = check(&set, &commands, seed, &expected);
+            let lab = run_and_check(&params, &commands, seed, &expected);
             let is_linearizable = lab.judge(&lab.operations()) == Some(Verdict::Linearizable);
-            let back = number(&lab, "reads_back");
-            assert_eq!(back == 0.0, is_linearizable, "{}", replay(&lab));
+            let non_monotonic = number(&lab, "reads_back");
+            assert_eq!(non_monotonic == 0.0, is_linearizable, "{}", replay(&lab));
             assert!(is_linearizable || write_back == "off", "{}", replay(&lab));
             went_back += u32::from(!is_linearizable);
         }
@@ -236,7 +237,7 @@ fn reads_can_go_back_after_a_failed_write_unless_they_write_back() {
 fn reads_that_write_back_are_linearizable() {
     let commands = [("2s", "crash 1"), ("4s", "restart 1"), ("5s", "crash 2")];
     for seed in 1..=40 {
-        let lab = check(&[LOSSY, ("write_back", "on")], &commands, seed, &[]);
+        let lab = run_and_check(&[LOSSY, ("write_back", "on")], &commands, seed, &[]);
         let verdict = lab.judge(&lab.operations());
         assert_eq!(verdict, Some(Verdict::Linearizable), "{}", replay(&lab));
     }
@@ -244,9 +245,9 @@ fn reads_that_write_back_are_linearizable() {
 
 #[test]
 fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
-    let lab = check(&[("r", "1"), ("w", "1")], &[], 42, &[]);
+    let lab = run_and_check(&[("r", "1"), ("w", "1")], &[], 42, &[]);
     expect_said(&lab, &["W = 1, R = 1 of 3", "0 of 3 reads were stale"]);
-    let lab = missed(&[], &[("6s", "read")], &[]);
+    let lab = run_with_missed_write(&[], &[("6s", "read")], &[]);
     let view = lab.view();
     let states: Vec<&str> = view.cluster.nodes.iter().map(|node| &*node.state).collect();
     assert_eq!(states[1..], ["current", "current", "old"]);
@@ -257,7 +258,7 @@ fn the_picture_shows_versions_replies_and_whether_quorums_overlap() {
 #[test]
 fn wrong_commands_say_what_is_allowed() {
     let crash = [("0s", "crash client"), ("1s", "read")];
-    let mut lab = check(&[], &crash, 42, &[]);
+    let mut lab = run_and_check(&[], &crash, 42, &[]);
     let refused = lab.commands().swap_remove(1).refused;
     assert_eq!(refused.as_deref(), Some("the client is down"));
     for (text, expected) in [
@@ -276,14 +277,14 @@ fn wrong_commands_say_what_is_allowed() {
 fn bob_misses_alices_write_unless_the_quorums_overlap() {
     let commands = [("1s", "cut Alice>3"), ("1s", "write new"), ("2s", "read")];
     for (size, stale, latency) in [("1", 1.0, 20.0), ("2", 0.0, 60.0)] {
-        let set = [("scenario", "two-clients"), ("r", size), ("w", size)];
+        let params = [("scenario", "two-clients"), ("r", size), ("w", size)];
         let expected = [
             ("version", 2.0),
             ("stale_reads", stale),
             ("read_ms", latency),
             ("write_ms", latency),
         ];
-        check(&set, &commands, 1, &expected);
+        run_and_check(&params, &commands, 1, &expected);
     }
 }
 
@@ -364,8 +365,8 @@ fn routine_requests_do_not_bury_an_outage() {
 
 #[test]
 fn trials_leave_a_replica_down_that_the_user_has_crashed() {
-    let set = "scenario=failures failure_percent=0 w=3 timeout=100ms";
-    let lab = play::<Quorum>(set, "2400ms crash 1", "5400ms", 1);
+    let params = "scenario=failures failure_percent=0 w=3 timeout=100ms";
+    let lab = play::<Quorum>(params, "2400ms crash 1", "5400ms", 1);
     assert_eq!(number(&lab, "write_availability_percent"), 40.0);
     assert_eq!(number(&lab, "read_availability_percent"), 100.0);
 }
@@ -374,14 +375,14 @@ fn trials_leave_a_replica_down_that_the_user_has_crashed() {
 fn a_roaming_client_reads_stale_values_exactly_if_the_quorums_need_not_overlap() {
     for n in 1..=9_u32 {
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
-            let set = format!("scenario=roaming timeout=500ms n={n} r={r} w={w}");
+            let params = format!("scenario=roaming timeout=500ms n={n} r={r} w={w}");
             let has_stale_read = |seed| {
-                let lab = play::<Quorum>(&set, "", "14s", seed);
+                let lab = play::<Quorum>(&params, "", "14s", seed);
                 let finished = ["reads_ok", "writes_ok"].map(|name| number(&lab, name));
                 assert_eq!(finished, [27.0; 2], "{}", replay(&lab));
                 number(&lab, "stale_reads") > 0.0
             };
-            assert_eq!((1..=3).any(has_stale_read), r + w <= n, "{set}");
+            assert_eq!((1..=3).any(has_stale_read), r + w <= n, "{params}");
         }
     }
 }
@@ -407,7 +408,7 @@ fn the_network_delays_a_roaming_clients_requests_as_well_as_the_replies() {
 
 #[test]
 fn a_lane_is_not_available_while_its_requests_time_out() {
-    let set = "scenario=roaming n=4 w=3 timeout=50ms";
-    let lab = play::<Quorum>(set, "12s crash 1; 12s crash 2", "14s", 1);
+    let params = "scenario=roaming n=4 w=3 timeout=50ms";
+    let lab = play::<Quorum>(params, "12s crash 1; 12s crash 2", "14s", 1);
     expect_said(&lab, &["May fail from 0.55 s to 12 s, Unavailable"]);
 }

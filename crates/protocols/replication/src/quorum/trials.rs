@@ -9,14 +9,14 @@ use faultline_sim::{Fault, Purpose, Span, Stream, Time};
 use super::process::{CLIENT, Command};
 use super::{Quorum, ask};
 
-const TRIALS: u64 = 1_000;
-const LENGTH: Span = Span::from_millis(500);
+const TRIAL_COUNT: u64 = 1_000;
+const TRIAL_LENGTH: Span = Span::from_millis(500);
 /// The delay between a trial's write and its read.
 const READ_AFTER: Span = Span::from_millis(250);
 
 pub(super) fn script() -> Vec<(Time, OwnCommand<Quorum>)> {
     let steps = |trial: u64| {
-        let start = Time::ZERO + LENGTH * trial;
+        let start = Time::ZERO + TRIAL_LENGTH * trial;
         [
             (
                 start,
@@ -25,7 +25,7 @@ pub(super) fn script() -> Vec<(Time, OwnCommand<Quorum>)> {
             (start + READ_AFTER, ask("read", Command::Read)),
         ]
     };
-    (1..=TRIALS).flat_map(steps).collect()
+    (1..=TRIAL_COUNT).flat_map(steps).collect()
 }
 
 /// Begins a trial: decides afresh which replicas are down, and sends a write.

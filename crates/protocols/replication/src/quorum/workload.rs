@@ -7,12 +7,12 @@ use super::request::{Kind, Origin};
 use super::roaming::WRITE_EVERY;
 
 /// The delay before the first request.
-const FIRST_AFTER: Span = Span::from_millis(500);
+const FIRST_REQUEST_DELAY: Span = Span::from_millis(500);
 
 impl Client {
     pub(super) fn start_workload(out: &mut Outbox<'_, Node>) {
         if out.config().workload().is_some() || out.config().is_roaming() {
-            out.set_timer(Timer::Next, FIRST_AFTER);
+            out.set_timer(Timer::Next, FIRST_REQUEST_DELAY);
         }
     }
 
@@ -42,15 +42,15 @@ impl Client {
         let Some([before_write, before_read]) = out.config().workload() else {
             return;
         };
-        let after = if self.reads_next {
+        let delay = if self.reads_next {
             before_read
         } else {
             before_write
         };
-        if after == Span::ZERO {
+        if delay == Span::ZERO {
             self.next(out);
         } else {
-            out.set_timer(Timer::Next, after);
+            out.set_timer(Timer::Next, delay);
         }
     }
 }

@@ -26,22 +26,29 @@ pub struct Census {
 impl Census {
     /// Updates the counts for one node, given the keys that it has, owns, and had before the
     /// change.
-    pub fn update(&mut self, node: StoreId, has: &KeySet, owns: &KeySet, had: &KeySet) {
+    pub fn update(
+        &mut self,
+        node: StoreId,
+        stored_keys: &KeySet,
+        owned_keys: &KeySet,
+        previous_keys: &KeySet,
+    ) {
         let node = node.index();
-        let [has, owns, had] = [has, owns, had].map(KeySet::as_slice);
+        let [stored_keys, owned_keys, previous_keys] =
+            [stored_keys, owned_keys, previous_keys].map(KeySet::as_slice);
         if self.disks.len() <= node {
-            self.disks.resize(node + 1, vec![0; owns.len()]);
+            self.disks.resize(node + 1, vec![0; owned_keys.len()]);
         }
-        for start in (0..owns.len()).step_by(CHUNK_WORDS) {
-            let chunk = start..owns.len().min(start + CHUNK_WORDS);
-            if has.get(chunk.clone()) == self.disks[node].get(chunk.clone()) {
+        for start in (0..owned_keys.len()).step_by(CHUNK_WORDS) {
+            let chunk = start..owned_keys.len().min(start + CHUNK_WORDS);
+            if stored_keys.get(chunk.clone()) == self.disks[node].get(chunk.clone()) {
                 continue;
             }
             for index in chunk {
                 // An emptied disk's bit set has length 0, so missing words count as zero.
                 let (old, new) = (
                     self.disks[node][index],
-                    has.get(index).copied().unwrap_or(0),
+                    stored_keys.get(index).copied().unwrap_or(0),
                 );
                 if old == new {
                     continue;
@@ -51,8 +58,8 @@ impl Census {
                 self.disks[node][index] = new;
                 for (count, mask) in [
                     (&mut self.copies, Block::MAX),
-                    (&mut self.placed, owns[index]),
-                    (&mut self.moved, owns[index] & !had[index]),
+                    (&mut self.placed, owned_keys[index]),
+                    (&mut self.moved, owned_keys[index] & !previous_keys[index]),
                     (&mut self.stored, !elsewhere),
                 ] {
                     *count += (new & mask).count_ones() as usize;

@@ -90,12 +90,12 @@ impl ChatWindow {
         let mut bubbles: Vec<_> = sending.collect();
         let local = || run.system.local_writes.newest_first();
         let pending = local()
-            .filter(|write| write.fate == WriteOutcome::Uncommitted && write.index().is_some());
+            .filter(|write| write.outcome == WriteOutcome::Uncommitted && write.index().is_some());
         bubbles.extend(pending.map(|write| Bubble::new(None, &write.text, State::Pending)));
         // A lost message is shown at the position that the chat had reached when it was lost.
         let lost_after = |count: usize| {
             let lost = local().filter(move |write| {
-                matches!(write.fate, WriteOutcome::Overwritten { after_texts, .. } if after_texts == count)
+                matches!(write.outcome, WriteOutcome::Overwritten { after_texts, .. } if after_texts == count)
             });
             lost.map(|write| Bubble::new(None, &write.text, State::Lost))
         };

@@ -95,11 +95,11 @@ fn paint_status_line(node: &TopologyNode, mut at: Point, pen: &mut Pen) {
         NodeStatus::Down => ("Crashed", Tone::Bad, Tone::Muted),
         NodeStatus::Paused => ("Paused", Tone::Muted, Tone::Muted),
     };
-    for (words, style) in [
+    for (text, style) in [
         (role, pen.small(role_tone).bold()),
         (&*node.state, pen.small(term_tone)),
     ] {
-        at.x = pen.text(words, at, style).right() + 0.5 * pen.unit;
+        at.x = pen.text(text, at, style).right() + 0.5 * pen.unit;
     }
     let available_width = pen.area.right() - at.x;
     pen.text_within(

@@ -1,10 +1,11 @@
-//! Coordinators and replicas, the links that they use, and each message's name.
+//! Builds the cluster diagram: coordinators and replicas, the links that they use, and each
+//! message's label.
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::{NodeKind, Tone, Topology, TopologyNode};
 
-use super::{colour, memory};
+use super::{colour, volatile_state};
 use crate::transactions::group::Role;
 use crate::transactions::process::{Message, Node, Timer};
 use crate::transactions::shard::Vote;
@@ -18,7 +19,9 @@ pub(in crate::transactions) fn cluster(run: &Scene<Transactions>) -> Topology {
     let is_linked = |from: NodeId, to: NodeId| {
         settings.shard_of(to).is_some_and(|number| {
             contacts[number as usize] == Some(to)
-                && settings.shard_of(from).is_none_or(|own| own == number)
+                && settings
+                    .shard_of(from)
+                    .is_none_or(|sender_shard| sender_shard == number)
         })
     };
     let mut cluster = ClusterView::of(run)
@@ -29,9 +32,9 @@ pub(in crate::transactions) fn cluster(run: &Scene<Transactions>) -> Topology {
     // Timeouts are not cancelled when their transaction moves on, so show only those that can still
     // have an effect.
     for pending in run.pending_timers() {
-        let matters = match (pending.timer, settings.shard_of(pending.node)) {
+        let is_relevant = match (pending.timer, settings.shard_of(pending.node)) {
             (Timer::VotesDue { id }, _) => {
-                let open = memory(run, pending.node).and_then(|node| node.attempt.as_ref());
+                let open = volatile_state(run, pending.node).and_then(|node| node.attempt.as_ref());
                 let decisions = &run.disk(pending.node).commit_records;
                 open.is_some_and(|open| open.id == *id)
                     && decisions.iter().all(|decision| decision.id != *id)
@@ -41,7 +44,7 @@ pub(in crate::transactions) fn cluster(run: &Scene<Transactions>) -> Topology {
             }
             _ => false,
         };
-        if matters {
+        if is_relevant {
             let timer = &mut cluster.nodes[pending.node.index()].timer;
             let left = pending.left(run.now());
             *timer = Some(timer.map_or(left, |other| other.min(left)));

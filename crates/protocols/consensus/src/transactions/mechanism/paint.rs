@@ -14,12 +14,18 @@ use crate::transactions::shard_name;
 pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let columns = |shard: &ShardView| shard.accounts.len().max(1) as f32;
-    let all: f32 = bank.shards.iter().map(columns).sum();
-    let widest = (all * 13.0 * unit).max(52.0 * unit);
+    let total_columns: f32 = bank.shards.iter().map(columns).sum();
+    let max_width = (total_columns * 13.0 * unit).max(52.0 * unit);
     let area = pen
         .area
-        .inset(((pen.area.width - widest) / 2.0).max(0.0), 0.0);
-    let narrowest = bank.shards.iter().map(columns).fold(all, f32::min) / all * area.width;
+        .inset(((pen.area.width - max_width) / 2.0).max(0.0), 0.0);
+    let narrowest = bank
+        .shards
+        .iter()
+        .map(columns)
+        .fold(total_columns, f32::min)
+        / total_columns
+        * area.width;
     let pitch = (narrowest / bank.copies as f32).min(7.0 * unit);
     let radius = match (area.height * 0.065)
         .clamp(unit, 2.0 * unit)
@@ -32,17 +38,17 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
 
     // On a short canvas, put the labels side by side where possible, to leave more height for the
     // messages to travel.
-    let is_low = area.height < 21.0 * unit;
+    let is_short = area.height < 21.0 * unit;
     let count = bank.coordinators.len() as f32;
-    let has_one_line = is_low && area.width / count >= 24.0 * unit;
+    let has_one_line = is_short && area.width / count >= 24.0 * unit;
     let (captions, rest) = area.split_top(if has_one_line { 1.4 } else { 2.6 } * unit);
-    let cards = if is_low && area.width / all >= 11.0 * unit {
+    let cards = if is_short && area.width / total_columns >= 11.0 * unit {
         3.3 * unit
     } else {
         (area.height * 0.2).clamp(4.3 * unit, 7.0 * unit)
     };
     let (field, below) = rest.split_bottom(cards + 1.9 * unit);
-    let mut places = Vec::with_capacity(cluster.nodes.len());
+    let mut positions = Vec::with_capacity(cluster.nodes.len());
     let width = (area.width / count).min(if has_one_line { 28.0 } else { 20.0 } * unit);
     let left = area.center().x - width * count / 2.0;
     for (index, view) in bank.coordinators.iter().enumerate() {
@@ -54,10 +60,10 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
         );
         let center = Point::new(cell.center().x, field.y + 1.3 * radius);
         coordinator(view, NodeId(index as u32), cell, (center, radius), pen);
-        places.push(center);
+        positions.push(center);
     }
 
-    if places[0].x - pen.area.x > 14.0 * unit {
+    if positions[0].x - pen.area.x > 14.0 * unit {
         ballot::timeout_key(cluster, Point::new(pen.area.x, field.y), pen);
     }
 
@@ -69,7 +75,7 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
         0.0
     };
     for (number, shard) in (0..).zip(&bank.shards) {
-        let width = area.width * columns(shard) / all;
+        let width = area.width * columns(shard) / total_columns;
         let gap = (width * 0.02).max(1.5);
         let top = y - lift * 0.6;
         pen.panel(Rect::new(x, top, width, below.bottom() - top).inset(gap, 0.0));
@@ -84,11 +90,11 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
             };
             let offset = (slot as f32 - (bank.copies - 1) as f32 / 2.0) * pitch;
             let y = if copy == 0 { y - lift } else { y };
-            places.push(Point::new(x + width / 2.0 + offset, y));
+            positions.push(Point::new(x + width / 2.0 + offset, y));
         }
         x += width;
     }
-    let mut layout = ClusterLayout::at(cluster, pen, field, &places, radius);
+    let mut layout = ClusterLayout::at(cluster, pen, field, &positions, radius);
     for (index, spot) in layout.spots.iter_mut().enumerate() {
         let is_coordinator = index < bank.coordinators.len();
         spot.side = if is_coordinator {
@@ -100,7 +106,7 @@ pub(super) fn paint(bank: &Bank, cluster: &Topology, pen: &mut Pen) {
     layout.paint(cluster, pen);
 }
 
-fn borrowed(wordings: &Wordings) -> [&str; 3] {
+fn as_strs(wordings: &Wordings) -> [&str; 3] {
     wordings.each_ref().map(String::as_str)
 }
 
@@ -112,45 +118,60 @@ fn coordinator(view: &CoordinatorView, id: NodeId, cell: Rect, node: (Point, f32
     let title = view
         .request
         .as_ref()
-        .map_or([&*role, "Coordinator", name], borrowed);
+        .map_or([&*role, "Coordinator", name], as_strs);
     let heading = pen.body(tone).bold();
     let style = if view.is_stuck {
         pen.small(Tone::Bad).bold()
     } else {
         pen.small(Tone::Muted)
     };
-    let status = borrowed(&view.status);
-    let room = cell.width - 4.0;
+    let status = as_strs(&view.status);
+    let available_width = cell.width - 4.0;
     if cell.height > 2.0 * unit {
-        pen.text_within(&title, cell.at(0.5, 0.25), heading.centered(), room);
-        pen.text_within(&status, cell.at(0.5, 0.72), style.centered(), room);
+        pen.text_within(
+            &title,
+            cell.at(0.5, 0.25),
+            heading.centered(),
+            available_width,
+        );
+        pen.text_within(
+            &status,
+            cell.at(0.5, 0.72),
+            style.centered(),
+            available_width,
+        );
     } else {
         let middle = cell.at(0.5, 0.45);
-        let room = (room - unit) / 2.0;
+        let available_width = (available_width - unit) / 2.0;
         pen.text_within(
             &title,
             middle.moved(-0.3 * unit, 0.0),
             heading.right(),
-            room,
+            available_width,
         );
-        pen.text_within(&status, middle.moved(0.3 * unit, 0.0), style, room);
+        pen.text_within(
+            &status,
+            middle.moved(0.3 * unit, 0.0),
+            style,
+            available_width,
+        );
     }
 
-    let clear = 1.3 * radius + 0.4 * unit;
+    let clearance = 1.3 * radius + 0.4 * unit;
     let label = pen.small(Tone::Muted);
-    let room = cell.width / 2.0 - clear;
+    let available_width = cell.width / 2.0 - clearance;
     let count = view.votes.len() as f32;
     // Draw the votes above the node's centre line, where they cross no link.
-    let mut at = center.moved(clear, -0.45 * radius);
+    let mut at = center.moved(clearance, -0.45 * radius);
     if view.request.is_some() {
-        let before = center.moved(-clear, -0.45 * radius);
-        pen.text_within(&["Coordinator", ""], before, label.right(), room);
+        let before = center.moved(-clearance, -0.45 * radius);
+        pen.text_within(&["Coordinator", ""], before, label.right(), available_width);
     }
-    let is_named = room >= (2.15 * count + 2.8) * unit;
+    let is_named = available_width >= (2.15 * count + 2.8) * unit;
     if is_named && count > 0.0 {
         at.x = pen.text("Votes", at, label).right() + 0.5 * unit;
     }
-    let pitch = (room / count).min(1.25 * unit);
+    let pitch = (available_width / count).min(1.25 * unit);
     for (shard, has_voted) in &view.votes {
         if is_named {
             at.x = pen.text(shard_name(*shard), at, label.bold()).right() + 1.0;
@@ -178,12 +199,7 @@ fn accounts(shard: &ShardView, name: &str, rect: Rect, pen: &mut Pen) {
     };
     let tone = if shard.is_stuck { Tone::Bad } else { Tone::Ink };
     let style = pen.scaled(0.96, tone).bold().centered();
-    pen.text_within(
-        &borrowed(&wordings),
-        title.at(0.5, 0.45),
-        style,
-        title.width,
-    );
+    pen.text_within(&as_strs(&wordings), title.at(0.5, 0.45), style, title.width);
     let width = (cards.width / shard.accounts.len() as f32).min(14.0 * unit);
     let left = cards.center().x - width * shard.accounts.len() as f32 / 2.0;
     for (index, view) in shard.accounts.iter().enumerate() {
@@ -199,7 +215,7 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     let edge = holder.map_or(Stroke::new(Tone::Hair, 1.0), |id| pen.outline(colour(id)));
     pen.list
         .rect(card, 0.45 * unit, Some(Tone::Paper.into()), Some(edge));
-    let (room, owner, amount) = if card.height > 4.0 * unit {
+    let (available_width, owner, amount) = if card.height > 4.0 * unit {
         (card.width - 4.0, card.at(0.5, 0.17), card.at(0.5, 0.47))
     } else {
         (card.width * 0.56, card.at(0.16, 0.3), card.at(0.69, 0.3))
@@ -219,12 +235,17 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
         .scaled((card.height / unit * 0.31).max(1.25), Tone::Ink)
         .bold()
         .centered();
-    let style = if large.width(&full) <= room {
+    let style = if large.width(&full) <= available_width {
         large
     } else {
         style.bold()
     };
-    pen.text_within(&[&full, &short, &plain, &thousands], amount, style, room);
+    pen.text_within(
+        &[&full, &short, &plain, &thousands],
+        amount,
+        style,
+        available_width,
+    );
 
     let chips = [(holder, true), (view.waiter, false)];
     let count = chips.iter().filter(|(id, _)| id.is_some()).count() as f32;
@@ -237,27 +258,22 @@ fn account(view: &AccountView, card: Rect, pen: &mut Pen) {
     for (id, holds) in chips {
         let Some(id) = id else { continue };
         let chip = rest.split_left(width).0;
-        let who = coordinator_name(id);
+        let owner_name = coordinator_name(id);
         rest = rest.split_left(width).1;
         let wordings = if holds {
             [
-                format!("locked by {who}"),
-                format!("lock: {who}"),
-                who.into(),
+                format!("locked by {owner_name}"),
+                format!("lock: {owner_name}"),
+                owner_name.into(),
             ]
         } else {
             [
-                format!("{who} waits for it"),
-                format!("{who} waits"),
-                who.into(),
+                format!("{owner_name} waits for it"),
+                format!("{owner_name} waits"),
+                owner_name.into(),
             ]
         };
-        pen.entry(
-            chip.inset(0.5, 0.0),
-            &borrowed(&wordings),
-            colour(id),
-            holds,
-        );
+        pen.entry(chip.inset(0.5, 0.0), &as_strs(&wordings), colour(id), holds);
     }
     if let Some(id) = holder.filter(|_| card.right() - name.right() > 1.4 * unit) {
         padlock(

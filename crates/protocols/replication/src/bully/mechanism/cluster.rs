@@ -1,4 +1,5 @@
-//! Each node's role, and each message's name. A node has the colour of the leader that it backs.
+//! Builds the cluster diagram: each node's role, and each message's label. A node has the colour of
+//! the leader that it follows.
 
 use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId, Span};
@@ -9,9 +10,9 @@ use crate::bully::process::{Election, Message, Timer, id};
 use crate::bully::{Bully, Role};
 
 /// A ping is overdue once less than this share of its timeout is left.
-const OVERDUE: f32 = 0.8;
+const OVERDUE_FRACTION: f32 = 0.8;
 /// Among more nodes than this, only the links that are busy or cut are drawn.
-const MESH_NODES: u32 = 6;
+const FULL_MESH_MAX_NODES: u32 = 6;
 
 pub(in crate::bully) fn cluster(run: &Scene<Bully>) -> Topology {
     let is_busy = |from, to| {
@@ -23,7 +24,9 @@ pub(in crate::bully) fn cluster(run: &Scene<Bully>) -> Topology {
         .nodes(|node| Some(describe(run, node)))
         .messages(|flight| style(run, flight))
         .timers("timeout", |timer| !matches!(timer, Timer::Poll))
-        .links(|from, to| run.node_count() <= MESH_NODES || is_busy(from, to) || is_cut(from, to))
+        .links(|from, to| {
+            run.node_count() <= FULL_MESH_MAX_NODES || is_busy(from, to) || is_cut(from, to)
+        })
         .build()
 }
 
@@ -35,11 +38,11 @@ pub(in crate::bully) fn interest(message: &Message) -> Interest {
 }
 
 /// The time until a node gives up on an OK, or on a ping that is overdue.
-pub(super) fn overdue(run: &Scene<Bully>, node: NodeId) -> Option<Span> {
+pub(super) fn time_until_timeout(run: &Scene<Bully>, node: NodeId) -> Option<Span> {
     let mut timers = run.pending_timers().filter(|pending| pending.node == node);
     let timeout = timers.find(|pending| match pending.timer {
         Timer::AnswerTimeout => true,
-        Timer::PollTimeout => pending.left(run.now()) < OVERDUE,
+        Timer::PollTimeout => pending.left(run.now()) < OVERDUE_FRACTION,
         Timer::Poll | Timer::CoordinatorTimeout => false,
     });
     timeout.map(|pending| pending.due.since(run.now()))
@@ -84,7 +87,7 @@ fn describe(run: &Scene<Bully>, node: NodeId) -> TopologyNode {
         }
         (Election::None, None) => ("Follower", "has no leader".to_owned(), Tone::Muted),
     };
-    let countdown = overdue(run, node).filter(|_| run.is_up(node));
+    let countdown = time_until_timeout(run, node).filter(|_| run.is_up(node));
     let countdown = countdown.map(|left| format!("timeout in {:.1} s", left.as_secs_f64()));
     TopologyNode {
         role: role.into(),

@@ -14,8 +14,8 @@ use crate::bully::process::id;
 
 /// The width of the diagram, on a canvas that is `canvas` wide.
 pub(super) fn width(nodes: usize, canvas: f32, unit: f32) -> f32 {
-    let least = lanes::steps_width(nodes) * unit;
-    (canvas * 0.37).min(32.0 * unit).max(least)
+    let min_width = lanes::steps_width(nodes) * unit;
+    (canvas * 0.37).min(32.0 * unit).max(min_width)
 }
 
 pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, pen: &mut Pen) {
@@ -35,15 +35,15 @@ pub(super) fn paint(election: &LatestElection, cluster: &Topology, panel: Rect, 
 fn diagram(election: &LatestElection, cluster: &Topology) -> LaneDiagram<lanes::Step> {
     let colour = |node| colour(node, cluster.nodes.len() as u32);
     let nodes = (0..).map(NodeId).zip(&cluster.nodes);
-    let lanes = nodes.map(|(node, shown)| Lane {
-        name: shown.label.to_string(),
+    let lanes = nodes.map(|(node, view)| Lane {
+        name: view.label.to_string(),
         tone: colour(node),
-        is_down: shown.status == NodeStatus::Down,
+        is_down: view.status == NodeStatus::Down,
     });
     let mut events = Vec::new();
     let mut arrows = Vec::new();
     for (number, step) in election.steps.iter().enumerate() {
-        let on = |node: NodeId| (node.index(), number as f64);
+        let point_on = |node: NodeId| (node.index(), number as f64);
         let (symbol, tone) = match step.kind {
             Kind::Election => (Some(Symbol::Disc), colour(step.node)),
             Kind::Coordinator => (Some(Symbol::Star), colour(step.node)),
@@ -56,11 +56,11 @@ fn diagram(election: &LatestElection, cluster: &Topology) -> LaneDiagram<lanes::
             symbol,
             tone,
         };
-        events.push(Event::instant(on(step.node), mark));
+        events.push(Event::instant(point_on(step.node), mark));
         for (peer, is_lost) in step.peers() {
             let arrow = match step.kind {
-                Kind::Ok => Arrow::new(on(peer), on(step.node), Tone::Muted),
-                _ => Arrow::new(on(step.node), on(peer), tone),
+                Kind::Ok => Arrow::new(point_on(peer), point_on(step.node), Tone::Muted),
+                _ => Arrow::new(point_on(step.node), point_on(peer), tone),
             };
             arrows.push(Arrow { is_lost, ..arrow });
         }
@@ -86,11 +86,11 @@ fn name(kind: Kind) -> &'static str {
 /// Writes how many messages the election has taken so far.
 pub(super) fn tally(election: &LatestElection, row: Rect, pen: &mut Pen) {
     let [elections, oks, coordinators] = election.sent;
-    let each = format!("{elections} Election, {oks} OK, {coordinators} Coordinator");
+    let by_kind = format!("{elections} Election, {oks} OK, {coordinators} Coordinator");
     let total = format!("{} messages", elections + oks + coordinators);
-    let long = format!("Latest election: {each}");
-    let medium = format!("{total}: {each}");
-    let wordings = [&*medium, &each, &total];
+    let long = format!("Latest election: {by_kind}");
+    let medium = format!("{total}: {by_kind}");
+    let wordings = [&*medium, &by_kind, &total];
     let at = Point::new(row.x, row.center().y);
     let style = pen.small(Tone::Muted);
     if row.width >= pen.area.width && style.width(&long) <= row.width {

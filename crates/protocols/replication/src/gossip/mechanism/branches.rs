@@ -5,7 +5,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::Pen;
 
-use super::{Spread, UPDATE};
+use super::{Spread, UPDATE_TONE};
 use crate::gossip::Gossip;
 
 const TITLE: &str = "Infection tree";
@@ -15,18 +15,18 @@ const TITLE: &str = "Infection tree";
 pub(super) fn rounds(run: &Scene<Gossip>) -> u32 {
     let infections = &run.system.tree.infections;
     let period = run.config().period.as_secs_f64();
-    let taken = infections
+    let elapsed_secs = infections
         .last()
         .map_or(0.0, |last| last.at.since(infections[0].at).as_secs_f64());
     let mut rounds = (run.system.epidemic.spread_s() / period * 1.1) as u32 + 1;
-    while f64::from(rounds) * period < taken {
+    while f64::from(rounds) * period < elapsed_secs {
         rounds += rounds.div_ceil(2);
     }
     rounds
 }
 
 /// Draws the title and the grid, and returns the room for the tree.
-fn frame(rounds: u32, area: Rect, pen: &mut Pen) -> Rect {
+fn paint_frame(rounds: u32, area: Rect, pen: &mut Pen) -> Rect {
     let unit = pen.unit;
     let small = pen.small(Tone::Muted);
     let at = Point::new(area.x, area.y + 0.6 * unit);
@@ -36,9 +36,9 @@ fn frame(rounds: u32, area: Rect, pen: &mut Pen) -> Rect {
     let plot = rest.split_left(margin).1.split_right(0.7 * unit).0;
     let plot = plot.split_top(0.5 * unit).1;
     let pitch = plot.width / rounds as f32;
-    let least = small.width(&rounds.to_string()) + 0.9 * unit;
+    let min_spacing = small.width(&rounds.to_string()) + 0.9 * unit;
     let mut steps = (0..9).flat_map(|power| [1, 2, 5].map(|step| step * 10_u32.pow(power)));
-    let step = steps.find(|step| *step as f32 * pitch >= least);
+    let step = steps.find(|step| *step as f32 * pitch >= min_spacing);
     let ticks = || (0..=rounds).step_by(step.unwrap_or(rounds) as usize);
     let x = |round: u32| plot.x + round as f32 * pitch;
     let rule = |round| {
@@ -63,22 +63,27 @@ fn frame(rounds: u32, area: Rect, pen: &mut Pen) -> Rect {
 }
 
 /// Writes a remark at the right end of the title, if both fit.
-fn remark(wordings: &[&str], area: Rect, pen: &mut Pen) {
-    let room = area.width - pen.small(Tone::Ink).bold().width(TITLE) - pen.unit;
+fn paint_remark(wordings: &[&str], area: Rect, pen: &mut Pen) {
+    let available_width = area.width - pen.small(Tone::Ink).bold().width(TITLE) - pen.unit;
     let at = Point::new(area.right(), area.y + 0.6 * pen.unit);
-    pen.text_within(wordings, at, pen.small(Tone::Muted).right(), room);
+    pen.text_within(
+        wordings,
+        at,
+        pen.small(Tone::Muted).right(),
+        available_width,
+    );
 }
 
 /// Draws the tree. Each node has a row, and a branch leaves that row whenever the node informs
 /// another.
 pub(super) fn paint(spread: &Spread, has_chain: bool, area: Rect, pen: &mut Pen) {
     let tree = &spread.tree;
-    let plot = frame(spread.rounds, area, pen);
+    let plot = paint_frame(spread.rounds, area, pen);
     let infections = &tree.infections;
     let rows = tree.rows();
     if tree.depth() > 0 {
         let hops = spread.hops();
-        remark(
+        paint_remark(
             &[
                 &format!("longest chain: {hops} from the origin"),
                 &format!("longest chain: {hops}"),
@@ -93,16 +98,17 @@ pub(super) fn paint(spread: &Spread, has_chain: bool, area: Rect, pen: &mut Pen)
     let pitch = (plot.height / infections.len() as f32).min(1.5 * pen.unit);
     let top = plot.center().y - pitch * (infections.len() as f32 - 1.0) / 2.0;
     let point = |index: usize| {
-        let part = (infections[index].at.since(infections[0].at).as_secs_f64() / length).min(1.0);
+        let fraction =
+            (infections[index].at.since(infections[0].at).as_secs_f64() / length).min(1.0);
         let y = top + f32::from(rows[index]) * pitch;
-        Point::new(plot.x + part as f32 * plot.width, y)
+        Point::new(plot.x + fraction as f32 * plot.width, y)
     };
     let branch = |index: usize| {
         let (from, to) = (point(usize::from(infections[index].parent?)), point(index));
         let corner = Point::new(to.x, from.y);
         Some([(from, corner), (corner, to)])
     };
-    let stroke = Stroke::new(UPDATE, (pitch * 0.5).clamp(0.6, 1.5)).faded(0.6);
+    let stroke = Stroke::new(UPDATE_TONE, (pitch * 0.5).clamp(0.6, 1.5)).faded(0.6);
     pen.list
         .segments((0..infections.len()).filter_map(branch).flatten(), stroke);
     if has_chain {
@@ -112,7 +118,7 @@ pub(super) fn paint(spread: &Spread, has_chain: bool, area: Rect, pen: &mut Pen)
     let style = pen.scaled(0.0, Tone::Ink).centered();
     if pitch < style.size {
         let radius = (pitch * 0.45).clamp(0.9, 3.5);
-        let fill = Some(UPDATE.into());
+        let fill = Some(UPDATE_TONE.into());
         return pen
             .list
             .circles((0..infections.len()).map(point), radius, fill, None);
@@ -122,7 +128,7 @@ pub(super) fn paint(spread: &Spread, has_chain: bool, area: Rect, pen: &mut Pen)
         let half = (pitch / 2.0).min(style.size * 0.65);
         let pill = Rect::around(point(index), half.max(style.width(&name) / 2.0 + 3.0), half);
         let paper = Some(Tone::Paper.into());
-        let edge = Some(Stroke::new(UPDATE, 1.2));
+        let edge = Some(Stroke::new(UPDATE_TONE, 1.2));
         pen.list.rect(pill, half, paper, edge);
         pen.text(&name, pill.center(), style);
     }

@@ -4,12 +4,12 @@ use faultline_runtime::{ClusterView, Interest, MessageStyle, Scene};
 use faultline_sim::{Flight, NodeId};
 use faultline_view::{Topology, TopologyNode};
 
-use super::{OVERWRITTEN, RING_NODES, SPREADING, UPDATE, node_tones};
+use super::{OVERWRITTEN_TONE, RING_MAX_NODES, SPREADING_TONE, UPDATE_TONE, node_tones};
 use crate::gossip::Gossip;
 use crate::gossip::process::{Message, Timer};
 
 /// Up to this many nodes each shows its version vector and its timer, and every link is drawn.
-pub(super) const DETAILED_NODES: u32 = 6;
+pub(super) const DETAILED_MAX_NODES: u32 = 6;
 /// In a large cluster, playback slows down only until this many nodes have the update.
 const FOLLOWED_INFECTIONS: usize = 4;
 
@@ -19,11 +19,11 @@ pub(in crate::gossip) fn cluster(run: &Scene<Gossip>) -> Topology {
     let mut view = ClusterView::of(run)
         .nodes(|id| Some(describe(run, id, blank.clone())))
         .messages(|flight| style(run, flight));
-    if run.node_count() <= DETAILED_NODES {
+    if run.node_count() <= DETAILED_MAX_NODES {
         view = view.timers("next round", |timer| matches!(timer, Timer::Round));
     }
     let mut cluster = view.build();
-    if run.node_count() > DETAILED_NODES {
+    if run.node_count() > DETAILED_MAX_NODES {
         // Hide idle links: any node may call any other, and a full mesh would bury the tree.
         let messages = &cluster.messages;
         let is_unpartitioned = cluster.sides.is_empty();
@@ -37,8 +37,8 @@ pub(in crate::gossip) fn cluster(run: &Scene<Gossip>) -> Topology {
 }
 
 pub(in crate::gossip) fn interest(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> Interest {
-    let is_followed =
-        run.node_count() <= RING_NODES || run.system.tree.infections.len() < FOLLOWED_INFECTIONS;
+    let is_followed = run.node_count() <= RING_MAX_NODES
+        || run.system.tree.infections.len() < FOLLOWED_INFECTIONS;
     if is_followed && run.system.brings_update(run, flight) {
         Interest::Notable
     } else {
@@ -46,31 +46,31 @@ pub(in crate::gossip) fn interest(run: &Scene<Gossip>, flight: &Flight<'_, Messa
     }
 }
 
-fn describe(run: &Scene<Gossip>, id: NodeId, mut shown: TopologyNode) -> TopologyNode {
+fn describe(run: &Scene<Gossip>, id: NodeId, mut view: TopologyNode) -> TopologyNode {
     let system = &run.system;
     let node = run.node(id);
     if run.is_down(id) {
-        return shown;
+        return view;
     }
     let (informed, uninformed) = node_tones(run.node_count());
-    shown.tone = if system.is_informed(node) {
+    view.tone = if system.is_informed(node) {
         if run.config().is_rumour() && node.hot > 0 {
-            SPREADING
+            SPREADING_TONE
         } else {
             informed
         }
     } else if run.config().can_forget() && system.tree.contains(id) {
-        OVERWRITTEN
+        OVERWRITTEN_TONE
     } else {
         uninformed
     };
-    shown.filled = shown.tone != uninformed;
-    if run.node_count() <= DETAILED_NODES {
+    view.filled = view.tone != uninformed;
+    if run.node_count() <= DETAILED_MAX_NODES {
         let number = |of: NodeId| node.versions.of(of.0).number.to_string();
         let numbers: Vec<String> = run.ids().map(number).collect();
-        shown.state = format!("[{}]", numbers.join(",")).into();
+        view.state = format!("[{}]", numbers.join(",")).into();
     }
-    shown
+    view
 }
 
 fn style(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> MessageStyle {
@@ -82,7 +82,7 @@ fn style(run: &Scene<Gossip>, flight: &Flight<'_, Message>) -> MessageStyle {
         Message::State { .. } => MessageStyle::reply("State"),
     };
     if run.system.brings_update(run, flight) {
-        style.tone(UPDATE)
+        style.tone(UPDATE_TONE)
     } else {
         style.tone(node_tones(run.node_count()).1)
     }

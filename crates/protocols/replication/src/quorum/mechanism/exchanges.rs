@@ -7,7 +7,7 @@ use faultline_view::Tone;
 use faultline_view::display::{Dash, Rect, Stroke};
 use faultline_view::mechanism::{ClusterLayout, Pen};
 
-use super::{READ, WRITE, awaited};
+use super::{READ_TONE, WRITE_TONE, pending_request};
 use crate::quorum::Quorum;
 use crate::quorum::process::CLIENT;
 use crate::quorum::request::{Kind, Request};
@@ -24,8 +24,8 @@ pub(super) struct Exchange {
 
 /// The exchanges to draw: at most one for each link, and none on a link with a message in flight.
 pub(super) fn of(run: &Scene<Quorum>, bob: NodeId) -> Vec<Exchange> {
-    let write = awaited(run, CLIENT).or(run.system.last_write.as_deref());
-    let read = awaited(run, bob).or(run.system.last_read.as_deref());
+    let write = pending_request(run, CLIENT).or(run.system.last_write.as_deref());
+    let read = pending_request(run, bob).or(run.system.last_read.as_deref());
     let mut exchanges = Vec::new();
     for id in run.config().nodes() {
         exchanges
@@ -44,7 +44,7 @@ pub(super) fn of(run: &Scene<Quorum>, bob: NodeId) -> Vec<Exchange> {
 
 fn ack(run: &Scene<Quorum>, write: &Request, id: NodeId) -> Option<Exchange> {
     let counts = write.in_quorum(id)?;
-    counts.then(|| Exchange::new(run, (id, CLIENT), "ack".to_owned(), WRITE))
+    counts.then(|| Exchange::new(run, (id, CLIENT), "ack".to_owned(), WRITE_TONE))
 }
 
 fn reply(run: &Scene<Quorum>, read: &Request, id: NodeId) -> Option<Exchange> {
@@ -54,7 +54,12 @@ fn reply(run: &Scene<Quorum>, read: &Request, id: NodeId) -> Option<Exchange> {
         0 => "empty".to_owned(),
         _ => run.config().name_of(held),
     };
-    Some(Exchange::new(run, (id, run.config().reader()), label, READ))
+    Some(Exchange::new(
+        run,
+        (id, run.config().reader()),
+        label,
+        READ_TONE,
+    ))
 }
 
 /// The request as it was logged on closing, which includes the replies that came too late to count.
@@ -72,11 +77,11 @@ fn repair(run: &Scene<Quorum>, read: &Request, id: NodeId) -> Option<Exchange> {
     let newest = read.newest().version;
     let bob = run.config().reader();
     (held.version < newest && newest <= run.disk(id).held.version)
-        .then(|| Exchange::new(run, (bob, id), "repair".to_owned(), WRITE))
+        .then(|| Exchange::new(run, (bob, id), "repair".to_owned(), WRITE_TONE))
 }
 
 fn hint(run: &Scene<Quorum>, write: &Request, id: NodeId) -> Option<Exchange> {
-    let arrow = || Exchange::new(run, (CLIENT, id), "hint".to_owned(), WRITE);
+    let arrow = || Exchange::new(run, (CLIENT, id), "hint".to_owned(), WRITE_TONE);
     if run.disk(CLIENT).hints.iter().any(|(node, _)| *node == id) {
         return Some(Exchange {
             is_waiting: true,
@@ -123,13 +128,13 @@ impl Exchange {
             return;
         };
         let style = pen.body(self.tone).bold().centered();
-        let (wide, high) = (style.width(&self.label) / 2.0 + 3.0, pen.unit * 0.68);
-        let mut places = [0.5, 0.6, 0.4, 0.7, 0.3]
+        let (half_width, half_height) = (style.width(&self.label) / 2.0 + 3.0, pen.unit * 0.68);
+        let mut candidates = [0.5, 0.6, 0.4, 0.7, 0.3]
             .into_iter()
-            .map(|part| Rect::around(from.toward(to, part), wide, high));
-        if let Some(place) = places.find(|place| pen.is_free(*place)) {
-            pen.list.rect(place, 4.0, Some(Tone::Paper.into()), None);
-            pen.text(&self.label, place.center(), style);
+            .map(|fraction| Rect::around(from.toward(to, fraction), half_width, half_height));
+        if let Some(rect) = candidates.find(|rect| pen.is_free(*rect)) {
+            pen.list.rect(rect, 4.0, Some(Tone::Paper.into()), None);
+            pen.text(&self.label, rect.center(), style);
         }
     }
 }

@@ -11,13 +11,13 @@ use super::{Operations, Quorums};
 /// that a quorum can enclose any two.
 struct Positions {
     /// The centre of each node, in the order of the cluster's nodes.
-    places: Vec<Point>,
+    centers: Vec<Point>,
     radius: f32,
     /// The gap between a replica and the read quorum's outline, and between that outline and the
     /// write quorum's.
     pad: f32,
-    /// How far right the replicas reach.
-    apex: f32,
+    /// The x coordinate of the rightmost replica's centre.
+    rightmost_x: f32,
     /// Whether a version fits inside a replica, and three lines beside it.
     is_large: bool,
 }
@@ -31,20 +31,23 @@ impl Positions {
         let reach = radius + 2.0 * pad;
         let span = (area.height - 2.0 * reach - 4.0).min(radius * 5.0 * (count - 1.0));
         let depth = (2.0 * reach).max(span * 0.3) * f32::from(replicas == 3);
-        let apex = area.right() - reach - unit * if is_large { 5.2 } else { 9.2 };
+        let rightmost_x = area.right() - reach - unit * if is_large { 5.2 } else { 9.2 };
         let client = Point::new(area.x + unit * 3.0, area.center().y);
-        let place = |index: u32| {
-            let aside = (2.0 * index as f32 - (count - 1.0)) / (count - 1.0).max(1.0);
-            Point::new(apex - depth * aside * aside, client.y + aside * span / 2.0)
+        let center = |index: u32| {
+            let offset = (2.0 * index as f32 - (count - 1.0)) / (count - 1.0).max(1.0);
+            Point::new(
+                rightmost_x - depth * offset * offset,
+                client.y + offset * span / 2.0,
+            )
         };
         Self {
-            places: [client]
+            centers: [client]
                 .into_iter()
-                .chain((0..replicas).map(place))
+                .chain((0..replicas).map(center))
                 .collect(),
             radius,
             pad,
-            apex,
+            rightmost_x,
             is_large,
         }
     }
@@ -59,7 +62,7 @@ impl Positions {
         // In a column, an outline cannot skip a replica, so each run of neighbours has its own.
         let is_joined = |id: &NodeId, next: &NodeId| self.is_triangle() || id.0 + 1 == next.0;
         for run in members.chunk_by(is_joined) {
-            let mut corners: Vec<Point> = run.iter().map(|id| self.places[id.index()]).collect();
+            let mut corners: Vec<Point> = run.iter().map(|id| self.centers[id.index()]).collect();
             if !self.is_triangle() && corners.len() > 2 {
                 corners.drain(1..corners.len() - 1);
             }
@@ -68,7 +71,7 @@ impl Positions {
     }
 
     fn is_triangle(&self) -> bool {
-        self.places.len() == 4
+        self.centers.len() == 4
     }
 
     /// Names a quorum of two of three replicas between them, to one side of the link that runs
@@ -80,7 +83,7 @@ impl Positions {
         if !self.is_triangle() {
             return;
         }
-        let (first, second) = (self.places[first.index()], self.places[second.index()]);
+        let (first, second) = (self.centers[first.index()], self.centers[second.index()]);
         let unit = pen.unit;
         if first.distance(second) > 2.0 * self.radius + unit * 3.8 {
             let at = first.toward(second, 0.5);
@@ -94,30 +97,31 @@ impl Positions {
     /// Writes a replica's name beside it, or its version where that does not fit inside.
     fn label(&self, id: NodeId, node: &TopologyNode, note: Option<(&str, Tone)>, pen: &mut Pen) {
         let unit = pen.unit;
-        let at = self.places[id.index()];
+        let at = self.centers[id.index()];
         let heading = if self.is_large {
             format!("Node {id}")
         } else {
             node.label.to_string()
         };
-        let note = note.map(|(words, tone)| (words, pen.small(tone).bold()));
+        let note = note.map(|(line_text, tone)| (line_text, pen.small(tone).bold()));
         let lines = [
             (&*heading, pen.small(Tone::Ink).bold()),
             (&*node.state, pen.small(node.tone)),
         ];
-        let clear = (self.apex - at.x).min(self.reach() * 0.75);
-        let mut cursor = at.moved(clear + self.reach() + unit * 0.5, 0.0);
+        let clearance = (self.rightmost_x - at.x).min(self.reach() * 0.75);
+        let mut cursor = at.moved(clearance + self.reach() + unit * 0.5, 0.0);
         cursor.y -= unit * 1.15 * f32::from(self.is_large);
-        for (words, style) in lines.into_iter().chain(note) {
+        for (line_text, style) in lines.into_iter().chain(note) {
             // Clear the background, because a partition's line may run behind the words.
-            let half = style.width(words) / 2.0;
-            let ground = Rect::around(cursor.moved(half, 0.0), half + 1.0, unit * 0.56);
-            pen.list.rect(ground, 0.0, Some(Tone::Paper.into()), None);
-            let set = pen.text(words, cursor, style);
+            let half = style.width(line_text) / 2.0;
+            let background = Rect::around(cursor.moved(half, 0.0), half + 1.0, unit * 0.56);
+            pen.list
+                .rect(background, 0.0, Some(Tone::Paper.into()), None);
+            let bounds = pen.text(line_text, cursor, style);
             if self.is_large {
                 cursor.y += unit * 1.15;
             } else {
-                cursor.x = set.right() + unit * 0.3;
+                cursor.x = bounds.right() + unit * 0.3;
             }
         }
     }
@@ -130,9 +134,9 @@ pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
     positions.quorum(&quorums.write, positions.reach(), pen);
     positions.quorum(&quorums.read, positions.reach() - positions.pad, pen);
 
-    let mut bare = cluster.clone();
-    for (id, node) in (1..).map(NodeId).zip(&mut bare.nodes[1..]) {
-        let at = positions.places[id.index()];
+    let mut unlabelled = cluster.clone();
+    for (id, node) in (1..).map(NodeId).zip(&mut unlabelled.nodes[1..]) {
+        let at = positions.centers[id.index()];
         let is_named = ["node", "machine"].map(|word| pen.is_marked(&format!("{word} {id}")));
         if is_named.contains(&true) || quorums.is_in_both(id) && pen.is_marked("in both") {
             let halo = Some(Stroke::new(Tone::Mark, positions.pad));
@@ -149,14 +153,15 @@ pub fn paint(quorums: &Quorums, cluster: &Topology, area: Rect, pen: &mut Pen) {
             node.label = node.name.clone();
         }
     }
-    let mut layout = ClusterLayout::at(&bare, pen, area, &positions.places, positions.radius);
+    let mut layout =
+        ClusterLayout::at(&unlabelled, pen, area, &positions.centers, positions.radius);
     let size = positions.radius.max(unit * 1.3);
     layout.spots[0].half = (size, size * 0.75);
-    layout.paint(&bare, pen);
+    layout.paint(&unlabelled, pen);
     // The column is so tight that an automatically placed label could end up beside the wrong
     // replica.
-    for place in &positions.places[1..] {
-        pen.withdraw_callout(*place);
+    for center in &positions.centers[1..] {
+        pen.withdraw_callout(*center);
     }
 
     positions.tag(&quorums.write, -1.0, pen);

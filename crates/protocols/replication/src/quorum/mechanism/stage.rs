@@ -4,17 +4,17 @@ use faultline_view::display::{Point, Rect, Stroke};
 use faultline_view::mechanism::{Badge, Pen};
 use faultline_view::{Tone, Topology};
 
-use super::{AVAILABILITY, Operations, Quorums, UNRELIABLE, replicas};
+use super::{AVAILABILITY, Operations, Quorums, UNRELIABLE_TONE, replicas};
 use crate::quorum::availability::QuorumStatus;
 
 /// The heights of a card's two halves, in units.
-const QUORUM_ROWS: f32 = 3.3;
-const AVAILABILITY_ROWS: f32 = 3.0;
+const QUORUM_HEIGHT: f32 = 3.3;
+const AVAILABILITY_HEIGHT: f32 = 3.0;
 
 pub fn paint(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let shows_availability = pen.shows(AVAILABILITY);
-    let height = unit * (QUORUM_ROWS + AVAILABILITY_ROWS * f32::from(shows_availability));
+    let height = unit * (QUORUM_HEIGHT + AVAILABILITY_HEIGHT * f32::from(shows_availability));
     let (inequality, consequence) = quorums.rule();
     let strong = pen.small(Tone::Ink).bold();
     let quiet = pen.small(Tone::Muted);
@@ -66,7 +66,7 @@ fn card(operations: &Operations, rect: Rect, pen: &mut Pen) {
     let noun = name.to_lowercase();
     let (long, short, is_bad) = match &operations.outcome {
         Some((outcome, is_bad)) => (format!("Last {noun} {outcome}"), &**outcome, *is_bad),
-        None if operations.is_under_way => (format!("First {noun} under way"), "under way", false),
+        None if operations.is_pending => (format!("First {noun} under way"), "under way", false),
         None => (format!("No {noun} yet"), "", false),
     };
     let style = if is_bad {
@@ -82,7 +82,7 @@ fn card(operations: &Operations, rect: Rect, pen: &mut Pen) {
     pen.list.segments([rule], Stroke::new(Tone::Hair, 1.0));
     let (sign, tone, word) = match operations.status {
         QuorumStatus::Available => (Badge::Check, Tone::Ink, "available"),
-        QuorumStatus::Unreliable => (Badge::Minus, UNRELIABLE, "may fail"),
+        QuorumStatus::Unreliable => (Badge::Minus, UNRELIABLE_TONE, "may fail"),
         QuorumStatus::Unavailable => (Badge::Cross, Tone::Bad, "unavailable"),
     };
     pen.badge(row(2.25).moved(unit * 0.6, 0.0), unit * 0.6, sign, tone);

@@ -9,7 +9,7 @@ use faultline_view::mechanism::{self, Focus};
 
 use crate::quorum::{INFO, Quorum};
 
-fn expect(lab: &Lab, sentences: &[&str]) {
+fn expect_described(lab: &Lab, sentences: &[&str]) {
     let description = lab.view().mechanism.describe().join(" ");
     for sentence in sentences {
         assert!(
@@ -23,7 +23,7 @@ fn expect(lab: &Lab, sentences: &[&str]) {
 fn the_quorums_overlap_in_the_replica_that_has_the_write() {
     let commands = "1s crash 3; 2s write new; 4s restart 3; 4s crash 1; 5s read";
     let mut lab = play::<Quorum>("scenario=none", commands, "7s", 1);
-    expect(
+    expect_described(
         &lab,
         &[
             "The last write stored v2, counting nodes 1 and 2.",
@@ -39,7 +39,7 @@ fn the_quorums_overlap_in_the_replica_that_has_the_write() {
     assert_eq!(versions, [("v2", true), ("v2", true), ("v1", false)]);
 
     seek(&mut lab, "2001ms");
-    expect(&lab, &["No write has finished yet."]);
+    expect_described(&lab, &["No write has finished yet."]);
     let cluster = lab.view().cluster;
     assert_eq!(&*cluster.nodes[0].caption, "0 of 2 acks");
     assert!(cluster.nodes[0].timer.is_some());
@@ -49,14 +49,14 @@ fn the_quorums_overlap_in_the_replica_that_has_the_write() {
 #[test]
 fn a_read_before_the_last_write_does_not_look_stale() {
     let lab = play::<Quorum>("scenario=none", "1s read; 3s write new", "5s", 1);
-    expect(&lab, &["The last read came before write v2"]);
+    expect_described(&lab, &["The last read came before write v2"]);
 }
 
 #[test]
 fn quorums_that_miss_each_other_give_a_stale_read() {
     let commands = "1s partition client,1|2,3; 1s write new; 3s partition client,2|1,3; 3s read";
     let lab = play::<Quorum>("scenario=none r=1 w=1", commands, "5s", 1);
-    expect(
+    expect_described(
         &lab,
         &["may not overlap", "returned stale v1", "no node in common"],
     );
@@ -64,7 +64,7 @@ fn quorums_that_miss_each_other_give_a_stale_read() {
 
 #[test]
 fn availability_follows_the_replicas_that_the_client_reaches() {
-    for (set, commands, writes, reads) in [
+    for (params, commands, writes, reads) in [
         ("r=2", "1s crash 1", true, true),
         ("r=2", "1s crash 1; 1s pause 2", false, false),
         ("r=1 w=3", "1s partition client,1,2|3", false, true),
@@ -73,13 +73,13 @@ fn availability_follows_the_replicas_that_the_client_reaches() {
         ("r=1 w=1", "1s loss 100", false, false),
     ] {
         let commands = format!("{commands}; 2s write new; 4s read");
-        let lab = play::<Quorum>(&format!("scenario=none {set}"), &commands, "6s", 1);
+        let lab = play::<Quorum>(&format!("scenario=none {params}"), &commands, "6s", 1);
         let not = |is_available| if is_available { "" } else { "un" };
         let description = [
             format!("Writes are {}available", not(writes)),
             format!("Reads are {}available", not(reads)),
         ];
-        expect(&lab, &[&description[0], &description[1]]);
+        expect_described(&lab, &[&description[0], &description[1]]);
         let succeeded = ["writes_ok", "reads_ok"].map(|name| lab.kernel().counter(name) == 1);
         assert_eq!(succeeded, [writes, reads], "{}", replay(&lab));
     }
@@ -95,11 +95,11 @@ fn every_scenario_and_cluster_size_is_legible() {
         lab
     });
     let sizes = [(1, 1), (2, 2), (4, 3), (7, 4), (9, 5)].map(|(n, size)| {
-        let set = format!("scenario=stale hinted_handoff=on n={n} r={size} w={size}");
-        play::<Quorum>(&set, "2s crash 1; 5s pause client", "0s", 1)
+        let params = format!("scenario=stale hinted_handoff=on n={n} r={size} w={size}");
+        play::<Quorum>(&params, "2s crash 1; 5s pause client", "0s", 1)
     });
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for mut lab in scenarios.chain(sizes) {
         for at in ["0s", "505ms", "1410ms", "2615ms", "4500ms", "10s"] {
             seek(&mut lab, at);
@@ -107,7 +107,7 @@ fn every_scenario_and_cluster_size_is_legible() {
                 let size = Size::new(width as f32, height as f32);
                 mechanism::paint(&lab.view(), size, &Focus::default(), &mut list);
                 let found = legibility::faults(&list, size).into_iter();
-                faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+                problems.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
             }
         }
         assert!(
@@ -116,13 +116,13 @@ fn every_scenario_and_cluster_size_is_legible() {
                 .all(|command| command.refused.is_none())
         );
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn alice_and_bob_each_have_their_own_links() {
     let lab = play::<Quorum>("scenario=two-clients", "1s crash Alice; 1s read", "2s", 1);
-    expect(
+    expect_described(
         &lab,
         &[
             "counting nodes 2 and 3",
@@ -138,13 +138,13 @@ fn alice_and_bob_each_have_their_own_links() {
 fn a_write_back_completes_the_quorum_of_a_failed_write() {
     let commands = "100ms write new; 105ms drop Alice.2; 105ms drop Alice.3; 320ms read; \
                     328ms drop Bob.2; 510ms read";
-    let with = |write_back| {
-        let set = format!("scenario=two-clients timeout=200ms write_back={write_back}");
-        play::<Quorum>(&set, commands, "620ms", 1)
+    let play_with = |write_back| {
+        let params = format!("scenario=two-clients timeout=200ms write_back={write_back}");
+        play::<Quorum>(&params, commands, "620ms", 1)
     };
-    expect(&with("off"), &["no overlap here", "went back to v1"]);
-    expect(
-        &with("on"),
+    expect_described(&play_with("off"), &["no overlap here", "went back to v1"]);
+    expect_described(
+        &play_with("on"),
         &[
             "always overlap",
             "wrote it back to nodes 1 and 3",
@@ -157,28 +157,28 @@ fn a_write_back_completes_the_quorum_of_a_failed_write() {
 #[test]
 fn an_arrow_shows_a_repair_or_a_hint_only_if_there_was_one() {
     let commands = "0s crash 2; 100ms write new; 1500ms restart 2; 1500ms read";
-    for (set, at, sentence) in [
+    for (params, at, sentence) in [
         ("read_repair", "2s", "Bob sent a repair to node 2."),
         ("hinted_handoff", "2s", "Alice keeps a hint for node 2."),
         ("hinted_handoff", "3s", "Alice sent a hint to node 2."),
     ] {
         for is_on in [false, true] {
             let lab = play::<Quorum>(
-                &format!("scenario=two-clients {set}={is_on}"),
+                &format!("scenario=two-clients {params}={is_on}"),
                 commands,
                 at,
                 1,
             );
             let description = lab.view().mechanism.describe().join(" ");
             assert_eq!(description.contains(sentence), is_on, "{description}");
-            expect(&lab, &["Node 3 replied “v2” to Bob."]);
+            expect_described(&lab, &["Node 3 replied “v2” to Bob."]);
         }
     }
 }
 
 #[test]
 fn requests_that_may_fail_are_not_called_available() {
-    for (set, commands, verdict) in [
+    for (params, commands, verdict) in [
         ("timeout=500ms", "0s loss 30", "may fail"),
         ("timeout=10ms", "", "may fail"),
         (
@@ -187,8 +187,8 @@ fn requests_that_may_fail_are_not_called_available() {
             "are available",
         ),
     ] {
-        let lab = play::<Quorum>(&format!("scenario=roaming {set}"), commands, "5s", 1);
-        expect(&lab, &[&format!("Writes {verdict}")]);
+        let lab = play::<Quorum>(&format!("scenario=roaming {params}"), commands, "5s", 1);
+        expect_described(&lab, &[&format!("Writes {verdict}")]);
     }
 }
 
@@ -208,18 +208,21 @@ fn texts(lab: &Lab, hidden: &[&str]) -> Vec<String> {
 fn a_price_is_shown_before_any_term() {
     let commands = "100ms write $12; 125ms hold Alice.3; 200ms read";
     let lab = play::<Quorum>("scenario=price r=1 w=1", commands, "305ms", 1);
-    expect(&lab, &["stored $12", "returned stale $10"]);
+    expect_described(&lab, &["stored $12", "returned stale $10"]);
     let nodes = lab.view().cluster.nodes;
     let prices: Vec<_> = nodes[1..4].iter().map(|node| &*node.label).collect();
     assert_eq!(prices, ["$12", "$12", "$10"]);
-    let plain = texts(&lab, &["rule", "acks", "quorums", "versions"]).join(" ");
-    let whole = texts(&lab, &[]).join(" ");
+    let without_terms = texts(&lab, &["rule", "acks", "quorums", "versions"]).join(" ");
+    let with_terms = texts(&lab, &[]).join(" ");
     for term in [" ack", "W = 1", "R = 1", "quorum", "v2"] {
-        assert!(whole.contains(term) && !plain.contains(term), "{term}");
+        assert!(
+            with_terms.contains(term) && !without_terms.contains(term),
+            "{term}"
+        );
     }
 
     let lab = play::<Quorum>("scenario=price", "100ms write priceless", "305ms", 1);
-    expect(&lab, &["stored v2"]);
+    expect_described(&lab, &["stored v2"]);
 }
 
 #[test]
@@ -227,8 +230,8 @@ fn a_write_under_way_makes_no_older_replica_look_new() {
     let commands = "0s crash 2; 0s crash 3; 1s write new; 1100ms restart 2";
     let lab = play::<Quorum>("scenario=none", commands, "1200ms", 1);
     let nodes = lab.view().cluster.nodes;
-    let shown = [1, 2].map(|id| (&*nodes[id].state, nodes[id].filled));
-    assert_eq!(shown, [("pending", true), ("current", false)]);
+    let states = [1, 2].map(|id| (&*nodes[id].state, nodes[id].filled));
+    assert_eq!(states, [("pending", true), ("current", false)]);
     let texts = texts(&lab, &[]);
     assert!(texts.iter().any(|text| text.ends_with("under way")));
 }

@@ -12,11 +12,11 @@ use crate::quorum::availability::QuorumStatus;
 use crate::quorum::process::CLIENT;
 
 /// The height of a line of text above or below the cluster, in units.
-const ROW: f32 = 1.5;
+const ROW_HEIGHT: f32 = 1.5;
 
 struct Positions {
     /// The centre of each node: Alice, the replicas, then Bob.
-    places: Vec<Point>,
+    centers: Vec<Point>,
     radius: f32,
     /// The gap between a replica and the read quorum's outline, and between that outline and the
     /// write quorum's.
@@ -30,15 +30,15 @@ impl Positions {
         let pad = radius * 0.15;
         let inner = area.inset(unit * 2.0, radius + 2.0 * pad + 2.0);
         let slant = (inner.width / inner.height * 0.13).min(0.3);
-        let place = |index: u32| {
-            let down = index as f32 / (count - 1.0).max(1.0);
-            inner.at(0.5 + (down - 0.5) * slant, down)
+        let center = |index: u32| {
+            let y_fraction = index as f32 / (count - 1.0).max(1.0);
+            inner.at(0.5 + (y_fraction - 0.5) * slant, y_fraction)
         };
-        let mut places = vec![inner.at(0.0, 0.0)];
-        places.extend((0..replicas).map(place));
-        places.push(inner.at(1.0, 1.0));
+        let mut centers = vec![inner.at(0.0, 0.0)];
+        centers.extend((0..replicas).map(center));
+        centers.push(inner.at(1.0, 1.0));
         Self {
-            places,
+            centers,
             radius,
             pad,
         }
@@ -46,21 +46,21 @@ impl Positions {
 
     fn around(&self, id: NodeId) -> Rect {
         let reach = self.radius + 2.0 * self.pad;
-        Rect::around(self.places[id.index()], reach, reach)
+        Rect::around(self.centers[id.index()], reach, reach)
     }
 
     /// Whether a write-back reached the outer two of three replicas.
-    fn is_bent(&self, operations: &Operations) -> bool {
+    fn needs_arc(&self, operations: &Operations) -> bool {
         operations.is_written_back
-            && self.places.len() == 5
+            && self.centers.len() == 5
             && operations.survivors == [NodeId(1), NodeId(3)]
     }
 
     /// Encloses the outer two of three replicas in an arc that passes the middle one.
-    fn bend(&self, reach: f32, tone: Tone, pen: &mut Pen) {
+    fn paint_arc(&self, reach: f32, tone: Tone, pen: &mut Pen) {
         use core::f32::consts::TAU;
-        let first = self.places[1];
-        let middle = self.places[2];
+        let first = self.centers[1];
+        let middle = self.centers[2];
         let half = first.distance(middle);
         let heading = first.direction_to(middle);
         let bulge = 2.0 * reach;
@@ -89,11 +89,11 @@ impl Positions {
     /// its own.
     fn quorum(&self, operations: &Operations, pads: f32, pen: &mut Pen) {
         let reach = self.radius + pads * self.pad;
-        if self.is_bent(operations) {
-            return self.bend(reach, operations.tone, pen);
+        if self.needs_arc(operations) {
+            return self.paint_arc(reach, operations.tone, pen);
         }
         for run in operations.survivors.chunk_by(|id, next| id.0 + 1 == next.0) {
-            let ends = [run[0], run[run.len() - 1]].map(|id| self.places[id.index()]);
+            let ends = [run[0], run[run.len() - 1]].map(|id| self.centers[id.index()]);
             enclose(&ends[..run.len().min(2)], reach, operations, pen);
         }
     }
@@ -101,9 +101,9 @@ impl Positions {
     /// Names the two quorums, and a replica that they share.
     fn tags(&self, quorums: &Quorums, pen: &mut Pen) {
         let Quorums { write, read, .. } = quorums;
-        let mut tag = |id: Option<&NodeId>, words: &'static str, tone, side| {
+        let mut tag = |id: Option<&NodeId>, caption: &'static str, tone, side| {
             if let Some(id) = id {
-                let tag = Callout::new(self.around(*id), side).line(words, pen.body(tone).bold());
+                let tag = Callout::new(self.around(*id), side).line(caption, pen.body(tone).bold());
                 pen.callout(tag.optional(true));
             }
         };
@@ -117,8 +117,8 @@ impl Positions {
         if written == read_from {
             return tag(written.first(), "Both quorums", Tone::Ink, Side::Right);
         }
-        // A bent outline runs where this tag would go.
-        if !self.is_bent(write) {
+        // The arc of the write quorum runs where this tag would go.
+        if !self.needs_arc(write) {
             let shared = written.iter().find(|id| read_from.contains(id));
             // A lone survivor is named below, and has no room for a second tag.
             let is_lone_survivor = written.len() == 1 && write.members.len() > 1;
@@ -140,7 +140,7 @@ impl Positions {
             only_read.or(read_from.last()),
             "Read quorum",
             read.tone,
-            if self.is_bent(write) {
+            if self.needs_arc(write) {
                 Side::Right
             } else {
                 Side::Left
@@ -152,7 +152,7 @@ impl Positions {
 pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let bob = quorums.replicas + 1;
-    let area = margins(quorums, cluster, pen);
+    let area = paint_margins(quorums, cluster, pen);
     let positions = Positions::new(quorums.replicas, area, unit);
     let shows_acks = pen.shows(ACKS);
     let shows_quorums = pen.shows(QUORUMS);
@@ -162,16 +162,18 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
     }
 
     let holds_two_lines = positions.radius >= unit * 1.15;
-    let mut bare = cluster.clone();
-    bare.messages
+    let mut unlabelled = cluster.clone();
+    unlabelled
+        .messages
         .retain(|message| shows_acks || message.name != ACK);
-    for node in &mut bare.nodes {
+    for node in &mut unlabelled.nodes {
         (node.state, node.caption) = Default::default();
         if holds_two_lines || node.kind == NodeKind::Client {
             node.label = Label::default();
         }
     }
-    let mut layout = ClusterLayout::at(&bare, pen, area, &positions.places, positions.radius);
+    let mut layout =
+        ClusterLayout::at(&unlabelled, pen, area, &positions.centers, positions.radius);
     for ((id, spot), node) in (0..).map(NodeId).zip(&mut layout.spots).zip(&cluster.nodes) {
         // An ack's arrow leaves to the left, so put "Crashed" on the right to avoid covering it.
         spot.side = if node.status != NodeStatus::Up && has_acked(quorums, id) {
@@ -193,14 +195,14 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
         exchange.paint_arrow(&layout, pen);
     }
     let written_back = write_back(quorums, &layout, pen);
-    layout.paint(&bare, pen);
+    layout.paint(&unlabelled, pen);
     for exchange in exchanges {
         exchange.paint_label(&layout, pen);
     }
     for (index, (node, at)) in cluster
         .nodes
         .iter()
-        .zip(&positions.places)
+        .zip(&positions.centers)
         .skip(1)
         .enumerate()
     {
@@ -240,8 +242,9 @@ pub fn paint(quorums: &Quorums, distances: &[(NodeId, String)], cluster: &Topolo
         {
             let at = from.toward(to, 0.55);
             let style = pen.small(Tone::Muted).centered();
-            let ground = Rect::around(at, style.width(distance) / 2.0 + 2.0, unit * 0.6);
-            pen.list.rect(ground, 0.0, Some(Tone::Paper.into()), None);
+            let background = Rect::around(at, style.width(distance) / 2.0 + 2.0, unit * 0.6);
+            pen.list
+                .rect(background, 0.0, Some(Tone::Paper.into()), None);
             pen.text(distance, at, style);
         }
     }
@@ -255,8 +258,8 @@ fn screen(operations: &Operations, laptop: Rect, pen: &mut Pen) {
     let tone = if *is_bad { Tone::Bad } else { operations.tone };
     let style = pen.scaled(laptop.width / pen.unit * 0.34, tone);
     let at = laptop.at(0.5, 0.4);
-    let room = laptop.width * 0.74;
-    pen.text_within(&[price, ""], at, style.bold().centered(), room);
+    let available_width = laptop.width * 0.74;
+    pen.text_within(&[price, ""], at, style.bold().centered(), available_width);
 }
 
 fn has_acked(quorums: &Quorums, id: NodeId) -> bool {
@@ -288,12 +291,15 @@ fn write_back(quorums: &Quorums, layout: &ClusterLayout, pen: &mut Pen) -> Optio
 }
 
 /// Writes the lines above Alice and beneath Bob, and returns the room between them.
-fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
+fn paint_margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
     let unit = pen.unit;
     let spare = (pen.area.width - unit * 54.0).max(0.0);
-    let (top, mut area) = pen.area.inset(spare / 2.0, 0.0).split_top(unit * ROW);
+    let (top, mut area) = pen
+        .area
+        .inset(spare / 2.0, 0.0)
+        .split_top(unit * ROW_HEIGHT);
     if pen.shows(RULE) {
-        let (rest, row) = area.split_bottom(unit * ROW);
+        let (rest, row) = area.split_bottom(unit * ROW_HEIGHT);
         let (premise, conclusion, tone) = verdict(quorums);
         let at = row.at(0.0, 0.5);
         let style = pen.small(tone);
@@ -304,7 +310,7 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
             area = rest;
         }
     }
-    let (area, bottom) = area.split_bottom(unit * ROW);
+    let (area, bottom) = area.split_bottom(unit * ROW_HEIGHT);
     let bob = &cluster.nodes[cluster.nodes.len() - 1];
     let reads = quorums.successive_reads.as_ref();
     for (client, operations, reads, part, row, across) in [
@@ -322,11 +328,11 @@ fn margins(quorums: &Quorums, cluster: &Topology, pen: &mut Pen) -> Rect {
         }
         let width: f32 = pieces
             .iter()
-            .map(|(words, style)| style.width(words) + gap)
+            .map(|(caption, style)| style.width(caption) + gap)
             .sum();
         let mut at = row.at(across, 0.5).moved(-width * across, 0.0);
-        for (words, style) in pieces {
-            at.x = pen.text(&words, at, style).right() + gap;
+        for (caption, style) in pieces {
+            at.x = pen.text(&caption, at, style).right() + gap;
         }
     }
     area
@@ -353,7 +359,7 @@ fn verdict(quorums: &Quorums) -> (String, &'static str, Tone) {
     }
 }
 
-/// A client's name, the size of its quorum, and how its latest request stands.
+/// A client's name, the size of its quorum, and the progress or outcome of its latest request.
 fn status(
     client: &TopologyNode,
     operations: &Operations,
@@ -405,7 +411,7 @@ fn replica(node: &TopologyNode, version: Option<&Label>, at: Point, radius: f32,
     let name: &str = if is_covered { &node.name } else { &name };
     pen.text_within(&[name, &node.name], above, small, radius * 1.65);
     let below = at.moved(0.0, small.size * 0.55);
-    let room = radius * 1.65;
+    let available_width = radius * 1.65;
     if let Some(version) = version {
         let beneath = below.moved(0.0, (large.size + small.size) * 0.55);
         pen.text(version, beneath, small.bold());
@@ -413,8 +419,13 @@ fn replica(node: &TopologyNode, version: Option<&Label>, at: Point, radius: f32,
     let label = large.width(&node.label) + 4.0;
     let state = small.width(&node.state) + 4.0;
     match &*node.state {
-        "empty" => pen.text_within(&["empty", &node.label], below, small.bold(), room),
-        "old" if label + state <= room => {
+        "empty" => pen.text_within(
+            &["empty", &node.label],
+            below,
+            small.bold(),
+            available_width,
+        ),
+        "old" if label + state <= available_width => {
             pen.text(&node.label, below.moved(-state / 2.0, 0.0), large);
             pen.text("old", below.moved(label / 2.0, 1.0), small);
         }

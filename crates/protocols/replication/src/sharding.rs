@@ -143,7 +143,7 @@ const CHANGE_AT: Time = Time::from_secs(1);
 const KEY_CHARS_MAX: usize = 64;
 
 /// The last lookup that a user asked for, and the node where its key must live now.
-fn asked(run: &Scene<Sharding>) -> Option<(&LookUp, StoreId)> {
+fn user_lookup(run: &Scene<Sharding>) -> Option<(&LookUp, StoreId)> {
     let Node::Client(client) = run.node(CLIENT) else {
         return None;
     };
@@ -293,10 +293,10 @@ impl System for Sharding {
         "lookups_unanswered" = run.counter("lookups_unanswered");
 
         /// The key that was last looked up by a command.
-        "lookup_key" = asked(run).map_or("".into(), |(asked, _)| Label::from(asked.key.to_string()));
+        "lookup_key" = user_lookup(run).map_or("".into(), |(asked, _)| Label::from(asked.key.to_string()));
 
         /// The node that owns that key.
-        "lookup_node" = asked(run).map_or("".into(), |(_, owner)| Label::from(owner.to_string()));
+        "lookup_node" = user_lookup(run).map_or("".into(), |(_, owner)| Label::from(owner.to_string()));
 
         /// Messages sent by the client and all nodes.
         "messages_sent" = run.counts().sent;

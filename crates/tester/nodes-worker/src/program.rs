@@ -8,9 +8,9 @@ use serde::Deserialize;
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
-use crate::progress::Meter;
+use crate::progress::ProgressReporter;
 use crate::row::Row;
-use crate::wire::{self, Answer, refusal};
+use crate::wire::{self, JsResult, to_js_error};
 
 /// A compiled module.
 #[wasm_bindgen]
@@ -18,10 +18,10 @@ pub struct Program {
     module: Module,
     name: String,
     /// The run most worth reporting so far, kept so that the report need not run it again.
-    kept: Option<Kept>,
+    best: Option<BestRun>,
 }
 
-struct Kept {
+struct BestRun {
     test: Test,
     rank: u32,
     outcome: Outcome,
@@ -40,24 +40,24 @@ impl Program {
     /// Compiles a file of this name.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8], name: String) -> Result<Self, JsValue> {
-        let module = Module::new(bytes).map_err(refusal)?;
+        let module = Module::new(bytes).map_err(to_js_error)?;
         Ok(Self {
             module,
             name,
-            kept: None,
+            best: None,
         })
     }
 
     /// Runs one seed, and returns its `Row`.
-    pub fn run(&mut self, test: &JsValue, on_progress: &Function) -> Answer {
+    pub fn run(&mut self, test: &JsValue, on_progress: &Function) -> JsResult {
         let test = wire::read_test(test)?;
         let outcome = self
-            .execute(&test, &mut Meter::new(on_progress))
-            .map_err(refusal)?;
+            .execute(&test, &mut ProgressReporter::new(on_progress))
+            .map_err(to_js_error)?;
         let row = Row::new(&outcome);
         let rank = row.rank;
-        if self.kept.as_ref().is_none_or(|kept| rank < kept.rank) {
-            self.kept = Some(Kept {
+        if self.best.as_ref().is_none_or(|best| rank < best.rank) {
+            self.best = Some(BestRun {
                 test,
                 rank,
                 outcome,
@@ -67,30 +67,30 @@ impl Program {
     }
 
     /// Returns the `Report` of a test.
-    pub fn report(&self, test: &JsValue, options: &JsValue, on_progress: &Function) -> Answer {
+    pub fn report(&self, test: &JsValue, options: &JsValue, on_progress: &Function) -> JsResult {
         let test = wire::read_test(test)?;
         let options = wire::read::<Options>(options)?;
-        let meter = &mut Meter::new(on_progress);
-        let outcome = match &self.kept {
-            Some(kept) if kept.test == test => kept.outcome.clone(),
-            _ => self.execute(&test, meter).map_err(refusal)?,
+        let reporter = &mut ProgressReporter::new(on_progress);
+        let outcome = match &self.best {
+            Some(best) if best.test == test => best.outcome.clone(),
+            _ => self.execute(&test, reporter).map_err(to_js_error)?,
         };
         if !options.shrinks {
             return self.write(&outcome, None, options);
         }
         let shrunk = shrink(outcome, &mut |test| {
-            meter.attempt += 1;
-            self.execute(test, meter)
+            reporter.attempt += 1;
+            self.execute(test, reporter)
         });
-        let shrunk = shrunk.map_err(refusal)?;
-        let shrinking = (meter.attempt > 0).then_some((shrunk.faults_before, shrunk.is_minimal));
+        let shrunk = shrunk.map_err(to_js_error)?;
+        let shrinking = (reporter.attempt > 0).then_some((shrunk.faults_before, shrunk.is_minimal));
         self.write(&shrunk.outcome, shrinking, options)
     }
 }
 
 impl Program {
-    fn execute(&self, test: &Test, meter: &mut Meter) -> Result<Outcome, Error> {
-        faultline_nodes::run(test, &mut self.module.cluster(test.seed, &[]), meter)
+    fn execute(&self, test: &Test, reporter: &mut ProgressReporter) -> Result<Outcome, Error> {
+        faultline_nodes::run(test, &mut self.module.cluster(test.seed, &[]), reporter)
     }
 
     fn write(
@@ -98,7 +98,7 @@ impl Program {
         outcome: &Outcome,
         shrinking: Option<(usize, bool)>,
         options: Options,
-    ) -> Answer {
+    ) -> JsResult {
         let summary = outcome.summary();
         let runs = options
             .rows
@@ -107,20 +107,20 @@ impl Program {
         let hash = self.module.hash();
         let recording = Recording::new(outcome, &self.name, Some(hash)).to_bytes();
         let mut report = Report::new(outcome, &self.name)
-            .runs(&runs.collect::<Answer<Vec<_>>>()?)
+            .runs(&runs.collect::<JsResult<Vec<_>>>()?)
             .command(&options.command)
             .recording(&recording)
             .site(&options.site);
         if let Some((faults_before, is_minimal)) = shrinking {
             report = report.shrunk(faults_before, is_minimal);
         }
-        let answer = wire::write(&json!({
+        let result = wire::write(&json!({
             "headline": report.headline(),
             "moment": report.moment().as_nanos(),
             "fingerprint": format!("{:016x}", outcome.fingerprint),
             "verdict": wire::Verdict(summary.validity),
         }))?;
-        let answer = wire::with(answer, "html", report.html())?;
-        wire::with(answer, "recording", Uint8Array::from(&recording[..]))
+        let result = wire::with(result, "html", report.html())?;
+        wire::with(result, "recording", Uint8Array::from(&recording[..]))
     }
 }

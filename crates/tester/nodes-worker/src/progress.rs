@@ -7,13 +7,13 @@ use faultline_sim::Time;
 use js_sys::Function;
 use wasm_bindgen::JsValue;
 
-pub struct Meter<'a> {
+pub struct ProgressReporter<'a> {
     callback: &'a Function,
     /// The number of reruns so far while shrinking.
     pub attempt: u32,
 }
 
-impl<'a> Meter<'a> {
+impl<'a> ProgressReporter<'a> {
     pub const fn new(callback: &'a Function) -> Self {
         Self {
             callback,
@@ -22,14 +22,14 @@ impl<'a> Meter<'a> {
     }
 
     pub fn show(&self, now: Time, end: Time) {
-        let done = (now.as_nanos() as f64 / end.as_nanos().max(1) as f64).min(1.0);
+        let fraction = (now.as_nanos() as f64 / end.as_nanos().max(1) as f64).min(1.0);
         let _ = self
             .callback
-            .call2(&JsValue::NULL, &done.into(), &self.attempt.into());
+            .call2(&JsValue::NULL, &fraction.into(), &self.attempt.into());
     }
 }
 
-impl Observer for Meter<'_> {
+impl Observer for ProgressReporter<'_> {
     fn progress(&mut self, now: Time, progress: &Progress) -> ControlFlow<()> {
         let end = progress.workload.map_or(Time::MAX, |(_, end)| end);
         self.show(now, progress.final_reads.unwrap_or(end));

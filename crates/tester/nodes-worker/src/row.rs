@@ -4,7 +4,7 @@ use faultline_nodes::{MistakeKind, Outcome, Summary};
 use faultline_sim::Span;
 use serde::{Deserialize, Serialize};
 
-use crate::wire::{Answer, Verdict, refusal};
+use crate::wire::{JsResult, Verdict, to_js_error};
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -45,8 +45,8 @@ impl Row {
     }
 
     /// Fills in `run` from this row, because a `Summary` can only be constructed from an outcome.
-    pub fn into_summary(self, mut run: Summary) -> Answer<Summary> {
-        run.seed = self.seed.parse().map_err(refusal)?;
+    pub fn into_summary(self, mut run: Summary) -> JsResult<Summary> {
+        run.seed = self.seed.parse().map_err(to_js_error)?;
         run.validity = self.verdict.0;
         run.reason = self.reason;
         run.anomaly = self.anomaly;

@@ -1,4 +1,4 @@
-//! Values on their way to and from JavaScript. Seeds travel as text, since they have 64 bits.
+//! Converts values to and from JavaScript. Seeds are passed as text, because they have 64 bits.
 
 use std::fmt::Display;
 
@@ -9,22 +9,22 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
-pub type Answer<T = JsValue> = Result<T, JsValue>;
+pub type JsResult<T = JsValue> = Result<T, JsValue>;
 
-pub fn refusal(why: impl Display) -> JsValue {
-    why.to_string().into()
+pub fn to_js_error(error: impl Display) -> JsValue {
+    error.to_string().into()
 }
 
-pub fn read<T: DeserializeOwned>(value: &JsValue) -> Answer<T> {
-    serde_json::from_str(&String::from(JSON::stringify(value)?)).map_err(refusal)
+pub fn read<T: DeserializeOwned>(value: &JsValue) -> JsResult<T> {
+    serde_json::from_str(&String::from(JSON::stringify(value)?)).map_err(to_js_error)
 }
 
-pub fn write(value: &impl Serialize) -> Answer {
-    JSON::parse(&serde_json::to_string(value).map_err(refusal)?)
+pub fn write(value: &impl Serialize) -> JsResult {
+    JSON::parse(&serde_json::to_string(value).map_err(to_js_error)?)
 }
 
 /// Adds a field to an object, for values that do not suit JSON.
-pub fn with(object: JsValue, name: &str, value: impl Into<JsValue>) -> Answer {
+pub fn with(object: JsValue, name: &str, value: impl Into<JsValue>) -> JsResult {
     Reflect::set(&object, &name.into(), &value.into())?;
     Ok(object)
 }
@@ -59,10 +59,10 @@ impl From<&Test> for PlainTest {
     }
 }
 
-pub fn read_test(value: &JsValue) -> Answer<Test> {
+pub fn read_test(value: &JsValue) -> JsResult<Test> {
     let plain: PlainTest = read(value)?;
     let kind = |name: &String| Nemesis::named(name).ok_or("there is no such fault");
-    let mut test = Test::new(plain.params, plain.seed.parse().map_err(refusal)?);
+    let mut test = Test::new(plain.params, plain.seed.parse().map_err(to_js_error)?);
     test.nemesis = plain.nemesis.iter().map(kind).collect::<Result<_, _>>()?;
     test.commands = plain.commands;
     Ok(test)
@@ -70,8 +70,8 @@ pub fn read_test(value: &JsValue) -> Answer<Test> {
 
 /// Converts the workspace's encoded run to a test.
 #[wasm_bindgen(js_name = testOf)]
-pub fn test_of(run: &[u8]) -> Answer {
-    let run: Run = postcard::from_bytes(run).map_err(refusal)?;
+pub fn test_of(run: &[u8]) -> JsResult {
+    let run: Run = postcard::from_bytes(run).map_err(to_js_error)?;
     let mut test = Test::new(run.params, run.seed);
     test.commands.extend(
         run.commands

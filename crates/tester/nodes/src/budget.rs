@@ -16,8 +16,8 @@ const VALUES_MAX: usize = 12_000_000;
 
 /// How many messages each node may send each other node, per client request and per second. This is
 /// far more than flooding every request and sending frequent heartbeats would take.
-const PER_REQUEST: f64 = 10.0;
-const PER_SECOND: f64 = 100.0;
+const MESSAGES_PER_REQUEST: f64 = 10.0;
+const MESSAGES_PER_SECOND: f64 = 100.0;
 
 /// Counts the messages that cause work or go unanswered, and decides when they are a storm.
 pub struct Budget {
@@ -46,18 +46,19 @@ impl Budget {
     }
 
     /// Counts the values in a message to a client or service, roughly.
-    pub fn hold(&mut self, body: &str) {
+    pub fn count_values(&mut self, body: &str) {
         self.values += body.bytes().filter(|byte| b",[{".contains(byte)).count();
     }
 
     pub fn check(&self, journal: &Journal, requests: u64, now: Time) -> Result<(), Mistake> {
         let seconds = now.as_secs_f64();
-        let earned = self.pairs * (PER_REQUEST * requests as f64 + PER_SECOND * seconds);
+        let earned =
+            self.pairs * (MESSAGES_PER_REQUEST * requests as f64 + MESSAGES_PER_SECOND * seconds);
         if self.spent as f64 > self.allowance + earned {
             let cause = format!(
                 "The nodes are in a message storm: they sent {} messages in {seconds:.1} s{}.",
                 grouped(self.spent),
-                commonest(journal)
+                commonest_type_clause(journal)
             );
             let advice = "Forward a value only the first time that you see it, never reply to a \
                           reply, and wait before retrying.";
@@ -71,7 +72,7 @@ impl Budget {
         };
         let cause = format!(
             "The test reached its limit of {limit} messages{}.",
-            commonest(journal)
+            commonest_type_clause(journal)
         );
         let advice = "Look for a message storm, or lower the rate or the time limit.";
         Err(Mistake::new(MistakeKind::Limit, cause, advice))
@@ -79,7 +80,7 @@ impl Budget {
 }
 
 /// A clause that names the commonest type among the latest messages.
-fn commonest(journal: &Journal) -> String {
+fn commonest_type_clause(journal: &Journal) -> String {
     let mut counts = BTreeMap::<String, usize>::new();
     for message in journal.messages.iter().rev().take(500) {
         let kind = message.kind();
@@ -103,10 +104,10 @@ mod tests {
         let journal = Journal::default();
         let list = format!("[{}0]", "0,".repeat(999));
         for _ in 0..12_000 {
-            budget.hold(&list);
+            budget.count_values(&list);
         }
         assert!(budget.check(&journal, 0, Time::ZERO).is_ok());
-        budget.hold("[0]");
+        budget.count_values("[0]");
         let mistake = budget.check(&journal, 0, Time::ZERO).unwrap_err();
         assert!(mistake.cause.contains("12,000,000 values"), "{mistake}");
     }

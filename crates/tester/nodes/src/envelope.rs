@@ -1,4 +1,4 @@
-//! A message as a line of JSON.
+//! Reads and writes a message's envelope: the line of JSON with its `src`, `dest` and `body`.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -10,7 +10,7 @@ use serde_json::value::RawValue;
 
 use crate::{Mistake, MistakeKind};
 
-const SHAPE: &str =
+const MESSAGE_FORMAT_HINT: &str =
     r#"A message looks like {"src": "n1", "dest": "c1", "body": {"type": "echo_ok"}}."#;
 
 type Fields<'a> = BTreeMap<String, &'a RawValue>;
@@ -28,20 +28,20 @@ pub fn read<'a>(
     names: &[String],
     servers: usize,
 ) -> Result<(NodeId, NodeId, &'a str), Mistake> {
-    let bad = |what: &str, advice: &str| {
-        Mistake::new(MistakeKind::BadOutput, format!("{name} {what}."), advice).quoting(line)
+    let bad_output = |problem: &str, advice: &str| {
+        Mistake::new(MistakeKind::BadOutput, format!("{name} {problem}."), advice).quoting(line)
     };
     let fields: Fields = serde_json::from_str(line).map_err(|error| {
-        let what = "wrote a line to stdout that is not a JSON message";
-        bad(what, advice_on_syntax(line, &error))
+        let problem = "wrote a line to stdout that is not a JSON message";
+        bad_output(problem, advice_on_syntax(line, &error))
     })?;
     let text = |field: &str| {
         let text = fields
             .get(field)
             .and_then(|raw| serde_json::from_str::<String>(raw.get()).ok());
         text.ok_or_else(|| {
-            let advice = format!("{SHAPE} Write anything else to stderr.");
-            bad(
+            let advice = format!("{MESSAGE_FORMAT_HINT} Write anything else to stderr.");
+            bad_output(
                 &format!("wrote JSON to stdout with no node's name in \"{field}\""),
                 &advice,
             )
@@ -50,14 +50,14 @@ pub fn read<'a>(
     let (src, dest) = (text("src")?, text("dest")?);
     let find = |name: &str| Some(NodeId(names.iter().position(|known| known == name)? as u32));
     let Some(from) = find(&src) else {
-        let what = format!("sent a message whose \"src\" is {:?}", shortened(&src, 40));
-        return Err(bad(
-            &what,
+        let problem = format!("sent a message whose \"src\" is {:?}", shortened(&src, 40));
+        return Err(bad_output(
+            &problem,
             "Use the node_id from the init message, and send nothing before that arrives.",
         ));
     };
     let Some(to) = find(&dest) else {
-        let what = format!(
+        let problem = format!(
             "sent a message to {:?}, which does not exist",
             shortened(&dest, 40)
         );
@@ -65,29 +65,29 @@ pub fn read<'a>(
             "It can send to {}, to a client that has called it, or to the services lin-kv, seq-kv, lww-kv and lin-tso.",
             listed(&names[..servers], "or")
         );
-        return Err(bad(&what, &advice));
+        return Err(bad_output(&problem, &advice));
     };
     match fields.get("body").map(|body| body.get()) {
         Some(body) if body.starts_with('{') => match stray_field(&fields) {
             None => Ok((from, to, body)),
-            Some((what, advice)) => Err(bad(&what, advice)),
+            Some((problem, advice)) => Err(bad_output(&problem, advice)),
         },
-        _ => Err(bad(
+        _ => Err(bad_output(
             "sent a message whose \"body\" is not a JSON object",
-            SHAPE,
+            MESSAGE_FORMAT_HINT,
         )),
     }
 }
 
 /// Describes a field outside the body that Maelstrom's network would reject, with advice.
 fn stray_field(fields: &Fields) -> Option<(String, &'static str)> {
-    let is_whole = |value: &RawValue| {
+    let is_integer = |value: &RawValue| {
         let mut digits = value.get().trim_start_matches('-').bytes();
         digits.all(|byte| byte.is_ascii_digit())
     };
     fields.iter().find_map(|(name, value)| match name.as_str() {
         "src" | "dest" | "body" => None,
-        "id" if is_whole(value) => None,
+        "id" if is_integer(value) => None,
         "id" => Some((
             "sent a message whose \"id\" is not a whole number".into(),
             "Maelstrom rejects such a message too. Leave \"id\" out, because the network sets it.",
@@ -115,10 +115,10 @@ fn advice_on_syntax(line: &str, error: &serde_json::Error) -> &'static str {
 /// a node that gossips its whole state would otherwise fill the memory. The receiver still gets the
 /// whole body.
 pub fn abridged(body: &Arc<str>) -> Arc<str> {
-    const WHOLE_MAX: usize = 300;
+    const UNABRIDGED_BYTES_MAX: usize = 300;
     const FIELDS_MAX: usize = 10;
     const FIELD_MAX: usize = 80;
-    if body.len() <= WHOLE_MAX {
+    if body.len() <= UNABRIDGED_BYTES_MAX {
         return Arc::clone(body);
     }
     let mut fields: Fields = serde_json::from_str(body).unwrap_or_default();
@@ -130,13 +130,13 @@ pub fn abridged(body: &Arc<str>) -> Arc<str> {
             long => format!("{name}:{}", Value::from(shortened(long, FIELD_MAX))),
         }
     };
-    let kept: Vec<String> = kind
+    let abridged_fields: Vec<String> = kind
         .into_iter()
         .chain(fields)
         .take(FIELDS_MAX)
         .map(field)
         .collect();
-    format!("{{{}}}", kept.join(",")).into()
+    format!("{{{}}}", abridged_fields.join(",")).into()
 }
 
 /// A body's `type`; empty if it has none.

@@ -28,18 +28,20 @@ pub struct Episode {
 impl Episode {
     fn new(from: Time, command: &str) -> Self {
         let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
-        let (near, far) = rest.split_once('|').unwrap_or((rest, ""));
-        let mut nodes: Vec<String> = near.split(',').map(String::from).collect();
+        let (first_group, second_group) = rest.split_once('|').unwrap_or((rest, ""));
+        let mut nodes: Vec<String> = first_group.split(',').map(String::from).collect();
         let percent = rest.trim_end_matches('%');
-        let (words, repair) = match verb {
+        let (description, repair) = match verb {
             "partition" | "isolate" => {
                 let is = if nodes.len() == 1 { "is" } else { "are" };
-                let others = match far.matches(',').count() {
-                    ..3 if !far.is_empty() => listed(far.split([',', '|']), "and"),
+                let others = match second_group.matches(',').count() {
+                    ..3 if !second_group.is_empty() => {
+                        listed(second_group.split([',', '|']), "and")
+                    }
                     _ => "the other nodes".into(),
                 };
-                let words = format!("{} {is} cut off from {others}", listed(&nodes, "and"));
-                (words, "heal".into())
+                let description = format!("{} {is} cut off from {others}", listed(&nodes, "and"));
+                (description, "heal".into())
             }
             "ring" => (
                 "Each node reaches a different majority".into(),
@@ -67,7 +69,7 @@ impl Episode {
             kind,
             command: command.into(),
             nodes,
-            words,
+            words: description,
             from,
             until: None,
             repair,

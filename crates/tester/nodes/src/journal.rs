@@ -1,4 +1,5 @@
-//! Every message of a run with its fate. The simulator's own trace keeps only the latest entries.
+//! Records every message of a run, and whether it was delivered or dropped. The simulator's own
+//! trace keeps only the latest entries.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,7 +9,7 @@ use faultline_sim::{DropReason, MessageId, NodeId, Time};
 use crate::envelope;
 
 /// Once the bodies total this many bytes, messages between nodes are abridged after they arrive.
-const WHOLE_BYTES_MAX: usize = 64 << 20;
+const ABRIDGE_ABOVE_BYTES: usize = 64 << 20;
 
 /// Whether a message was delivered or dropped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -99,7 +100,7 @@ impl Journal {
     }
 
     /// Records a message's fate, and returns its index.
-    pub fn settle(&mut self, id: MessageId, fate: Fate) -> Option<usize> {
+    pub fn record_fate(&mut self, id: MessageId, fate: Fate) -> Option<usize> {
         let index = self.in_flight.remove(&id)?;
         self.messages[index].fate = fate;
         Some(index)
@@ -107,7 +108,7 @@ impl Journal {
 
     /// Abridges a message if the journal has grown large.
     pub fn compact(&mut self, index: usize) {
-        if self.bytes > WHOLE_BYTES_MAX {
+        if self.bytes > ABRIDGE_ABOVE_BYTES {
             let message = &mut self.messages[index];
             let short = envelope::abridged(&message.body);
             self.bytes = self.bytes + short.len() - message.body.len();

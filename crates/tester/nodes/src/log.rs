@@ -79,10 +79,15 @@ impl Log {
 
     /// The lines most likely to explain a crash. Go and Rust put the cause before a long stack
     /// trace, and Python puts it last.
-    pub fn last_words(&self) -> Vec<String> {
-        const SEARCHED: usize = 2_000;
-        const SHOWN: usize = 12;
-        let recent = self.head.iter().chain(&self.tail).rev().take(SEARCHED);
+    pub fn crash_excerpt(&self) -> Vec<String> {
+        const MAX_LINES_SEARCHED: usize = 2_000;
+        const MAX_LINES_SHOWN: usize = 12;
+        let recent = self
+            .head
+            .iter()
+            .chain(&self.tail)
+            .rev()
+            .take(MAX_LINES_SEARCHED);
         let mut lines: Vec<&str> = recent
             .filter(|line| !line.is_note)
             .map(|line| &*line.text)
@@ -96,10 +101,10 @@ impl Log {
         let start = lines
             .iter()
             .position(is_cause)
-            .unwrap_or(lines.len().saturating_sub(SHOWN));
+            .unwrap_or(lines.len().saturating_sub(MAX_LINES_SHOWN));
         lines[start..]
             .iter()
-            .take(SHOWN)
+            .take(MAX_LINES_SHOWN)
             .map(|&line| line.into())
             .collect()
     }

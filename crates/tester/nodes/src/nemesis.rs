@@ -6,12 +6,12 @@ use faultline_sim::{Purpose, Span, Stream, Time};
 use crate::{Error, Test};
 
 /// The share of messages between nodes that is lost or duplicated while such a fault lasts.
-const PERCENT: u32 = 25;
+const AFFECTED_PERCENT: u32 = 25;
 /// The most node names that fit in a partition command. The remaining nodes are implied.
-const NAMED_MAX: usize = 50;
-/// The share of the workload, up to `CALM_MAX`, that is kept free of certain faults at its end.
-const CALM_SHARE: f64 = 0.35;
-const CALM_MAX: Span = Span::from_secs(10);
+const MAX_NAMED_NODES: usize = 50;
+/// The share of the workload, up to `QUIET_PERIOD_MAX`, that is kept free of certain faults at its end.
+const QUIET_PERIOD_SHARE: f64 = 0.35;
+const QUIET_PERIOD_MAX: Span = Span::from_secs(10);
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,7 +67,7 @@ impl Nemesis {
     /// in later requests. A restarted node may reuse an ID or a sequence number, and a store has no
     /// final reads to reveal a lost write. Any other fault may last to the end, so that later
     /// requests cannot mask its damage.
-    fn needs_calm(self, workload: &str) -> bool {
+    fn needs_quiet_period(self, workload: &str) -> bool {
         match self {
             Self::Crash => true,
             Self::Partition | Self::Pause => workload == "lin-kv" || workload.starts_with("txn-"),
@@ -83,7 +83,7 @@ impl Nemesis {
             Self::Pause => [format!("pause {node}"), format!("resume {node}")],
             _ if nodes.len() < 2 => return None,
             Self::Partition => [partition(nodes, random), "heal".into()],
-            _ => [PERCENT, 0].map(|percent| format!("{} {percent}", self.name())),
+            _ => [AFFECTED_PERCENT, 0].map(|percent| format!("{} {percent}", self.name())),
         })
     }
 }
@@ -94,7 +94,7 @@ fn partition(nodes: &[&str], random: &mut Stream) -> String {
     let minority = match random.index(4) {
         0 => 1,
         1 => ((count - 1) / 3).max(1),
-        2 if count > 3 => return format!("ring {}", nodes[..count.min(NAMED_MAX)].join(",")),
+        2 if count > 3 => return format!("ring {}", nodes[..count.min(MAX_NAMED_NODES)].join(",")),
         _ => count / 2,
     };
     let group = |nodes: &[&str]| {
@@ -102,11 +102,11 @@ fn partition(nodes: &[&str], random: &mut Stream) -> String {
         nodes.sort_by_key(|name| (name.len(), *name));
         nodes.join(",")
     };
-    let (few, rest) = nodes.split_at(minority);
-    if count > NAMED_MAX {
-        return format!("partition {}", group(few));
+    let (smaller_side, rest) = nodes.split_at(minority);
+    if count > MAX_NAMED_NODES {
+        return format!("partition {}", group(smaller_side));
     }
-    format!("partition {}|{}", group(few), group(rest))
+    format!("partition {}|{}", group(smaller_side), group(rest))
 }
 
 /// The commands for a workload that runs between two times. Every fault is repaired by its end.
@@ -119,9 +119,9 @@ pub fn plan(
     let workload = test.values()?.get("workload");
     let workload = workload.map(|name| name.to_string()).unwrap_or_default();
     let length = end.since(start);
-    let calm = start + length.scaled(1.0 - CALM_SHARE);
-    let calm = calm.max(Time::from_nanos(
-        end.as_nanos().saturating_sub(CALM_MAX.as_nanos()),
+    let quiet_from = start + length.scaled(1.0 - QUIET_PERIOD_SHARE);
+    let quiet_from = quiet_from.max(Time::from_nanos(
+        end.as_nanos().saturating_sub(QUIET_PERIOD_MAX.as_nanos()),
     ));
     let mut commands = Vec::new();
     let mut stopped: Vec<(&str, Time, Time)> = Vec::new();
@@ -131,13 +131,13 @@ pub fn plan(
     {
         let mut random = Stream::derive(test.seed, Purpose::Chaos, kind as u64);
         // The first fault comes early, so that even a short test meets one.
-        let lead = interval.min(length.scaled(0.25));
-        let end = if kind.needs_calm(&workload) {
-            calm
+        let first_delay = interval.min(length.scaled(0.25));
+        let end = if kind.needs_quiet_period(&workload) {
+            quiet_from
         } else {
             end
         };
-        let mut from = start + lead.scaled(0.5 + random.unit());
+        let mut from = start + first_delay.scaled(0.5 + random.unit());
         while from < end {
             let until = end.min(from + interval.scaled(0.5 + random.unit()));
             let mut nodes: Vec<&str> = servers.iter().map(String::as_str).collect();

@@ -63,7 +63,7 @@ struct Search<'a> {
 
 #[derive(PartialEq)]
 enum Attempt {
-    FailsAlike,
+    FailsSameWay,
     Passes,
     Inconclusive,
 }
@@ -81,7 +81,7 @@ impl Search<'_> {
         let new = outcome.summary();
         if (old.validity, old.mistake, old.anomaly) == (new.validity, new.mistake, new.anomaly) {
             self.best = outcome;
-            return Ok(Attempt::FailsAlike);
+            return Ok(Attempt::FailsSameWay);
         }
         Ok(match new.validity {
             Validity::Valid => Attempt::Passes,
@@ -120,7 +120,7 @@ impl Search<'_> {
             for episode in &mut episodes {
                 episode.until = episode.until.map(|until| until.min(end));
             }
-            if self.attempt(test, &episodes)? != Attempt::FailsAlike {
+            if self.attempt(test, &episodes)? != Attempt::FailsSameWay {
                 break;
             }
         }
@@ -139,12 +139,12 @@ impl Search<'_> {
                 let end = episodes.len() - index;
                 episodes.drain(end.saturating_sub(size)..end);
                 let attempt = self.attempt(self.best.test.clone(), &episodes)?;
-                if attempt != Attempt::FailsAlike {
+                if attempt != Attempt::FailsSameWay {
                     index += size;
                 }
                 attempts.push(attempt);
             }
-            if size == 1 && !attempts.contains(&Attempt::FailsAlike) {
+            if size == 1 && !attempts.contains(&Attempt::FailsSameWay) {
                 return Ok(!attempts.contains(&Attempt::Inconclusive));
             }
             size = size.div_ceil(2);

@@ -1,4 +1,4 @@
-//! The checkers with which test suites judge a learner's hash function.
+//! The checkers with which test suites grade a learner's hash function.
 //!
 //! Some checkers call the function on keys of their own. They start from the keys that the
 //! scenario looks up, so a suite chooses its sample keys with `lookup` commands.
@@ -51,9 +51,9 @@ const SWAP_DISTANCES: [usize; 2] = [1, 8];
 /// A narrower hash is judged as if it had this many bits.
 const WIDTH_MIN_BITS: u32 = 24;
 /// How precisely 64 keys measure the average share of flipped bits, in percentage points.
-const AVERAGE_POINTS: f64 = 2.0;
+const AVERAGE_TOLERANCE_POINTS: f64 = 2.0;
 /// For a grade, a pair of bits is biased if its flip rate is further than this from chance.
-const GRADED_BIAS: f64 = 0.125;
+const BIAS_THRESHOLD: f64 = 0.125;
 /// The share of such pairs that sampling error explains.
 const BIASED_BY_CHANCE: f64 = 0.003;
 
@@ -73,7 +73,7 @@ fn keyspace(lab: &Lab) -> Result<&Keyspace, Breach> {
 
 /// A breach that opens the results view, since a hash is judged by where the keys end up and not by
 /// the messages of a lookup.
-fn in_results(found: String) -> Breach {
+fn breach_in_results_view(found: String) -> Breach {
     Breach::new(found).in_view(StageView::Results)
 }
 
@@ -109,7 +109,7 @@ fn deterministic(lab: &Lab, _: f64) -> Result<(), Breach> {
     ] {
         if let Some(index) = (0..count).find(|index| first[*index] != again[*index]) {
             let [before, after] = [first, again].map(|hashes| short_hex(hashes[index]));
-            return Err(in_results(format!(
+            return Err(breach_in_results_view(format!(
                 "hash({:?}) returned {before} at first, but {after} {when}. A lookup would go to \
                  the wrong node.",
                 keys[index]
@@ -132,7 +132,7 @@ fn whole_key(lab: &Lab, _: f64) -> Result<(), Breach> {
             let change = &changes[index];
             let hash = short_hex(original);
             let found = format!("{key:?} and {other:?} both hash to {hash}, although {change}.");
-            return Err(in_results(found).at(at).for_key(&key));
+            return Err(breach_in_results_view(found).at(at).for_key(&key));
         }
     }
     Ok(())
@@ -165,7 +165,7 @@ fn variants(key: &str) -> Vec<(String, String)> {
     variants
 }
 
-fn collisions(lab: &Lab, most: f64) -> Result<(), Breach> {
+fn collisions(lab: &Lab, max_collisions: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     let Collisions {
         count,
@@ -174,7 +174,7 @@ fn collisions(lab: &Lab, most: f64) -> Result<(), Breach> {
         ..
     } = Collisions::new(keyspace.names(), &keyspace.hashes);
     match groups.first() {
-        Some(group) if count as f64 > most => Err(in_results(format!(
+        Some(group) if count as f64 > max_collisions => Err(breach_in_results_view(format!(
             "{} of the {} keys collide with an earlier one. For example, {} and {} both hash to {}.",
             grouped(count as u64),
             grouped(total as u64),
@@ -199,7 +199,7 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
     let bias = |bit: &usize| (bits[*bit] - 0.5).abs();
     let worst = (0..bits.len()).max_by(|left, right| bias(left).total_cmp(&bias(right)));
     let worst = worst.unwrap_or_default();
-    Err(in_results(format!(
+    Err(breach_in_results_view(format!(
         "Flipping a character's lowest bit flipped {percent:.1}% of the hash's {} bits. \
          Bit {worst} is the worst: it flipped {:.0}% of the time (bit 0 is the lowest).",
         bits.len(),
@@ -212,22 +212,22 @@ fn avalanche(lab: &Lab, points: f64) -> Result<(), Breach> {
 fn avalanche_grid(lab: &Lab, percent: f64) -> Result<(), Breach> {
     let keyspace = keyspace(lab)?;
     // A wide hash can be weak on short keys, and still mix the run's own keys well.
-    if avalanche(lab, AVERAGE_POINTS).is_ok() {
+    if avalanche(lab, AVERAGE_TOLERANCE_POINTS).is_ok() {
         return Ok(());
     }
     let grid = |probes: Probes| keyspace.hasher.avalanche_grid(&probes);
-    let share = grid(Probes::short()).share_beyond(GRADED_BIAS);
+    let share = grid(Probes::short()).share_beyond(BIAS_THRESHOLD);
     if share <= BIASED_BY_CHANCE || share * 100.0 <= percent {
         return Ok(());
     }
-    let pictured = grid(Probes::like(keyspace.names()));
-    Err(in_results(if pictured.is_good() {
+    let displayed_grid = grid(Probes::like(keyspace.names()));
+    Err(breach_in_results_view(if displayed_grid.is_good() {
         format!(
             "On random keys of four characters, {:.0}% of the pairs of bits are biased.",
             share * 100.0
         )
     } else {
-        pictured.verdict("your hash").to_string()
+        displayed_grid.verdict("your hash").to_string()
     }))
 }
 
@@ -236,7 +236,7 @@ fn even_load(lab: &Lab, limit: f64) -> Result<(), Breach> {
     let run = lab.scene::<Sharding>();
     let ratio = max_over_mean(run);
     match loads(run).into_iter().max_by_key(|(_, keys)| *keys) {
-        Some((node, keys)) if ratio >= limit => Err(in_results(format!(
+        Some((node, keys)) if ratio >= limit => Err(breach_in_results_view(format!(
             "Node {node} holds {} of the {} keys, which is {ratio:.2} times its share.",
             grouped(keys.into()),
             grouped(keyspace.count().into())

@@ -219,9 +219,9 @@ impl Client {
 
     pub fn on_answer(&mut self, request: u32, outcome: Outcome, out: &mut Outbox<'_, Node>) {
         let found = outcome == Outcome::Found;
-        for shown in self.asked.iter_mut().chain(&mut self.followed) {
-            if shown.request == request {
-                shown.found = Some(found);
+        for lookup in self.asked.iter_mut().chain(&mut self.followed) {
+            if lookup.request == request {
+                lookup.found = Some(found);
             }
         }
         if let Answer::InTime { call, .. } = self.calls.answer(out.now(), request)

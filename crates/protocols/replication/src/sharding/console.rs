@@ -5,7 +5,7 @@ use faultline_runtime::{CommandError, Lab};
 
 use super::mechanism::hash_label;
 use super::placement::Key;
-use super::{Sharding, asked};
+use super::{Sharding, user_lookup};
 
 pub const GUIDE: Guide = Guide::new(SCRIPTS, |_| Vec::new());
 
@@ -43,7 +43,7 @@ fn choose_strategy(_: &Lab, line: &CommandLine) -> Result<Typed, CommandError> {
 
 fn route(lab: &Lab) -> String {
     let run = lab.scene::<Sharding>();
-    let Some((_, owner)) = asked(run).filter(|(asked, _)| asked.key.to_string() == GUIDE_KEY)
+    let Some((_, owner)) = user_lookup(run).filter(|(asked, _)| asked.key.to_string() == GUIDE_KEY)
     else {
         return "The client is not responding.".into();
     };
@@ -69,7 +69,7 @@ fn describe_location(lab: &Lab, text: &str) -> String {
     let key = run.config().key(text);
     // A program's tape records only the keys that the run has hashed, so no other key can be
     // placed.
-    let is_asked = asked(run).is_some_and(|(asked, _)| asked.key == key);
+    let is_asked = user_lookup(run).is_some_and(|(asked, _)| asked.key == key);
     if !is_asked && run.system.located.as_ref() != Some(&key) {
         return "The client is not responding.".into();
     }

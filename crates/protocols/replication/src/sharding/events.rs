@@ -8,7 +8,8 @@ use super::Sharding;
 use super::placement::StoreId;
 use super::process::{CLIENT, Message, Node};
 
-const LOSS: &str = "loss";
+/// The journal topic for lost keys, so that each new count replaces the last.
+const LOSS_TOPIC: &str = "loss";
 
 /// The journal of events, and the state of the run when it was last narrated.
 #[derive(Clone, Default)]
@@ -53,10 +54,10 @@ impl Sharding {
         let Narrator { journal, lost, .. } = &mut self.narrator;
         match self.lost {
             same if same == *lost => {}
-            0 => journal.forget(LOSS),
+            0 => journal.forget(LOSS_TOPIC),
             count => {
                 let keys = counted(count as u64, "key is", "keys are");
-                journal.update(now, LOSS, format!("{keys} on no node's disk."));
+                journal.update(now, LOSS_TOPIC, format!("{keys} on no node's disk."));
             }
         }
         *lost = self.lost;
@@ -68,22 +69,25 @@ impl Sharding {
             1 => counted(count as u64, "key", "keys"),
             _ => counted(count as u64, "copy", "copies"),
         };
-        let but = || {
+        let imbalance_clause = || {
             self.imbalance()
                 .map_or_else(String::new, |clause| format!(", but {clause}"))
         };
         if let Some(change) = &self.change
             && self.changes.len() > self.narrator.changes
         {
-            let what = change.edit.sentence(change.node);
+            let change_text = change.edit.sentence(change.node);
             return Some(match self.misplaced {
                 0 => (
                     Phase::Settled,
-                    format!("{what}, and no key has to move{}.", but()),
+                    format!(
+                        "{change_text}, and no key has to move{}.",
+                        imbalance_clause()
+                    ),
                 ),
                 count => (
                     Phase::Rebalancing,
-                    format!("{what}, so {} must move.", items(count)),
+                    format!("{change_text}, so {} must move.", items(count)),
                 ),
             });
         }
@@ -99,7 +103,7 @@ impl Sharding {
                 format!(
                     "Rebalancing ends after moving {}{}.",
                     items(self.moved),
-                    but()
+                    imbalance_clause()
                 )
             }
             (Phase::Repairing, 0) => "Every key is back on all of its replicas.".to_owned(),
@@ -150,7 +154,7 @@ impl Sharding {
         };
         self.narrator.awaited = None;
         let key = excerpt(&lookup.key.to_string());
-        let place = match owner.filter(|_| self.nodes().replication == 1) {
+        let location = match owner.filter(|_| self.nodes().replication == 1) {
             Some(owner) => format!("node {owner}"),
             None if found => "one of its replicas".to_owned(),
             None => "any replica".to_owned(),
@@ -160,7 +164,7 @@ impl Sharding {
         } else {
             ("miss", "does not find")
         };
-        let sentence = format!("The client {verb} {key} on {place}.");
+        let sentence = format!("The client {verb} {key} on {location}.");
         if client
             .asked
             .as_ref()

@@ -22,14 +22,14 @@ pub fn view(keys: &Keyspace) -> Option<Rc<View>> {
         Pictured::Collisions => {
             let collisions = Collisions::new(keys.names(), &keys.hashes);
             let distinct = collisions.total - collisions.count;
-            let what = if distinct == 1 {
+            let noun = if distinct == 1 {
                 "hash"
             } else {
                 "different hashes"
             };
             let headline = figure(grouped(distinct as u64)).tone(tone(collisions.is_good()));
             (
-                headline.and(what),
+                headline.and(noun),
                 collisions.picture(),
                 collisions.verdict(name),
             )

@@ -11,11 +11,11 @@ use faultline_runtime::code::{Datum, Program};
 use faultline_runtime::text::listed;
 
 /// The name of a program's function from a string to a number.
-const HASH: &str = "hash";
+const HASH_FUNCTION: &str = "hash";
 /// The name of a program's function from a key to one of the names in the global `nodes`.
 pub const GET_NODE: &str = "get_node";
 /// This many keys are hashed twice, to check that the hash is deterministic.
-const HASHED_TWICE: usize = 8;
+const DETERMINISM_SAMPLE_KEYS: usize = 8;
 /// The possible widths of a hash in bits. The first that holds every key's hash is used.
 const WIDTHS: [u32; 4] = [32, 64, 128, 256];
 
@@ -76,9 +76,9 @@ impl Hasher {
             return (texts.iter().map(hash).collect(), 0);
         };
         let read = super::returned::read;
-        let (hashes, steps) = call_each(&**program, HASH, &[], texts, read);
-        let again = &texts[..texts.len().min(HASHED_TWICE)];
-        let (second, _) = call_each(&**program, HASH, &[], again, read);
+        let (hashes, steps) = call_each(&**program, HASH_FUNCTION, &[], texts, read);
+        let again = &texts[..texts.len().min(DETERMINISM_SAMPLE_KEYS)];
+        let (second, _) = call_each(&**program, HASH_FUNCTION, &[], again, read);
         let changed = again.iter().zip(hashes.iter().zip(&second));
         if let Some((text, _)) = changed
             .into_iter()
@@ -88,7 +88,7 @@ impl Hasher {
                 "hash({text:?}) returns a different number each time, so a stored key would \
                  not be found"
             );
-            program.refuse(HASH, &message);
+            program.refuse(HASH_FUNCTION, &message);
         }
         (hashes, steps)
     }

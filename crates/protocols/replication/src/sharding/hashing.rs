@@ -110,7 +110,7 @@ pub enum Strategy {
 /// The nodes that a strategy chooses for some keys.
 pub(super) struct Ranking {
     /// The node indexes of all keys' replicas in one flat list, each key's owner first.
-    pub places: Vec<u32>,
+    pub node_indexes: Vec<u32>,
     /// Under rendezvous hashing, each key's score on every node, from 0 to 1; otherwise empty.
     pub scores: Vec<f32>,
 }
@@ -170,7 +170,7 @@ impl Placer {
 
     /// The index of each key's node.
     pub fn place_all(&self, keys: &[String], hashes: &[Hash]) -> Vec<u32> {
-        self.rank(keys, hashes, 1).places
+        self.rank(keys, hashes, 1).node_indexes
     }
 
     /// The index of the node that owns a hash.
@@ -194,9 +194,9 @@ impl Placer {
     pub(super) fn rank(&self, keys: &[String], hashes: &[Hash], replicas: usize) -> Ranking {
         let n = self.nodes.len() as u32;
         let hashes = hashes.iter();
-        let mut places = Vec::with_capacity(keys.len() * replicas);
+        let mut node_indexes = Vec::with_capacity(keys.len() * replicas);
         let mut list_from = |first: u32| {
-            places.extend((first..).take(replicas).map(|place| place % n));
+            node_indexes.extend((first..).take(replicas).map(|index| index % n));
         };
         match self.strategy {
             None => (self.hasher.route_all(keys, &self.nodes).into_iter()).for_each(list_from),
@@ -204,12 +204,18 @@ impl Placer {
                 hashes.for_each(|hash| list_from(self.owner(*hash)));
             }
             Some(Strategy::Ring) => {
-                hashes.for_each(|hash| self.ring.preference_list(*hash, replicas, &mut places));
+                hashes.for_each(|hash| {
+                    self.ring
+                        .preference_list(*hash, replicas, &mut node_indexes)
+                });
             }
             Some(Strategy::Rendezvous) => return self.rendezvous(keys, replicas),
         }
         let scores = Vec::new();
-        Ranking { places, scores }
+        Ranking {
+            node_indexes,
+            scores,
+        }
     }
 
     /// On a ring, the first virtual node strictly after a hash, wrapping round past the last.
@@ -233,21 +239,24 @@ impl Placer {
         let texts = |key| self.nodes.iter().map(move |node| format!("{node}:{key}"));
         let texts: Vec<String> = keys.iter().flat_map(texts).collect();
         let (weights, _) = self.hasher.hash_all(&texts);
-        let mut places = Vec::with_capacity(keys.len() * replicas);
+        let mut node_indexes = Vec::with_capacity(keys.len() * replicas);
         for weights in weights.chunks(self.nodes.len()) {
-            let first = places.len();
+            let first = node_indexes.len();
             for _ in 0..replicas {
                 // `max_by_key` returns the last of equal maxima, so iterate in reverse.
                 let last_first = (0..weights.len() as u32).rev();
-                let left = last_first.filter(|index| !places[first..].contains(index));
-                let heaviest = left.max_by_key(|index| weights[*index as usize]);
-                places.extend(heaviest);
+                let unchosen = last_first.filter(|index| !node_indexes[first..].contains(index));
+                let heaviest = unchosen.max_by_key(|index| weights[*index as usize]);
+                node_indexes.extend(heaviest);
             }
         }
         let width = self.hasher.width_bits(&weights);
         let score = |weight: &Hash| weight.stretched(width).turn() as f32;
         let scores = weights.iter().map(score).collect();
-        Ranking { places, scores }
+        Ranking {
+            node_indexes,
+            scores,
+        }
     }
 }
 

@@ -1,16 +1,17 @@
-//! Detects a load so uneven that moving few keys is no achievement.
+//! Detects a badly uneven load, so that a change that moves few keys is not reported as a success
+//! when the keys are not spread out.
 
 use faultline_runtime::text::grouped;
 
 use super::placement::{EQUAL_WEIGHTS, Placement, StoreId};
 
 /// A node is overloaded if it has at least this multiple of its fair share.
-const OVERLOADED: f64 = 1.5;
+const OVERLOAD_RATIO: f64 = 1.5;
 /// A node is underloaded if it has at most this multiple of its fair share.
-const UNDERLOADED: f64 = 0.5;
+const UNDERLOAD_RATIO: f64 = 0.5;
 /// The load must also be this many standard deviations from the fair share, so that chance
 /// variation among a few keys is not reported.
-const DEVIATIONS: f64 = 3.0;
+const MIN_DEVIATIONS: f64 = 3.0;
 
 /// A clause about the node that is furthest from its fair share, if any is far from it.
 pub fn imbalance(nodes: &Placement) -> Option<String> {
@@ -25,10 +26,11 @@ pub fn imbalance(nodes: &Placement) -> Option<String> {
         let fair = per_weight * weight(node);
         let ratio = load as f64 / fair;
         let distance = (load as f64 - fair).abs();
-        let is_far = ratio >= OVERLOADED || ratio <= UNDERLOADED;
+        let is_far = ratio >= OVERLOAD_RATIO || ratio <= UNDERLOAD_RATIO;
         let has_all = load > 1 && load == nodes.copy_count();
-        let is_clear = has_all || distance * distance > DEVIATIONS * DEVIATIONS * fair;
-        (is_far && is_clear).then_some((node, load, ratio, distance))
+        let is_significant =
+            has_all || distance * distance > MIN_DEVIATIONS * MIN_DEVIATIONS * fair;
+        (is_far && is_significant).then_some((node, load, ratio, distance))
     });
     let (node, load, ratio, _) =
         outliers.max_by_key(|&(.., ratio, distance)| (ratio > 1.0, distance as u64))?;

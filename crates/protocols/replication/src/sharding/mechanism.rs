@@ -1,5 +1,5 @@
-//! Sharding at work: the hash ring, one key on its way to its owner, and the nodes that hand keys
-//! over.
+//! Draws the sharded cluster: the hash ring, one key on its way to its owner, and the nodes that
+//! hand keys over.
 
 mod dial;
 mod loads;
@@ -36,11 +36,11 @@ use samples::Samples;
 
 pub use lookup::hash_label;
 
+// The constants from here to `PARTS` name the parts of the drawing that a lesson can hide.
 const LOOKUP: &str = "lookup";
 const VIRTUAL_NODES: &str = "virtual-nodes";
 const WEIGHTS: &str = "weights";
-/// The names of the parts that a lesson can hide start here. This one is the colours and counts on
-/// a [`Dial`] that show which node owns which keys.
+/// The colours and counts on a [`Dial`] that show which node owns which keys.
 const OWNERS: &str = "owners";
 /// The client and the messages. Without them, the stage shows the [`rule`].
 const TRAFFIC: &str = "traffic";
@@ -177,14 +177,14 @@ fn progress(run: &Scene<Sharding>, held: &[KeySet]) -> String {
     match (system.lost, system.misplaced, &system.change) {
         (0, 0, None) => String::new(),
         (0, 0, Some(_)) => format!("{} moved.", count(system.moved)),
-        (0, left, _) => {
+        (0, remaining, _) => {
             // As in the nodes' own counts, a key has moved once its owner has it.
             let owned = system.nodes().owned.iter().zip(held);
             match owned
                 .map(|(owned, held)| owned.difference(held).count())
                 .sum::<usize>()
             {
-                0 => format!("{} still to be acknowledged.", count(left)),
+                0 => format!("{} still to be acknowledged.", count(remaining)),
                 missing => format!("{} still to move.", count(missing)),
             }
         }
@@ -200,10 +200,10 @@ pub fn cluster(run: &Scene<Sharding>, held: &[KeySet]) -> Topology {
     // Storage nodes talk to each other only while one has keys that the other should get.
     let owned = &run.system.nodes().owned;
     let hands_over = |from: StoreId, to: StoreId| {
-        let has = &run.disk(from.node()).held;
-        let gets = &run.disk(to.node()).held;
-        let mut wanted = has.intersection(&owned[to.index()]);
-        wanted.any(|key| !gets.contains(key) || !owned[from.index()].contains(key))
+        let source_keys = &run.disk(from.node()).held;
+        let target_keys = &run.disk(to.node()).held;
+        let mut owed_keys = source_keys.intersection(&owned[to.index()]);
+        owed_keys.any(|key| !target_keys.contains(key) || !owned[from.index()].contains(key))
     };
     let sends = |from: StoreId, to: StoreId| {
         run.in_flight()
@@ -345,9 +345,9 @@ impl Diagram for Shards {
         }))
     }
 
-    fn find_key(&self, wanted: &KeyMove) -> Option<FoundKey> {
+    fn find_key(&self, key_move: &KeyMove) -> Option<FoundKey> {
         let from = self.lookup().place().map(|(_, turn)| turn);
-        let key = self.locator.find(wanted, from)?;
+        let key = self.locator.find(key_move, from)?;
         let owner = Lookup::of_key(&key, &self.locator).owner();
         Some(FoundKey {
             name: key.to_string().into(),

@@ -136,9 +136,9 @@ impl Sharding {
         let before = std::mem::replace(&mut self.cluster, cluster).nodes;
         let joined = self.nodes().members.iter().find(|node| !before.has(**node));
         let left = before.members.iter().find(|node| !self.nodes().has(**node));
-        let is_weighed = |node: &&StoreId| before.weight(**node) != self.nodes().weight(**node);
-        let weighed = before.members.iter().find(is_weighed);
-        if let Some(&node) = joined.or(left).or(weighed) {
+        let is_reweighted = |node: &&StoreId| before.weight(**node) != self.nodes().weight(**node);
+        let reweighted = before.members.iter().find(is_reweighted);
+        if let Some(&node) = joined.or(left).or(reweighted) {
             let edit = match (before.weight(node), self.nodes().weight(node)) {
                 (0, _) => Edit::Join,
                 (_, 0) => Edit::Leave,
@@ -166,12 +166,13 @@ impl Sharding {
         let keys = nodes.key_count();
         let all = nodes.copy_count();
         for (node, disk) in stores(world) {
-            let owns = &nodes.owned[node.index()];
-            let had = self
+            let owned_keys = &nodes.owned[node.index()];
+            let previous_keys = self
                 .change
                 .as_ref()
-                .map_or(owns, |change| &change.held[node.index()]);
-            self.census.update(node, &disk.held, owns, had);
+                .map_or(owned_keys, |change| &change.held[node.index()]);
+            self.census
+                .update(node, &disk.held, owned_keys, previous_keys);
         }
         let Census { copies, placed, .. } = self.census;
         self.moved = self.census.moved;
@@ -192,16 +193,16 @@ pub fn stores(world: &World<Node>) -> impl Iterator<Item = (StoreId, &Disk)> {
 /// or, if none does, the first node that has it.
 pub fn holders(world: &World<Node>, nodes: &Placement) -> Vec<KeySet> {
     let mut held = vec![KeySet::with_capacity(nodes.key_count()); STORES_MAX.into()];
-    let mut taken = held[0].clone();
+    let mut assigned = held[0].clone();
     for (node, disk) in stores(world) {
         held[node.index()].union_with(&disk.held);
         held[node.index()].intersect_with(&nodes.owned[node.index()]);
-        taken.union_with(&held[node.index()]);
+        assigned.union_with(&held[node.index()]);
     }
     for (node, disk) in stores(world) {
         let mut others = disk.held.clone();
-        others.difference_with(&taken);
-        taken.union_with(&others);
+        others.difference_with(&assigned);
+        assigned.union_with(&others);
         held[node.index()].union_with(&others);
     }
     held

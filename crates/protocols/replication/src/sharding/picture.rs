@@ -18,17 +18,17 @@ use super::mechanism;
 use super::moves::{Change, Sharding, holders};
 use super::placement::{KeySet, Keyspace, Placement, StoreId};
 use super::process::Pictured;
-use super::{asked, expected, max_over_mean, moved, unevenness};
+use super::{expected, max_over_mean, moved, unevenness, user_lookup};
 
 /// The most boxes of dots that fit side by side on a phone. More nodes get bars.
 const BOXES_MAX: usize = 5;
 
 /// The colour of keys that the last change moved. Those that stayed are in the palette's grey.
-const MOVED: Tone = Tone::Bad;
-const STAYED: Tone = Tone::Series(6);
+const MOVED_TONE: Tone = Tone::Bad;
+const STAYED_TONE: Tone = Tone::Series(6);
 
-/// The run at a moment, sorted for drawing.
-struct Moment<'a> {
+/// The state of the run at the cursor, gathered for drawing.
+struct ViewData<'a> {
     run: &'a Scene<Sharding>,
     keys: &'a Keyspace,
     /// The current placement.
@@ -36,7 +36,7 @@ struct Moment<'a> {
     /// The keys that each storage node is the holder of.
     held: Vec<KeySet>,
     /// The storage nodes shown: members, and nodes that still hold keys.
-    shown: Vec<StoreId>,
+    shown_nodes: Vec<StoreId>,
     /// The user's lookup since the last change, and the node that owns its key.
     asked: Option<(&'a LookUp, StoreId)>,
 }
@@ -45,13 +45,13 @@ pub fn view(run: &Scene<Sharding>) -> View {
     let (keys, nodes) = (run.config(), run.system.nodes());
     let held = holders(run, nodes);
     let is_shown = |node: &StoreId| nodes.has(*node) || !held[node.index()].is_clear();
-    let moment = Moment {
+    let moment = ViewData {
         run,
         keys,
         nodes,
-        shown: StoreId::all().filter(is_shown).collect(),
+        shown_nodes: StoreId::all().filter(is_shown).collect(),
         held,
-        asked: asked(run).filter(|_| !run.system.is_lookup_stale),
+        asked: user_lookup(run).filter(|_| !run.system.is_lookup_stale),
     };
     let mut panels = Vec::new();
     if let Hasher::Learner(_) = keys.hasher {
@@ -88,7 +88,7 @@ pub fn tone(node: StoreId) -> Tone {
     })
 }
 
-impl Moment<'_> {
+impl ViewData<'_> {
     fn load(&self, node: StoreId) -> u64 {
         self.held[node.index()].count_ones(..) as u64
     }
@@ -106,7 +106,7 @@ impl Moment<'_> {
     /// How many keys moved or, as long as nothing has changed, how full the fullest node is.
     fn headline(&self) -> Block {
         let share = moved(self.run);
-        let (whole, noun) = match self.nodes.replication {
+        let (total, noun) = match self.nodes.replication {
             1 => (grouped(share.whole), "keys"),
             _ => (grouped(share.whole), "copies"),
         };
@@ -116,10 +116,10 @@ impl Moment<'_> {
                 let part = grouped(share.part);
                 let cause = self.cause(change);
                 let cause = cause.map_or(String::new(), |cause| format!(" after {cause}"));
-                let stayed: usize = self.shown.iter().map(|node| self.stayed(*node)).sum();
-                let description = format!("{percent} {part} of {whole} {noun} moved{cause}");
+                let stayed: usize = self.shown_nodes.iter().map(|node| self.stayed(*node)).sum();
+                let description = format!("{percent} {part} of {total} {noun} moved{cause}");
                 let first_line = figure(percent)
-                    .tone(MOVED)
+                    .tone(MOVED_TONE)
                     .and(format!("of the {noun} moved\n"));
                 if let Some(imbalance) = self.run.system.imbalance() {
                     let warning = first_line.and(format!("but {imbalance}")).tone(Tone::Bad);
@@ -128,15 +128,15 @@ impl Moment<'_> {
                 // The second line doubles as the legend.
                 first_line
                     .and(format!("● {part} moved   "))
-                    .tone(MOVED)
+                    .tone(MOVED_TONE)
                     .and(format!("●\u{a0}{}\u{a0}stayed", grouped(stayed as u64)))
                     .quiet()
                     .says(description)
             }
             None => {
-                let most = self.shown.iter().map(|node| self.load(*node)).max();
-                let words = format!("of {whole} {noun}\non the fullest node");
-                figure(grouped(most.unwrap_or(0))).and(words)
+                let max_load = self.shown_nodes.iter().map(|node| self.load(*node)).max();
+                let caption = format!("of {total} {noun}\non the fullest node");
+                figure(grouped(max_load.unwrap_or(0))).and(caption)
             }
         }
     }
@@ -155,7 +155,7 @@ impl Moment<'_> {
     /// The picture of the keys, each a dot in the box of the node that holds it. Until there is a
     /// move or a key to follow, a chart of the load is preferred, since it says more.
     fn stage(&self) -> Picture {
-        let has_boxes = self.shown.len() <= BOXES_MAX;
+        let has_boxes = self.shown_nodes.len() <= BOXES_MAX;
         let keys = match (self.change(), self.asked) {
             (None, _) if !has_boxes => self.loads(),
             (None, None) => either([self.loads(), self.boxes()]),
@@ -164,20 +164,29 @@ impl Moment<'_> {
         };
         let followed = self.asked.map(|(asked, now)| {
             let key = asked.key.to_string();
-            let words = match self.owner_before() {
+            let caption = match self.owner_before() {
                 Some(before) if before != now => format!("{key} moved from {before} to {now}"),
                 Some(_) => format!("{key} stayed on {now}"),
                 None => format!("{key} lives on {now}"),
             };
-            let line = text(words).strong().optional();
+            let line = text(caption).strong().optional();
             if has_boxes { line.points_to(key) } else { line }
         });
         Picture::new(column([keys].into_iter().chain(followed)).gap(0.4))
     }
 
     fn boxes(&self) -> Block {
-        let homes: Vec<_> = self.shown.iter().map(|node| self.home(*node)).collect();
-        grid((0..3).map(|line| homes.iter().map(move |home| home[line].clone()))).gap(0.4)
+        let node_boxes: Vec<_> = self
+            .shown_nodes
+            .iter()
+            .map(|node| self.node_box(*node))
+            .collect();
+        grid((0..3).map(|line| {
+            node_boxes
+                .iter()
+                .map(move |node_box| node_box[line].clone())
+        }))
+        .gap(0.4)
     }
 
     /// The text alternative of a node's keys.
@@ -204,22 +213,22 @@ impl Moment<'_> {
     }
 
     /// A node's box of keys, its name and its count.
-    fn home(&self, node: StoreId) -> [Block; 3] {
+    fn node_box(&self, node: StoreId) -> [Block; 3] {
         let load = self.load(node);
         let stayed = self.stayed(node) as u64;
         let heap = |keys: u64, tone: Tone, has_moved: bool| {
             let heap = group((keys as u32).div_ceil(self.keys.keys_per_dot()), tone);
             let key_moved = self.owner_before().is_some_and(|before| before != node);
             match self.asked {
-                Some((asked, home)) if home == node && key_moved == has_moved => {
+                Some((asked, owner)) if owner == node && key_moved == has_moved => {
                     heap.named(asked.key.to_string())
                 }
                 _ => heap,
             }
         };
         let mut keys = dots([
-            heap(stayed, STAYED, false),
-            heap(load - stayed, MOVED, true),
+            heap(stayed, STAYED_TONE, false),
+            heap(load - stayed, MOVED_TONE, true),
         ])
         .soft();
         let description = self.describe_keys(node);
@@ -275,17 +284,23 @@ impl Moment<'_> {
             numeric,
         };
         let mut columns = vec![column("from".into(), false)];
-        columns.extend(self.shown.iter().map(|node| column(node.to_string(), true)));
+        columns.extend(
+            self.shown_nodes
+                .iter()
+                .map(|node| column(node.to_string(), true)),
+        );
         let row = |from: &StoreId| {
-            let had = &change.held[from.index()];
+            let previous_keys = &change.held[from.index()];
             let cell = |to: &StoreId| {
                 if to == from {
                     "·".into()
                 } else {
-                    had.intersection_count(&self.held[to.index()]).to_string()
+                    previous_keys
+                        .intersection_count(&self.held[to.index()])
+                        .to_string()
                 }
             };
-            let cells = self.shown.iter().map(cell);
+            let cells = self.shown_nodes.iter().map(cell);
             let cells = std::iter::once(from.to_string()).chain(cells);
             cells.map(Label::from).collect()
         };

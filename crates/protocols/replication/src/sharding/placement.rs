@@ -256,8 +256,8 @@ impl Keyspace {
 
     /// Parses a key, which is one of the run's own if it has the same name.
     pub fn key(&self, text: &str) -> Key {
-        let own = self.names.iter().position(|name| name == text);
-        own.map_or_else(|| Key::Text(text.into()), |number| Key::Own(KeyId(number)))
+        let stored = self.names.iter().position(|name| name == text);
+        stored.map_or_else(|| Key::Text(text.into()), |number| Key::Own(KeyId(number)))
     }
 
     /// The nodes before any change.
@@ -272,8 +272,8 @@ impl Keyspace {
         let is_same = |placement: &&Rc<Placement>| {
             placement.members == members && placement.weights == weights
         };
-        if let Some(known) = placements.iter().find(is_same) {
-            return Rc::clone(known);
+        if let Some(cached) = placements.iter().find(is_same) {
+            return Rc::clone(cached);
         }
         let placement = Rc::new(Placement::new(self, self.strategy, members, weights));
         placements.push_front(Rc::clone(&placement));
@@ -318,13 +318,15 @@ impl Placement {
         weights: Weights,
     ) -> Self {
         let names = members.iter().map(|member| member.long_name()).collect();
-        let weight = |place: u32| u32::from(weights[members[place as usize].index()]);
-        let points = |place| keys.settings.virtual_nodes * weight(place);
+        let weight = |member_index: u32| u32::from(weights[members[member_index as usize].index()]);
+        let points = |member_index| keys.settings.virtual_nodes * weight(member_index);
         let placer = Placer::with(strategy, names, &points, keys.hasher.clone());
         let replication = members.len().min(keys.settings.replicas as usize);
         let ranking = placer.rank(&keys.names, &keys.hashes, replication);
-        let places = ranking.places.into_iter();
-        let replicas: Vec<StoreId> = places.map(|place| members[place as usize]).collect();
+        let node_indexes = ranking.node_indexes.into_iter();
+        let replicas: Vec<StoreId> = node_indexes
+            .map(|member_index| members[member_index as usize])
+            .collect();
         let mut owned = vec![KeySet::with_capacity(keys.names.len()); STORES_MAX.into()];
         for (index, replica) in replicas.iter().enumerate() {
             owned[replica.index()].insert(index / replication);
@@ -373,8 +375,11 @@ impl Placement {
             }
             Key::Text(text) => {
                 let ranking = (self.placer).rank(&[text.to_string()], &[hash], self.replication);
-                let member = |place: &u32| self.members[*place as usize];
-                (ranking.places.iter().map(member).collect(), ranking.scores)
+                let member = |index: &u32| self.members[*index as usize];
+                (
+                    ranking.node_indexes.iter().map(member).collect(),
+                    ranking.scores,
+                )
             }
         }
     }

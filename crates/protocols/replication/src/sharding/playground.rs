@@ -3,7 +3,7 @@
 use faultline_runtime::{Playground, Scenario};
 
 /// Few enough lookups to follow each of them.
-const CALM: (&str, &str) = ("lookups_per_s", "2");
+const FEW_LOOKUPS: (&str, &str) = ("lookups_per_s", "2");
 const NO_CHANGE: (&str, &str) = ("change", "none");
 const TOTALS: (&str, &str) = ("picture", "totals");
 
@@ -11,12 +11,12 @@ pub const PLAYGROUND: Playground = Playground {
     scenarios: &[
         // At this pace, one node can hand over all 1,000 keys before the run ends.
         Scenario {
-            params: &[CALM, TOTALS, ("transfer_gap", "8ms")],
+            params: &[FEW_LOOKUPS, TOTALS, ("transfer_gap", "8ms")],
             ..Scenario::titled("100 virtual nodes each")
         },
         Scenario {
             params: &[
-                CALM,
+                FEW_LOOKUPS,
                 NO_CHANGE,
                 ("virtual_nodes", "2"),
                 ("keys", "200"),
@@ -27,7 +27,7 @@ pub const PLAYGROUND: Playground = Playground {
         },
         Scenario {
             params: &[
-                CALM,
+                FEW_LOOKUPS,
                 TOTALS,
                 ("strategy", "modulo"),
                 ("transfer_gap", "15ms"),
@@ -35,13 +35,18 @@ pub const PLAYGROUND: Playground = Playground {
             ..Scenario::titled("Modulo hashing moves most keys")
         },
         Scenario {
-            params: &[CALM, NO_CHANGE, ("nodes", "4"), ("transfer_gap", "15ms")],
+            params: &[
+                FEW_LOOKUPS,
+                NO_CHANGE,
+                ("nodes", "4"),
+                ("transfer_gap", "15ms"),
+            ],
             commands: &[(1_200, "weight B 3")],
             ..Scenario::titled("One node gets three times the weight")
         },
         Scenario {
             params: &[
-                CALM,
+                FEW_LOOKUPS,
                 NO_CHANGE,
                 ("nodes", "5"),
                 ("replicas", "3"),

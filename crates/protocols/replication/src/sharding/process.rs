@@ -330,11 +330,11 @@ impl Process for Node {
     }
 
     fn size_bytes(&self) -> usize {
-        let held = match self {
+        let heap_bytes = match self {
             Self::Client(client) => client.calls.size_bytes(),
             Self::Store(store) => store.pending.len() / 8,
         };
-        size_of::<Self>() + held
+        size_of::<Self>() + heap_bytes
     }
 
     fn disk_size_bytes(disk: &Disk) -> usize {

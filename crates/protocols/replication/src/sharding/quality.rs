@@ -26,12 +26,12 @@ pub use spread::Spread;
 pub use verdict::Verdict;
 
 /// How often a random function may fail each test.
-const FALSE_ALARMS: f64 = 0.001;
+const FALSE_ALARM_RATE: f64 = 0.001;
 /// A failure is borderline if it would pass with the false-alarm rate multiplied by this factor.
-const BORDERLINE: f64 = 0.01;
+const BORDERLINE_FACTOR: f64 = 0.01;
 
 /// Whether too few hashes are distinct: at least a tenth of them repeat another.
-fn are_few(distinct: usize, total: usize) -> bool {
+fn has_too_few_distinct(distinct: usize, total: usize) -> bool {
     distinct * 10 <= total * 9
 }
 

@@ -28,11 +28,11 @@ fn refusal(value: &Datum, key: &str) -> String {
         Datum::Float(_) => "; convert it with int()",
         _ => "",
     };
-    let shown = match value {
+    let description = match value {
         Datum::Float(_) => value.to_string(),
         _ => value.describe(),
     };
     format!(
-        "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is {shown}{hint}"
+        "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is {description}{hint}"
     )
 }

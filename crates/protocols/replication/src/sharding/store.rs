@@ -63,8 +63,8 @@ impl Store {
     fn find_pending(&mut self, out: &mut Outbox<'_, Node>) {
         if let Some(cluster) = &out.disk().cluster {
             self.pending.clone_from(&out.disk().held);
-            let own = &cluster.nodes.owned[self.id.index()];
-            self.pending.difference_with(own);
+            let owned_keys = &cluster.nodes.owned[self.id.index()];
+            self.pending.difference_with(owned_keys);
             self.cursor = 0;
             self.set_timer(out);
             self.repair_after(RETRY_AFTER, out);
@@ -83,7 +83,7 @@ impl Store {
     pub fn on_membership(&mut self, from: NodeId, cluster: Cluster, out: &mut Outbox<'_, Node>) {
         let epoch = cluster.epoch;
         if epoch > out.disk().epoch() {
-            self.previous = out.disk().cluster.clone().map(|known| known.nodes);
+            self.previous = out.disk().cluster.clone().map(|current| current.nodes);
             write(out, |disk| disk.cluster = Some(cluster));
             self.find_pending(out);
         }
@@ -110,8 +110,10 @@ impl Store {
         };
         self.cursor = key + 1;
         let replicas = nodes.replicas_of(key);
-        let had = self.previous.as_ref().map(|nodes| nodes.replicas_of(key));
-        let is_new = |node: &&StoreId| had.is_some_and(|had| !had.contains(node));
+        let previous_replicas = self.previous.as_ref().map(|nodes| nodes.replicas_of(key));
+        let is_new = |node: &&StoreId| {
+            previous_replicas.is_some_and(|previous_replicas| !previous_replicas.contains(node))
+        };
         let owner = replicas.iter().find(is_new).unwrap_or(&replicas[0]).node();
         let transfer = Transfer {
             key: KeyId(key),
@@ -142,8 +144,8 @@ impl Store {
             // them.
             self.repair_after(RETRY_AFTER, out);
         }
-        let is_own = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
-        let belongs_here = out.disk().cluster.as_ref().is_none_or(is_own);
+        let is_owned_here = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
+        let belongs_here = out.disk().cluster.as_ref().is_none_or(is_owned_here);
         if !belongs_here && !self.pending.put(key) {
             self.set_timer(out);
         }
@@ -178,14 +180,15 @@ impl Store {
     pub fn repair(&mut self, out: &mut Outbox<'_, Node>) {
         self.repair.timer = None;
         let cluster = out.disk().cluster.clone();
-        let Some(Cluster { nodes, .. }) = cluster.filter(|known| known.nodes.replication > 1)
+        let Some(Cluster { nodes, .. }) = cluster.filter(|current| current.nodes.replication > 1)
         else {
             return;
         };
-        let own = &nodes.owned[self.id.index()];
+        let owned_keys = &nodes.owned[self.id.index()];
         let held = &out.disk().held;
-        let mut unasked = self.repair.cursor..own.len();
-        let Some(key) = unasked.find(|key| own.contains(*key) && !held.contains(*key)) else {
+        let mut unasked = self.repair.cursor..owned_keys.len();
+        let Some(key) = unasked.find(|key| owned_keys.contains(*key) && !held.contains(*key))
+        else {
             self.repair.cursor = 0;
             self.repair.pass += 1;
             return self.repair_after(RETRY_AFTER, out);
@@ -203,8 +206,9 @@ impl Store {
     }
 
     pub fn on_copy(&self, KeyId(key): KeyId, out: &mut Outbox<'_, Node>) {
-        let is_own = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
-        if out.disk().cluster.as_ref().is_some_and(is_own) && !out.disk().held.contains(key) {
+        let is_owned_here = |cluster: &Cluster| cluster.nodes.owned[self.id.index()].contains(key);
+        if out.disk().cluster.as_ref().is_some_and(is_owned_here) && !out.disk().held.contains(key)
+        {
             write(out, |disk| disk.held.insert(key));
         }
     }

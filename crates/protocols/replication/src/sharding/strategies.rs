@@ -51,9 +51,9 @@ struct ReadyStrategy {
 /// A ring with `points` points for each node, or modulo hashing if that is 0.
 fn strategy(program: &mut dyn Caller, nodes: &Datum, points: i64, hash: &Datum) -> Given {
     let nodes = names(nodes)?;
-    let most = POINTS_MAX / nodes.len() as i64;
-    if points > most {
-        return Err(format!("virtual_nodes must be from 1 to {most}").into());
+    let max_points = POINTS_MAX / nodes.len() as i64;
+    if points > max_points {
+        return Err(format!("virtual_nodes must be from 1 to {max_points}").into());
     }
     let hash = match hash {
         Datum::None => None,
@@ -87,9 +87,9 @@ impl Object for ReadyStrategy {
 
     fn call(&self, _: &str, program: &mut dyn Caller, arguments: &[Datum]) -> Given {
         let Datum::Text(key) = &arguments[0] else {
-            let what = arguments[0].describe();
+            let description = arguments[0].describe();
             return Err(format!(
-                "get_node() takes a string, not {what}: write \
+                "get_node() takes a string, not {description}: write \
                  get_node(str(x))"
             )
             .into());
@@ -115,8 +115,8 @@ fn hashed(program: &mut dyn Caller, hash: Option<&Function>, text: &str) -> Resu
         if is_too_big(&answer) {
             return TOO_BIG.to_owned().into();
         }
-        let what = answer.describe();
-        format!("the hash must return a whole number from 0 to 2**256 - 1, but it returned {what}")
+        let description = answer.describe();
+        format!("the hash must return a whole number from 0 to 2**256 - 1, but it returned {description}")
             .into()
     })
 }

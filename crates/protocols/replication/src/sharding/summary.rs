@@ -7,7 +7,7 @@ use faultline_runtime::text::pluralise;
 
 use super::hashing::Strategy;
 use super::placement::Edit;
-use super::{Sharding, asked, own_keys};
+use super::{Sharding, own_keys, user_lookup};
 
 /// The width of the bar that the guide's program prints. That program rounds both parts of the bar
 /// down.
@@ -74,13 +74,13 @@ pub fn text(run: &Scene<Sharding>) -> String {
     // The guide's program moves keys in no time and loses none; a simulated cluster may.
     let _ = match (system.lost, system.misplaced) {
         (0, 0) => Ok(()),
-        (0, left) => writeln!(
+        (0, remaining) => writeln!(
             out,
-            "Still moving: {left}/{keys} keys are not with their owner yet"
+            "Still moving: {remaining}/{keys} keys are not with their owner yet"
         ),
         (lost, _) => writeln!(out, "Lost:         {lost}/{count} keys are on no node"),
     };
-    if let Some((asked, owner)) = asked(run) {
+    if let Some((asked, owner)) = user_lookup(run) {
         let _ = writeln!(out, "Key '{}' maps to {}", asked.key, owner.long_name());
     }
     out

@@ -11,8 +11,8 @@ use faultline_view::Panel;
 use super::Sharding;
 
 /// Runs to the end of the default run.
-fn finish(set: Pairs, commands: Pairs, seed: u64) -> Lab {
-    run::<Sharding>(set, commands, "10s", seed)
+fn run_to_end(params: Pairs, commands: Pairs, seed: u64) -> Lab {
+    run::<Sharding>(params, commands, "10s", seed)
 }
 
 /// Keys per node.
@@ -44,9 +44,9 @@ fn a_run_reproduces_the_guides_figures() {
         let moved = f64::from(moved);
         assert_eq!(number(&lab, "keys_moved"), moved, "{strategy}");
         assert_eq!(number(&lab, "moved_percent"), moved / 10.0, "{strategy}");
-        let most = f64::from(after.into_iter().max().unwrap());
+        let max_load = f64::from(after.into_iter().max().unwrap());
         let over_mean = number(&lab, "load_max_over_mean");
-        assert_eq!(over_mean, most * 4.0 / 1_000.0, "{strategy}");
+        assert_eq!(over_mean, max_load * 4.0 / 1_000.0, "{strategy}");
         assert!(is_settled(&lab), "{strategy}");
     }
 }
@@ -55,7 +55,7 @@ fn a_run_reproduces_the_guides_figures() {
 fn figures_do_not_depend_on_the_seed() {
     for strategy in ["modulo", "ring"] {
         let figures = |seed| {
-            let lab = finish(&[("strategy", strategy)], &[], seed);
+            let lab = run_to_end(&[("strategy", strategy)], &[], seed);
             (loads(&lab), lab.text())
         };
         let first = figures(1);
@@ -69,7 +69,7 @@ fn figures_do_not_depend_on_the_seed() {
 fn a_node_that_leaves_gives_every_key_back() {
     let leaves: Pairs = &[("nodes", "4"), ("change", "remove")];
     let removed: Pairs = &[("5s", "remove D")];
-    for lab in [finish(&[], removed, 42), finish(leaves, &[], 42)] {
+    for lab in [run_to_end(&[], removed, 42), run_to_end(leaves, &[], 42)] {
         assert_eq!(loads(&lab), [330, 279, 391, 0], "{}", replay(&lab));
         assert_eq!(number(&lab, "keys_moved"), 246.0);
         assert_eq!(number(&lab, "moved_expected_percent"), 25.0);
@@ -82,7 +82,7 @@ fn the_table_of_moves_matches_the_guide() {
         ("modulo", ["A · 93 92 95", "B 76 · 74 73", "C 72 88 · 83"]),
         ("ring", ["A · 0 0 57", "B 0 · 0 79", "C 0 0 · 110"]),
     ] {
-        let lab = finish(&[("strategy", strategy)], &[], 42);
+        let lab = run_to_end(&[("strategy", strategy)], &[], 42);
         let Some(Panel::Table(table)) = lab
             .view()
             .panels
@@ -111,10 +111,10 @@ Visualization: [▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓▓�
 
 #[test]
 fn the_text_matches_the_guide() {
-    let lab = finish(&[("strategy", "modulo")], &[], 42);
+    let lab = run_to_end(&[("strategy", "modulo")], &[], 42);
     assert_eq!(lab.text(), MODULO_TEXT);
     let one_node: Pairs = &[("nodes", "1"), ("change", "none")];
-    for (set, command, until, part) in [
+    for (params, command, until, part) in [
         (one_node, "heal", "2s", "distributed across 1 node."),
         (one_node, "heal", "2s", "Phase 2: Changing nothing..."),
         (
@@ -126,20 +126,20 @@ fn the_text_matches_the_guide() {
         (&[], "heal", "1.1s", "\nStill moving: "),
         (&[], "restart B --empty", "2s", "\nLost:         "),
     ] {
-        let text = run::<Sharding>(set, &[("1s", command)], until, 42).text();
+        let text = run::<Sharding>(params, &[("1s", command)], until, 42).text();
         assert!(text.contains(part), "{part} is not in\n{text}");
     }
 }
 
 #[test]
 fn the_guides_key_is_looked_up_with_its_path() {
-    for (strategy, home, said) in [
+    for (strategy, owner, sentence) in [
         ("modulo", "D", "user_123 moved from B to D."),
         ("ring", "B", "B: 200."),
     ] {
-        let lab = finish(&[("strategy", strategy)], &[("8s", "lookup user_123")], 42);
-        expect_said(&lab, &[said, "after node D joined"]);
-        let node = ("lookup_node".into(), MetricValue::from(home));
+        let lab = run_to_end(&[("strategy", strategy)], &[("8s", "lookup user_123")], 42);
+        expect_said(&lab, &[sentence, "after node D joined"]);
+        let node = ("lookup_node".into(), MetricValue::from(owner));
         assert!(lab.metrics().contains(&node));
     }
 }
@@ -147,7 +147,7 @@ fn the_guides_key_is_looked_up_with_its_path() {
 #[test]
 fn lookups_miss_keys_that_are_on_their_way() {
     let missed = ["modulo", "ring"].map(|strategy| {
-        let lab = finish(&[("strategy", strategy), ("lookups_per_s", "200")], &[], 42);
+        let lab = run_to_end(&[("strategy", strategy), ("lookups_per_s", "200")], &[], 42);
         let [ok, missed] = ["lookups_ok", "lookups_missed"].map(|name| number(&lab, name));
         // Two hundred a second for ten seconds, less those still unanswered at the end.
         let all = ok + missed;
@@ -211,17 +211,17 @@ fn no_key_is_lost_in_a_storm_of_changes_and_faults() {
 #[test]
 fn lost_keys_are_caught() {
     let unacknowledged: Pairs = &[("transfer", "unacknowledged")];
-    let lab = finish(unacknowledged, &[("0s", "loss 30")], 42);
+    let lab = run_to_end(unacknowledged, &[("0s", "loss 30")], 42);
     assert!(is_violated(&lab, "no_key_lost"));
     assert!(number(&lab, "keys_lost") > 0.0);
-    let lab = finish(&[("change", "none")], &[("1s", "restart B --empty")], 42);
+    let lab = run_to_end(&[("change", "none")], &[("1s", "restart B --empty")], 42);
     assert!(is_violated(&lab, "no_key_lost"));
     assert_eq!(number(&lab, "keys_lost"), 279.0);
 }
 
 #[test]
 fn a_client_with_an_empty_disk_learns_the_nodes_from_them() {
-    let lab = finish(&[], &[("3s", "restart client --empty"), ("4s", "add")], 42);
+    let lab = run_to_end(&[], &[("3s", "restart client --empty"), ("4s", "add")], 42);
     assert!(loads(&lab).len() == 5 && is_settled(&lab));
     assert!(
         lab.commands()
@@ -234,7 +234,7 @@ fn a_client_with_an_empty_disk_learns_the_nodes_from_them() {
 fn refused_commands_say_why() {
     let one_node: Pairs = &[("nodes", "1"), ("change", "none")];
     let full: Pairs = &[("nodes", "25"), ("strategy", "rendezvous")];
-    for (set, before, command, part) in [
+    for (params, before, command, part) in [
         (&[] as Pairs, "heal", "add D", "D is already a member"),
         (
             &[],
@@ -246,11 +246,11 @@ fn refused_commands_say_why() {
         (&[], "crash client", "add", "the client is down"),
         (full, "heal", "add", "the maximum of 26 nodes"),
     ] {
-        let lab = run::<Sharding>(set, &[("2s", before), ("3s", command)], "4s", 42);
+        let lab = run::<Sharding>(params, &[("2s", before), ("3s", command)], "4s", 42);
         let refused = lab.commands()[1].refused.clone().unwrap_or_default();
         assert!(refused.contains(part), "{refused}: {}", replay(&lab));
     }
-    let mut lab = finish(&[], &[], 42);
+    let mut lab = run_to_end(&[], &[], 42);
     for (command, part) in [
         ("remove client", "no node 'client'; use A, B, C or D"),
         ("add Q", "there is no node 'Q'; use A, B, C, D or E"),
@@ -265,7 +265,7 @@ fn refused_commands_say_why() {
 
 #[test]
 fn the_last_node_stays_and_the_run_settles_without_the_change() {
-    let lab = finish(&[("nodes", "1"), ("change", "remove")], &[], 42);
+    let lab = run_to_end(&[("nodes", "1"), ("change", "remove")], &[], 42);
     assert_eq!(loads(&lab), [1_000]);
     assert!(is_settled(&lab));
 }
@@ -289,8 +289,8 @@ fn refused_weights_say_why() {
         ("modulo", "weight A 2", "weights need the hash ring"),
         ("ring", "weight A 1", "already has weight 1"),
     ] {
-        let set = [("strategy", strategy), ("keys", "10")];
-        let mut lab = run::<Sharding>(&set, &[("2s", command)], "3s", 42);
+        let params = [("strategy", strategy), ("keys", "10")];
+        let mut lab = run::<Sharding>(&params, &[("2s", command)], "3s", 42);
         let refused = lab.commands()[0].refused.clone().unwrap_or_default();
         assert!(refused.contains(part), "{refused}");
         for command in [
@@ -334,8 +334,8 @@ fn replicas_answer_for_crashed_nodes_and_refill_empty_disks() {
         ("5s", "restart B --empty"),
     ];
     for strategy in ["ring", "modulo", "rendezvous", "jump"] {
-        let set = [REPLICATED, &[("strategy", strategy), ("change", "none")]].concat();
-        let lab = run::<Sharding>(&set, commands, "8s", 42);
+        let params = [REPLICATED, &[("strategy", strategy), ("change", "none")]].concat();
+        let lab = run::<Sharding>(&params, commands, "8s", 42);
         for name in [
             "keys_lost",
             "keys_misplaced",

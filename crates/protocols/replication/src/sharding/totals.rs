@@ -186,24 +186,24 @@ mod tests {
 
     use super::*;
 
-    fn last_move(set: &str) -> Move {
-        let lab = play::<Sharding>(&format!("lookups_per_s=0 keys=300 {set}"), "", "5s", 1);
+    fn last_move(params: &str) -> Move {
+        let lab = play::<Sharding>(&format!("lookups_per_s=0 keys=300 {params}"), "", "5s", 1);
         Totals::of(lab.scene()).last_move.unwrap()
     }
 
     #[test]
     fn an_alternative_is_what_a_run_with_that_strategy_moves() {
-        for set in ["nodes=3", "nodes=10 change=remove", "nodes=5 replicas=2"] {
-            let [ring, modulo, jump] =
-                ["ring", "modulo", "jump"].map(|name| last_move(&format!("{set} strategy={name}")));
+        for params in ["nodes=3", "nodes=10 change=remove", "nodes=5 replicas=2"] {
+            let [ring, modulo, jump] = ["ring", "modulo", "jump"]
+                .map(|name| last_move(&format!("{params} strategy={name}")));
             let measured = [(Strategy::Ring, &ring), (Strategy::Modulo, &modulo)];
-            let measured = measured.map(|(strategy, own)| Alternative {
+            let measured = measured.map(|(strategy, measured_move)| Alternative {
                 strategy,
-                percent: own.percent,
+                percent: measured_move.percent,
             });
-            assert_eq!(ring.alternatives, measured[1..], "{set}");
-            assert_eq!(modulo.alternatives, measured[..1], "{set}");
-            assert_eq!(jump.alternatives, measured, "{set}");
+            assert_eq!(ring.alternatives, measured[1..], "{params}");
+            assert_eq!(modulo.alternatives, measured[..1], "{params}");
+            assert_eq!(jump.alternatives, measured, "{params}");
         }
     }
 
@@ -217,7 +217,7 @@ mod tests {
 
     #[test]
     fn replicas_are_capped_by_the_nodes_and_a_note_says_so() {
-        let note = |set, until| replication_note(play::<Sharding>(set, "", until, 1).scene());
+        let note = |params, until| replication_note(play::<Sharding>(params, "", until, 1).scene());
         let capped = "There are only 3 nodes, so each key has 3 copies.";
         assert_eq!(note("nodes=2 replicas=4 keys=10", "2s").unwrap(), capped);
         assert!(note("nodes=2 replicas=3 keys=10", "500ms").is_some());

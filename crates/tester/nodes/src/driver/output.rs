@@ -64,7 +64,9 @@ impl Driver<'_> {
                 }
                 Ok(())
             }
-            EventKind::Exited(how) => Err(self.explain_exit(node, at, &how)),
+            EventKind::Exited(exit_description) => {
+                Err(self.explain_exit(node, at, &exit_description))
+            }
             EventKind::Failed(mistake) => Err(mistake),
         };
         handled.map_err(|mistake| Mistake { at, ..mistake })
@@ -86,23 +88,23 @@ impl Driver<'_> {
                           exactly one newline, and write anything else to stderr.";
             return Err(Mistake::new(MistakeKind::BadOutput, cause, advice));
         }
-        let (src, to, whole) = envelope::read(text, name, &self.names, self.servers.len())?;
-        let whole: Arc<str> = whole.into();
+        let (src, to, full_body) = envelope::read(text, name, &self.names, self.servers.len())?;
+        let full_body: Arc<str> = full_body.into();
         let body = if self.is_server(to) {
-            envelope::abridged(&whole)
+            envelope::abridged(&full_body)
         } else {
-            Arc::clone(&whole)
+            Arc::clone(&full_body)
         };
         if !self.is_server(to) {
-            self.budget.hold(&body);
+            self.budget.count_values(&body);
         }
         let written = Written { at, from, to, body };
-        let output = written.output().map_err(|why| {
-            let cause = format!("{name} sent a message that cannot be read: {why}.");
+        let output = written.output().map_err(|error| {
+            let cause = format!("{name} sent a message that cannot be read: {error}.");
             let advice = "Check how the program encodes its messages.";
             Mistake::new(MistakeKind::BadOutput, cause, advice).quoting(text)
         })?;
-        self.live.push(output, src, whole);
+        self.live.push(output, src, full_body);
         self.written.push(written);
         Ok(())
     }
@@ -119,17 +121,17 @@ impl Driver<'_> {
         }
     }
 
-    fn explain_exit(&mut self, node: NodeId, at: Time, how: &str) -> Mistake {
+    fn explain_exit(&mut self, node: NodeId, at: Time, exit_description: &str) -> Mistake {
         self.flush_stderr(node, at);
         let name = &self.names[node.index()];
         let seconds = at.as_secs_f64();
-        let evidence = self.servers[node.index()].log.last_words();
+        let evidence = self.servers[node.index()].log.crash_excerpt();
         let advice = if evidence.is_empty() {
             "A node must keep reading stdin until it is stopped. This one wrote nothing to stderr."
         } else {
             "A node must keep running until it is stopped. Its stderr may say why it did not."
         };
-        let cause = format!("{name} {how} after {seconds:.1} s.");
+        let cause = format!("{name} {exit_description} after {seconds:.1} s.");
         Mistake {
             evidence,
             ..Mistake::new(MistakeKind::Crashed, cause, advice)

@@ -1,4 +1,5 @@
-//! Why a node did not answer.
+//! Works out why a node did not answer, so that the user is told the cause rather than just a
+//! timeout.
 
 use faultline_sim::NodeId;
 
@@ -37,7 +38,7 @@ impl Driver<'_> {
             let cause = format!("{name} did not reply to {request}.");
             let advice = format!("{expected} Flush stdout after each message.");
             Mistake {
-                evidence: self.servers[node.index()].log.last_words(),
+                evidence: self.servers[node.index()].log.crash_excerpt(),
                 ..Mistake::new(MistakeKind::NoReply, cause, advice)
             }
         })

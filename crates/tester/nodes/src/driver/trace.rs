@@ -24,8 +24,10 @@ impl Driver<'_> {
                 (Kind::Faulted { fault }, _) => self.on_fault(&fault)?,
                 (Kind::Sent { id, to, .. }, _) => self.on_sent(id, to),
                 (Kind::Duplicated { id, original, .. }, _) => self.journal.duplicate(original, id),
-                (Kind::Delivered { id, .. }, _) => self.settle(id, Fate::Delivered(time)),
-                (Kind::Dropped { id, why, .. }, _) => self.settle(id, Fate::Dropped(time, why)),
+                (Kind::Delivered { id, .. }, _) => self.record_fate(id, Fate::Delivered(time)),
+                (Kind::Dropped { id, why, .. }, _) => {
+                    self.record_fate(id, Fate::Dropped(time, why))
+                }
                 _ => {}
             }
         }
@@ -87,8 +89,8 @@ impl Driver<'_> {
             .message(index, &self.journal.messages[index], &self.names);
     }
 
-    fn settle(&mut self, id: MessageId, fate: Fate) {
-        let Some(index) = self.journal.settle(id, fate) else {
+    fn record_fate(&mut self, id: MessageId, fate: Fate) {
+        let Some(index) = self.journal.record_fate(id, fate) else {
             return;
         };
         let message = &self.journal.messages[index];

@@ -41,12 +41,12 @@ fn broadcast(seen: &mut BTreeSet<i64>, node: &mut Context, kind: &str, body: &Va
 }
 
 /// Runs broadcast nodes that send each value once.
-pub fn forgetful(test: &Test) -> Outcome {
+pub fn run_send_once(test: &Test) -> Outcome {
     run(test, &mut InProcess::new(broadcast), &mut ()).unwrap()
 }
 
 /// Runs broadcast nodes that keep sending every value.
-pub fn persistent(test: &Test) -> Outcome {
+pub fn run_with_retries(test: &Test) -> Outcome {
     run(
         test,
         &mut InProcess::new(broadcast).ticking(Span::from_millis(500)),

@@ -3,7 +3,7 @@
 use faultline_nodes::{Fate, Nemesis, Validity, shrink};
 use faultline_sim::{Span, Time};
 
-use crate::common::{forgetful, persistent, test};
+use crate::common::{run_send_once, run_with_retries, test};
 
 #[test]
 fn a_node_that_retries_survives_each_nemesis() {
@@ -13,7 +13,7 @@ fn a_node_that_retries_survives_each_nemesis() {
             test.seed = seed;
             test.nemesis = vec![kind];
             test.nemesis_interval = Span::from_secs(2);
-            let outcome = persistent(&test);
+            let outcome = run_with_retries(&test);
             assert_eq!(
                 outcome.validity(),
                 Validity::Valid,
@@ -40,7 +40,7 @@ fn a_node_that_sends_once_loses_values_to_partitions_crashes_and_loss() {
             test.seed = seed;
             test.nemesis = vec![kind];
             assert_eq!(
-                forgetful(&test).validity(),
+                run_send_once(&test).validity(),
                 Validity::Invalid,
                 "{kind:?}, seed {seed}"
             );
@@ -52,7 +52,7 @@ fn a_node_that_sends_once_loses_values_to_partitions_crashes_and_loss() {
 fn network_faults_spare_the_clients() {
     let mut test = test("workload=broadcast");
     test.nemesis = vec![Nemesis::Partition, Nemesis::Loss, Nemesis::Duplication];
-    let outcome = persistent(&test);
+    let outcome = run_with_retries(&test);
     let mut affected = outcome
         .messages
         .iter()
@@ -66,7 +66,7 @@ fn the_largest_cluster_can_be_partitioned_in_every_way() {
     let mut test = test("workload=broadcast nodes=100 rate=1 time_limit=4s");
     test.nemesis = vec![Nemesis::Partition];
     test.nemesis_interval = Span::from_millis(200);
-    let episodes = forgetful(&test).episodes();
+    let episodes = run_send_once(&test).episodes();
     for verb in ["ring", "partition"] {
         assert!(
             episodes
@@ -85,7 +85,7 @@ fn faults_are_paired_with_their_repairs_and_noted_in_the_log() {
         .zip(commands)
         .map(|(at, text)| (Time::from_secs(at).as_nanos(), text.into()))
         .collect();
-    let outcome = persistent(&test);
+    let outcome = run_with_retries(&test);
     let episodes = outcome.episodes();
     let described: Vec<_> = episodes
         .iter()
@@ -98,7 +98,8 @@ fn faults_are_paired_with_their_repairs_and_noted_in_the_log() {
             ("n1 crashes, then restarts", 3.0)
         ]
     );
-    let (notes, own): (Vec<_>, Vec<_>) = outcome.logs[0].iter().partition(|line| line.is_note);
+    let (notes, program_lines): (Vec<_>, Vec<_>) =
+        outcome.logs[0].iter().partition(|line| line.is_note);
     let notes: Vec<_> = notes.iter().map(|line| &line.text).collect();
     assert_eq!(
         notes,
@@ -107,7 +108,10 @@ fn faults_are_paired_with_their_repairs_and_noted_in_the_log() {
             "Faultline started the program again."
         ]
     );
-    assert!(own[0].text.starts_with("stored "), "{own:?}");
+    assert!(
+        program_lines[0].text.starts_with("stored "),
+        "{program_lines:?}"
+    );
 }
 
 #[test]
@@ -115,8 +119,8 @@ fn shrinking_leaves_the_one_fault_that_matters() {
     let mut test = test("workload=broadcast time_limit=30s");
     test.nemesis = vec![Nemesis::Partition, Nemesis::Pause, Nemesis::Duplication];
     test.nemesis_interval = Span::from_secs(2);
-    let failed = forgetful(&test);
-    let shrunk = shrink(failed.clone(), &mut |test| Ok(forgetful(test))).unwrap();
+    let failed = run_send_once(&test);
+    let shrunk = shrink(failed.clone(), &mut |test| Ok(run_send_once(test))).unwrap();
     let kinds: Vec<_> = shrunk
         .outcome
         .episodes()
@@ -127,7 +131,7 @@ fn shrinking_leaves_the_one_fault_that_matters() {
     assert!(shrunk.is_minimal && shrunk.faults_before > 15);
     assert!(shrunk.outcome.results.requests.len() < failed.results.requests.len() / 3);
     assert_eq!(
-        forgetful(&shrunk.outcome.test).fingerprint,
+        run_send_once(&shrunk.outcome.test).fingerprint,
         shrunk.outcome.fingerprint
     );
 }
@@ -157,7 +161,7 @@ fn a_verdict_claims_nothing_of_a_node_that_stays_down() {
     let mut test = test("workload=broadcast");
     test.commands = vec![(Time::from_secs(1).as_nanos(), "crash n1".into())];
     assert_eq!(
-        persistent(&test).reason(),
+        run_with_retries(&test).reason(),
         "No anomaly was found, but the final read at n1 failed."
     );
 }

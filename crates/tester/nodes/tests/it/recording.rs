@@ -5,19 +5,19 @@ use faultline_programmable::stdio;
 use faultline_sim::{Purpose, Span, Stream, Time};
 use serde_json::{Value, json};
 
-use crate::common::{forgetful, persistent, test};
+use crate::common::{run_send_once, run_with_retries, test};
 
-fn turbulent(seed: u64) -> Outcome {
+fn run_with_every_fault(seed: u64) -> Outcome {
     let mut test = test("workload=broadcast rate=40 latency=20ms latency_dist=exponential");
     test.seed = seed;
     test.nemesis = Nemesis::ALL.to_vec();
     test.nemesis_interval = Span::from_secs(1);
-    persistent(&test)
+    run_with_retries(&test)
 }
 
 fn small_file() -> Vec<u8> {
     Recording::new(
-        &forgetful(&test("workload=broadcast time_limit=1s")),
+        &run_send_once(&test("workload=broadcast time_limit=1s")),
         "./node",
         None,
     )
@@ -27,7 +27,7 @@ fn small_file() -> Vec<u8> {
 #[test]
 fn a_recording_replays_and_rewinds_without_the_program() {
     for seed in faultline_testing::seeds(3, 50) {
-        let outcome = turbulent(seed);
+        let outcome = run_with_every_fault(seed);
         let written = Recording::new(&outcome, "./node", None);
         let recording = Recording::from_bytes(&written.to_bytes()).unwrap();
         assert_eq!(recording, written);
@@ -40,7 +40,7 @@ fn a_recording_replays_and_rewinds_without_the_program() {
         assert!((0..20).all(|_| lab.step_back()) && (0..20).all(|_| lab.step()));
         assert_eq!(lab.fingerprint(), outcome.fingerprint);
         assert_eq!(
-            persistent(&recording.retest()).fingerprint,
+            run_with_retries(&recording.retest()).fingerprint,
             outcome.fingerprint
         );
     }
@@ -48,8 +48,14 @@ fn a_recording_replays_and_rewinds_without_the_program() {
 
 #[test]
 fn the_seed_decides_the_run() {
-    assert_eq!(turbulent(1).fingerprint, turbulent(1).fingerprint);
-    assert_ne!(turbulent(1).fingerprint, turbulent(2).fingerprint);
+    assert_eq!(
+        run_with_every_fault(1).fingerprint,
+        run_with_every_fault(1).fingerprint
+    );
+    assert_ne!(
+        run_with_every_fault(1).fingerprint,
+        run_with_every_fault(2).fingerprint
+    );
 }
 
 #[test]
@@ -114,11 +120,11 @@ fn a_retest_keeps_its_faults_however_the_nodes_start() {
     };
     let mut test = test("workload=broadcast");
     test.nemesis = vec![Nemesis::Partition];
-    let original = forgetful(&test);
+    let original = run_send_once(&test);
 
     for test in [test, reread(&original)] {
         let mut silent = InProcess::new(|(): &mut (), _: &mut Context, _: &str, _: &Value| {});
-        let fixed = forgetful(&reread(&run(&test, &mut silent, &mut ()).unwrap()));
+        let fixed = run_send_once(&reread(&run(&test, &mut silent, &mut ()).unwrap()));
         assert_eq!(fixed.validity(), Validity::Invalid);
         assert_eq!(offsets(&fixed), offsets(&original));
     }

@@ -4,7 +4,7 @@ use faultline_nodes::{Context, InProcess, Outcome, run};
 use serde_json::{Value, json};
 
 use crate::common::test;
-use crate::workloads::{Lists, error, serve, shared, store};
+use crate::workloads::{Lists, error, serve, serve_shared, store};
 
 /// The verdict on one node that gives each type of request a fixed response.
 fn verdict(workload: &str, response: fn(&str) -> Value) -> String {
@@ -46,7 +46,7 @@ fn values_are_written_in_json() {
 
 #[test]
 fn a_rejected_value_is_not_said_to_come_from_nobody() {
-    let outcome = shared(
+    let outcome = serve_shared(
         &test("workload=g-set nodes=1"),
         |all: &mut Vec<Value>, kind, body| {
             all.extend(body.get("element").cloned());
@@ -119,8 +119,8 @@ fn snapshot_isolation_is_only_ever_accused_of_g2() {
         if reason.starts_with("Not serializable (G2): no order of T") {
             narrowed += 1;
             assert!((3..=8).contains(&finding.requests.len()), "{reason}");
-            for place in &finding.requests {
-                assert!(reason.contains(&format!("T{}", place + 1)), "{reason}");
+            for index in &finding.requests {
+                assert!(reason.contains(&format!("T{}", index + 1)), "{reason}");
             }
         }
     }

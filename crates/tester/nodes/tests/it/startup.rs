@@ -5,7 +5,7 @@ use faultline_sim::{Span, Time};
 use serde_json::{Value, json};
 
 use crate::common::test;
-use crate::workloads::passes;
+use crate::workloads::assert_passes;
 
 /// Runs echo nodes that tick every second. Each answers `init` when `is_ready` first says so.
 fn starting(settings: &str, is_ready: fn(&mut Context, &str) -> bool) -> Outcome {
@@ -19,7 +19,7 @@ fn starting(settings: &str, is_ready: fn(&mut Context, &str) -> bool) -> Outcome
     let mut cluster = InProcess::new(handler).ticking(Span::from_secs(1));
     let test = test(&format!("workload=echo {settings}"));
     let outcome = run(&test, &mut cluster, &mut ()).unwrap();
-    passes(&outcome);
+    assert_passes(&outcome);
     let mut lab = Recording::new(&outcome, "./node", None).lab().unwrap();
     lab.seek(outcome.end, u64::MAX);
     assert_eq!(lab.fingerprint(), outcome.fingerprint);

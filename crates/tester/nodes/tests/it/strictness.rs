@@ -9,34 +9,35 @@ use serde_json::{Value, json};
 
 use crate::common::test;
 use crate::workloads::{
-    Lists, error, fails, log, next_id, passes, serve, shared, store, with_faults,
+    Lists, assert_fails, assert_passes, error, log, next_id, serve, serve_shared, store,
+    with_faults,
 };
 
 #[test]
 fn a_value_that_was_read_must_spread_even_if_it_was_never_acknowledged() {
     // The node sends a value to each peer once, and acknowledges it only when all have replied.
     type State = (BTreeSet<i64>, BTreeMap<i64, (String, Value, usize)>);
-    let handler = |(held, waiting): &mut State, node: &mut Context, kind: &str, body: &Value| {
+    let handler = |(stored, waiting): &mut State, node: &mut Context, kind: &str, body: &Value| {
         let value = body["message"].as_i64().unwrap_or_default();
         match kind {
             "broadcast" => {
-                held.insert(value);
+                stored.insert(value);
                 let client = node.src().to_owned();
                 waiting.insert(value, (client, body["msg_id"].clone(), node.peers.len()));
                 node.broadcast(&json!({ "type": "tell", "message": value }));
             }
             "tell" => {
-                held.insert(value);
+                stored.insert(value);
                 node.reply(json!({ "message": value }));
             }
             "tell_ok" => {
-                let (client, id, left) = waiting.get_mut(&value).unwrap();
-                *left -= 1;
-                if *left == 0 {
+                let (client, id, acks_left) = waiting.get_mut(&value).unwrap();
+                *acks_left -= 1;
+                if *acks_left == 0 {
                     node.send(client, json!({ "type": "broadcast_ok", "in_reply_to": id }));
                 }
             }
-            "read" => node.reply(json!({ "messages": held })),
+            "read" => node.reply(json!({ "messages": stored })),
             _ => node.reply(json!({})),
         }
     };
@@ -44,9 +45,9 @@ fn a_value_that_was_read_must_spread_even_if_it_was_never_acknowledged() {
         let test = with_faults("workload=broadcast", faults);
         run(&test, &mut InProcess::new(handler), &mut ()).unwrap()
     };
-    passes(&outcome(&[]));
+    assert_passes(&outcome(&[]));
     let split = outcome(&[(2_000, "isolate n1"), (6_000, "heal")]);
-    fails(&split, "Missing value");
+    assert_fails(&split, "Missing value");
     assert!(split.reason().contains("a read at n"), "{}", split.reason());
     let value = split.results.finding.unwrap().subject.unwrap();
     assert!(split.results.lost.contains(&value.parse().unwrap()));
@@ -55,15 +56,15 @@ fn a_value_that_was_read_must_spread_even_if_it_was_never_acknowledged() {
 #[test]
 fn a_value_that_nobody_acknowledged_or_read_may_vanish_but_one_that_was_read_may_not() {
     for (is_shown, expected) in [(false, Validity::Valid), (true, Validity::Invalid)] {
-        let mut shown = None;
-        let outcome = shared(&test("workload=g-set"), |all: &mut Vec<_>, kind, body| {
+        let mut visible = None;
+        let outcome = serve_shared(&test("workload=g-set"), |all: &mut Vec<_>, kind, body| {
             match (kind, body["element"].clone()) {
                 ("read", _) => {
-                    let all: Vec<_> = all.iter().cloned().chain(shown.take()).collect();
+                    let all: Vec<_> = all.iter().cloned().chain(visible.take()).collect();
                     return json!({ "value": all });
                 }
                 (_, element) if element == 3 => {
-                    shown = is_shown.then_some(element);
+                    visible = is_shown.then_some(element);
                     return error(13);
                 }
                 (_, element) => all.push(element),
@@ -81,8 +82,8 @@ pub fn register(store: &mut Registers, kind: &str, body: &Value) -> Value {
     let new = match (kind, store.get(&key)) {
         ("write", _) => &body["value"],
         (_, None) => return error(20),
-        ("read", Some(held)) => return json!({ "value": held }),
-        (_, Some(held)) if *held != body["from"] => return error(22),
+        ("read", Some(stored)) => return json!({ "value": stored }),
+        (_, Some(stored)) if *stored != body["from"] => return error(22),
         _ => &body["to"],
     };
     store.insert(key, new.clone());
@@ -96,7 +97,7 @@ fn failing_over<S: Default>(
     answer: impl Fn(&mut S, &str, &Value) -> Value,
 ) -> Outcome {
     let mut count = 0;
-    shared(test, |state: &mut S, kind, body| {
+    serve_shared(test, |state: &mut S, kind, body| {
         count += 1;
         if count % 1_650 < 150 {
             return answer(state, kind, body);
@@ -111,60 +112,60 @@ fn failing_over<S: Default>(
 #[test]
 fn keys_outlive_an_outage_at_any_rate() {
     let test = |workload| test(&format!("workload={workload} clients=6 rate=200"));
-    passes(&failing_over(&test("lin-kv"), false, register));
-    fails(
+    assert_passes(&failing_over(&test("lin-kv"), false, register));
+    assert_fails(
         &failing_over(&test("lin-kv"), true, register),
         "linearizable",
     );
     let lists = test("txn-list-append");
-    let whole = store(|all| json!(all));
-    passes(&failing_over(&lists, false, &whole));
-    fails(&failing_over(&lists, true, &whole), "");
+    let list_store = store(|all| json!(all));
+    assert_passes(&failing_over(&lists, false, &list_store));
+    assert_fails(&failing_over(&lists, true, &list_store), "");
 }
 
 #[test]
 fn a_store_must_keep_the_keys_that_are_no_longer_written() {
     let test = test("workload=lin-kv clients=6 rate=60");
-    let outcome = shared(&test, |store: &mut Registers, kind, body| {
+    let outcome = serve_shared(&test, |store: &mut Registers, kind, body| {
         if kind == "write" && !store.contains_key(&body["key"].to_string()) && store.len() == 3 {
             store.pop_first();
         }
         register(store, kind, body)
     });
-    fails(&outcome, "Not linearizable");
+    assert_fails(&outcome, "Not linearizable");
 }
 
 /// A store that replaces some of its successful responses to one type of request.
 fn corrupting(target_kind: &str, one_in: u32, response: &Value) -> Outcome {
     let mut count = 0_u32;
     let test = test("workload=lin-kv clients=6");
-    shared(&test, |store, kind, body| {
-        let right = register(store, kind, body);
-        let is_due = kind == target_kind && right["type"] != "error";
+    serve_shared(&test, |store, kind, body| {
+        let correct = register(store, kind, body);
+        let is_due = kind == target_kind && correct["type"] != "error";
         count += u32::from(is_due);
         if is_due && count.is_multiple_of(one_in) {
             response.clone()
         } else {
-            right
+            correct
         }
     })
 }
 
 #[test]
 fn errors_20_and_22_do_not_make_up_for_a_read_or_cas_that_never_succeeds() {
-    fails(
+    assert_fails(
         &corrupting("read", 1, &json!({ "val": 1 })),
         "Invalid response",
     );
     let misnamed = json!({ "type": "write_ok" });
-    fails(&corrupting("cas", 1, &misnamed), "Invalid response");
+    assert_fails(&corrupting("cas", 1, &misnamed), "Invalid response");
     for kind in ["read", "cas"] {
-        fails(&corrupting(kind, 1, &Value::Null), "Unavailable");
-        fails(&corrupting(kind, 1, &error(13)), "Unavailable");
+        assert_fails(&corrupting(kind, 1, &Value::Null), "Unavailable");
+        assert_fails(&corrupting(kind, 1, &error(13)), "Unavailable");
     }
-    passes(&corrupting("read", 9, &json!({ "val": 1 })));
+    assert_passes(&corrupting("read", 9, &json!({ "val": 1 })));
     let text = json!({ "value": "1" });
-    fails(&corrupting("read", 9, &text), "Invalid response");
+    assert_fails(&corrupting("read", 9, &text), "Invalid response");
 }
 
 #[test]
@@ -174,7 +175,7 @@ fn a_correct_store_passes_a_short_test_or_gets_an_unknown_verdict() {
         test.set("time_limit", time_limit);
         let verdict = |seed| {
             test.seed = seed;
-            shared(&test, register).validity()
+            serve_shared(&test, register).validity()
         };
         (0..20).map(verdict).collect()
     };
@@ -194,12 +195,12 @@ fn a_read_that_times_out_has_failed_but_a_write_may_not_have() {
 
 /// A broadcast node that changes the messages of one type before it writes them.
 fn with_defect(target_kind: &str, defect: fn(&mut Value) -> &'static str) -> Outcome {
-    let handler = |held: &mut Vec<Value>, node: &mut Context, kind: &str, body: &Value| {
-        held.extend(body.get("message").cloned());
+    let handler = |stored: &mut Vec<Value>, node: &mut Context, kind: &str, body: &Value| {
+        stored.extend(body.get("message").cloned());
         let body = json!({ "type": format!("{kind}_ok"), "in_reply_to": body["msg_id"] });
         let mut message = json!({ "src": node.name, "dest": node.src(), "body": body });
         if kind == "read" {
-            message["body"]["messages"] = json!(held);
+            message["body"]["messages"] = json!(stored);
         }
         let before = if kind == target_kind {
             defect(&mut message)
@@ -225,16 +226,16 @@ fn only_init_ok_may_have_extra_fields_or_a_msg_id_that_is_no_number() {
         |message| set(&mut message["body"]["msg_id"], json!("7")),
     ];
     for defect in defects {
-        passes(&with_defect("init", defect));
+        assert_passes(&with_defect("init", defect));
         for kind in ["topology", "broadcast", "read"] {
-            fails(&with_defect(kind, defect), "Invalid response");
+            assert_fails(&with_defect(kind, defect), "Invalid response");
         }
     }
 }
 
 #[test]
 fn a_line_has_one_message_with_nothing_beside_its_body() {
-    passes(&with_defect("read", |message| {
+    assert_passes(&with_defect("read", |message| {
         set(&mut message["id"], json!(7))
     }));
     let refused = |defect: fn(&mut Value) -> &'static str, expected: &str| {
@@ -254,7 +255,7 @@ fn a_line_has_one_message_with_nothing_beside_its_body() {
 
 #[test]
 fn a_response_without_a_type_is_explained() {
-    let outcome = shared(&test("workload=unique-ids"), |count, kind, body| {
+    let outcome = serve_shared(&test("workload=unique-ids"), |count, kind, body| {
         let mut response = next_id(count, kind, body);
         if *count == 2 {
             response["type"] = json!(0);
@@ -272,7 +273,7 @@ fn a_stopped_node_excuses_only_the_echoes_of_that_time() {
         &[(2_000, "crash n1"), (3_000, "restart n1")],
     );
     let echo = |dropped: u32| {
-        shared(&test, |count: &mut u32, _, body| {
+        serve_shared(&test, |count: &mut u32, _, body| {
             *count += 1;
             if *count == dropped {
                 Value::Null
@@ -281,30 +282,30 @@ fn a_stopped_node_excuses_only_the_echoes_of_that_time() {
             }
         })
     };
-    passes(&echo(0));
-    fails(&echo(70), "Unavailable");
+    assert_passes(&echo(0));
+    assert_fails(&echo(70), "Unavailable");
 }
 
 #[test]
 fn a_log_whose_final_polls_fail_is_invalid() {
-    let right = log(|_| true);
+    let correct = log(|_| true);
     let mut count = 0;
-    let outcome = shared(&test("workload=kafka"), |logs: &mut Lists, kind, body| {
+    let outcome = serve_shared(&test("workload=kafka"), |logs: &mut Lists, kind, body| {
         count += 1;
         if kind == "poll" && count > 80 {
             error(11)
         } else {
-            right(logs, kind, body)
+            correct(logs, kind, body)
         }
     });
-    fails(&outcome, "Unavailable");
+    assert_fails(&outcome, "Unavailable");
     assert!(outcome.reason().contains("final polls kept failing"));
 }
 
 #[test]
 fn a_long_test_of_a_log_lists_offsets_as_rarely_as_jepsen() {
-    let outcome = shared(&test("workload=kafka rate=300"), log(|_| true));
-    passes(&outcome);
+    let outcome = serve_shared(&test("workload=kafka rate=300"), log(|_| true));
+    assert_passes(&outcome);
     let requests = outcome.results.requests.iter();
     let lists = requests.filter(|request| request.kind == "list_committed_offsets");
     assert!((40..85).contains(&lists.count()));
@@ -329,17 +330,17 @@ fn a_set_or_a_database_that_was_asked_nothing_is_unknown() {
 /// writes of as many of the latest transactions as `lag` says.
 fn lagging(workload: &str, model: &str, lag: fn(i64) -> usize) -> Outcome {
     let test = test(&format!("workload={workload} rate=40 consistency={model}"));
-    shared(&test, |past: &mut Vec<Value>, _, body| {
+    serve_shared(&test, |past: &mut Vec<Value>, _, body| {
         let mut txn = body["txn"].as_array().unwrap().clone();
-        for place in 0..txn.len() {
-            let key = txn[place][1].as_i64().unwrap();
+        for index in 0..txn.len() {
+            let key = txn[index][1].as_i64().unwrap();
             let visible = past[..past.len().saturating_sub(lag(key))].iter();
             let earlier = visible.flat_map(|txn| txn.as_array().unwrap());
-            let all = earlier.chain(&txn[..place]);
+            let all = earlier.chain(&txn[..index]);
             let writes = all.filter(|operation| operation[0] != "r" && operation[1] == key);
             let writes: Vec<Value> = writes.map(|operation| operation[2].clone()).collect();
-            if txn[place][0] == "r" {
-                txn[place][2] = match workload {
+            if txn[index][0] == "r" {
+                txn[index][2] = match workload {
                     "txn-list-append" => json!(writes),
                     _ => json!(writes.last()),
                 };
@@ -355,34 +356,34 @@ fn read_atomic_forbids_fractured_reads_and_repeatable_read_lost_updates() {
     let registers = |model, lag| lagging("txn-rw-register", model, lag);
     let stale: fn(i64) -> usize = |_| 5;
     let uneven: fn(i64) -> usize = |key| 5 * (key as usize % 2);
-    passes(&registers("read-committed", uneven));
-    fails(&registers("read-atomic", uneven), "Fractured read");
+    assert_passes(&registers("read-committed", uneven));
+    assert_fails(&registers("read-atomic", uneven), "Fractured read");
     let atomic = registers("read-atomic", stale);
     assert_eq!(atomic.reason(), "The history is read atomic.");
-    fails(&registers("repeatable-read", stale), "(G");
+    assert_fails(&registers("repeatable-read", stale), "(G");
     let current = registers("repeatable-read", |_| 0);
     assert_eq!(current.reason(), "The history is repeatable read.");
-    passes(&lagging("txn-list-append", "read-atomic", |_| 0));
+    assert_passes(&lagging("txn-list-append", "read-atomic", |_| 0));
 
     let test = test("workload=txn-rw-register consistency=read-atomic");
     let ignores = serve(&test, |(), _, body| json!({ "txn": body["txn"] }));
-    fails(&ignores, "Internal");
+    assert_fails(&ignores, "Internal");
 }
 
 #[test]
 fn read_atomic_finds_fractured_reads_of_lists() {
     // A transaction that only reads does not see the latest appends to odd keys.
-    let whole = store(|all| json!(all));
+    let list_store = store(|all| json!(all));
     let outcome = |model| {
         let test = test(&format!(
             "workload=txn-list-append rate=60 consistency={model}"
         ));
         let mut before = Lists::new();
-        shared(&test, |lists: &mut Lists, kind, body| {
+        serve_shared(&test, |lists: &mut Lists, kind, body| {
             let txn = body["txn"].as_array().unwrap();
             if txn.iter().any(|operation| operation[0] != "r") {
                 before.clone_from(lists);
-                return whole(lists, kind, body);
+                return list_store(lists, kind, body);
             }
             let mut seen = lists.clone();
             for (key, list) in &mut seen {
@@ -390,21 +391,21 @@ fn read_atomic_finds_fractured_reads_of_lists() {
                     *list = before.get(key).cloned().unwrap_or_default();
                 }
             }
-            whole(&mut seen, kind, body)
+            list_store(&mut seen, kind, body)
         })
     };
-    passes(&outcome("read-committed"));
-    fails(&outcome("read-atomic"), "Fractured read");
+    assert_passes(&outcome("read-committed"));
+    assert_fails(&outcome("read-atomic"), "Fractured read");
 }
 
 #[test]
 fn a_rejected_transaction_whose_write_is_read_is_an_aborted_read() {
-    let whole = store(|all| json!(all));
+    let list_store = store(|all| json!(all));
     let mut count = 0;
-    let outcome = shared(&test("workload=txn-list-append"), |lists, kind, body| {
-        let response = whole(lists, kind, body);
+    let outcome = serve_shared(&test("workload=txn-list-append"), |lists, kind, body| {
+        let response = list_store(lists, kind, body);
         count += 1;
         if count % 5 == 0 { error(30) } else { response }
     });
-    fails(&outcome, "G1a");
+    assert_fails(&outcome, "G1a");
 }

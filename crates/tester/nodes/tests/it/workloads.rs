@@ -8,7 +8,7 @@ use faultline_runtime::testing::illegible;
 use faultline_sim::{Span, Time};
 use serde_json::{Value, json};
 
-use crate::common::{forgetful, persistent, test};
+use crate::common::{run_send_once, run_with_retries, test};
 
 /// Runs nodes that answer each request at once, or not at all if the answer is null.
 pub fn serve<S: Default>(
@@ -26,7 +26,7 @@ pub fn serve<S: Default>(
 }
 
 /// Like [`serve`], with one state for all nodes.
-pub fn shared<S: Default>(
+pub fn serve_shared<S: Default>(
     test: &Test,
     mut answer: impl FnMut(&mut S, &str, &Value) -> Value,
 ) -> Outcome {
@@ -37,13 +37,13 @@ pub fn shared<S: Default>(
 }
 
 #[track_caller]
-pub fn passes(outcome: &Outcome) {
+pub fn assert_passes(outcome: &Outcome) {
     assert_eq!(outcome.validity(), Validity::Valid, "{}", outcome.reason());
     assert!(outcome.results.requests.len() > 20);
 }
 
 #[track_caller]
-pub fn fails(outcome: &Outcome, anomaly: &str) {
+pub fn assert_fails(outcome: &Outcome, anomaly: &str) {
     assert_eq!(
         outcome.validity(),
         Validity::Invalid,
@@ -68,7 +68,7 @@ pub fn with_faults(settings: &str, faults: &[(u64, &str)]) -> Test {
 #[test]
 fn every_echo_must_come_back_unchanged() {
     let echo = |third: Value| {
-        shared(&test("workload=echo"), |count: &mut u32, _, body| {
+        serve_shared(&test("workload=echo"), |count: &mut u32, _, body| {
             *count += 1;
             if *count == 3 && third != "right" {
                 third.clone()
@@ -77,10 +77,10 @@ fn every_echo_must_come_back_unchanged() {
             }
         })
     };
-    passes(&echo(json!("right")));
-    fails(&echo(json!({ "echo": "other" })), "Wrong echo");
-    fails(&echo(json!({ "text": "other" })), "Invalid response");
-    fails(&echo(Value::Null), "Unavailable");
+    assert_passes(&echo(json!("right")));
+    assert_fails(&echo(json!({ "echo": "other" })), "Wrong echo");
+    assert_fails(&echo(json!({ "text": "other" })), "Invalid response");
+    assert_fails(&echo(Value::Null), "Unavailable");
 }
 
 pub fn next_id(count: &mut u32, _: &str, _: &Value) -> Value {
@@ -91,15 +91,15 @@ pub fn next_id(count: &mut u32, _: &str, _: &Value) -> Value {
 #[test]
 fn ids_must_be_unique_even_late_in_a_long_run() {
     let test = test("workload=unique-ids rate=300 availability=1");
-    let right = shared(&test, next_id);
-    passes(&right);
-    assert!((2_800..3_200).contains(&right.results.requests.len()));
-    assert!(right.end < Time::from_secs(11), "it has no final reads");
-    let wraps = shared(&test, |count: &mut u32, kind, body| {
+    let correct = serve_shared(&test, next_id);
+    assert_passes(&correct);
+    assert!((2_800..3_200).contains(&correct.results.requests.len()));
+    assert!(correct.end < Time::from_secs(11), "it has no final reads");
+    let wraps = serve_shared(&test, |count: &mut u32, kind, body| {
         *count %= 2_500;
         next_id(count, kind, body)
     });
-    fails(&wraps, "Duplicate ID");
+    assert_fails(&wraps, "Duplicate ID");
     let finding = wraps.results.finding.unwrap();
     assert_eq!(finding.requests, [0, 2_500]);
     assert_eq!(finding.subject.as_deref(), Some("1"));
@@ -108,7 +108,7 @@ fn ids_must_be_unique_even_late_in_a_long_run() {
 #[test]
 fn availability_is_checked_only_on_request() {
     let half = |settings| {
-        shared(&test(settings), |count: &mut u32, kind, body| {
+        serve_shared(&test(settings), |count: &mut u32, kind, body| {
             let id = next_id(count, kind, body);
             if count.is_multiple_of(2) {
                 id
@@ -117,16 +117,16 @@ fn availability_is_checked_only_on_request() {
             }
         })
     };
-    passes(&half("workload=unique-ids"));
-    passes(&half("workload=unique-ids availability=0.4"));
-    fails(&half("workload=unique-ids availability=0.6"), "Unavailable");
+    assert_passes(&half("workload=unique-ids"));
+    assert_passes(&half("workload=unique-ids availability=0.4"));
+    assert_fails(&half("workload=unique-ids availability=0.6"), "Unavailable");
     let never = serve(&test("workload=unique-ids"), |(), _, _| error(11));
-    fails(&never, "Unavailable");
+    assert_fails(&never, "Unavailable");
 }
 
 #[test]
 fn the_other_clients_keep_up_the_rate_while_a_node_is_down() {
-    let outcome = shared(
+    let outcome = serve_shared(
         &with_faults("workload=unique-ids rate=50", &[(1, "crash n1")]),
         next_id,
     );
@@ -139,12 +139,12 @@ fn a_broadcast_must_survive_a_partition() {
         "workload=broadcast",
         &[(2_000, "isolate n1"), (6_000, "heal")],
     );
-    let right = persistent(&test);
-    passes(&right);
-    let slowest = right.results.stable_latencies.last().unwrap();
+    let correct = run_with_retries(&test);
+    assert_passes(&correct);
+    let slowest = correct.results.stable_latencies.last().unwrap();
     assert!((2.0..4.6).contains(&slowest.as_secs_f64()), "{slowest}");
-    assert!(right.results.lost.is_empty());
-    let finals = right
+    assert!(correct.results.lost.is_empty());
+    let finals = correct
         .results
         .requests
         .iter()
@@ -154,13 +154,13 @@ fn a_broadcast_must_survive_a_partition() {
         .collect();
     assert_eq!(seconds, [20; 3]);
 
-    let wrong = forgetful(&test);
-    fails(&wrong, "Missing value");
+    let wrong = run_send_once(&test);
+    assert_fails(&wrong, "Missing value");
     let value = wrong.results.finding.unwrap().subject.unwrap();
     assert!(wrong.results.lost.contains(&value.parse().unwrap()));
 
     let unhealed = with_faults("workload=broadcast", &[(2_000, "isolate n1")]);
-    assert_eq!(persistent(&unhealed).validity(), Validity::Unknown);
+    assert_eq!(run_with_retries(&unhealed).validity(), Validity::Unknown);
 }
 
 fn set(elements: &mut Vec<Value>, kind: &str, body: &Value) -> Value {
@@ -174,22 +174,22 @@ fn set(elements: &mut Vec<Value>, kind: &str, body: &Value) -> Value {
 #[test]
 fn a_set_has_all_that_was_added_and_nothing_else() {
     let test = test("workload=g-set");
-    passes(&shared(&test, set));
-    fails(&serve(&test, set), "Missing value");
+    assert_passes(&serve_shared(&test, set));
+    assert_fails(&serve(&test, set), "Missing value");
     let first_read = |response: Value| {
         let mut response = Some(response);
-        shared(&test, |all, kind, body| {
+        serve_shared(&test, |all, kind, body| {
             response
                 .take_if(|_| kind == "read")
                 .unwrap_or_else(|| set(all, kind, body))
         })
     };
-    fails(&first_read(json!({ "value": [-1] })), "Invented value");
+    assert_fails(&first_read(json!({ "value": [-1] })), "Invented value");
     // Go programs write an empty list as null or omit it. Maelstrom accepts null, and counts an
     // omitted list as malformed without failing the test.
     let [null, omitted] = [json!({ "value": null }), json!({})].map(first_read);
-    passes(&null);
-    passes(&omitted);
+    assert_passes(&null);
+    assert_passes(&omitted);
     assert!(!null.reason().contains("malformed"));
     assert!(omitted.reason().contains("one response was malformed"));
 }
@@ -206,18 +206,18 @@ pub fn counter(total: &mut i64, kind: &str, body: &Value) -> Value {
 fn a_counter_may_count_uncertain_additions_but_not_rejected_ones() {
     for workload in ["workload=g-counter", "workload=pn-counter"] {
         let test = test(workload);
-        passes(&shared(&test, counter));
-        fails(&serve(&test, counter), "Wrong total");
+        assert_passes(&serve_shared(&test, counter));
+        assert_fails(&serve(&test, counter), "Wrong total");
         let adds_but_says = |code| {
-            shared(&test, |total, kind, body| {
+            serve_shared(&test, |total, kind, body| {
                 match counter(total, kind, body) {
                     _ if body["delta"] == 3 => error(code),
                     response => response,
                 }
             })
         };
-        passes(&adds_but_says(13));
-        fails(&adds_but_says(11), "total");
+        assert_passes(&adds_but_says(13));
+        assert_fails(&adds_but_says(11), "total");
     }
 }
 
@@ -249,30 +249,30 @@ fn only_the_service_lin_kv_is_linearizable() {
         "workload=lin-kv clients=12 rate=60 latency=20ms latency_dist=exponential availability=1",
     );
     test.nemesis = vec![Nemesis::Partition, Nemesis::Loss, Nemesis::Duplication];
-    passes(&proxy(&test, "lin-kv"));
-    fails(&proxy(&test, "seq-kv"), "Not linearizable");
-    fails(&proxy(&test, "lww-kv"), "Not linearizable");
+    assert_passes(&proxy(&test, "lin-kv"));
+    assert_fails(&proxy(&test, "seq-kv"), "Not linearizable");
+    assert_fails(&proxy(&test, "lww-kv"), "Not linearizable");
 }
 
 #[test]
 fn a_register_is_checked_beyond_ten_thousand_requests() {
     let mut count = 0;
-    let outcome = shared(
+    let outcome = serve_shared(
         &test("workload=lin-kv rate=1100"),
         |store: &mut BTreeMap<String, Value>, kind, body| {
-            let held = store.entry(body["key"].to_string()).or_default();
+            let stored = store.entry(body["key"].to_string()).or_default();
             count += 1;
             match kind {
                 "read" if count > 10_100 => return json!({ "value": 9 }),
-                "read" => return json!({ "value": held }),
-                "write" => *held = body["value"].clone(),
-                _ if *held == body["from"] => *held = body["to"].clone(),
+                "read" => return json!({ "value": stored }),
+                "write" => *stored = body["value"].clone(),
+                _ if *stored == body["from"] => *stored = body["to"].clone(),
                 _ => return error(22),
             }
             json!({})
         },
     );
-    fails(&outcome, "Not linearizable");
+    assert_fails(&outcome, "Not linearizable");
     assert!(outcome.results.finding.unwrap().requests[1] >= 10_100);
 }
 
@@ -306,11 +306,20 @@ pub fn log(shows: fn(usize) -> bool) -> impl Fn(&mut Lists, &str, &Value) -> Val
 #[test]
 fn a_log_returns_every_message_at_one_offset() {
     let test = test("workload=kafka clients=6 rate=60");
-    passes(&shared(&test, log(|_| true)));
-    fails(&serve(&test, log(|_| true)), "Offset conflict");
-    fails(&shared(&test, log(|offset| offset != 5)), "Skipped message");
-    fails(&shared(&test, log(|offset| offset != 0)), "Lost write");
-    fails(&shared(&test, log(|offset| offset < 15)), "Lost write");
+    assert_passes(&serve_shared(&test, log(|_| true)));
+    assert_fails(&serve(&test, log(|_| true)), "Offset conflict");
+    assert_fails(
+        &serve_shared(&test, log(|offset| offset != 5)),
+        "Skipped message",
+    );
+    assert_fails(
+        &serve_shared(&test, log(|offset| offset != 0)),
+        "Lost write",
+    );
+    assert_fails(
+        &serve_shared(&test, log(|offset| offset < 15)),
+        "Lost write",
+    );
 }
 
 /// A store that keeps every write of a key, and computes a read's result from them with `read`.
@@ -338,32 +347,32 @@ fn transactions_are_held_to_the_chosen_model() {
     };
     let latest = store(|all| json!(all.last()));
     let first = store(|all| json!(all.first()));
-    passes(&shared(&registers("strict-serializable"), &latest));
-    passes(&serve(&registers("read-committed"), &latest));
-    fails(&serve(&registers("snapshot-isolation"), &latest), "(G");
-    passes(&shared(&registers("read-uncommitted"), &first));
-    fails(&shared(&registers("read-committed"), &first), "G1b");
+    assert_passes(&serve_shared(&registers("strict-serializable"), &latest));
+    assert_passes(&serve(&registers("read-committed"), &latest));
+    assert_fails(&serve(&registers("snapshot-isolation"), &latest), "(G");
+    assert_passes(&serve_shared(&registers("read-uncommitted"), &first));
+    assert_fails(&serve_shared(&registers("read-committed"), &first), "G1b");
     let zeroed = store(|all| all.last().cloned().unwrap_or(json!(0)));
-    passes(&shared(&registers("serializable"), zeroed));
+    assert_passes(&serve_shared(&registers("serializable"), zeroed));
     let garbage = store(|_| json!(99));
-    fails(
-        &shared(&registers("read-uncommitted"), garbage),
+    assert_fails(
+        &serve_shared(&registers("read-uncommitted"), garbage),
         "Unwritten",
     );
 
     let lists = test("workload=txn-list-append rate=60");
-    let whole = store(|all| json!(all));
-    passes(&shared(&lists, &whole));
-    fails(&serve(&lists, &whole), "");
+    let list_store = store(|all| json!(all));
+    assert_passes(&serve_shared(&lists, &list_store));
+    assert_fails(&serve(&lists, &list_store), "");
 }
 
 /// The bodies that a node received from a time on, in order.
 fn received(outcome: &Outcome, node: &str, since: Time) -> Vec<Value> {
-    let own = outcome
+    let to_node = outcome
         .messages
         .iter()
         .filter(|message| outcome.name(message.to) == node);
-    let delivered = own.filter_map(|message| match message.fate {
+    let delivered = to_node.filter_map(|message| match message.fate {
         Fate::Delivered(at) if at >= since => {
             Some((at, serde_json::from_str(&message.body).unwrap()))
         }
@@ -386,7 +395,7 @@ fn a_node_receives_its_name_and_neighbours_in_maelstroms_order() {
     ] {
         let settings =
             format!("workload=broadcast nodes=6 first_node=0 rate=0 topology={topology}");
-        let bodies = received(&forgetful(&test(&settings)), "n1", Time::ZERO);
+        let bodies = received(&run_send_once(&test(&settings)), "n1", Time::ZERO);
         assert_eq!(bodies[0]["node_id"], "n1");
         assert_eq!(bodies[0]["node_ids"][5], "n5");
         assert_eq!(bodies[1]["topology"]["n1"], neighbours, "{topology}");
@@ -401,28 +410,28 @@ fn a_restarted_node_is_set_up_before_it_hears_from_the_others() {
         "workload=broadcast",
         &[(2_000, "crash n1"), (3_000, "restart n1")],
     );
-    let outcome = persistent(&test);
+    let outcome = run_with_retries(&test);
     let bodies = received(&outcome, "n1", Time::from_secs(3));
     let kinds: Vec<_> = bodies[..4].iter().map(|body| &body["type"]).collect();
     assert_eq!(kinds, ["init", "topology", "gossip", "gossip"]);
-    passes(&outcome);
+    assert_passes(&outcome);
 }
 
 #[test]
 fn an_error_in_reply_to_init_ends_the_test() {
     let handler = |(): &mut (), node: &mut Context, _: &str, _: &Value| node.reply(error(10));
     let outcome = run(&test(""), &mut InProcess::new(handler), &mut ()).unwrap();
-    fails(&outcome, "Invalid response");
+    assert_fails(&outcome, "Invalid response");
     assert!(outcome.end < Time::from_secs(1));
 }
 
 #[test]
 fn a_ring_leaves_each_node_its_nearest_majority_and_clients_have_no_latency() {
-    let outcome = persistent(&with_faults(
+    let outcome = run_with_retries(&with_faults(
         "workload=broadcast nodes=5 latency=100ms",
         &[(0, "ring n3,n1,n4")],
     ));
-    passes(&outcome);
+    assert_passes(&outcome);
     for message in outcome
         .messages
         .iter()
@@ -445,7 +454,7 @@ fn the_stage_is_legible_for_small_and_large_clusters() {
             with_faults(&settings, &[(1_500, "isolate n1"), (2_500, "heal")])
         };
         for outcome in [
-            forgetful(&test("broadcast")),
+            run_send_once(&test("broadcast")),
             proxy(&test("lin-kv"), "lin-kv"),
         ] {
             let mut lab = Recording::new(&outcome, "node", None).lab().unwrap();

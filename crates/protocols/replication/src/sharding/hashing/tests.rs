@@ -58,8 +58,10 @@ fn expected_moves_follow_theory_and_agree_with_measurement() {
     let keys: Vec<String> = (0..4_000).map(|key| format!("key_{key}")).collect();
     let hashes: Vec<Hash> = keys.iter().map(|key| Hash::of(key)).collect();
     let place = |strategy, nodes: &str| -> Vec<u8> {
-        let places = placer(strategy, nodes).place_all(&keys, &hashes);
-        let owners = places.iter().map(|place| nodes.as_bytes()[*place as usize]);
+        let indexes = placer(strategy, nodes).place_all(&keys, &hashes);
+        let owners = indexes
+            .iter()
+            .map(|place| nodes.as_bytes()[*place as usize]);
         owners.collect()
     };
     for (strategy, before, after, percent) in [
@@ -86,8 +88,11 @@ fn expected_moves_follow_theory_and_agree_with_measurement() {
         let (old, new) = (place(strategy, before), place(strategy, after));
         let moved = old.iter().zip(&new).filter(|(a, b)| a != b).count() as f64;
         // Five standard errors of a share of 4000 keys; the ring's arcs are uneven besides.
-        let slack = if strategy == Ring { 0.08 } else { 0.04 };
-        let off = (moved / 4_000.0 - expected.value()).abs();
-        assert!(off < slack, "{strategy:?} {before} to {after}: {off}");
+        let tolerance = if strategy == Ring { 0.08 } else { 0.04 };
+        let error = (moved / 4_000.0 - expected.value()).abs();
+        assert!(
+            error < tolerance,
+            "{strategy:?} {before} to {after}: {error}"
+        );
     }
 }

@@ -14,9 +14,9 @@ use super::{Hasher, OWNERS, Sharding, StoreId, Strategy, followed, tone};
 /// SHA-256 puts a fifth node so close to the first that they would cover each other.
 const NODES_MAX: usize = 4;
 /// Neighbours are drawn at least this many turns apart, to leave room for a key between them.
-const GAP: f32 = 0.072;
+const MIN_GAP_TURNS: f32 = 0.072;
 /// From this radius of its track, in units, a key has room for its owner beneath its name.
-const ROOMY_TRACK: f32 = 8.4;
+const OWNER_LABEL_MIN_RADIUS: f32 = 8.4;
 
 pub struct Dial {
     /// Each storage node's place in turns, including those that have left.
@@ -36,7 +36,7 @@ impl Dial {
             && matches!(keys.hasher, Hasher::Sha256)
             && nodes.placer.points().len() == nodes.members.len()
             && count <= NODES_MAX;
-        let place = |node: StoreId| {
+        let position = |node: StoreId| {
             let point = Hash::of(&format!("{}-0", node.long_name()));
             (node, point.turn() as f32)
         };
@@ -46,7 +46,7 @@ impl Dial {
             .as_ref()
             .or(followed(run).map(|lookup| &lookup.key));
         fits.then(|| Self {
-            nodes: StoreId::all().take(count).map(place).collect(),
+            nodes: StoreId::all().take(count).map(position).collect(),
             key: key.map(|key| (name(key), keys.hash(key).turn() as f32)),
         })
     }
@@ -58,9 +58,10 @@ impl Dial {
             .map(|(node, turn)| (format!("node {node}"), *turn));
         let moved = moved.and_then(Lookup::place);
         let moved = moved.map(|(name, turn)| (name.to_owned(), turn as f32));
-        let places = nodes.chain(self.key.clone()).chain(moved);
-        let places = places.map(|(name, turn)| format!("{name} is at {:.0} degrees", turn * 360.0));
-        format!("Clockwise from hash 0, {}.", listed(places, "and"))
+        let positions = nodes.chain(self.key.clone()).chain(moved);
+        let positions =
+            positions.map(|(name, turn)| format!("{name} is at {:.0} degrees", turn * 360.0));
+        format!("Clockwise from hash 0, {}.", listed(positions, "and"))
     }
 
     /// Draws the dial. `lookup` is the run's own lookup, and `moved` is that of the key that the
@@ -106,14 +107,14 @@ impl Dial {
             paint_corners(moved.map(Lookup::owner), orbit, pen);
         }
 
-        let mut bare = cluster.clone();
-        for node in &mut bare.nodes {
+        let mut unlabelled = cluster.clone();
+        for node in &mut unlabelled.nodes {
             node.caption = Label::default();
             if !shows_owners {
                 node.state = Label::default();
             }
         }
-        let mut places = vec![center];
+        let mut positions = vec![center];
         for &(node, _) in &self.nodes {
             let at = center.at_turn(orbit, self.drawn_turn(node));
             match moved {
@@ -121,14 +122,14 @@ impl Dial {
                 Some(_) => {}
                 None => halo(node, at, radius, pen),
             }
-            places.push(at);
+            positions.push(at);
         }
-        let mut layout = ClusterLayout::at(&bare, pen, area, &places, radius);
+        let mut layout = ClusterLayout::at(&unlabelled, pen, area, &positions, radius);
         layout.spots[0].side = Side::Above;
         for (spot, (_, turn)) in layout.spots[1..].iter_mut().zip(&self.nodes) {
             spot.side = outwards(*turn);
         }
-        layout.paint(&bare, pen);
+        layout.paint(&unlabelled, pen);
     }
 
     /// The position at which a node is drawn, in turns. Close neighbours are nudged apart, but
@@ -138,7 +139,7 @@ impl Dial {
         let others = self.nodes.iter().filter(|(other, _)| *other != node);
         let pushes = others.map(|(_, other)| {
             let apart = turn - other;
-            ((GAP - apart.abs()).max(0.0) / 2.0).copysign(apart)
+            ((MIN_GAP_TURNS - apart.abs()).max(0.0) / 2.0).copysign(apart)
         });
         turn + pushes.sum::<f32>()
     }
@@ -158,23 +159,23 @@ impl Dial {
         let Some((name, turn)) = moved.place() else {
             return;
         };
-        let own_label = self.key.as_ref().filter(|(own, _)| own != name);
-        let own_label = own_label.map(|(own, turn)| {
+        let run_key_label = self.key.as_ref().filter(|(run_key, _)| run_key != name);
+        let run_key_label = run_key_label.map(|(run_key, turn)| {
             let [at, end] = radii.map(|radius| center.at_turn(radius, *turn));
             let paper = Some(Tone::Paper.into());
             let line = pen.outline(Tone::Muted);
             pen.line(at, end, line);
             pen.list.circles([at], pen.unit * 0.3, paper, Some(line));
-            label_beside(at, *turn, pen).line(own.clone(), pen.small(Tone::Muted))
+            label_beside(at, *turn, pen).line(run_key.clone(), pen.small(Tone::Muted))
         });
         let owner = moved.owner();
         let label = self.pin(turn as f32, Some((1.0, owner)), center, radii, pen);
         let mut label = label.line(name.to_owned(), pen.body(Tone::Ink).bold());
-        if radii[0] >= pen.unit * ROOMY_TRACK {
+        if radii[0] >= pen.unit * OWNER_LABEL_MIN_RADIUS {
             label = label.line(format!("on node {owner}"), pen.small(tone(owner)).bold());
         }
         pen.callout(label);
-        if let Some(label) = own_label {
+        if let Some(label) = run_key_label {
             pen.callout(label.optional(true));
         }
     }
@@ -194,12 +195,17 @@ impl Dial {
         if let Some((progress, owner)) = walk {
             // A node that was nudged away from a neighbour may be drawn just before a key that it
             // owns.
-            let place = self.nodes[owner.index()].1;
-            let way = ((place - turn).rem_euclid(1.0) + self.drawn_turn(owner) - place) * progress;
-            if way > 0.0 {
-                let steps = (way * 40.0).ceil() as u8;
-                let corner =
-                    |step| center.at_turn(track, turn + way * f32::from(step) / f32::from(steps));
+            let position = self.nodes[owner.index()].1;
+            let walk_turns =
+                ((position - turn).rem_euclid(1.0) + self.drawn_turn(owner) - position) * progress;
+            if walk_turns > 0.0 {
+                let steps = (walk_turns * 40.0).ceil() as u8;
+                let corner = |step| {
+                    center.at_turn(
+                        track,
+                        turn + walk_turns * f32::from(step) / f32::from(steps),
+                    )
+                };
                 pen.arrow(&(0..=steps).map(corner).collect::<Vec<_>>(), line);
             }
         }
@@ -223,11 +229,11 @@ fn paint_corners(owner: Option<StoreId>, orbit: f32, pen: &mut Pen) {
     let margin = (pen.area.width / 2.0 - orbit - unit * 10.0).max(0.0);
     let row = pen.area.inset(margin, 0.0);
     let row = row.split_bottom(unit * FIELD_HEIGHT).1;
-    let (words, style) = match owner {
+    let (label_text, style) = match owner {
         Some(node) => (format!("Owner: node {node}"), pen.body(tone(node)).bold()),
         None => (DRAG_HINTS[1].to_owned(), pen.small(Tone::Ink)),
     };
-    pen.text(&words, row.at(0.0, 0.5), style);
+    pen.text(&label_text, row.at(0.0, 0.5), style);
     key_field(row.split_right(unit * FIELD_WIDTH).1, pen);
 }
 

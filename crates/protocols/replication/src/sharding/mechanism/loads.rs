@@ -1,4 +1,5 @@
-//! Each node with a bar for its keys, above a grey one for an earlier run.
+//! Draws each node with a bar for its number of keys, above a grey bar for its number in an earlier
+//! run.
 
 use faultline_runtime::text::{counted, grouped};
 use faultline_view::display::{Paint, Point, Rect, Stroke};
@@ -9,9 +10,9 @@ use super::ring::halo;
 use super::{Shards, StoreId, tone};
 
 /// A full bar is at least this multiple of a fair share, so that most rings get the same scale.
-const SCALE: f32 = 2.2;
+const MIN_SCALE_IN_FAIR_SHARES: f32 = 2.2;
 /// The counts of an earlier run are left out if the bars would be shorter than this, in units.
-const BARS_MIN: f32 = 3.5;
+const MIN_BAR_WIDTH: f32 = 3.5;
 /// The most rows that fit inside a phone's ring.
 pub const NODES_MAX: usize = 6;
 
@@ -20,7 +21,7 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let count = shards.loads.len() as f32;
     let keys = || shards.loads.iter().map(|(_, keys)| *keys);
-    let most = keys().max().unwrap_or(0);
+    let max_keys = keys().max().unwrap_or(0);
     let fair = keys().sum::<usize>() as f32 / count;
     let before = |node: StoreId| {
         let name = node.to_string();
@@ -28,17 +29,24 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
         let (_, keys) = earlier.find(|(other, _)| **other == *name)?;
         Some(*keys as usize)
     };
-    let most_before = shards
+    let max_keys_before = shards
         .loads
         .iter()
         .filter_map(|(node, _)| before(*node))
         .max();
-    let full = (fair * SCALE).max(most.max(most_before.unwrap_or(1)).max(1) as f32);
+    let full = (fair * MIN_SCALE_IN_FAIR_SHARES)
+        .max(max_keys.max(max_keys_before.unwrap_or(1)).max(1) as f32);
     let pitch = area.height / count;
     let radius = (pitch * 0.42).min(unit * 1.3).min(area.width * 0.07);
     let style = pen.scaled((area.width / unit / 20.0).clamp(1.0, 1.3), Tone::Ink);
-    let is_narrow = area.width < unit * if most_before.is_some() { 18.0 } else { 12.0 };
-    let words = |keys: usize| {
+    let is_narrow = area.width
+        < unit
+            * if max_keys_before.is_some() {
+                18.0
+            } else {
+                12.0
+            };
+    let label = |keys: usize| {
         if is_narrow {
             grouped(keys as u64)
         } else {
@@ -46,23 +54,27 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
         }
     };
     let quiet = pen.small(Tone::Muted);
-    let was = |keys: usize| format!("was {}", grouped(keys as u64));
+    let earlier_label = |keys: usize| format!("was {}", grouped(keys as u64));
     let bars = area.split_left(radius * 2.6).1;
-    let counts_width = style.bold().width(&words(most)) + unit * 0.5;
-    let was_width = most_before.map(|keys| quiet.width(&was(keys)) + unit * 0.4);
-    let was_width = was_width.filter(|width| bars.width - counts_width - width >= unit * BARS_MIN);
-    let counts_end = area.right() - 2.0 - was_width.unwrap_or(0.0);
-    let bars = bars.split_right(counts_width + was_width.unwrap_or(0.0)).0;
+    let counts_width = style.bold().width(&label(max_keys)) + unit * 0.5;
+    let earlier_label_width =
+        max_keys_before.map(|keys| quiet.width(&earlier_label(keys)) + unit * 0.4);
+    let earlier_label_width = earlier_label_width
+        .filter(|width| bars.width - counts_width - width >= unit * MIN_BAR_WIDTH);
+    let counts_end = area.right() - 2.0 - earlier_label_width.unwrap_or(0.0);
+    let bars = bars
+        .split_right(counts_width + earlier_label_width.unwrap_or(0.0))
+        .0;
 
     // Each row begins with a real cluster node, which can be clicked and shows its faults.
     let mut nodes = Topology::default();
-    let mut places = Vec::new();
+    let mut centers = Vec::new();
     for (index, &(node, keys)) in shards.loads.iter().enumerate() {
         let at = Point::new(area.x + radius, area.y + (index as f32 + 0.5) * pitch);
         halo(node, at, radius, pen);
-        if let Some(own) = cluster.nodes.get(node.node().0 as usize) {
-            nodes.nodes.push(own.clone());
-            places.push(at);
+        if let Some(cluster_node) = cluster.nodes.get(node.node().0 as usize) {
+            nodes.nodes.push(cluster_node.clone());
+            centers.push(at);
         }
         let mut bar = Rect::new(bars.x, at.y - radius * 0.65, bars.width, radius * 1.3);
         if let Some(keys) = before(node) {
@@ -72,23 +84,31 @@ pub fn paint(shards: &Shards, cluster: &Topology, area: Rect, pen: &mut Pen) {
             let thin = Rect::new(bars.x, top, width, radius * 0.35);
             let grey = Some(Paint::new(Tone::Muted, 0.55));
             pen.list.rect(thin, (width / 2.0).min(2.0), grey, None);
-            if was_width.is_some() {
-                pen.text(&was(keys), Point::new(counts_end + unit * 0.4, at.y), quiet);
+            if earlier_label_width.is_some() {
+                pen.text(
+                    &earlier_label(keys),
+                    Point::new(counts_end + unit * 0.4, at.y),
+                    quiet,
+                );
             }
         }
         pen.bar(bar, keys as f32 / full, tone(node));
-        let style = if keys == most { style.bold() } else { style };
-        pen.text(&words(keys), Point::new(counts_end, at.y), style.right());
+        let style = if keys == max_keys {
+            style.bold()
+        } else {
+            style
+        };
+        pen.text(&label(keys), Point::new(counts_end, at.y), style.right());
     }
-    ClusterLayout::at(&nodes, pen, area, &places, radius).paint_unlabelled(&nodes, pen);
+    ClusterLayout::at(&nodes, pen, area, &centers, radius).paint_unlabelled(&nodes, pen);
 
     // With weights, each node's fair share is different.
     if shards.members.iter().all(|(_, weight)| *weight == 1) {
         let [top, bottom] = [0.0, 1.0].map(|down| bars.at(fair / full, down));
         pen.line(top, bottom, Stroke::new(Tone::Ink, 1.5));
-        let words = format!("Fair share: {}", grouped(fair.round() as u64));
+        let label = format!("Fair share: {}", grouped(fair.round() as u64));
         pen.text(
-            &words,
+            &label,
             bottom.moved(0.0, unit * 0.8),
             pen.body(Tone::Ink).centered(),
         );

@@ -47,17 +47,17 @@ impl Locator {
 
     /// The key that the reader selects by typing, dragging or stepping. `from` is the current key's
     /// position on the ring, if there is one.
-    pub fn find(&self, wanted: &KeyMove, from: Option<f64>) -> Option<Key> {
-        match wanted {
+    pub fn find(&self, key_move: &KeyMove, from: Option<f64>) -> Option<Key> {
+        match key_move {
             KeyMove::Named(name) => self.named(name.trim()),
-            KeyMove::To(turn) => self.nearest(|place| {
-                let ahead = (place - f64::from(*turn)).rem_euclid(1.0);
+            KeyMove::To(turn) => self.nearest(|position| {
+                let ahead = (position - f64::from(*turn)).rem_euclid(1.0);
                 ahead.min(1.0 - ahead)
             }),
             KeyMove::By(step) => {
                 let target = from? + f64::from(*step);
                 let direction = f64::from(step.signum());
-                self.nearest(|place| ((place - target) * direction).rem_euclid(1.0))
+                self.nearest(|position| ((position - target) * direction).rem_euclid(1.0))
             }
         }
     }

@@ -14,7 +14,7 @@ use super::{Locator, Message, Sharding, followed, tone};
 
 /// The magnified ring is padded to this many stops with virtual nodes that play no part in the
 /// lookup.
-const STOPS_WANTED: usize = 4;
+const MIN_STOPS: usize = 4;
 
 /// The invitation to drag the key, in a long and a short wording.
 pub const DRAG_HINTS: [&str; 2] = ["Drag the yellow key round the ring", "Drag the yellow key"];
@@ -93,8 +93,8 @@ impl Lookup {
                 && flight.to == placed.owner().node()
         });
         let progress = flight.map_or(1.0, |flight| {
-            let whole = flight.arrives.since(flight.sent).as_secs_f64();
-            (run.now().since(flight.sent).as_secs_f64() / whole).min(1.0) as f32
+            let duration = flight.arrives.since(flight.sent).as_secs_f64();
+            (run.now().since(flight.sent).as_secs_f64() / duration).min(1.0) as f32
         });
         let outcome = match (followed.found, &followed.key) {
             (None, _) if progress < 1.0 => ("The request is on its way", Tone::Muted),
@@ -114,13 +114,13 @@ impl Lookup {
     /// Where a key belongs, without any request for it.
     pub fn of_key(key: &Key, locator: &Locator) -> Self {
         let keys = &locator.keys;
-        let [before, nodes, both] = locator.placements();
+        let [before, nodes, combined] = locator.placements();
         let hash = keys.hash(key);
         let (replicas, scores) = nodes.locate(key, hash);
         let count = nodes.members.len();
         let route = match keys.strategy {
             Some(Strategy::Ring) => Route::Ring(
-                keys.range(both).turn(hash) + 1.0,
+                keys.range(combined).turn(hash) + 1.0,
                 walk(locator, hash, &replicas),
             ),
             Some(Strategy::Modulo) => {
@@ -209,8 +209,8 @@ impl Lookup {
             let replicas = listed(&self.replicas, "and");
             sentences.push(format!("Its replicas are on nodes {replicas}."));
         }
-        let outcome = self.outcome.filter(|(words, _)| !words.is_empty());
-        sentences.extend(outcome.map(|(words, _)| format!("{words}.")));
+        let outcome = self.outcome.filter(|(label, _)| !label.is_empty());
+        sentences.extend(outcome.map(|(label, _)| format!("{label}.")));
         sentences
     }
 
@@ -260,14 +260,19 @@ impl Lookup {
                 Route::Ring(..) => "close-up of the ring",
                 _ => "",
             };
-            let room = row.right() - title.right() - unit;
-            pen.text_within(&[aside, ""], row.at(1.0, 0.5), quiet.right(), room);
+            let available_width = row.right() - title.right() - unit;
+            pen.text_within(
+                &[aside, ""],
+                row.at(1.0, 0.5),
+                quiet.right(),
+                available_width,
+            );
             inner = rest;
         }
         if panel.height >= unit * 11.3 {
             let (rest, row) = inner.split_bottom(unit * 1.5);
-            let (words, tone) = self.outcome.unwrap_or_default();
-            pen.text_within(&[words], row.at(0.0, 0.4), pen.small(tone), row.width);
+            let (label, tone) = self.outcome.unwrap_or_default();
+            pen.text_within(&[label], row.at(0.0, 0.4), pen.small(tone), row.width);
             inner = rest;
         }
         let spare = (inner.height - unit * 8.6).max(0.0);
@@ -306,8 +311,8 @@ impl Lookup {
         let pitch = body.width / stops.len() as f32;
         let lift = (body.height - unit * 3.9).clamp(unit * 1.4, unit * 2.2);
         // A point of the bent band, at a fractional number of stops.
-        let at = |place: f32, above: f32| {
-            let x = body.x + (place + 0.5) * pitch;
+        let at = |position: f32, above: f32| {
+            let x = body.x + (position + 0.5) * pitch;
             let aside = (x - body.center().x) / body.width * 2.0;
             let sag = aside * aside * (body.height - lift - unit * 3.7).clamp(0.0, unit);
             Point::new(x, body.y + unit * 0.6 + lift + sag - above)
@@ -338,10 +343,10 @@ impl Lookup {
         let ahead = Some(line.dashed(Dash::Dotted));
         pen.list.polyline(curve(now, end, lift), false, None, ahead);
         for (index, stop) in stops.iter().enumerate() {
-            let place = index as f32;
+            let position = index as f32;
             let center = at(index as f32, 0.0);
-            if stop.is_replica && now >= place - 0.01 {
-                pen.arrow(&[at(place, lift), at(place, unit * 0.85)], line);
+            if stop.is_replica && now >= position - 0.01 {
+                pen.arrow(&[at(position, lift), at(position, unit * 0.85)], line);
             }
             let tone = if stop.is_removed {
                 Tone::Muted
@@ -390,7 +395,7 @@ impl Lookup {
             _ => (owner.unwrap_or(0), count),
         };
         let [top, middle, base, bottom] = [0.14, 0.38, 0.66, 0.9].map(|y| body.at(0.0, y).y);
-        let (gutter, least) = if columns > 99 { (4.2, 2.2) } else { (3.5, 1.5) };
+        let (gutter, min_pitch) = if columns > 99 { (4.2, 2.2) } else { (3.5, 1.5) };
         if let Route::Modulo(.., before) = &self.route
             && columns > count
         {
@@ -400,7 +405,7 @@ impl Lookup {
             }
             body = body.split_left(unit * gutter).1;
         }
-        let fitting = ((body.width / (unit * least)) as usize).clamp(1, columns);
+        let fitting = ((body.width / (unit * min_pitch)) as usize).clamp(1, columns);
         let first = match &self.route {
             // The hashes that keep their node are at the start of each period, so extend the row
             // into the next period to show them.
@@ -412,7 +417,7 @@ impl Lookup {
         let pitch = body.width / fitting as f32;
         let x = |column: usize| body.x + (column as f32 - first as f32 + 0.5) * pitch;
         let half = (pitch / 2.0).min(unit * 1.7);
-        let lit = Rect::new(
+        let highlight = Rect::new(
             x(chosen) - half,
             body.y + 2.0,
             2.0 * half,
@@ -420,7 +425,7 @@ impl Lookup {
         );
         let glow = Paint::new(Tone::Mark, 0.2 * self.progress);
         let edge = pen.outline(Tone::Mark).faded(self.progress);
-        pen.list.rect(lit, unit * 0.4, Some(glow), Some(edge));
+        pen.list.rect(highlight, unit * 0.4, Some(glow), Some(edge));
         let radius = (pitch * 0.44).min(unit * 0.85);
         for column in first..first + fitting {
             let node = self.members[column % count];
@@ -457,9 +462,13 @@ impl Lookup {
             pen.text("stays", Point::new(body.x - unit * gutter, bottom), quiet);
         }
         if let Route::Jump(buckets) = &self.route {
-            let made = (self.progress * buckets.len() as f32) as usize;
+            let hops_made = (self.progress * buckets.len() as f32) as usize;
             let at = |bucket: usize| Point::new(x(bucket).max(body.x), base - radius - 2.0);
-            for hop in buckets.windows(2).take(made).filter(|hop| hop[1] >= first) {
+            for hop in buckets
+                .windows(2)
+                .take(hops_made)
+                .filter(|hop| hop[1] >= first)
+            {
                 let corner = |step: u8| {
                     let part = f32::from(step) / 6.0;
                     let height = 4.0 * part * (1.0 - part) * (base - radius - top);
@@ -474,24 +483,24 @@ impl Lookup {
 /// The virtual nodes from the one before a key to its last replica and its previous owner.
 fn walk(locator: &Locator, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
     let keys = &locator.keys;
-    let [before, nodes, both] = locator.placements();
-    let points = both.placer.points();
-    let first = both.placer.points_up_to(hash) + points.len() - 1;
+    let [before, nodes, combined] = locator.placements();
+    let points = combined.placer.points();
+    let first = combined.placer.points_up_to(hash) + points.len() - 1;
     let mut stops = Vec::new();
-    let mut wanted = replicas;
+    let mut remaining_replicas = replicas;
     let mut seeks_previous = true;
     for index in first..=first + points.len() {
         let point = &points[index % points.len()];
-        let node = node_of(both, point);
+        let node = node_of(combined, point);
         let is_in = |nodes: &Placement| {
             point.replica < keys.settings.virtual_nodes * u32::from(nodes.weight(node))
         };
-        let is_replica = index > first && is_in(nodes) && wanted.first() == Some(&node);
+        let is_replica = index > first && is_in(nodes) && remaining_replicas.first() == Some(&node);
         let was_owner = index > first && is_in(before) && std::mem::take(&mut seeks_previous);
-        wanted = &wanted[usize::from(is_replica)..];
+        remaining_replicas = &remaining_replicas[usize::from(is_replica)..];
         if is_replica
             || was_owner
-            || stops.len() + wanted.len() < STOPS_WANTED.max(replicas.len() + 2)
+            || stops.len() + remaining_replicas.len() < MIN_STOPS.max(replicas.len() + 2)
         {
             let owner_now = if is_in(nodes) {
                 node
@@ -509,10 +518,10 @@ fn walk(locator: &Locator, hash: Hash, replicas: &[StoreId]) -> Vec<Stop> {
                 was_owner: was_owner && !replicas.contains(&node),
                 is_removed: !is_in(nodes),
                 arc: (owner_now, owner_now != owner_before),
-                turn: keys.range(both).turn(point.hash) + (index / points.len()) as f64,
+                turn: keys.range(combined).turn(point.hash) + (index / points.len()) as f64,
             });
         }
-        if wanted.is_empty() && !seeks_previous && stops.len() >= 3 {
+        if remaining_replicas.is_empty() && !seeks_previous && stops.len() >= 3 {
             break;
         }
     }

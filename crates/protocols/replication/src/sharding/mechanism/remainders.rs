@@ -9,7 +9,7 @@ use super::ring::marker;
 use super::{Locator, StoreId, tone};
 
 /// After this many hashes, the pattern for three and four nodes repeats.
-const HASHES: usize = 12;
+const EXAMPLE_HASHES: usize = 12;
 
 pub struct Remainders {
     /// The members before the last change, if there was one, and then the present ones.
@@ -23,10 +23,10 @@ impl Remainders {
         let [before, after, _] = locator.placements();
         let mut clusters = vec![before.members.clone(), after.members.clone()];
         clusters.dedup();
-        let is_whole = clusters
+        let pattern_fits = clusters
             .iter()
-            .all(|members| HASHES.is_multiple_of(members.len()));
-        is_whole.then_some(Self { clusters })
+            .all(|members| EXAMPLE_HASHES.is_multiple_of(members.len()));
+        pattern_fits.then_some(Self { clusters })
     }
 
     fn has_changed(&self) -> bool {
@@ -39,15 +39,15 @@ impl Remainders {
 
     /// How many of the example hashes change node, e.g. "9 of these 12".
     fn moving(&self) -> String {
-        let count = (0..HASHES).filter(|hash| self.moves(*hash)).count();
-        format!("{count} of these {HASHES}")
+        let count = (0..EXAMPLE_HASHES).filter(|hash| self.moves(*hash)).count();
+        format!("{count} of these {EXAMPLE_HASHES}")
     }
 
     pub fn describe(&self) -> Vec<String> {
         let row = |members: &Vec<StoreId>| {
-            let owners = listed((0..HASHES).map(|hash| owner(members, hash)), "and");
+            let owners = listed((0..EXAMPLE_HASHES).map(|hash| owner(members, hash)), "and");
             let nodes = pluralise(members.len(), "node");
-            let last = HASHES - 1;
+            let last = EXAMPLE_HASHES - 1;
             format!("With {nodes}, the hashes 0 to {last} go to {owners}.")
         };
         let moving = self
@@ -68,10 +68,10 @@ impl Remainders {
             .split_left(if is_narrow { 0.0 } else { table.width * 0.23 })
             .1;
         let drop = if is_narrow { unit * 0.7 } else { 0.0 };
-        let pitch = cells.width / HASHES as f32;
+        let pitch = cells.width / EXAMPLE_HASHES as f32;
         let radius = (pitch * 0.42).min(height * 0.3);
         let x = |hash: usize| cells.x + (hash as f32 + 0.5) * pitch;
-        for hash in 0..HASHES {
+        for hash in 0..EXAMPLE_HASHES {
             if pen.is_marked(&format!("hash {hash}")) {
                 let column = Rect::new(x(hash) - pitch / 2.0, table.y, pitch, table.height);
                 let glow = Paint::new(Tone::Mark, 0.35);
@@ -94,7 +94,7 @@ impl Remainders {
                     strong,
                 );
             }
-            for hash in 0..HASHES {
+            for hash in 0..EXAMPLE_HASHES {
                 let at = Point::new(x(hash), y);
                 match row {
                     Row::Hashes => _ = pen.text(&hash.to_string(), at, number.bold()),
@@ -103,7 +103,7 @@ impl Remainders {
                         let node = owner(members, hash);
                         marker(node, at, radius, tone(node), pen);
                     }
-                    Row::Moves => verdict(self.moves(hash), at, pitch, pen),
+                    Row::Moves => paint_move_status(self.moves(hash), at, pitch, pen),
                 }
             }
         }
@@ -141,7 +141,7 @@ fn owner(members: &[StoreId], hash: usize) -> StoreId {
 }
 
 /// Says whether a hash changes node: in a word if that fits the column, or else with a sign.
-fn verdict(moves: bool, at: Point, width: f32, pen: &mut Pen) {
+fn paint_move_status(moves: bool, at: Point, width: f32, pen: &mut Pen) {
     let (word, badge, tone) = if moves {
         ("moves", Badge::Cross, Tone::Bad)
     } else {

@@ -20,9 +20,9 @@ const DOTS_MAX: usize = 1_000;
 /// Up to this many virtual nodes are drawn as named markers.
 const MARKERS_MAX: usize = 24;
 /// Keys with nearly the same hash pile up inwards, in at most this many rows.
-const ROWS: u32 = 8;
+const MAX_PILE_ROWS: u32 = 8;
 /// This many dots within one degree of the ring count as a crowd, which chance does not explain.
-const CROWD: usize = 50;
+const CROWD_MIN_DOTS: usize = 50;
 /// The label for such a crowd.
 pub const CROWDED: &str = "in one spot";
 
@@ -69,9 +69,9 @@ pub fn owner_after(nodes: &Placement, hash: Hash) -> StoreId {
 impl Ring {
     pub(super) fn new(run: &Scene<Sharding>, locator: &Locator, held: &[KeySet]) -> Self {
         let keys = run.config();
-        let [before, nodes, both] = locator.placements();
-        let points = both.placer.points();
-        let range = keys.range(both);
+        let [before, nodes, combined] = locator.placements();
+        let points = combined.placer.points();
+        let range = keys.range(combined);
         let last = points[points.len() - 1].hash;
         let mut start = last;
         let mut from = range.turn(last) as f32 - 1.0;
@@ -96,8 +96,8 @@ impl Ring {
             let owner = nodes.replicas_of(key)[0];
             let turn = range.turn(keys.hashes[key]) as f32;
             let previous = before.replicas_of(key)[0];
-            let mut likely = [owner, previous].into_iter().chain(StoreId::all());
-            let holder = likely.find(|node| held[node.index()].contains(key));
+            let mut candidates = [owner, previous].into_iter().chain(StoreId::all());
+            let holder = candidates.find(|node| held[node.index()].contains(key));
             let index = arcs.partition_point(|arc: &Arc| arc.to <= turn) % arcs.len();
             arcs[index].keys += 1;
             arcs[index].arrived += u32::from(holder == Some(owner));
@@ -145,7 +145,8 @@ impl Ring {
             degrees[(dot.turn * 360.0) as usize % 360] += 1;
         }
         let (dots, degree) = degrees.into_iter().zip(0u16..).max()?;
-        (dots >= CROWD).then(|| (dots * self.keys_per_dot, (f32::from(degree) + 0.5) / 360.0))
+        (dots >= CROWD_MIN_DOTS)
+            .then(|| (dots * self.keys_per_dot, (f32::from(degree) + 0.5) / 360.0))
     }
 
     /// A node's share of the ring, e.g. "25%".
@@ -188,8 +189,8 @@ impl Ring {
                     unit * 0.4,
                 ));
             } else {
-                let unseen = Stroke::new(Tone::Paper, 1.0).faded(0.0);
-                pen.line(at(hollow + 3.0, step), at(outer, step + 1), unseen);
+                let invisible = Stroke::new(Tone::Paper, 1.0).faded(0.0);
+                pen.line(at(hollow + 3.0, step), at(outer, step + 1), invisible);
             }
         }
         Rect::around(center, hollow - unit * 0.3, hollow - unit * 0.3)
@@ -197,8 +198,8 @@ impl Ring {
 
     /// Draws a marker for each virtual node, shifted clockwise if it would cover the previous one.
     /// Draws none if they would hide half of the ring.
-    fn paint_markers(&self, center: Point, orbit: f32, least: f32, pen: &mut Pen) {
-        let radius = least.max(pen.unit * 0.72);
+    fn paint_markers(&self, center: Point, orbit: f32, min_radius: f32, pen: &mut Pen) {
+        let radius = min_radius.max(pen.unit * 0.72);
         let gap = radius * 2.0 / orbit / core::f32::consts::TAU;
         if self.markers.len() as f32 * gap > 0.5 {
             return;
@@ -227,13 +228,13 @@ impl Ring {
         };
         let mut spans = vec![[const { Vec::new() }; 3]; STORES_MAX.into()];
         for arc in &self.arcs {
-            let [quiet, taken, raised] = &mut spans[arc.owner.index()];
+            let [unchanged, transferred, raised] = &mut spans[arc.owner.index()];
             if arc.owner == arc.before {
-                quiet.push((arc.from, arc.to));
+                unchanged.push((arc.from, arc.to));
                 continue;
             }
             raised.push((arc.from, arc.to));
-            taken.push((arc.from, front(arc)));
+            transferred.push((arc.from, front(arc)));
             spans[arc.before.index()][0].push((front(arc), arc.to));
         }
         let has_changed = spans.iter().any(|[.., raised]| !raised.is_empty());
@@ -263,7 +264,7 @@ impl Ring {
         let pitch = edge * 6.0 / columns as f32;
         let depth = edge * 0.17;
         let step = pitch.min(depth / 4.0);
-        let rows = ROWS.min((depth / step) as u32);
+        let rows = MAX_PILE_ROWS.min((depth / step) as u32);
         let mut piles = vec![0u32; columns];
         // One group for each holder, then the keys that stay and the lost ones.
         let stays = usize::from(STORES_MAX);
@@ -280,8 +281,8 @@ impl Ring {
         let paints: Vec<_> = holders
             .chain([Paint::new(Tone::Muted, 0.35), Tone::Bad.into()])
             .collect();
-        for (places, paint) in groups.into_iter().zip(paints) {
-            pen.list.circles(places, step * 0.42, Some(paint), None);
+        for (centers, paint) in groups.into_iter().zip(paints) {
+            pen.list.circles(centers, step * 0.42, Some(paint), None);
         }
         if let Some((_, turn)) = self.crowd() {
             let at = center.at_turn(edge - depth / 4.0, turn);

@@ -1,4 +1,5 @@
-//! The rule that places the keys and the loads that follow from it, without any traffic.
+//! Draws the rule that places the keys (a ring, sample hashes or a table of remainders) and the
+//! loads that follow from it, without any traffic.
 
 use faultline_runtime::text::counted;
 use faultline_view::display::Rect;
@@ -10,7 +11,7 @@ use super::samples::Samples;
 use super::{Shards, loads};
 
 /// From this width, in units, the bars stand beside the rule.
-const WIDE: f32 = 34.0;
+const WIDE_MIN_WIDTH: f32 = 34.0;
 
 /// Draws the rule and the loads. Returns false, having drawn nothing, if this cluster has no such
 /// picture.
@@ -29,7 +30,7 @@ fn with_ring(shards: &Shards, ring: &Ring, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let area = pen.area;
     let [amount, qualifier] = caption(shards, ring);
-    let is_wide = area.width >= WIDE * unit;
+    let is_wide = area.width >= WIDE_MIN_WIDTH * unit;
     let (circle, beside) = columns(area.height.min(area.width * 0.52), pen);
     let hollow = ring.paint(
         if is_wide { circle } else { area },
@@ -74,7 +75,7 @@ fn caption(shards: &Shards, ring: &Ring) -> [String; 2] {
 fn with_samples(shards: &Shards, samples: &Samples, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let area = pen.area;
-    let (table, bars) = if area.width >= WIDE * unit {
+    let (table, bars) = if area.width >= WIDE_MIN_WIDTH * unit {
         let (table, bars) = columns((area.width * 0.44).min(unit * 20.0), pen);
         (Rect::new(table.x, bars.y, table.width, bars.height), bars)
     } else {

@@ -10,13 +10,13 @@ use super::ring::{Ring, halo};
 use super::{LOOKUP, OVERVIEW, RULE, Shards, StoreId, TRAFFIC, VIRTUAL_NODES, WEIGHTS, rule, tone};
 
 /// The heights of the parts, in units.
-const TEXT_ROW: f32 = 1.5;
-const KEY_ROW: f32 = FIELD_HEIGHT + 0.4;
-const WEIGHT_ROW: f32 = 4.6;
-const LOW_PANEL: f32 = 7.8;
-const HIGH_PANEL: f32 = 12.4;
+const TEXT_ROW_HEIGHT: f32 = 1.5;
+const KEY_ROW_HEIGHT: f32 = FIELD_HEIGHT + 0.4;
+const WEIGHT_ROW_HEIGHT: f32 = 4.6;
+const MIN_PANEL_HEIGHT: f32 = 7.8;
+const MAX_PANEL_HEIGHT: f32 = 12.4;
 /// A smaller ring than this, in units, has the cluster beside it if the canvas is wide enough.
-const ROOMY_RING: f32 = 22.0;
+const CLUSTER_INSIDE_MIN_RING_SIZE: f32 = 22.0;
 
 pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     if pen.shows(RULE) && !pen.shows(TRAFFIC) && rule::paint(shards, cluster, pen) {
@@ -30,9 +30,9 @@ pub fn paint(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     } else if !pen.shows(OVERVIEW) {
         cluster_alone(shards, cluster, pen);
     } else if pen.area.width < 32.0 * pen.unit {
-        upright(shards, cluster, pen);
+        paint_portrait(shards, cluster, pen);
     } else {
-        wide(shards, cluster, pen);
+        paint_landscape(shards, cluster, pen);
     }
 }
 
@@ -41,10 +41,10 @@ fn cluster_alone(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let margin = (pen.area.width - unit * 48.0).max(0.0) / 2.0;
     let (top, area) = pen.area.inset(margin, 0.0).split_top(unit * 2.0);
-    let whole = format!("{}. {}", shards.title, shards.progress);
+    let full_text = format!("{}. {}", shards.title, shards.progress);
     let style = pen.scaled(1.15, Tone::Ink).bold().centered();
     pen.text_within(
-        &[whole.trim_end(), &shards.progress],
+        &[full_text.trim_end(), &shards.progress],
         top.at(0.5, 0.4),
         style,
         top.width,
@@ -65,11 +65,11 @@ fn has_room_for_labels(cluster: &Topology, area: Rect, unit: f32) -> bool {
 }
 
 /// On a phone the lookup lies beneath the ring, and the heading and the notes stand beside it.
-fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+fn paint_portrait(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let mut area = pen.area;
     if pen.shows(LOOKUP) {
-        let (rest, panel) = area.split_bottom(unit * LOW_PANEL);
+        let (rest, panel) = area.split_bottom(unit * MIN_PANEL_HEIGHT);
         shards.lookup().paint(panel, pen);
         area = rest.split_bottom(unit * 0.2).0;
     }
@@ -82,14 +82,14 @@ fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     };
     if offers_key(shards, pen) {
         let (rest, field) = notes.split_bottom(unit * FIELD_HEIGHT);
-        let (rest, row) = rest.split_bottom(unit * TEXT_ROW);
+        let (rest, row) = rest.split_bottom(unit * TEXT_ROW_HEIGHT);
         let style = pen.small(Tone::Muted);
         pen.text_within(&DRAG_HINTS, row.at(0.0, 0.5), style, row.width);
         key_field(field, pen);
         notes = rest;
     }
     if has_points {
-        let (rest, row) = notes.split_bottom(unit * TEXT_ROW);
+        let (rest, row) = notes.split_bottom(unit * TEXT_ROW_HEIGHT);
         points(shards, row, pen);
         notes = rest;
     }
@@ -104,16 +104,17 @@ fn upright(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
 }
 
 /// From left to right: the ring, the cluster unless it is inside the ring, and a column of details.
-fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
+fn paint_landscape(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let unit = pen.unit;
     let area = pen.area;
     let has_details = pen.shows(LOOKUP) || shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
     let side = area.height.min(area.width - 18.0 * unit);
     let ring_width = shards.ring.as_ref().map_or(0.0, |_| side);
     let free = area.width - ring_width;
-    let is_apart =
-        shards.ring.is_none() || !has_details || side < ROOMY_RING * unit && free >= 33.0 * unit;
-    let (cluster_width, details_width) = match (is_apart, has_details) {
+    let is_cluster_separate = shards.ring.is_none()
+        || !has_details
+        || side < CLUSTER_INSIDE_MIN_RING_SIZE * unit && free >= 33.0 * unit;
+    let (cluster_width, details_width) = match (is_cluster_separate, has_details) {
         (true, true) => (free * 0.45, free * 0.55),
         (true, false) => (free, 0.0),
         (false, _) => (0.0, free),
@@ -127,17 +128,17 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
     let hollow =
         (shards.ring.as_ref()).map(|ring| ring.paint(ring_area, shards.lookup(), cluster, pen));
     // The column is centred if its parts leave room.
-    let wanted = match shards.ring {
+    let preferred_height = match shards.ring {
         Some(_) => {
-            let weights = f32::from(pen.shows(WEIGHTS)) * (WEIGHT_ROW + 0.4);
-            rows_height(shards, pen) + weights + HIGH_PANEL + 4.0
+            let weights = f32::from(pen.shows(WEIGHTS)) * (WEIGHT_ROW_HEIGHT + 0.4);
+            rows_height(shards, pen) + weights + MAX_PANEL_HEIGHT + 4.0
         }
-        None => HIGH_PANEL + 4.0,
+        None => MAX_PANEL_HEIGHT + 4.0,
     };
-    let spare = (area.height - wanted * unit).max(0.0);
+    let spare = (area.height - preferred_height * unit).max(0.0);
     let mut column = details.split_left(unit * 1.4).1.inset(0.0, spare / 2.0);
     match hollow {
-        Some(hollow) if is_apart => {
+        Some(hollow) if is_cluster_separate => {
             let half = (hollow.width * 0.44).min(unit * 7.5);
             heading(
                 shards,
@@ -153,8 +154,8 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
                 &mut cluster_area
             };
             let lines = if from.width < 19.0 * unit { 4.8 } else { 3.8 };
-            let is_low = area.height < 20.0 * unit && shards.ring.is_some();
-            let (top, rest) = from.split_top(unit * if is_low { 1.6 } else { lines });
+            let is_short = area.height < 20.0 * unit && shards.ring.is_some();
+            let (top, rest) = from.split_top(unit * if is_short { 1.6 } else { lines });
             heading(shards, top, Alignment::Left, pen);
             *from = rest;
         }
@@ -163,7 +164,7 @@ fn wide(shards: &Shards, cluster: &Topology, pen: &mut Pen) {
         paint_details(shards, column, pen);
     }
     match hollow {
-        Some(hollow) if !is_apart => compact_cluster(cluster, hollow, pen),
+        Some(hollow) if !is_cluster_separate => compact_cluster(cluster, hollow, pen),
         _ => cluster_beside(cluster, cluster_area, pen),
     }
 }
@@ -172,18 +173,18 @@ fn paint_details(shards: &Shards, mut column: Rect, pen: &mut Pen) {
     let unit = pen.unit;
     let ring = shards.ring.as_deref();
     let rows = unit * rows_height(shards, pen);
-    let fits_weights = column.height - rows >= unit * (LOW_PANEL + WEIGHT_ROW)
+    let fits_weights = column.height - rows >= unit * (MIN_PANEL_HEIGHT + WEIGHT_ROW_HEIGHT)
         && column.width >= unit * 3.2 * shards.members.len() as f32;
     let weighted = ring.filter(|_| fits_weights && pen.shows(WEIGHTS));
-    let weights_height = weighted.map_or(0.0, |_| unit * (WEIGHT_ROW + 0.4));
+    let weights_height = weighted.map_or(0.0, |_| unit * (WEIGHT_ROW_HEIGHT + 0.4));
     if pen.shows(LOOKUP) {
         let free = column.height - rows - weights_height;
-        let (panel, rest) = column.split_top(free.min(unit * HIGH_PANEL));
+        let (panel, rest) = column.split_top(free.min(unit * MAX_PANEL_HEIGHT));
         shards.lookup().paint(panel, pen);
         column = rest;
     }
     if offers_key(shards, pen) {
-        let (row, rest) = column.split_top(unit * KEY_ROW);
+        let (row, rest) = column.split_top(unit * KEY_ROW_HEIGHT);
         let (hint, field) = row.split_top(unit * 0.4).1.split_right(unit * FIELD_WIDTH);
         let at = hint.at(0.0, 0.5);
         let style = pen.small(Tone::Muted);
@@ -193,7 +194,7 @@ fn paint_details(shards: &Shards, mut column: Rect, pen: &mut Pen) {
         column = rest;
     }
     if ring.is_some() && pen.shows(VIRTUAL_NODES) {
-        let (row, rest) = column.split_top(unit * TEXT_ROW);
+        let (row, rest) = column.split_top(unit * TEXT_ROW_HEIGHT);
         points(shards, row, pen);
         column = rest;
     }
@@ -263,7 +264,7 @@ fn offers_key(shards: &Shards, pen: &Pen) -> bool {
 /// The height of the rows beneath the lookup, apart from the weights, in units.
 fn rows_height(shards: &Shards, pen: &Pen) -> f32 {
     let has_points = shards.ring.is_some() && pen.shows(VIRTUAL_NODES);
-    f32::from(offers_key(shards, pen)) * KEY_ROW + f32::from(has_points) * TEXT_ROW
+    f32::from(offers_key(shards, pen)) * KEY_ROW_HEIGHT + f32::from(has_points) * TEXT_ROW_HEIGHT
 }
 
 /// Says how many virtual nodes each node has.
@@ -318,17 +319,17 @@ fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
     let radius = radius.max(unit * 1.6 * f32::from(has_thousands));
     let radius = radius.min(half * 2.0 / (count as f32 + 2.0));
     let (across, down) = (area.width / 2.0 - radius, area.height / 2.0 - radius);
-    let place = |index| {
+    let center_of = |index| {
         let on_circle = Point::default().at_turn(1.0, index as f32 / count as f32);
         (area.center()).moved(
             on_circle.x * across.min(down * 1.8),
             on_circle.y * down.min(across * 1.3),
         )
     };
-    let places: Vec<Point> = (0..count).map(place).collect();
-    let mut bare = cluster.clone();
+    let centers: Vec<Point> = (0..count).map(center_of).collect();
+    let mut unlabelled = cluster.clone();
     let mut loads = Vec::new();
-    for (node, at) in bare.nodes.iter_mut().zip(&places) {
+    for (node, at) in unlabelled.nodes.iter_mut().zip(&centers) {
         let state = std::mem::take(&mut node.state);
         let load = match &*state {
             "removed" => "out".to_owned(),
@@ -342,12 +343,12 @@ fn compact_cluster(cluster: &Topology, area: Rect, pen: &mut Pen) {
             node.label = Label::default();
         }
     }
-    let mut layout = ClusterLayout::at(&bare, pen, area, &places, radius);
+    let mut layout = ClusterLayout::at(&unlabelled, pen, area, &centers, radius);
     for spot in &mut layout.spots {
         let is_high = spot.center.y < area.center().y;
         spot.side = if is_high { Side::Below } else { Side::Above };
     }
-    layout.paint(&bare, pen);
+    layout.paint(&unlabelled, pen);
     for (name, load, at, style) in loads {
         let strong = pen
             .scaled(radius / unit * 0.62, Tone::Ink)

@@ -14,7 +14,7 @@ use super::{LOOKUP, OVERVIEW, RULE, TRAFFIC};
 use crate::sharding::hashing::Hash;
 use crate::sharding::{INFO, Sharding};
 
-fn expect(lab: &Lab, sentences: &[&str]) {
+fn expect_described(lab: &Lab, sentences: &[&str]) {
     let description = lab
         .view()
         .mechanism
@@ -32,7 +32,7 @@ fn expect(lab: &Lab, sentences: &[&str]) {
 #[test]
 fn a_new_node_takes_over_arcs_and_their_keys() {
     let mut lab = play::<Sharding>("", "500ms lookup key_228", "3s", 42);
-    expect(
+    expect_described(
         &lab,
         &[
             "Node D joins. It takes over the raised arcs. 246 keys moved.",
@@ -41,8 +41,8 @@ fn a_new_node_takes_over_arcs_and_their_keys() {
         ],
     );
     let nodes = lab.view().cluster.nodes;
-    let number = |words: &str| {
-        words
+    let number = |phrase: &str| {
+        phrase
             .split_whitespace()
             .find_map(|word| word.parse::<i32>().ok())
     };
@@ -53,7 +53,7 @@ fn a_new_node_takes_over_arcs_and_their_keys() {
     assert_eq!(gains, [-57, -79, -110, 246]);
 
     seek(&mut lab, "1100ms");
-    expect(&lab, &["still to move"]);
+    expect_described(&lab, &["still to move"]);
     let messages = lab.view().cluster.messages;
     let mut transfers = messages
         .iter()
@@ -62,7 +62,7 @@ fn a_new_node_takes_over_arcs_and_their_keys() {
     assert!(transfers.peek().is_some() && transfers.all(|message| message.to == 4));
 
     seek(&mut lab, "501ms");
-    expect(&lab, &["walks clockwise to node C", "on its way"]);
+    expect_described(&lab, &["walks clockwise to node C", "on its way"]);
     assert_eq!(
         lab.pace().map(|pace| pace.interest),
         Some(Interest::Notable)
@@ -77,13 +77,13 @@ fn every_strategy_explains_the_owner_that_the_client_asks() {
         ("rendezvous", "scores highest on node"),
         ("jump", "jumps until it lands on node"),
     ] {
-        let set = format!("strategy={strategy} lookups_per_s=0 keys=50");
-        let view = play::<Sharding>(&set, "3s lookup user_123", "3001ms", 1).view();
-        let asked = &view.cluster.nodes[view.cluster.messages[0].to as usize].name;
+        let params = format!("strategy={strategy} lookups_per_s=0 keys=50");
+        let view = play::<Sharding>(&params, "3s lookup user_123", "3001ms", 1).view();
+        let requested = &view.cluster.nodes[view.cluster.messages[0].to as usize].name;
         let description = view.mechanism.describe().join(" ");
         assert!(description.contains(reason), "{description}");
         assert!(
-            description.contains(&format!("Its owner is node {asked}")),
+            description.contains(&format!("Its owner is node {requested}")),
             "{description}"
         );
     }
@@ -91,16 +91,16 @@ fn every_strategy_explains_the_owner_that_the_client_asks() {
 
 #[test]
 fn a_key_is_asked_of_the_replicas_that_are_shown() {
-    let set = "nodes=5 replicas=3 change=none lookups_per_s=0 keys=50";
-    let lab = play::<Sharding>(set, "1s weight B 2; 3s lookup key_7", "3001ms", 1);
+    let params = "nodes=5 replicas=3 change=none lookups_per_s=0 keys=50";
+    let lab = play::<Sharding>(params, "1s weight B 2; 3s lookup key_7", "3001ms", 1);
     let cluster = lab.view().cluster;
     let mut messages = cluster.messages.clone();
     messages.sort_by_key(|message| message.number);
-    let asked = messages
+    let requested = messages
         .iter()
         .map(|message| &cluster.nodes[message.to as usize].name);
-    let replicas = format!("replicas are on nodes {}.", listed(asked, "and"));
-    expect(
+    let replicas = format!("replicas are on nodes {}.", listed(requested, "and"));
+    expect_described(
         &lab,
         &[&replicas, "Node B gets weight 2", "for node B with 200"],
     );
@@ -123,19 +123,20 @@ fn every_scenario_and_strategy_is_legible() {
         "nodes=9 replicas=4 change=remove keys=200",
         "nodes=25 virtual_nodes=80 keys=200",
     ];
-    let others = others.map(|set| play::<Sharding>(set, "3s crash A", "0s", 1));
+    let others = others.map(|params| play::<Sharding>(params, "3s crash A", "0s", 1));
     let mut list = DisplayList::new();
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for mut lab in scenarios.chain(others) {
         for at in ["0s", "505ms", "1410ms", "2506ms", "4500ms"] {
             seek(&mut lab, at);
             let view = lab.view();
             for (width, height) in [(358, 340), (495, 239), (703, 239), (740, 390), (1640, 660)] {
                 let size = Size::new(width as f32, height as f32);
-                for focus in [Focus::default(), on_the_page(&[])] {
+                for focus in [Focus::default(), interactive_focus(&[])] {
                     mechanism::paint(&view, size, &focus, &mut list);
                     let found = legibility::faults(&list, size).into_iter();
-                    faults.extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
+                    problems
+                        .extend(found.map(|fault| format!("{width}: {fault}: {}", replay(&lab))));
                 }
             }
         }
@@ -145,17 +146,17 @@ fn every_scenario_and_strategy_is_legible() {
                 .all(|command| command.refused.is_none())
         );
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
 #[test]
 fn a_located_key_has_a_place_but_no_owner_until_it_is_looked_up() {
-    let set = "virtual_nodes=1 change=none lookups_per_s=0";
-    let mut lab = play::<Sharding>(set, "1s locate key_7; 2s lookup key_7", "1500ms", 1);
-    expect(&lab, &["node B is at 67 degrees", "key_7 is at 22"]);
+    let params = "virtual_nodes=1 change=none lookups_per_s=0";
+    let mut lab = play::<Sharding>(params, "1s locate key_7; 2s lookup key_7", "1500ms", 1);
+    expect_described(&lab, &["node B is at 67 degrees", "key_7 is at 22"]);
     assert!(!lab.view().mechanism.describe().concat().contains("owner"));
     seek(&mut lab, "3s");
-    expect(&lab, &["key_7 walks clockwise to node B"]);
+    expect_described(&lab, &["key_7 walks clockwise to node B"]);
 }
 
 #[test]
@@ -180,17 +181,17 @@ fn a_node_inside_a_small_ring_shows_a_count_of_four_digits() {
 
 #[test]
 fn a_key_is_not_called_lost_while_it_travels() {
-    let set = "keys=3 lookups_per_s=0 transfer=unacknowledged transfer_gap=30ms";
-    let mut lab = play::<Sharding>(set, "1045ms crash D", "1044ms", 42);
-    expect(&lab, &["1 key sent but not received."]);
+    let params = "keys=3 lookups_per_s=0 transfer=unacknowledged transfer_gap=30ms";
+    let mut lab = play::<Sharding>(params, "1045ms crash D", "1044ms", 42);
+    expect_described(&lab, &["1 key sent but not received."]);
     seek(&mut lab, "2s");
-    expect(&lab, &["Keys lost: 1."]);
+    expect_described(&lab, &["Keys lost: 1."]);
 }
 
 const PHONE: (f32, f32) = (358.0, 340.0);
 
 /// The focus of a page on which the reader can handle the picture.
-fn on_the_page(hidden: &[&str]) -> Focus {
+fn interactive_focus(hidden: &[&str]) -> Focus {
     Focus {
         hidden: hidden.iter().map(|part| (*part).to_owned()).collect(),
         hint: "Click a node.",
@@ -206,28 +207,31 @@ fn painted(lab: &Lab, hidden: &[&str], size: (f32, f32)) -> DisplayList {
 fn painted_view(view: &View, hidden: &[&str], (width, height): (f32, f32)) -> DisplayList {
     let mut list = DisplayList::new();
     let size = Size::new(width, height);
-    mechanism::paint(view, size, &on_the_page(hidden), &mut list);
-    let faults = legibility::faults(&list, size);
+    mechanism::paint(view, size, &interactive_focus(hidden), &mut list);
+    let problems = legibility::faults(&list, size);
     let description = view.mechanism.describe();
-    assert!(faults.is_empty(), "{width}: {faults:?}: {description:?}");
+    assert!(
+        problems.is_empty(),
+        "{width}: {problems:?}: {description:?}"
+    );
     list
 }
 
 #[test]
 fn without_traffic_the_stage_shows_only_the_rule_and_its_outcome() {
-    for (set, wanted) in [
+    for (params, expected) in [
         ("virtual_nodes=1", ["1 point", "527 keys"]),
         ("virtual_nodes=3", ["3 points", "496 keys"]),
         ("virtual_nodes=100", ["100 points", "281 keys"]),
         ("strategy=modulo", ["Now (mod 4)", "9 of these 12"]),
         ("strategy=modulo hash=sha-256", ["key_500", "230 keys"]),
     ] {
-        let lab = play::<Sharding>(set, "", "5s", 1);
+        let lab = play::<Sharding>(params, "", "5s", 1);
         for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
             let list = painted(&lab, &[TRAFFIC, LOOKUP], size);
             let labels = list.texts();
             assert!(
-                wanted.iter().all(|label| labels.contains(label)),
+                expected.iter().all(|label| labels.contains(label)),
                 "{labels:?}"
             );
             assert!(!labels.contains(&"Client"), "{labels:?}");
@@ -264,7 +268,7 @@ fn neighbours_on_the_dial_leave_room_for_a_key() {
 fn the_results_count_what_stayed_and_follow_only_a_key_looked_up_since() {
     for (lookup, is_followed) in [("500ms lookup key_7", false), ("4s lookup key_7", true)] {
         let view = play::<Sharding>("strategy=modulo", lookup, "5s", 1).view();
-        let says = |words| faultline_view::picture::says(&view, words);
+        let says = |phrase| faultline_view::picture::says(&view, phrase);
         assert!(says("74.6%") && says("746 moved") && says("254\u{a0}stayed"));
         assert_eq!(says("key_7"), is_followed);
     }
@@ -285,29 +289,35 @@ fn the_table_of_remainders_is_left_out_where_it_would_understate_the_moves() {
 
 #[test]
 fn a_verdicts_picture_is_in_both_views() {
-    for (set, words) in [
+    for (params, phrase) in [
         ("hash=crc32 picture=avalanche", "100%"),
         ("hash=murmur3 picture=avalanche", "0%"),
         ("hash=djb2 picture=collisions", "1,000"),
     ] {
-        let lab = play::<Sharding>(set, "", "1s", 1);
-        assert!(faultline_view::picture::says(&lab.view(), words), "{set}");
+        let lab = play::<Sharding>(params, "", "1s", 1);
+        assert!(
+            faultline_view::picture::says(&lab.view(), phrase),
+            "{params}"
+        );
         for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
-            assert!(painted(&lab, &[], size).texts().contains(&words), "{set}");
+            assert!(
+                painted(&lab, &[], size).texts().contains(&phrase),
+                "{params}"
+            );
         }
     }
 }
 
 /// The run of the lesson's step about one key, and the parts that it has yet to reveal.
 fn one_key() -> (Lab, [&'static str; 5]) {
-    let set = "virtual_nodes=1 change=none lookups_per_s=0 keys=100";
-    let lab = play::<Sharding>(set, "100ms lookup key_10", "200ms", 42);
+    let params = "virtual_nodes=1 change=none lookups_per_s=0 keys=100";
+    let lab = play::<Sharding>(params, "100ms lookup key_10", "200ms", 42);
     (lab, [super::OWNERS, RULE, TRAFFIC, OVERVIEW, LOOKUP])
 }
 
 /// The view after a move of its key, and that key's name.
-fn moved(view: &View, wanted: &KeyMove) -> (View, String) {
-    let name = view.mechanism.find_key(wanted).unwrap().name;
+fn moved(view: &View, key_move: &KeyMove) -> (View, String) {
+    let name = view.mechanism.find_key(key_move).unwrap().name;
     let mechanism = view.mechanism.with_key(&name).unwrap();
     (
         View {
@@ -324,14 +334,15 @@ fn a_dragged_key_snaps_to_the_nearest_real_hash_and_its_owner_follows() {
     let view = lab.view();
     let before = painted_view(&view, &hidden, PHONE);
     assert!(before.texts().contains(&"Drag the yellow key"));
-    let place = |name: &str| Hash::of(name).turn();
+    let turn_of = |name: &str| Hash::of(name).turn();
     for step in 0..24u8 {
         let turn = f32::from(step) / 24.0;
         let (view, key) = moved(&view, &KeyMove::To(turn));
-        let distance = |name: &str| 0.5 - ((place(name) - f64::from(turn)).abs() - 0.5).abs();
+        let distance = |name: &str| 0.5 - ((turn_of(name) - f64::from(turn)).abs() - 0.5).abs();
         assert!((0..100).all(|other| distance(&format!("key_{other}")) >= distance(&key)));
 
-        let ahead = |node: &&str| (place(&format!("Node {node}-0")) - place(&key)).rem_euclid(1.0);
+        let ahead =
+            |node: &&str| (turn_of(&format!("Node {node}-0")) - turn_of(&key)).rem_euclid(1.0);
         let nodes = ["A", "B", "C"].into_iter();
         let owner = nodes.min_by(|a, b| ahead(a).total_cmp(&ahead(b))).unwrap();
         for size in [PHONE, (590.0, 270.0), (1278.0, 390.0)] {
@@ -342,11 +353,11 @@ fn a_dragged_key_snaps_to_the_nearest_real_hash_and_its_owner_follows() {
                 "{labels:?}"
             );
             assert!(labels.contains(&&*key), "{labels:?}");
-            let drawn = list.find(TargetKind::Key, RING_KEY).unwrap().bounds.rect();
-            let drawn = drawn.center();
+            let drawn_at = list.find(TargetKind::Key, RING_KEY).unwrap().bounds.rect();
+            let drawn_at = drawn_at.center();
             let center = list.pivot().unwrap();
-            let real = center.at_turn(center.distance(drawn), place(&key) as f32);
-            assert!(drawn.distance(real) < 0.5, "{key} is not at its hash");
+            let real = center.at_turn(center.distance(drawn_at), turn_of(&key) as f32);
+            assert!(drawn_at.distance(real) < 0.5, "{key} is not at its hash");
         }
     }
     let (view, _) = moved(&view, &KeyMove::To(0.4));
@@ -372,15 +383,15 @@ fn arrow_keys_pass_every_key_in_the_order_of_the_ring() {
 #[test]
 fn a_typed_key_goes_where_the_client_would_look_it_up() {
     for strategy in ["ring", "modulo", "rendezvous", "jump"] {
-        let set = format!("strategy={strategy} lookups_per_s=0 keys=50");
-        let mut lab = play::<Sharding>(&set, "4s lookup my cat", "3s", 1);
+        let params = format!("strategy={strategy} lookups_per_s=0 keys=50");
+        let mut lab = play::<Sharding>(&params, "4s lookup my cat", "3s", 1);
         let mechanism = lab.view().mechanism;
         let find = |name: &str| mechanism.find_key(&KeyMove::Named(name.into()));
         assert_eq!((find(" "), find(&"x".repeat(65))), (None, None));
         seek(&mut lab, "4001ms");
         let cluster = lab.view().cluster;
-        let asked = &cluster.nodes[cluster.messages[0].to as usize].name;
-        let summary = format!("The key my cat belongs to node {asked}.");
+        let requested = &cluster.nodes[cluster.messages[0].to as usize].name;
+        let summary = format!("The key my cat belongs to node {requested}.");
         assert_eq!(find(" my cat ").unwrap().summary, summary);
     }
 }
@@ -402,8 +413,8 @@ fn a_goal_offers_no_other_key() {
 #[test]
 fn the_bars_say_what_each_node_held_in_an_earlier_run() {
     let view = |points: u32| {
-        let set = format!("nodes=4 change=none lookups_per_s=0 virtual_nodes={points}");
-        play::<Sharding>(&set, "", "100ms", 42).view()
+        let params = format!("nodes=4 change=none lookups_per_s=0 virtual_nodes={points}");
+        play::<Sharding>(&params, "", "100ms", 42).view()
     };
     let mut after = view(10);
     let before = view(3).mechanism.readings();

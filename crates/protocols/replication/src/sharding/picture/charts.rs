@@ -9,20 +9,20 @@ use faultline_view::picture::{Block, Picture, chart, column, either, figure, wit
 use super::super::hashing::Strategy;
 use super::super::placement::{EQUAL_WEIGHTS, StoreId};
 use super::super::totals::{Move, Totals};
-use super::{MOVED, Moment, STAYED, tone};
+use super::{MOVED_TONE, STAYED_TONE, ViewData, tone};
 
-const LOAD: &str = "Keys on each node";
+const LOAD_TITLE: &str = "Keys on each node";
 /// Piles lower than this, in multiples of the font size, drop their heading to make room.
-const HEADED_MIN: f32 = 9.0;
+const HEADING_MIN_HEIGHT: f32 = 9.0;
 /// The most characters that the nodes' names and counts may take beneath a phone's bars.
 const COUNTS_CHARS_MAX: usize = 30;
 
-impl Moment<'_> {
+impl ViewData<'_> {
     /// The headline and the picture of the totals: what each strategy moves, above the load.
     pub(super) fn totals(&self) -> (Block, Picture) {
         let totals = Totals::of(self.run);
         let mean = self.mean_load();
-        let axis = Axis::new(LOAD, "× average");
+        let axis = Axis::new(LOAD_TITLE, "× average");
         let loads = self.with_counts(|nodes| {
             let bars = self.bars(|node| (self.load(node) as f64 / mean, tone(node)));
             let plot = Chart::new(nodes, axis.clone()).bars(bars);
@@ -38,7 +38,7 @@ impl Moment<'_> {
         );
         let is_uneven = self.run.system.imbalance().is_some();
         let headline = figure(format!("{:.1}%", last_move.percent))
-            .tone(MOVED)
+            .tone(MOVED_TONE)
             .and(format!("of the {} moved\n", totals.noun()))
             .and(balance)
             .tone(if is_uneven { Tone::Bad } else { Tone::Muted });
@@ -50,7 +50,7 @@ impl Moment<'_> {
     /// Each node's keys against an equal share.
     pub(super) fn loads(&self) -> Block {
         self.with_counts(|nodes| {
-            Chart::new(nodes, Axis::new(LOAD, "").whole())
+            Chart::new(nodes, Axis::new(LOAD_TITLE, "").whole())
                 .bars(self.bars(|node| (self.load(node) as f64, tone(node))))
                 .level(self.mean_label(), self.mean_load())
         })
@@ -58,23 +58,26 @@ impl Moment<'_> {
 
     /// Each node's keys as a stacked bar, with those that moved there on top.
     pub(super) fn piles(&self) -> Block {
-        let loads = self.shown.iter().map(|node| self.load(*node));
-        let most = loads.max().unwrap_or(0).max(1) as f64;
+        let loads = self.shown_nodes.iter().map(|node| self.load(*node));
+        let max_load = loads.max().unwrap_or(0).max(1) as f64;
         let stayed = |(index, node): (usize, &StoreId)| {
-            Bar::category(index, self.stayed(*node) as f64, STAYED)
+            Bar::category(index, self.stayed(*node) as f64, STAYED_TONE)
         };
         let plot = |heading| {
-            let keys = Axis::new(heading, "").whole().between(0.0, most);
+            let keys = Axis::new(heading, "").whole().between(0.0, max_load);
             let plot = Chart::new(self.node_axis(""), keys)
-                .bars(self.bars(|node| (self.load(node) as f64, MOVED)));
-            chart(plot.bars(self.shown.iter().enumerate().map(stayed)))
+                .bars(self.bars(|node| (self.load(node) as f64, MOVED_TONE)));
+            chart(plot.bars(self.shown_nodes.iter().enumerate().map(stayed)))
         };
         let descriptions = self
-            .shown
+            .shown_nodes
             .iter()
             .map(|node| self.describe_keys(*node) + ".");
-        either([with_least_height(plot(LOAD), HEADED_MIN), plot("")])
-            .says(descriptions.collect::<Vec<_>>().join(" "))
+        either([
+            with_least_height(plot(LOAD_TITLE), HEADING_MIN_HEIGHT),
+            plot(""),
+        ])
+        .says(descriptions.collect::<Vec<_>>().join(" "))
     }
 
     fn mean_load(&self) -> f64 {
@@ -100,18 +103,21 @@ impl Moment<'_> {
             };
             Bar::category(index, height, tone).label(label)
         };
-        self.shown.iter().enumerate().map(bar).collect()
+        self.shown_nodes.iter().enumerate().map(bar).collect()
     }
 
     fn node_axis(&self, label: &str) -> Axis {
-        Axis::categories(label, self.shown.iter().map(StoreId::to_string).collect())
+        Axis::categories(
+            label,
+            self.shown_nodes.iter().map(StoreId::to_string).collect(),
+        )
     }
 
     /// A chart with a bar for each node. The key counts go beneath the bars if they fit, because
     /// above evenly loaded bars the fair share's line would run through them.
     fn with_counts(&self, plot: impl Fn(Axis) -> Chart) -> Block {
         let name = |node: &StoreId| format!("{node}: {}", grouped(self.load(*node)));
-        let names: Vec<String> = self.shown.iter().map(name).collect();
+        let names: Vec<String> = self.shown_nodes.iter().map(name).collect();
         let widest = names.iter().map(String::len).max().unwrap_or(0);
         let plain = plot(self.node_axis("Node"));
         if widest * names.len() > COUNTS_CHARS_MAX {
@@ -128,11 +134,14 @@ fn moves_by_strategy(totals: &Totals, last_move: &Move) -> Chart {
         .map(|other| (Some(other.strategy), other.percent, Tone::Ink))
         .collect();
     // The ring stays above modulo hashing, whichever is in use.
-    let place = match totals.strategy {
+    let position = match totals.strategy {
         Some(Strategy::Modulo) => rows.len(),
         _ => 0,
     };
-    rows.insert(place, (totals.strategy, last_move.planned_percent, MOVED));
+    rows.insert(
+        position,
+        (totals.strategy, last_move.planned_percent, MOVED_TONE),
+    );
     let mut plot = Chart::new(
         Axis::new("", "%").between(0.0, 100.0),
         Axis::new("Share that each strategy moves", ""),

@@ -1,4 +1,4 @@
-//! The results fill their room at any size of cluster.
+//! Checks that the result picture fills its pane at any size of cluster.
 
 use faultline_runtime::testing::play;
 use faultline_view::display::{DisplayList, Geometry, Size};
@@ -17,12 +17,12 @@ const PANES: [Size; 3] = [
 /// Modulo hashing and the ring, after a node has joined.
 fn panes(nodes: usize, keys: u32) -> [View; 2] {
     ["modulo", "ring"].map(|strategy| {
-        let set = format!("strategy={strategy} nodes={nodes} keys={keys}");
-        let set = format!("{set} lookups_per_s=0 transfer_gap=100us");
+        let params = format!("strategy={strategy} nodes={nodes} keys={keys}");
+        let params = format!("{params} lookups_per_s=0 transfer_gap=100us");
         View {
             title: "Consistent hashing".into(),
             term: "hash ring".into(),
-            ..play::<Sharding>(&set, "", "2s", 1).view()
+            ..play::<Sharding>(&params, "", "2s", 1).view()
         }
     })
 }
@@ -38,7 +38,7 @@ fn tallest_bar(list: &DisplayList) -> f32 {
 #[test]
 fn the_piles_fill_two_panes_with_any_number_of_nodes_and_keys() {
     let before = panes(3, 1_000);
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let usual = [1, 2, 4, 5, 10, 15, 25].map(|nodes| (nodes, 1_000));
     let extreme = [(1, 1), (4, 1), (25, 1), (4, 12_000), (25, 12_000)];
     for (nodes, keys) in usual.into_iter().chain(extreme) {
@@ -59,8 +59,8 @@ fn the_piles_fill_two_panes_with_any_number_of_nodes_and_keys() {
                 found.push(format!("the tallest bar has {tallest} px"));
             }
             let case = format!("{nodes} nodes and {keys} keys at {} px", size.width);
-            faults.extend(found.iter().map(|fault| format!("{case}: {fault}")));
+            problems.extend(found.iter().map(|fault| format!("{case}: {fault}")));
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -7,16 +7,16 @@ use std::ops;
 use super::chance::{binomial_limits, poisson_limit};
 use super::ignored::Ignored;
 use super::probes::{CHARACTER_BITS, Character, SAMPLES_MAX, flipped, flips_of};
-use super::{BORDERLINE, FALSE_ALARMS, Probes, Range, are_few};
+use super::{BORDERLINE_FACTOR, FALSE_ALARM_RATE, Probes, Range, has_too_few_distinct};
 use crate::sharding::hashing::Hash;
 
 /// The false-alarm rate for the test of how many flipped bits leave the hash unchanged.
-const UNCHANGED_FALSE_ALARMS: f64 = FALSE_ALARMS / 10.0;
+const UNCHANGED_FALSE_ALARM_RATE: f64 = FALSE_ALARM_RATE / 10.0;
 /// If flipping a bit of the key has no effect this many times, the hash is dropping that bit, as
 /// `key.lower()` does.
 const RECURRING_FLIPS: usize = 8;
 /// With a smaller share of biased pairs, naming the worst says more than naming a region.
-const FEW_PAIRS: f64 = 0.02;
+const REGION_MIN_BIASED_SHARE: f64 = 0.02;
 
 /// How often each bit of the hash flips with each bit of some keys.
 ///
@@ -87,7 +87,7 @@ impl Avalanche {
         }
         let by_chance = poisson_limit(
             next as f64 / range.standard().size(),
-            UNCHANGED_FALSE_ALARMS,
+            UNCHANGED_FALSE_ALARM_RATE,
         );
         let ignored_flip = unchanged.get(by_chance).and_then(|(original, flip)| {
             let from = texts[*original].chars().nth(flip.position)?;
@@ -101,7 +101,7 @@ impl Avalanche {
         });
         // A narrow hash often stays the same by chance, so for such a hash report ignored input
         // only if several keys show it.
-        let is_rule = |ignored: &Ignored| ignored.rests_on_several(&probes.scanned);
+        let is_rule = |ignored: &Ignored| ignored.has_evidence_in_several_keys(&probes.scanned);
         let ignored = (Ignored::find(&probes.scanned, &hashes[next..]).or(ignored_flip))
             .filter(|ignored| is_rule(ignored) || range.narrow_limit().is_none());
         let different: BTreeSet<Hash> = distinct.iter().map(|index| hashes[*index]).collect();
@@ -114,13 +114,13 @@ impl Avalanche {
             limits: BTreeMap::new(),
             biased_share: 0.0,
             ignored,
-            has_collisions: are_few(different.len(), distinct.len()),
+            has_collisions: has_too_few_distinct(different.len(), distinct.len()),
             range,
         };
         for Character { samples, .. } in characters {
             if !grid.limits.contains_key(samples) {
                 let limits =
-                    (0..grid.bits()).map(|bit| grid.limits_of(*samples, bit, FALSE_ALARMS));
+                    (0..grid.bits()).map(|bit| grid.limits_of(*samples, bit, FALSE_ALARM_RATE));
                 let limits = limits.collect();
                 grid.limits.insert(*samples, limits);
             }
@@ -181,8 +181,8 @@ impl Avalanche {
     }
 
     pub(super) fn is_biased(&self, row: usize, bit: usize) -> bool {
-        let [least, most] = self.limits[&self.samples(row)][bit];
-        !(least..=most).contains(&self.flips[row][bit])
+        let [min, max] = self.limits[&self.samples(row)][bit];
+        !(min..=max).contains(&self.flips[row][bit])
     }
 
     /// The share of biased pairs in a region of the grid. `characters` index the grid's characters,
@@ -217,8 +217,9 @@ impl Avalanche {
         let (Some((row, bit)), None) = (biased.next(), biased.next()) else {
             return false;
         };
-        let [least, most] = self.limits_of(self.samples(row), bit, FALSE_ALARMS * BORDERLINE);
-        (least..=most).contains(&self.flips[row][bit])
+        let [min, max] =
+            self.limits_of(self.samples(row), bit, FALSE_ALARM_RATE * BORDERLINE_FACTOR);
+        (min..=max).contains(&self.flips[row][bit])
     }
 
     /// Whether the last character has little effect on the top bits, which place a key on a ring.
@@ -243,7 +244,7 @@ impl Avalanche {
         } else {
             let region = self
                 .worst_region()
-                .filter(|_| self.biased_share >= FEW_PAIRS);
+                .filter(|_| self.biased_share >= REGION_MIN_BIASED_SHARE);
             region.unwrap_or(Weakness::Pair { row, bit })
         })
     }

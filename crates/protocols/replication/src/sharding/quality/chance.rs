@@ -43,9 +43,9 @@ impl Loads {
 
     /// Whether chance explains each of these loads, and all of them together.
     pub fn explains(&self, loads: &[u32]) -> bool {
-        let [least, most] = self.limits;
+        let [min, max] = self.limits;
         let deviance: f64 = loads.iter().map(|load| self.deviance(*load)).sum();
-        loads.iter().all(|load| (least..=most).contains(load)) && deviance <= self.deviance_max
+        loads.iter().all(|load| (min..=max).contains(load)) && deviance <= self.deviance_max
     }
 
     fn fair(&self) -> f64 {
@@ -68,14 +68,14 @@ impl Loads {
 
     fn node_limits(&self, tail: f64) -> [u32; 2] {
         let (keys, nodes) = (f64::from(self.keys), f64::from(self.nodes));
-        let Some(own) = self.virtual_nodes else {
+        let Some(points_per_node) = self.virtual_nodes else {
             return binomial_limits(self.keys, 1.0 / nodes, tail);
         };
         // One node's load is beta-binomial.
-        let others = own * (nodes - 1.0);
-        let log_empty = log_rising(others, keys) - log_rising(own + others, keys);
+        let others = points_per_node * (nodes - 1.0);
+        let log_empty = log_rising(others, keys) - log_rising(points_per_node + others, keys);
         limits(self.keys, tail, log_empty, |load| {
-            (keys - load) * (load + own) / ((load + 1.0) * (keys - load - 1.0 + others))
+            (keys - load) * (load + points_per_node) / ((load + 1.0) * (keys - load - 1.0 + others))
         })
     }
 
@@ -170,20 +170,20 @@ pub(super) fn poisson_limit(mean: f64, tail: f64) -> usize {
 /// The least and greatest count of a distribution, leaving out at most `tail` on each side. It sums
 /// probabilities from 0, where `ratio(k)` is P(k + 1) / P(k), and works in logarithms because the
 /// first terms would underflow for a large mean.
-fn limits(most: u32, tail: f64, log_first: f64, ratio: impl Fn(f64) -> f64) -> [u32; 2] {
+fn limits(max: u32, tail: f64, log_first: f64, ratio: impl Fn(f64) -> f64) -> [u32; 2] {
     let mut log_term = log_first;
     let mut cumulative = 0.0;
-    let mut least = 0;
-    for count in 0..most {
+    let mut min = 0;
+    for count in 0..max {
         cumulative += libm::exp(log_term);
         if cumulative <= tail {
-            least = count + 1;
+            min = count + 1;
         } else if cumulative >= 1.0 - tail {
-            return [least, count];
+            return [min, count];
         }
         log_term += libm::log(ratio(count.into()));
     }
-    [least, most]
+    [min, max]
 }
 
 /// The logarithm of `start × (start + 1) × …`, with `factors` factors.

@@ -7,13 +7,13 @@ use faultline_view::Tone;
 use faultline_view::picture::{Block, column, text};
 
 use super::chance::poisson_limit;
-use super::{FALSE_ALARMS, Range, short_hex};
+use super::{FALSE_ALARM_RATE, Range, short_hex};
 use crate::sharding::hashing::Hash;
 
-const GROUPS_LISTED: usize = 50;
-const KEYS_LISTED: usize = 4;
-const GROUPS_DRAWN: usize = 4;
-const CHARS_DRAWN: usize = 14;
+const MAX_GROUPS_LISTED: usize = 50;
+const MAX_KEYS_LISTED: usize = 4;
+const MAX_GROUPS_DRAWN: usize = 4;
+const MAX_CHARS_DRAWN: usize = 14;
 
 /// Keys that share one hash.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,11 +56,11 @@ impl Collisions {
         groups.sort_unstable_by_key(|group| (Reverse(group.len()), group[0].1));
         let listed = groups
             .iter()
-            .take(GROUPS_LISTED)
+            .take(MAX_GROUPS_LISTED)
             .map(|group| CollidingKeys {
                 hash: group[0].0,
                 count: group.len(),
-                keys: (group.iter().take(KEYS_LISTED))
+                keys: (group.iter().take(MAX_KEYS_LISTED))
                     .map(|(_, index)| keys[*index].clone())
                     .collect(),
             });
@@ -79,7 +79,7 @@ impl Collisions {
             total,
             count: groups.iter().map(|group| group.len() - 1).sum(),
             expected,
-            limit: poisson_limit(expected, FALSE_ALARMS),
+            limit: poisson_limit(expected, FALSE_ALARM_RATE),
             shared_hashes: groups.len(),
             groups: listed.collect(),
             are_anagrams,
@@ -100,7 +100,8 @@ impl Collisions {
     /// The count, above the largest groups.
     pub fn picture(&self) -> Block {
         let line = |group: &CollidingKeys| {
-            let [first, second] = [0, 1].map(|index| shortened(&group.keys[index], CHARS_DRAWN));
+            let [first, second] =
+                [0, 1].map(|index| shortened(&group.keys[index], MAX_CHARS_DRAWN));
             let keys = match group.count - 2 {
                 0 => format!("{first} and {second}"),
                 more => format!("{first}, {second} and {} more", grouped(more as u64)),
@@ -115,7 +116,7 @@ impl Collisions {
         let head = head
             .and(format!("; chance would give {}", self.chance_in_words()))
             .quiet();
-        let lines = self.groups.iter().take(GROUPS_DRAWN).map(line);
+        let lines = self.groups.iter().take(MAX_GROUPS_DRAWN).map(line);
         column([head].into_iter().chain(lines)).gap(0.25)
     }
 }

@@ -14,11 +14,11 @@ use super::verdict::percent;
 const SIZES: [(f32, f32); 3] = [(288.0, 252.0), (288.0, 168.0), (288.0, 84.0)];
 /// The least size of a square at which grid lines are drawn. They would hide the colours of smaller
 /// squares.
-const RULED_FROM: f32 = 5.0;
+const GRID_LINES_MIN_SQUARE: f32 = 5.0;
 /// A biased pair is drawn at least this large, so that a single one shows in a fine grid.
 const SQUARE_MIN: f32 = 1.5;
-const TOO_RARELY: Tone = Tone::Series(0);
-const TOO_OFTEN: Tone = Tone::Bad;
+const TOO_RARE_TONE: Tone = Tone::Series(0);
+const TOO_FREQUENT_TONE: Tone = Tone::Bad;
 
 impl Avalanche {
     /// The grid as a part of a larger picture. As a [`Diagram`], it fills a canvas.
@@ -64,7 +64,11 @@ impl Avalanche {
             for (column, bit) in (0..columns).rev().enumerate() {
                 if self.is_biased(row, bit) {
                     let bias = self.bias(row, bit);
-                    let tone = if bias < 0.0 { TOO_RARELY } else { TOO_OFTEN };
+                    let tone = if bias < 0.0 {
+                        TOO_RARE_TONE
+                    } else {
+                        TOO_FREQUENT_TONE
+                    };
                     let paint = Paint::new(tone, (bias.abs() as f32 * 2.0).min(1.0));
                     let Point { x, y } = corner(column, row);
                     let square = Rect::new(x, y, width.max(SQUARE_MIN), height.max(SQUARE_MIN));
@@ -73,7 +77,7 @@ impl Avalanche {
             }
         }
         let across = |row: usize| (corner(0, row), corner(columns, row));
-        if width.min(height) >= RULED_FROM {
+        if width.min(height) >= GRID_LINES_MIN_SQUARE {
             let down = (1..columns).map(|column| (corner(column, 0), corner(column, rows)));
             list.segments(
                 (1..rows).map(across).chain(down),
@@ -106,9 +110,14 @@ impl Diagram for Avalanche {
             pen.text(&self.label(index), Point::new(area.x, y), style);
         }
         let [left, right] = [0.0, 1.0].map(|across| squares.at(across, 1.0).moved(0.0, unit * 0.8));
-        let taken = pen.text("top bit", left, style).width + unit;
+        let left_label_width = pen.text("top bit", left, style).width + unit;
         let lowest = ["lowest bit of the hash", "lowest bit"];
-        pen.text_within(&lowest, right, style.right(), squares.width - taken);
+        pen.text_within(
+            &lowest,
+            right,
+            style.right(),
+            squares.width - left_label_width,
+        );
     }
 
     fn describe(&self) -> Vec<String> {

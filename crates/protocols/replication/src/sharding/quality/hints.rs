@@ -1,4 +1,4 @@
-//! Repairs to suggest, with code between backticks.
+//! The hints that tell a learner how to repair a weak hash function. Code is between backticks.
 
 use super::Range;
 use super::ignored::Ignored;

@@ -48,13 +48,13 @@ impl ScannedChar<'_> {
 impl Ignored {
     /// Finds the simplest rule that fits every character, given the hashes of the scan.
     pub fn find(keys: &[Vec<char>], mut hashes: &[Hash]) -> Option<Self> {
-        let mut places = Vec::new();
+        let mut scanned = Vec::new();
         for key in keys {
             let original = hashes.split_off_first()?;
             for (position, masks) in scan_masks(key).enumerate() {
                 let changed = hashes.split_off(..masks.len())?;
                 let high = masks.iter().position(|mask| *mask == ABOVE_A_BYTE);
-                places.push(ScannedChar {
+                scanned.push(ScannedChar {
                     key,
                     position,
                     is_ignored: changed.iter().all(|hash| hash == original),
@@ -62,11 +62,11 @@ impl Ignored {
                 });
             }
         }
-        let ignored = || places.iter().filter(|place| place.is_ignored);
-        let positions: BTreeSet<usize> = ignored().map(|place| place.position).collect();
+        let ignored = || scanned.iter().filter(|character| character.is_ignored);
+        let positions: BTreeSet<usize> = ignored().map(|character| character.position).collect();
         let from_end: BTreeSet<usize> = ignored().map(ScannedChar::characters_after).collect();
         let Some(example) = ignored().next() else {
-            return Self::truncated(&places);
+            return Self::truncated(&scanned);
         };
         let rules = [
             Self::Everything,
@@ -78,8 +78,9 @@ impl Ignored {
             Self::NonAscii,
             Self::Positions(positions.into_iter().collect()),
         ];
-        let fits =
-            |rule: &Self| (places.iter()).all(|place| rule.covers(place) == place.is_ignored);
+        let fits = |rule: &Self| {
+            (scanned.iter()).all(|character| rule.covers(character) == character.is_ignored)
+        };
         Some(rules.into_iter().find(fits).unwrap_or(Self::Example {
             key: example.key.iter().collect(),
             position: example.position,
@@ -87,9 +88,13 @@ impl Ignored {
     }
 
     /// Finds a hash that keeps one byte of every wide character, as `ord(char) & 0xFF` does.
-    fn truncated(places: &[ScannedChar]) -> Option<Self> {
-        let mut wide = places.iter().filter(|place| place.is_truncated.is_some());
-        let are_all = wide.clone().all(|place| place.is_truncated == Some(true));
+    fn truncated(scanned: &[ScannedChar]) -> Option<Self> {
+        let mut wide = scanned
+            .iter()
+            .filter(|character| character.is_truncated.is_some());
+        let are_all = wide
+            .clone()
+            .all(|character| character.is_truncated == Some(true));
         let ScannedChar { key, position, .. } = *wide.next().filter(|_| are_all)?;
         Some(Self::Flip {
             position,
@@ -113,7 +118,7 @@ impl Ignored {
     }
 
     /// Whether this finding has evidence in at least three of the scanned keys.
-    pub fn rests_on_several(&self, keys: &[Vec<char>]) -> bool {
+    pub fn has_evidence_in_several_keys(&self, keys: &[Vec<char>]) -> bool {
         let has_evidence = |key: &&Vec<char>| match self {
             Self::Positions(positions) => positions.last().is_some_and(|last| *last < key.len()),
             rule => (0..key.len()).any(|position| {

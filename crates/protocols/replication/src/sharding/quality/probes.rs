@@ -65,7 +65,7 @@ impl Probes {
         let mut lengths: Vec<usize> = keys.iter().map(|(length, _)| *length).collect();
         // Use the 90th percentile of the lengths, so that a few long outliers do not set it.
         let length = *lengths.select_nth_unstable(keys.len() * 9 / 10).1;
-        let models = keys.iter().filter(|(own, _)| *own == length);
+        let models = keys.iter().filter(|(key_length, _)| *key_length == length);
         let padded = |(_, key): &(usize, &str)| {
             let characters = key.chars().chain(iter::repeat(PADDING));
             characters.take(length.max(LENGTH_MIN)).collect()
@@ -185,10 +185,10 @@ fn samples(models: &[Vec<char>], random: &mut Stream) -> Vec<Vec<char>> {
         let scramble = |character: &char| flipped(*character, random.index(16) as u32);
         model.iter().map(scramble).collect()
     });
-    let wanted = parity(&models[0]);
+    let target_parity = parity(&models[0]);
     let mut seen = BTreeSet::new();
     (models.iter().cloned().chain(scrambled))
-        .filter(|key| parity(key) == wanted && seen.insert(key.clone()))
+        .filter(|key| parity(key) == target_parity && seen.insert(key.clone()))
         .take(SAMPLES_MAX)
         .collect()
 }
@@ -200,10 +200,10 @@ fn grid_characters(length: usize, bytes: usize) -> Vec<Character> {
     let affordable = GRID_BUDGET / (CHARACTER_BITS * (bytes + CALL_COST));
     let samples = (affordable / length).clamp(SAMPLES_MIN, SAMPLES_MAX);
     let last = (affordable / samples).clamp(2, length) - 1;
-    let most = affordable.clamp(SAMPLES_MIN, SAMPLES_MAX);
+    let last_samples = affordable.clamp(SAMPLES_MIN, SAMPLES_MAX);
     let character = |index: usize| Character {
         position: index * (length - 1) / last,
-        samples: if index == last { most } else { samples },
+        samples: if index == last { last_samples } else { samples },
     };
     (0..=last).map(character).collect()
 }
@@ -211,9 +211,9 @@ fn grid_characters(length: usize, bytes: usize) -> Vec<Character> {
 /// The longest key, one that is not ASCII, and as many other lengths as the budget allows.
 fn keys_to_scan(keys: &[(usize, &str)]) -> Vec<Vec<char>> {
     let longest = keys.iter().max_by_key(|(length, _)| *length);
-    let foreign = keys.iter().filter(|(_, key)| !key.is_ascii());
-    let foreign = foreign.min_by_key(|(length, _)| *length);
-    let foreign = foreign.map(|&(length, key)| {
+    let non_ascii = keys.iter().filter(|(_, key)| !key.is_ascii());
+    let non_ascii = non_ascii.min_by_key(|(length, _)| *length);
+    let non_ascii = non_ascii.map(|&(length, key)| {
         if key.len() <= THOROUGH_BYTES_MAX {
             return (length, key);
         }
@@ -235,6 +235,6 @@ fn keys_to_scan(keys: &[(usize, &str)]) -> Vec<Vec<char>> {
         cost += changes * length * (key.len() + CALL_COST);
         cost <= SCAN_BUDGET
     });
-    let chosen: BTreeSet<_> = affordable.chain(longest).chain(&foreign).collect();
+    let chosen: BTreeSet<_> = affordable.chain(longest).chain(&non_ascii).collect();
     (chosen.iter().map(|(_, key)| key.chars().collect())).collect()
 }

@@ -12,9 +12,9 @@ use crate::sharding::picture::tone;
 use crate::sharding::placement::StoreId;
 
 /// A full bar is at least this multiple of a fair share, so that most hashes get the same scale.
-const SCALE: f64 = 2.2;
-const BY_CHANCE: Paint = Paint::new(Tone::Muted, 0.22);
-const FAIR_SHARE: Stroke = Stroke::new(Tone::Ink, 1.2).dashed(Dash::Dashed);
+const MIN_SCALE_IN_FAIR_SHARES: f64 = 2.2;
+const CHANCE_BAND_PAINT: Paint = Paint::new(Tone::Muted, 0.22);
+const FAIR_SHARE_STROKE: Stroke = Stroke::new(Tone::Ink, 1.2).dashed(Dash::Dashed);
 
 impl Rebalance {
     /// Draws the ring beside both sets of loads.
@@ -41,7 +41,7 @@ impl Diagram for RingAndLoads {
         for ((title, spread), half) in self.spreads().into_iter().zip(halves) {
             paint_loads(title, spread, half.split_bottom(unit * 0.3).0, pen);
         }
-        let (swatch, words) = legend.split_left(unit);
+        let (swatch, caption) = legend.split_left(unit);
         paint_chance(
             swatch.inset(0.0, 2.0),
             [swatch.at(0.5, 0.1), swatch.at(0.5, 0.9)],
@@ -52,12 +52,12 @@ impl Diagram for RingAndLoads {
             "fair share ± chance",
             "fair share",
         ];
-        let at = words.at(0.0, 0.5).moved(unit * 0.3, 0.0);
+        let at = caption.at(0.0, 0.5).moved(unit * 0.3, 0.0);
         pen.text_within(
             &wordings,
             at,
             pen.small(Tone::Muted),
-            words.width - unit * 0.3,
+            caption.width - unit * 0.3,
         );
     }
 
@@ -85,7 +85,7 @@ impl RingAndLoads {
         let rim = area.width / 2.0;
         ring.paint_arcs(center, [rim * 0.88, rim * 0.98, rim], pen);
         let hollow = ring.paint_dots(center, rim * 0.88, pen);
-        let (words, tone) = match ring.crowd() {
+        let (caption, tone) = match ring.crowd() {
             Some(_) => ("○ keys pile up".to_owned(), Tone::Bad),
             None => (
                 format!("1 dot = {}", pluralise(ring.keys_per_dot(), "key")),
@@ -93,7 +93,7 @@ impl RingAndLoads {
             ),
         };
         pen.text_within(
-            &[&words, ""],
+            &[&caption, ""],
             center,
             pen.small(tone).centered(),
             hollow * 1.9,
@@ -108,9 +108,9 @@ fn paint_loads(title: &str, spread: &Spread, area: Rect, pen: &mut Pen) {
         pen.text(title, head.at(0.0, 0.45), style.bold());
         paint_rows(spread, bars, pen);
     } else {
-        let [least, most] =
+        let [min, max] =
             [spread.emptiest(), spread.fullest()].map(|(_, load)| grouped(load.into()));
-        let wordings = [&format!("{title}: {least} to {most}"), title];
+        let wordings = [&format!("{title}: {min} to {max}"), title];
         pen.text_within(&wordings, head.at(0.0, 0.45), style.bold(), head.width);
         paint_columns(spread, bars, pen);
     }
@@ -118,8 +118,8 @@ fn paint_loads(title: &str, spread: &Spread, area: Rect, pen: &mut Pen) {
 
 /// The lower limit of chance, the fair share and the upper limit, as fractions of a full bar.
 fn marks(spread: &Spread) -> [f32; 3] {
-    let [least, most] = spread.by_chance.map(|load| load as f32);
-    [least, spread.fair as f32, most].map(|load| (load / full_load(spread)).min(1.0))
+    let [min, max] = spread.by_chance.map(|load| load as f32);
+    [min, spread.fair as f32, max].map(|load| (load / full_load(spread)).min(1.0))
 }
 
 fn paint_rows(spread: &Spread, area: Rect, pen: &mut Pen) {
@@ -143,11 +143,11 @@ fn paint_rows(spread: &Spread, area: Rect, pen: &mut Pen) {
             style.right(),
         );
     }
-    let [least, fair, most] = marks(spread);
+    let [min, fair, max] = marks(spread);
     let band = bars
-        .split_left(bars.width * most)
+        .split_left(bars.width * max)
         .0
-        .split_left(bars.width * least)
+        .split_left(bars.width * min)
         .1;
     paint_chance(band, [bars.at(fair, 0.0), bars.at(fair, 1.0)], pen);
 }
@@ -173,11 +173,11 @@ fn paint_columns(spread: &Spread, area: Rect, pen: &mut Pen) {
             pen.text(name, Point::new(x, names.center().y), style);
         }
     }
-    let [least, fair, most] = marks(spread);
+    let [min, fair, max] = marks(spread);
     let band = bars
-        .split_bottom(bars.height * most)
+        .split_bottom(bars.height * max)
         .1
-        .split_bottom(bars.height * least)
+        .split_bottom(bars.height * min)
         .0;
     paint_chance(
         band,
@@ -188,10 +188,10 @@ fn paint_columns(spread: &Spread, area: Rect, pen: &mut Pen) {
 
 /// The load that fills a bar.
 fn full_load(spread: &Spread) -> f32 {
-    f64::from(spread.fullest().1).max(spread.fair * SCALE) as f32
+    f64::from(spread.fullest().1).max(spread.fair * MIN_SCALE_IN_FAIR_SHARES) as f32
 }
 
 fn paint_chance(band: Rect, [from, to]: [Point; 2], pen: &mut Pen) {
-    pen.list.rect(band, 0.0, Some(BY_CHANCE), None);
-    pen.list.segments([(from, to)], FAIR_SHARE);
+    pen.list.rect(band, 0.0, Some(CHANCE_BAND_PAINT), None);
+    pen.list.segments([(from, to)], FAIR_SHARE_STROKE);
 }

@@ -1,11 +1,11 @@
 //! How evenly the keys lie on the nodes.
 
 use super::chance::Loads;
-use super::{BORDERLINE, FALSE_ALARMS};
+use super::{BORDERLINE_FACTOR, FALSE_ALARM_RATE};
 
 /// The ring and modulo hashing each get half of the false-alarm rate, because the playground judges
 /// them as one test.
-pub(super) const SPREAD_FALSE_ALARMS: f64 = FALSE_ALARMS / 2.0;
+pub(super) const SPREAD_FALSE_ALARM_RATE: f64 = FALSE_ALARM_RATE / 2.0;
 
 /// The keys on each node, beside what chance allows.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,14 +28,15 @@ impl Spread {
         let counts: Vec<u32> = loads.iter().map(|(_, load)| *load).collect();
         let (keys, nodes) = (counts.iter().sum(), counts.len() as u32);
         let chance = |false_alarms| Loads::new(keys, nodes, virtual_nodes, false_alarms);
-        let usual = chance(SPREAD_FALSE_ALARMS);
+        let usual = chance(SPREAD_FALSE_ALARM_RATE);
         let is_good = usual.explains(&counts);
         Self {
             loads,
             fair: f64::from(keys) / f64::from(nodes),
             by_chance: usual.limits,
             is_good,
-            is_borderline: !is_good && chance(SPREAD_FALSE_ALARMS * BORDERLINE).explains(&counts),
+            is_borderline: !is_good
+                && chance(SPREAD_FALSE_ALARM_RATE * BORDERLINE_FACTOR).explains(&counts),
         }
     }
 

@@ -1,3 +1,6 @@
+//! The hash quality tests on well-known hashes and on hashes with planted flaws, and the wording of
+//! their verdicts.
+
 use std::rc::Rc;
 
 use faultline_view::display::{DisplayList, Size};
@@ -55,7 +58,7 @@ fn spread_of(loads: &[u32], virtual_nodes: Option<u32>) -> Spread {
     Spread::new(named.collect(), virtual_nodes)
 }
 
-fn judge(
+fn run_quality_tests(
     hash: &dyn Fn(&str) -> u64,
     keys: &[String],
     change: NodeChange,
@@ -87,12 +90,16 @@ fn each_test_has_its_own_verdict() {
         (Murmur3, [227, 748], ("C", 262), [true; 4]),
         (Xxhash32, [278, 727], ("D", 278), [true; 4]),
     ] {
-        let (placed, collisions, avalanche) = judge(&known(hash), &numbered(1_000), JOIN);
-        assert_eq!([placed.moved_on_ring, placed.moved_with_modulo], moved);
-        assert_eq!(placed.ring.fullest(), fullest);
+        let (rebalance, collisions, avalanche) =
+            run_quality_tests(&known(hash), &numbered(1_000), JOIN);
+        assert_eq!(
+            [rebalance.moved_on_ring, rebalance.moved_with_modulo],
+            moved
+        );
+        assert_eq!(rebalance.ring.fullest(), fullest);
         let found = [
-            placed.ring.is_good(),
-            placed.modulo.is_good(),
+            rebalance.ring.is_good(),
+            rebalance.modulo.is_good(),
             collisions.is_good(),
             avalanche.is_good(),
         ];
@@ -109,10 +116,11 @@ fn random_functions_pass_whatever_their_range() {
         let hash = |key: &str| Hash::of(&format!("{seed}/{key}")).0[0] % range;
         let keys = numbered([1, 12, 300, 5_000][seed as usize % 4]);
         let after = [2, 4, 26][seed as usize % 3];
-        let (placed, collisions, avalanche) = judge(&hash, &keys, NodeChange { before: 3, after });
+        let (rebalance, collisions, avalanche) =
+            run_quality_tests(&hash, &keys, NodeChange { before: 3, after });
         for is_good in [
-            placed.ring.is_good(),
-            placed.modulo.is_good(),
+            rebalance.ring.is_good(),
+            rebalance.modulo.is_good(),
             collisions.is_good(),
             avalanche.is_good(),
         ] {
@@ -189,20 +197,23 @@ fn ignored_characters_are_named_and_never_blamed_on_mixing() {
             "outside ASCII are",
         ),
     ];
-    for (keys, keeps, words) in cases {
+    for (keys, keeps, expected) in cases {
         let hash = |key: &str| {
             let letters = key.chars().enumerate();
             let length = key.chars().count();
-            let kept = letters.filter(|(at, letter)| keeps(*at, length, *letter));
-            known(Murmur3)(&kept.map(|(_, letter)| letter).collect::<String>())
+            let retained = letters.filter(|(at, letter)| keeps(*at, length, *letter));
+            known(Murmur3)(&retained.map(|(_, letter)| letter).collect::<String>())
         };
-        let (placed, collisions, avalanche) = judge(&hash, keys, JOIN);
+        let (rebalance, collisions, avalanche) = run_quality_tests(&hash, keys, JOIN);
         let verdict = avalanche.verdict("it");
-        assert!(!avalanche.is_good(), "{words}");
-        assert!(verdict.to_string().contains(words), "{words}: {verdict}");
+        assert!(!avalanche.is_good(), "{expected}");
+        assert!(
+            verdict.to_string().contains(expected),
+            "{expected}: {verdict}"
+        );
         for verdict in [
             verdict,
-            placed.verdict("it", &collisions, Some(&avalanche)),
+            rebalance.verdict("it", &collisions, Some(&avalanche)),
             collisions.verdict("it").noting_ignored(Some(&avalanche)),
         ] {
             let is_apt = (verdict.hint).is_none_or(|hint| hint == hints::READ_EVERY_CHARACTER);
@@ -247,8 +258,8 @@ fn long_wide_keys_cost_little_more_than_ascii_and_are_still_scanned_throughout()
     }
     assert!(grid(&known(Murmur3), &chinese).is_good());
     let skipping = |key: &str| {
-        let kept = key.chars().take(700).chain(key.chars().skip(701));
-        known(Murmur3)(&kept.collect::<String>())
+        let retained = key.chars().take(700).chain(key.chars().skip(701));
+        known(Murmur3)(&retained.collect::<String>())
     };
     let verdict = grid(&skipping, &chinese).verdict("it").to_string();
     assert!(verdict.contains("character 701 is ignored"), "{verdict}");
@@ -263,18 +274,18 @@ fn long_wide_keys_cost_little_more_than_ascii_and_are_still_scanned_throughout()
 fn labels_that_collide_are_not_blamed_on_mixing() {
     // This hash reads all of each key, but not all of a label such as "Node A-10".
     let hash = |key: &str| known(Murmur3)(&key[..key.len().min(7)]);
-    let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
-    let verdict = placed.verdict("it", &collisions, Some(&avalanche));
-    let words = "The virtual nodes have only 4 different hashes.";
-    assert!(verdict.to_string().ends_with(words), "{verdict}");
+    let (rebalance, collisions, avalanche) = run_quality_tests(&hash, &numbered(1_000), JOIN);
+    let verdict = rebalance.verdict("it", &collisions, Some(&avalanche));
+    let expected = "The virtual nodes have only 4 different hashes.";
+    assert!(verdict.to_string().ends_with(expected), "{verdict}");
     assert!(verdict.hint.unwrap().contains("whole key"));
 
     // Enough labels differ here for an even spread.
     let hash = |key: &str| known(Murmur3)(&key.replace("-9", "-8").replace("-7", "-6"));
-    let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
-    let verdict = placed.verdict("it", &collisions, Some(&avalanche));
-    let words = "the 400 virtual nodes' labels only 312 different hashes";
-    assert!(verdict.to_string().contains(words), "{verdict}");
+    let (rebalance, collisions, avalanche) = run_quality_tests(&hash, &numbered(1_000), JOIN);
+    let verdict = rebalance.verdict("it", &collisions, Some(&avalanche));
+    let expected = "the 400 virtual nodes' labels only 312 different hashes";
+    assert!(verdict.to_string().contains(expected), "{verdict}");
 }
 
 #[test]
@@ -288,9 +299,9 @@ fn one_stuck_pair_of_bits_fails() {
     };
     for keys in [numbered(1_000), uuids(100)] {
         let verdict = grid(&hash, &keys).verdict("it").to_string();
-        let words = "<0.1% of the pairs of bits are biased, and bit 2 of character 5 flips bit 9 \
+        let expected = "<0.1% of the pairs of bits are biased, and bit 2 of character 5 flips bit 9 \
                      of the hash 0% of the time.";
-        assert!(verdict.ends_with(words), "{verdict}");
+        assert!(verdict.ends_with(expected), "{verdict}");
     }
 }
 
@@ -316,7 +327,7 @@ fn the_nodes_are_judged_together() {
 #[test]
 fn a_pass_says_what_was_tested() {
     let long: Vec<String> = uuids(3).iter().map(|key| key.repeat(3)).collect();
-    for (keys, words) in [
+    for (keys, expected) in [
         (numbered(1_000), "On 7-character keys like these"),
         (
             vec!["a".to_owned(), String::new()],
@@ -327,7 +338,10 @@ fn a_pass_says_what_was_tested() {
     ] {
         let avalanche = grid(&known(Murmur3), &keys);
         let verdict = avalanche.verdict("it").to_string();
-        assert!(avalanche.is_good() && verdict.contains(words), "{verdict}");
+        assert!(
+            avalanche.is_good() && verdict.contains(expected),
+            "{verdict}"
+        );
     }
     let key = numbered(1);
     assert_eq!(Collisions::new(&key, &hash_all(&sum, &key)).passes(), None);
@@ -336,12 +350,12 @@ fn a_pass_says_what_was_tested() {
 #[test]
 fn sentences_quote_their_evidence() {
     let spread = |hash: &dyn Fn(&str) -> u64, keys| {
-        let (placed, collisions, avalanche) = judge(hash, &numbered(keys), JOIN);
-        placed
+        let (rebalance, collisions, avalanche) = run_quality_tests(hash, &numbered(keys), JOIN);
+        rebalance
             .verdict("it", &collisions, Some(&avalanche))
             .to_string()
     };
-    for (found, wanted) in [
+    for (found, expected) in [
         (
             spread(&known(Fnv1a), 1_000),
             "node C 514 keys, 2.06 times its fair share. The keys land in clumps: a last",
@@ -354,7 +368,7 @@ fn sentences_quote_their_evidence() {
         ),
         (spread(&known(Murmur3), 5), "says little about the hash"),
     ] {
-        assert!(found.contains(wanted), "{found}");
+        assert!(found.contains(expected), "{found}");
     }
     let keys = ["stop", "pots", "tops", "other"].map(String::from);
     let collisions = Collisions::new(&keys, &hash_all(&sum, &keys));
@@ -402,8 +416,9 @@ fn following_the_hints_repairs_weak_hashes() {
         let mut lines = Vec::new();
         loop {
             let hash = |key: &str| mixed(unmixed(key), &lines);
-            let (placed, collisions, avalanche) = judge(&hash, &numbered(1_000), JOIN);
-            let spread = placed.verdict("it", &collisions, Some(&avalanche));
+            let (rebalance, collisions, avalanche) =
+                run_quality_tests(&hash, &numbered(1_000), JOIN);
+            let spread = rebalance.verdict("it", &collisions, Some(&avalanche));
             let Some(hint) = spread.hint.or(avalanche.verdict("it").hint) else {
                 break;
             };
@@ -420,12 +435,16 @@ fn the_pictures_are_legible() {
     let numbered =
         [(1, 1), (4, 1_000), (7, 20_000), (26, 1_000)].map(|(after, keys)| (after, numbered(keys)));
     for (after, keys) in numbered.into_iter().chain([(4, uuids(50))]) {
-        let (placed, collisions, avalanche) = judge(&sum, &keys, NodeChange { before: 3, after });
-        let views =
-            [Rc::new(placed).picture(), Mechanism::new(avalanche.clone())].map(|mechanism| View {
-                mechanism,
-                ..View::default()
-            });
+        let (rebalance, collisions, avalanche) =
+            run_quality_tests(&sum, &keys, NodeChange { before: 3, after });
+        let views = [
+            Rc::new(rebalance).picture(),
+            Mechanism::new(avalanche.clone()),
+        ]
+        .map(|mechanism| View {
+            mechanism,
+            ..View::default()
+        });
         for size in [
             Size::new(290.0, 170.0),
             Size::new(420.0, 230.0),

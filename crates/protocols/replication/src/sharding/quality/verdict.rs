@@ -9,7 +9,7 @@ use super::avalanche::Weakness;
 use super::hints::{self, MIX_AGAIN, MIX_DOWNWARDS, MIX_UPWARDS};
 use super::ignored::Ignored;
 use super::probes::CHARACTER_BITS;
-use super::{Avalanche, Collisions, Rebalance, Spread, are_few};
+use super::{Avalanche, Collisions, Rebalance, Spread, has_too_few_distinct};
 
 const UNLUCKY_SPREAD: &str =
     "A good hash is occasionally this unlucky, so try another number of nodes too.";
@@ -54,7 +54,7 @@ impl Verdict {
         match ignored.filter(|_| self.hint.is_some()) {
             Some(ignored) => self
                 .and(&format!("{}.", capitalised(&ignored.in_words())))
-                .hinting(hints::for_ignored(ignored)),
+                .with_hint(hints::for_ignored(ignored)),
             None => self,
         }
     }
@@ -63,7 +63,7 @@ impl Verdict {
         if applies { self.and(sentence) } else { self }
     }
 
-    fn hinting(self, hint: &'static str) -> Self {
+    fn with_hint(self, hint: &'static str) -> Self {
         Self {
             hint: Some(hint),
             ..self
@@ -100,8 +100,8 @@ impl Spread {
 
     fn finding(&self, strategy: &str, hash: &str) -> Verdict {
         let gives = format!("{strategy}, {hash} gives ");
-        let (fullest, most) = self.fullest();
-        let (emptiest, least) = self.emptiest();
+        let (fullest, max_load) = self.fullest();
+        let (emptiest, min_load) = self.emptiest();
         if self.loads.len() == 1 {
             Verdict::new("With ", "only one node", ", there is no spread to judge.")
         } else if !self.is_conclusive() {
@@ -125,16 +125,16 @@ impl Spread {
                 "as evenly as chance would",
                 ".",
             )
-        } else if most == self.total() {
-            Verdict::new(gives, format!("node {fullest} all {}", keys(most)), ".")
+        } else if max_load == self.total() {
+            Verdict::new(gives, format!("node {fullest} all {}", keys(max_load)), ".")
         } else if self.is_overloaded() {
             let times = format!(", {:.2} times its fair share.", self.max_over_mean());
-            Verdict::new(gives, format!("node {fullest} {}", keys(most)), times)
+            Verdict::new(gives, format!("node {fullest} {}", keys(max_load)), times)
         } else if self.is_underloaded() {
-            let amount = if least == 0 {
+            let amount = if min_load == 0 {
                 "no keys".to_owned()
             } else {
-                format!("only {}", keys(least))
+                format!("only {}", keys(min_load))
             };
             let limit = format!(
                 ", where chance would give it at least {}.",
@@ -144,7 +144,11 @@ impl Spread {
         } else {
             Verdict::new(
                 format!("{gives}the nodes "),
-                format!("from {} to {} each", grouped(least.into()), keys(most)),
+                format!(
+                    "from {} to {} each",
+                    grouped(min_load.into()),
+                    keys(max_load)
+                ),
                 ". Taken together, their loads are more uneven than chance explains.",
             )
         }
@@ -168,7 +172,8 @@ impl Rebalance {
                 grouped(points as u64),
                 counted(distinct as u64, "hash", "different hashes")
             );
-            let is_suspect = are_few(distinct, points) && self.range.narrow_limit().is_none();
+            let is_suspect =
+                has_too_few_distinct(distinct, points) && self.range.narrow_limit().is_none();
             let verdict = self.ring.verdict("On a ring and with modulo", hash);
             return verdict.and_if(is_suspect, &warning);
         }
@@ -197,25 +202,25 @@ impl Rebalance {
             && collisions.is_good()
             && avalanche.is_some_and(Avalanche::is_good);
         (verdict.and_if(is_borderline, UNLUCKY_SPREAD))
-            .hinting(hint)
+            .with_hint(hint)
             .noting_ignored(avalanche)
     }
 
     /// A sentence, if many of the keys or of the ring's points repeat another's hash.
     fn equal_hashes(&self, collisions: &Collisions) -> Option<String> {
         let (distinct_points, points) = self.distinct_points();
-        let (what, distinct) = match collisions.total - collisions.count {
-            distinct if are_few(distinct, collisions.total) => ("key", distinct),
-            _ if !self.ring.is_good() && are_few(distinct_points, points) => {
+        let (noun, distinct) = match collisions.total - collisions.count {
+            distinct if has_too_few_distinct(distinct, collisions.total) => ("key", distinct),
+            _ if !self.ring.is_good() && has_too_few_distinct(distinct_points, points) => {
                 ("virtual node", distinct_points)
             }
             _ => return None,
         };
         Some(if distinct == 1 {
-            format!("Every {what} has the same hash.")
+            format!("Every {noun} has the same hash.")
         } else {
             let distinct = grouped(distinct as u64);
-            format!("The {what}s have only {distinct} different hashes.")
+            format!("The {noun}s have only {distinct} different hashes.")
         })
     }
 
@@ -284,12 +289,13 @@ impl Collisions {
             );
         }
         let narrow_limit = self.range.narrow_limit();
-        let peer = narrow_limit.map_or("the same range", |_| "32 bits");
-        let usual = match self.limit {
+        let reference_range = narrow_limit.map_or("the same range", |_| "32 bits");
+        let chance_limit = match self.limit {
             0 => "any".to_owned(),
             limit => format!("more than {}", grouped(limit as u64)),
         };
-        let chance = format!(", where a random function with {peer} rarely has {usual}.");
+        let chance =
+            format!(", where a random function with {reference_range} rarely has {chance_limit}.");
         let mut verdict = Verdict::new(before, self.count_in_words(), chance);
         if self.is_good() {
             return verdict.and("Chance alone could explain that.");
@@ -301,7 +307,7 @@ impl Collisions {
         if let Some(largest) = narrow_limit {
             verdict = verdict.and(&format!("No key's hash is above {}.", grouped(largest)));
         }
-        verdict.hinting(hints::for_collisions(self.range))
+        verdict.with_hint(hints::for_collisions(self.range))
     }
 }
 
@@ -320,7 +326,7 @@ impl Avalanche {
                 "."
             };
             return Verdict::new(format!("With {hash}, "), ignored.in_words(), scope)
-                .hinting(hints::for_ignored(ignored));
+                .with_hint(hints::for_ignored(ignored));
         }
         let Some(weakness) = self.weakness() else {
             return self.pass(hash);
@@ -338,7 +344,7 @@ impl Avalanche {
         Verdict::new(before, finding, ".")
             .and_if(self.has_collisions, "Many of the tested keys collide.")
             .and_if(self.is_borderline(), UNLUCKY_KEYS)
-            .hinting(hint)
+            .with_hint(hint)
     }
 
     fn pass(&self, hash: &str) -> Verdict {

@@ -4,17 +4,17 @@ use faultline_sim::{Fingerprint, Purpose, Stream};
 use faultline_testing::seeds;
 
 use super::super::chance::Loads;
-use super::super::spread::SPREAD_FALSE_ALARMS;
+use super::super::spread::SPREAD_FALSE_ALARM_RATE;
 use super::*;
 
 /// Asserts that `alarms` could come from a true rate between the two bounds, given per thousand.
-fn assert_rate(what: &str, alarms: u32, trials: usize, [least, most]: [f64; 2]) {
-    let [least, most] = [least, most].map(|rate| rate * trials as f64 / 1_000.0);
-    let plausible = least - 4.0 * libm::sqrt(least)..=most + 4.0 * libm::sqrt(most) + 1.0;
-    println!("{what}: {alarms} in {trials}");
+fn assert_rate(label: &str, alarms: u32, trials: usize, [min, max]: [f64; 2]) {
+    let [min, max] = [min, max].map(|rate| rate * trials as f64 / 1_000.0);
+    let plausible = min - 4.0 * libm::sqrt(min)..=max + 4.0 * libm::sqrt(max) + 1.0;
+    println!("{label}: {alarms} in {trials}");
     assert!(
         plausible.contains(&alarms.into()),
-        "{what}: {alarms} in {trials}"
+        "{label}: {alarms} in {trials}"
     );
 }
 
@@ -65,7 +65,7 @@ fn random_loads(mut keys: u32, nodes: u32, points: Option<u32>, random: &mut Str
 }
 
 fn spread_alarms(keys: u32, nodes: u32, points: Option<u32>, trials: usize) -> u32 {
-    let chance = Loads::new(keys, nodes, points, SPREAD_FALSE_ALARMS);
+    let chance = Loads::new(keys, nodes, points, SPREAD_FALSE_ALARM_RATE);
     let index = u64::from(nodes) << 32 | u64::from(points.unwrap_or(0));
     let mut random = Stream::derive(keys.into(), Purpose::Workload, index);
     let fails = |_: &usize| !chance.explains(&random_loads(keys, nodes, points, &mut random));
@@ -92,12 +92,12 @@ fn spread_fails_one_random_function_in_a_thousand() {
             let alarms = alarms[0] + alarms[1];
             // With few keys there are too few possible splits to reach the allowed false-alarm
             // rate.
-            let least = if keys >= 100 { 0.5 } else { 0.0 };
+            let min = if keys >= 100 { 0.5 } else { 0.0 };
             assert_rate(
                 &format!("{keys} keys, {nodes} nodes"),
                 alarms,
                 trials,
-                [least, 1.5],
+                [min, 1.5],
             );
             if keys >= 100 {
                 total += alarms;
@@ -113,9 +113,9 @@ fn spread_allows_for_any_number_of_virtual_nodes() {
     let trials = seeds(200, 20_000).count();
     for points in [1, 3, 10, 1_000] {
         for (keys, nodes) in [(20, 4), (100, 2), (100, 26), (1_000, 4), (100_000, 26)] {
-            let what = format!("{keys} keys, {nodes} nodes with {points} points");
+            let label = format!("{keys} keys, {nodes} nodes with {points} points");
             let alarms = spread_alarms(keys, nodes, Some(points), trials);
-            assert_rate(&what, alarms, trials, [0.0, 0.8]);
+            assert_rate(&label, alarms, trials, [0.0, 0.8]);
         }
     }
 }
@@ -126,7 +126,7 @@ fn avalanche_fails_one_random_function_in_a_thousand() {
     let chinese = ["王伟", "李娜静", "周静勇华明"].map(String::from).to_vec();
     let mut total = 0;
     let mut all_trials = 0;
-    for (what, keys, range, full) in [
+    for (label, keys, range, full_trials) in [
         ("three letters", letters, 1 << 32, 10_000),
         ("three names", chinese, 1 << 24, 4_000),
         ("numbered keys", numbered(1_000), 1 << 32, 4_000),
@@ -140,13 +140,13 @@ fn avalanche_fails_one_random_function_in_a_thousand() {
         ("UUIDs", uuids(1_000), 1 << 32, 1_000),
     ] {
         let probes = Probes::like(&keys);
-        let trials = seeds(2, full).count();
+        let trials = seeds(2, full_trials).count();
         let fails = |seed: &u64| {
             let hashes = hash_all(&random_function(*seed, range), probes.texts());
             !Avalanche::new(&probes, &hashes).is_good()
         };
         let alarms = (0..trials as u64).filter(fails).count() as u32;
-        assert_rate(what, alarms, trials, [0.0, 1.1]);
+        assert_rate(label, alarms, trials, [0.0, 1.1]);
         total += alarms;
         all_trials += trials;
     }
@@ -155,13 +155,13 @@ fn avalanche_fails_one_random_function_in_a_thousand() {
 
 #[test]
 fn collisions_fail_at_most_one_random_function_in_a_thousand() {
-    for (count, range, full) in [
+    for (count, range, full_trials) in [
         (100, 1 << 24, 20_000),
         (3_000, 1 << 32, 5_000),
         (20_000, 20_000_003, 2_000),
     ] {
         let keys = numbered(count);
-        let trials = seeds(5, full).count();
+        let trials = seeds(5, full_trials).count();
         let fails = |seed: &u64| {
             !Collisions::new(&keys, &hash_all(&random_function(*seed, range), &keys)).is_good()
         };

@@ -34,11 +34,11 @@ impl<'a> Body<'a> {
             ("error", _) => self.text("code").into(),
             ("cas", Some((from, to))) => format!("{key} {from} → {to}"),
             _ => {
-                let own = self
+                let program_fields = self
                     .0
                     .keys()
                     .filter(|name| !RESERVED.contains(&name.as_str()));
-                let values: Vec<&str> = own.map(|name| self.text(name)).collect();
+                let values: Vec<&str> = program_fields.map(|name| self.text(name)).collect();
                 values.join(" ")
             }
         };

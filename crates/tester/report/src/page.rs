@@ -63,7 +63,7 @@ pub fn html(report: &Report) -> String {
         context = prose(&context(report)),
         notes = notes(report),
         evidence = evidence(report),
-        words = data.in_words(),
+        words = data.diagram_as_list(),
         latency = latency::html(report),
         cluster = cluster::html(outcome),
         runs = runs::html(report),
@@ -137,16 +137,18 @@ fn context(report: &Report) -> String {
             counted(lost as u64, "value", "values")
         );
     }
-    if let all @ 2.. = report.runs.len() {
-        let alike = report
+    if let run_count @ 2.. = report.runs.len() {
+        let same_verdict = report
             .runs
             .iter()
             .filter(|run| run.validity == validity)
             .count();
         text += &match validity {
-            Validity::Valid => format!(" Your program passed {alike} of {all} runs."),
-            Validity::Invalid => format!(" Your program failed {alike} of {all} runs."),
-            Validity::Unknown => format!(" {alike} of {all} runs ended undecided."),
+            Validity::Valid => format!(" Your program passed {same_verdict} of {run_count} runs."),
+            Validity::Invalid => {
+                format!(" Your program failed {same_verdict} of {run_count} runs.")
+            }
+            Validity::Unknown => format!(" {same_verdict} of {run_count} runs ended undecided."),
         };
     }
     text

@@ -72,7 +72,7 @@ impl Story {
         story
     }
 
-    /// When the first of its messages was sent.
+    /// When the first of the story's messages was sent.
     pub fn moment(&self, outcome: &Outcome) -> Time {
         let first = self.messages.first();
         first.map_or(Time::ZERO, |index| outcome.messages[*index].sent)
@@ -129,10 +129,10 @@ impl Story {
         }
     }
 
-    fn show_last(&mut self, outcome: &Outcome, count: usize, is_wanted: impl Fn(&Message) -> bool) {
-        let wanted = journal::all(outcome).filter(|(_, message)| is_wanted(message));
+    fn show_last(&mut self, outcome: &Outcome, count: usize, predicate: impl Fn(&Message) -> bool) {
+        let matching = journal::all(outcome).filter(|(_, message)| predicate(message));
         self.messages
-            .extend(wanted.rev().take(count).map(|(index, _)| index));
+            .extend(matching.rev().take(count).map(|(index, _)| index));
         self.topic = "before the test stopped".into();
     }
 
@@ -167,12 +167,16 @@ impl Story {
         reply
     }
 
-    /// Adds each node's final read. `judge` returns its description and whether it is wrong. Where
+    /// Adds each node's final read. `describe_read` returns its description and whether it is wrong. Where
     /// a node had several, a wrong one is preferred.
-    fn show_final_reads(&mut self, outcome: &Outcome, judge: impl Fn(&Request) -> (String, bool)) {
+    fn show_final_reads(
+        &mut self,
+        outcome: &Outcome,
+        describe_read: impl Fn(&Request) -> (String, bool),
+    ) {
         let mut by_node: BTreeMap<NodeId, FinalRead> = BTreeMap::new();
         for read in final_reads(outcome) {
-            let (words, is_wrong) = judge(read);
+            let (words, is_wrong) = describe_read(read);
             if by_node
                 .get(&read.node)
                 .is_none_or(|other| is_wrong && !other.is_wrong)

@@ -1,4 +1,4 @@
-//! Numbers, times and messages in words.
+//! Formatting durations, verdicts and messages as text.
 
 use faultline_nodes::{Fate, Message, Outcome, Validity};
 use faultline_sim::{DropReason, Span};
@@ -20,10 +20,10 @@ pub const fn verdict(validity: Validity) -> &'static str {
     }
 }
 
-/// A sentence that gives a message's sender, receiver and fate.
-pub fn journey(outcome: &Outcome, message: &Message, label: &str) -> String {
+/// A sentence that gives a message's sender and receiver, and says whether it arrived.
+pub fn describe_message(outcome: &Outcome, message: &Message, label: &str) -> String {
     let (from, to) = (outcome.name(message.from), outcome.name(message.to));
-    let fate = match message.fate {
+    let ending = match message.fate {
         Fate::Delivered(at) if at == message.sent => "",
         Fate::Delivered(at) => {
             let delay = duration(Some(at.since(message.sent)));
@@ -35,8 +35,8 @@ pub fn journey(outcome: &Outcome, message: &Message, label: &str) -> String {
         Fate::Dropped(..) => ", but the network dropped it",
     };
     if message.is_copy {
-        format!("The network duplicated {label} from {from} to {to}{fate}.")
+        format!("The network duplicated {label} from {from} to {to}{ending}.")
     } else {
-        format!("{from} sent {label} to {to}{fate}.")
+        format!("{from} sent {label} to {to}{ending}.")
     }
 }

@@ -81,7 +81,7 @@ impl Instances {
 
     fn free_memory(&self) -> usize {
         let processes = self.nodes.values().filter_map(|node| node.process.as_ref());
-        limits::CLUSTER_MEMORY.saturating_sub(processes.map(Process::memory).sum())
+        limits::CLUSTER_MEMORY_MAX.saturating_sub(processes.map(Process::memory).sum())
     }
 
     /// The node that runs next, unless an event has to be reported first.
@@ -104,8 +104,8 @@ impl Instances {
         node.last_event = at;
         for kind in kinds {
             self.queued_bytes += size(&kind);
-            let place = self.events.partition_point(|event| event.at <= at);
-            self.events.insert(place, Event::new(at, id, kind));
+            let position = self.events.partition_point(|event| event.at <= at);
+            self.events.insert(position, Event::new(at, id, kind));
         }
     }
 
@@ -133,7 +133,7 @@ impl Cluster for Instances {
 
     fn start(&mut self, id: NodeId, name: &str, now: Time) -> Result<(), Mistake> {
         self.now = self.now.max(now);
-        let free = self.free_memory();
+        let free_bytes = self.free_memory();
         let node = self
             .nodes
             .entry(id)
@@ -141,7 +141,7 @@ impl Cluster for Instances {
         let random = Stream::derive(node.seeds.range(0, u64::MAX), Purpose::Code, 0);
         let clock = Clock::new(now, node.clock_offset);
         let system = System::new(name, &self.args, clock, random, node.files.clone());
-        node.process = Some(Process::new(&self.code, system, free)?);
+        node.process = Some(Process::new(&self.code, system, free_bytes)?);
         node.is_paused = false;
         Ok(())
     }
@@ -181,9 +181,9 @@ impl Cluster for Instances {
     fn next(&mut self, until: Time) -> Option<Event> {
         while let Some((at, id)) = self.next_turn(until) {
             self.now = at;
-            let free = self.free_memory();
+            let free_bytes = self.free_memory();
             let process = self.process(id)?;
-            let kinds = process.run(at, free);
+            let kinds = process.run(at, free_bytes);
             let written = process.system().clock.now();
             if process.has_ended() {
                 // Report the exit at once, since it ends the test. Otherwise each other node might
@@ -200,7 +200,7 @@ impl Cluster for Instances {
 
     fn diagnose(&mut self, id: NodeId) -> Option<Mistake> {
         let now = self.now;
-        let free = self.free_memory();
+        let free_bytes = self.free_memory();
         let node = self.nodes.get_mut(&id).filter(|node| !node.is_paused)?;
         let process = node.process.as_mut()?;
         let name = process.system().name.clone();
@@ -218,7 +218,7 @@ impl Cluster for Instances {
         // Close stdin to reveal buffered output: most programs then exit, and flush as they do.
         process.close_stdin();
         let bytes = process
-            .run(now, free)
+            .run(now, free_bytes)
             .into_iter()
             .find_map(|kind| match kind {
                 EventKind::Stdout(bytes) => Some(bytes),

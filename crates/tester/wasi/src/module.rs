@@ -64,8 +64,8 @@ fn engine() -> Engine {
     let mut config = Config::default();
     config
         .ignore_custom_sections(true)
-        .set_max_recursion_depth(limits::CALL_DEPTH)
-        .set_max_stack_height(limits::STACK_BYTES);
+        .set_max_recursion_depth(limits::CALL_DEPTH_MAX)
+        .set_max_stack_height(limits::STACK_BYTES_MAX);
     fuel::enable(&mut config);
     Engine::new(&config)
 }

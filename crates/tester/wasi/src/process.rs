@@ -20,7 +20,7 @@ pub struct Process {
     memory: wasmi::Memory,
     state: State,
     next_renewal: Time,
-    /// How many messages have arrived since it last ran.
+    /// How many messages have arrived since the process last ran.
     arrivals: u64,
 }
 
@@ -50,14 +50,18 @@ impl fmt::Display for Interruption {
 impl HostError for Interruption {}
 
 impl Process {
-    pub fn new(code: &wasmi::Module, mut system: System, free: usize) -> Result<Self, Mistake> {
-        system.limiter.available = free;
+    pub fn new(
+        code: &wasmi::Module,
+        mut system: System,
+        free_bytes: usize,
+    ) -> Result<Self, Mistake> {
+        system.limiter.available = free_bytes;
         let mut store = Store::new(code.engine(), system);
         store.limiter(|system| &mut system.limiter);
         let (start, memory) = instantiate(code, &mut store).map_err(|why| {
             let System { name, limiter, .. } = store.data();
             match limiter.refused {
-                Some(wanted) => mistakes::out_of_memory(name, wanted),
+                Some(requested_bytes) => mistakes::out_of_memory(name, requested_bytes),
                 None => mistakes::cannot_start(format!("{name} could not start: {why}.")),
             }
         })?;
@@ -87,7 +91,7 @@ impl Process {
         matches!(self.state, State::Ended)
     }
 
-    /// When it can run next, which may be in the past.
+    /// When the process can run next, which may be in the past.
     pub fn due(&self) -> Option<Time> {
         match &self.state {
             State::New(_) => Some(Time::ZERO),
@@ -108,7 +112,7 @@ impl Process {
         // arrives before the node has had a chance to read.
         if system.stdin.is_empty() {
             system.unread_since = now;
-        } else if system.stdin.len() > limits::UNREAD_BYTES && system.unread_since < now {
+        } else if system.stdin.len() > limits::UNREAD_BYTES_MAX && system.unread_since < now {
             self.state = State::Ended;
             return Err(mistakes::not_reading(&system.name));
         }
@@ -121,13 +125,14 @@ impl Process {
         self.store.data_mut().is_stdin_closed = true;
     }
 
-    /// Runs until it waits or ends, with this much memory to grow into, and returns what it did.
-    pub fn run(&mut self, now: Time, free: usize) -> Vec<EventKind> {
+    /// Runs the program until it waits or ends, and returns the events that it produced. Its memory
+    /// may grow by up to `free_bytes`.
+    pub fn run(&mut self, now: Time, free_bytes: usize) -> Vec<EventKind> {
         self.renew_allowances(now);
         let system = self.store.data_mut();
-        system.limiter.available = system.limiter.used + free;
+        system.limiter.available = system.limiter.used + free_bytes;
         system.clock.advance_to(now);
-        let end = self.proceed();
+        let end = self.execute();
 
         let system = self.store.data_mut();
         let stderr = mem::take(&mut system.stderr);
@@ -144,18 +149,19 @@ impl Process {
     }
 
     fn renew_allowances(&mut self, now: Time) {
-        let mut left = self.store.get_fuel().expect("fuel is enabled");
+        let mut fuel_left = self.store.get_fuel().expect("fuel is enabled");
         if now >= self.next_renewal {
-            self.next_renewal = now + limits::RENEWAL;
-            self.store.data_mut().output_left = limits::OUTPUT_BYTES;
-            left = fuel::ALLOWANCE;
+            self.next_renewal = now + limits::RENEWAL_INTERVAL;
+            self.store.data_mut().output_left = limits::OUTPUT_BYTES_MAX;
+            fuel_left = fuel::ALLOWANCE;
         }
-        left += fuel::PER_MESSAGE * mem::take(&mut self.arrivals);
-        self.store.set_fuel(left).expect("fuel is enabled");
+        fuel_left += fuel::PER_MESSAGE * mem::take(&mut self.arrivals);
+        self.store.set_fuel(fuel_left).expect("fuel is enabled");
     }
 
-    /// Returns how the program ended, if it did.
-    fn proceed(&mut self) -> Option<EventKind> {
+    /// Starts or resumes the program. Returns how it ended, or `None` if it is waiting or had
+    /// already ended.
+    fn execute(&mut self) -> Option<EventKind> {
         let result = match mem::replace(&mut self.state, State::Ended) {
             State::New(start) => start.call_resumable(&mut self.store, ()),
             State::Waiting(_, call, stack) => {
@@ -202,8 +208,8 @@ impl Process {
             stderr,
             ..
         } = self.system();
-        if let Some(wanted) = limiter.refused {
-            return EventKind::Failed(mistakes::out_of_memory(name, wanted));
+        if let Some(requested_bytes) = limiter.refused {
+            return EventKind::Failed(mistakes::out_of_memory(name, requested_bytes));
         }
         // Rust compiles `thread::spawn` for WASI, and panics with these words when it is called.
         if String::from_utf8_lossy(stderr).contains("failed to spawn thread") {

@@ -120,7 +120,7 @@ impl System {
             has_blocked: false,
             stdout: Vec::new(),
             stderr: Vec::new(),
-            output_left: limits::OUTPUT_BYTES,
+            output_left: limits::OUTPUT_BYTES_MAX,
             args: args.into(),
             random,
             polling: Polling::default(),

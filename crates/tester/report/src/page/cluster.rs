@@ -58,12 +58,12 @@ pub fn html(outcome: &Outcome) -> String {
     format!(
         r#"{}<p class="quiet">{note}</p><div class="tables">{}{}</div>"#,
         figures(&all),
-        traffic("Sender", &senders.collect::<Vec<_>>()),
-        traffic("Type", &commonest(kinds)),
+        traffic_table("Sender", &senders.collect::<Vec<_>>()),
+        traffic_table("Type", &most_sent_kinds(kinds)),
     )
 }
 
-fn commonest(kinds: BTreeMap<String, Traffic>) -> Vec<(String, Traffic)> {
+fn most_sent_kinds(kinds: BTreeMap<String, Traffic>) -> Vec<(String, Traffic)> {
     let mut kinds: Vec<_> = kinds.into_iter().collect();
     kinds.sort_by_key(|(_, traffic)| Reverse(traffic.sent));
     if kinds.len() > KINDS_MAX {
@@ -75,12 +75,12 @@ fn commonest(kinds: BTreeMap<String, Traffic>) -> Vec<(String, Traffic)> {
     kinds
 }
 
-fn traffic(heading: &str, rows: &[(String, Traffic)]) -> String {
-    let Some(most @ 1..) = rows.iter().map(|(_, traffic)| traffic.sent).max() else {
+fn traffic_table(heading: &str, rows: &[(String, Traffic)]) -> String {
+    let Some(max_sent @ 1..) = rows.iter().map(|(_, traffic)| traffic.sent).max() else {
         return String::new();
     };
     let row = |(name, traffic): &(String, Traffic)| {
-        let width = traffic.sent * 100 / most;
+        let width = traffic.sent * 100 / max_sent;
         let sent = grouped(traffic.sent);
         [
             escaped(&shortened(name, 30)),

@@ -96,7 +96,7 @@ impl<'a> Message<'a> {
             sent: message.sent.as_nanos(),
             ended: ended.as_nanos(),
             fate,
-            words: words::journey(outcome, message, &format!("“{label}”")),
+            words: words::describe_message(outcome, message, &format!("“{label}”")),
             label,
             remark: story.remarks.get(&id).map(String::as_str),
             body: shortened(&message.body, BODY_MAX),
@@ -169,7 +169,7 @@ impl<'a> Data<'a> {
     }
 
     /// The diagram as list items, in order of time.
-    pub fn in_words(&self) -> String {
+    pub fn diagram_as_list(&self) -> String {
         let mut events = Vec::new();
         for (fault, number) in self
             .faults

@@ -31,7 +31,7 @@ pub fn data(report: &Report) -> Vec<Fault> {
                 .holders
                 .iter()
                 .any(|holder| holder.crash == Some(index))
-            || bears_on(report, &episode),
+            || affects_story(report, &episode),
         kind: episode.kind.map_or("other", Nemesis::name),
         nodes: episode.nodes.iter().filter_map(index_of).collect(),
         from: episode.from.as_nanos(),
@@ -51,29 +51,29 @@ pub fn data(report: &Report) -> Vec<Fault> {
 
 /// Whether a fault harmed one of the story's messages. While the cause is unknown, it is enough
 /// that it harmed some other message and was in force during the story.
-fn bears_on(report: &Report, fault: &Episode) -> bool {
+fn affects_story(report: &Report, fault: &Episode) -> bool {
     let outcome = report.outcome;
     let story = &report.story;
     let is_harmed = |message: &Message| {
-        let could_be = match (fault.kind, message.fate) {
+        let matches_fault_kind = match (fault.kind, message.fate) {
             (Some(Nemesis::Partition), Fate::Dropped(_, why)) => why == DropReason::Partition,
             (Some(Nemesis::Loss), Fate::Dropped(_, why)) => why == DropReason::Loss,
             (Some(Nemesis::Partition | Nemesis::Loss), _) => false,
             (Some(Nemesis::Duplication), _) => message.is_copy,
             _ => true,
         };
-        could_be && meets(outcome, message, fault)
+        matches_fault_kind && overlaps_fault(outcome, message, fault)
     };
-    let mut shown = story.messages.iter().map(|id| &outcome.messages[*id]);
+    let mut story_messages = story.messages.iter().map(|id| &outcome.messages[*id]);
     if story.has_cause {
-        shown.any(is_harmed)
+        story_messages.any(is_harmed)
     } else {
-        shown.any(|message| meets(outcome, message, fault))
+        story_messages.any(|message| overlaps_fault(outcome, message, fault))
             && outcome.messages.iter().any(is_harmed)
     }
 }
 
-fn meets(outcome: &Outcome, message: &Message, fault: &Episode) -> bool {
+fn overlaps_fault(outcome: &Outcome, message: &Message, fault: &Episode) -> bool {
     let ended = match message.fate {
         Fate::Delivered(at) | Fate::Dropped(at, _) => at,
         Fate::InFlight => outcome.end,

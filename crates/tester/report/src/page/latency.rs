@@ -15,10 +15,10 @@ use crate::words::duration;
 
 /// With more requests than this, the chart keeps one dot in each cell of a grid.
 const DOTS_MAX: usize = 1_500;
-const COLUMNS: f64 = 140.0;
-const ROWS: f64 = 50.0;
+const GRID_COLUMNS: f64 = 140.0;
+const GRID_ROWS: f64 = 50.0;
 /// The number of points on the median line.
-const MEDIANS: usize = 40;
+const MEDIAN_POINTS: usize = 40;
 /// The smallest latency plotted, because a logarithmic axis has no zero.
 const MILLIS_MIN: f64 = 0.001;
 
@@ -64,10 +64,10 @@ fn chart(report: &Report, is_crowded: bool) -> Chart {
     let outcome = report.outcome;
     let requests = &outcome.results.requests;
     let end = outcome.end.as_secs_f64();
-    let dots = |is_wanted: fn(&Request) -> bool| -> Vec<Dot> {
+    let dots = |predicate: fn(&Request) -> bool| -> Vec<Dot> {
         requests
             .iter()
-            .filter(|request| is_wanted(request))
+            .filter(|request| predicate(request))
             .filter_map(dot)
             .collect()
     };
@@ -136,7 +136,9 @@ fn medians(dots: &[Dot]) -> Vec<Dot> {
         millis.sort_by(f64::total_cmp);
         (chunk[chunk.len() / 2].0, millis[chunk.len() / 2])
     };
-    dots.chunks(dots.len() / MEDIANS + 1).map(median).collect()
+    dots.chunks(dots.len() / MEDIAN_POINTS + 1)
+        .map(median)
+        .collect()
 }
 
 struct Grid {
@@ -158,14 +160,17 @@ impl Grid {
     }
 
     fn thin(&self, dots: &mut Vec<Dot>) {
-        let mut taken = BTreeSet::new();
+        let mut occupied_cells = BTreeSet::new();
         dots.retain(|(at, millis)| {
             let height = if self.is_logarithmic() {
                 libm::log(millis / self.low) / libm::log(self.high / self.low)
             } else {
                 millis / self.high
             };
-            taken.insert(((at / self.end * COLUMNS) as u32, (height * ROWS) as u32))
+            occupied_cells.insert((
+                (at / self.end * GRID_COLUMNS) as u32,
+                (height * GRID_ROWS) as u32,
+            ))
         });
     }
 }
@@ -182,7 +187,7 @@ mod tests {
         dots[12_345].1 = 80.0;
         assert!(medians(&dots).iter().all(|dot| dot.1 == 0.3));
         Grid::new(&dots, 30.0).thin(&mut dots);
-        assert_eq!(dots.len(), COLUMNS as usize + 1);
+        assert_eq!(dots.len(), GRID_COLUMNS as usize + 1);
         assert!(dots.contains(&(12.345, 80.0)));
     }
 }

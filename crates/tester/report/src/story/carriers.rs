@@ -13,7 +13,7 @@ use super::{final_reads, journal};
 use crate::body::{Body, RESERVED};
 
 /// The field in which a client sends a value, in `broadcast` and in `g-set`.
-const ADDED: [&str; 2] = ["message", "element"];
+const VALUE_FIELDS: [&str; 2] = ["message", "element"];
 
 pub struct Carriers {
     /// The messages among nodes and services that visibly hold the value, in order.
@@ -32,22 +32,24 @@ struct Field {
     mentions: Vec<usize>,
     /// Whether the field held a number that no client had sent yet, so that it cannot hold values.
     is_unrelated: bool,
-    /// Whether a number first appeared in it at a node other than the one that the client sent it
-    /// to.
+    /// Whether a number was first sent in this field by a node other than the one that received the
+    /// number from a client.
     is_second_hand: bool,
 }
 
 impl Field {
     fn clearly_holds_values(&self, name: &str) -> bool {
         // One or two numbers could match by chance.
-        !self.is_second_hand && (self.numbers.len() > 2 || ADDED.contains(&name))
+        !self.is_second_hand && (self.numbers.len() > 2 || VALUE_FIELDS.contains(&name))
     }
 }
 
 /// The value that a request adds to the set.
 pub fn added(request: &Request) -> Option<i64> {
     let body = Body::new(&request.body);
-    ADDED.iter().find_map(|name| body.get(name)?.parse().ok())
+    VALUE_FIELDS
+        .iter()
+        .find_map(|name| body.get(name)?.parse().ok())
 }
 
 /// The values that a read returned.
@@ -66,7 +68,7 @@ pub fn find(outcome: &Outcome, value: i64) -> Carriers {
         .flat_map(|read| returned(read).into_iter().map(|value| (read.node, value)))
         .filter(|(node, value)| origins.get(value).is_none_or(|origin| origin.node != *node))
         .collect();
-    let (mut accepted, mut doubtful): (Vec<_>, Vec<_>) = survey(outcome, &origins, value)
+    let (mut accepted, mut doubtful): (Vec<_>, Vec<_>) = collect_fields(outcome, &origins, value)
         .into_iter()
         .filter(|(_, field)| !field.is_unrelated)
         .partition(|(name, field)| field.clearly_holds_values(name));
@@ -91,18 +93,18 @@ pub fn find(outcome: &Outcome, value: i64) -> Carriers {
         .iter()
         .map(|index| outcome.messages[*index].kind())
         .collect();
-    let mut doubts = doubtful.iter().flat_map(|(_, field)| &field.mentions);
-    let is_legible = !accepted.is_empty() || journal::internal(outcome).next().is_none();
+    let mut doubtful_mentions = doubtful.iter().flat_map(|(_, field)| &field.mentions);
+    let has_visible_values = !accepted.is_empty() || journal::internal(outcome).next().is_none();
     Carriers {
         messages: messages.into_iter().collect(),
-        is_complete: is_legible
+        is_complete: has_visible_values
             && unexplained.is_empty()
-            && doubts.all(|index| kinds.contains(&outcome.messages[*index].kind()))
+            && doubtful_mentions.all(|index| kinds.contains(&outcome.messages[*index].kind()))
             && !journal::internal(outcome).any(|(_, message)| message.is_abridged),
     }
 }
 
-fn survey(
+fn collect_fields(
     outcome: &Outcome,
     origins: &BTreeMap<i64, &Request>,
     value: i64,
@@ -141,12 +143,12 @@ fn visit_numbers(name: &str, json: &Value, visit: &mut dyn FnMut(&str, i64)) {
             .iter()
             .for_each(|item| visit_numbers(name, item, visit)),
         Value::Object(fields) => {
-            for (key, held) in fields {
+            for (key, child) in fields {
                 match key.parse() {
                     // Go programs often send a set as the keys of a map.
                     Ok(number) => visit(name, number),
                     Err(_) if RESERVED.contains(&key.as_str()) => {}
-                    Err(_) => visit_numbers(key, held, visit),
+                    Err(_) => visit_numbers(key, child, visit),
                 }
             }
         }

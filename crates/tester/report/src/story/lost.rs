@@ -10,14 +10,14 @@ use super::{Holder, Story, final_reads, rejected};
 use crate::body::Body;
 
 /// With more nodes than this, the diagram follows the value towards one node only.
-const NODES_SHOWN: usize = 5;
+const SHOWN_NODES_MAX: usize = 5;
 
-struct Trail<'a> {
+struct ValueTrace<'a> {
     outcome: &'a Outcome,
     value: i64,
     origin: NodeId,
     /// Why every node must have the value, such as "n1 acknowledged it".
-    promise: String,
+    obligation: String,
     /// The client's request, then every message that carried the value.
     messages: Vec<usize>,
     is_complete: bool,
@@ -25,29 +25,29 @@ struct Trail<'a> {
 
 pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let request = &outcome.results.requests[*finding.requests.first()?];
-    let trail = Trail::start(story, outcome, request)?;
+    let trace = ValueTrace::start(story, outcome, request)?;
     // Among the nodes that lack the value, pick the one that it came closest to reaching, which
     // shows the cause best.
     let read = final_reads(outcome)
-        .filter(|read| !returned(read).contains(&trail.value))
+        .filter(|read| !returned(read).contains(&trace.value))
         .min_by_key(|read| {
             (
-                trail.receipt(read.node).is_none(),
-                trail.to(read.node).next().is_none(),
+                trace.receipt(read.node).is_none(),
+                trace.to(read.node).next().is_none(),
                 read.node,
             )
         })?;
-    (story.headline, story.fault) = trail.explain(read);
-    trail.show(story, read.node);
-    if let Some((last, _)) = trail
+    (story.headline, story.fault) = trace.explain(read);
+    trace.show(story, read.node);
+    if let Some((last, _)) = trace
         .to(read.node)
         .last()
-        .filter(|_| read.node != trail.origin)
+        .filter(|_| read.node != trace.origin)
     {
         story.messages.insert(last);
         story.key = Some(last);
     }
-    if let Some((last, _)) = trail.last_receipt(read) {
+    if let Some((last, _)) = trace.last_receipt(read) {
         story.messages.insert(last);
     }
     Some(())
@@ -55,16 +55,16 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Optio
 
 /// Shows how a value spread in a run that lost none.
 pub fn follow(story: &mut Story, outcome: &Outcome, request: &Request) -> Option<()> {
-    let trail = Trail::start(story, outcome, request)?;
-    let last = trail
+    let trace = ValueTrace::start(story, outcome, request)?;
+    let last = trace
         .nodes()
-        .max_by_key(|node| trail.receipt(*node).map(|(_, at)| at))?;
-    trail.show(story, last);
+        .max_by_key(|node| trace.receipt(*node).map(|(_, at)| at))?;
+    trace.show(story, last);
     story.topic += ", as an example";
     Some(())
 }
 
-impl<'a> Trail<'a> {
+impl<'a> ValueTrace<'a> {
     fn start(story: &mut Story, outcome: &'a Outcome, request: &Request) -> Option<Self> {
         let value = added(request)?;
         let (sent, response) = story.show_request(outcome, request)?;
@@ -77,18 +77,18 @@ impl<'a> Trail<'a> {
                 (format!("lacks value {value}"), true)
             }
         });
-        let mut promise = format!("{} acknowledged it", outcome.name(request.node));
+        let mut obligation = format!("{} acknowledged it", outcome.name(request.node));
         if request.status != Status::Ok {
             let mut all = outcome.results.requests.iter();
             let read =
                 all.find(|read| read.status == Status::Ok && returned(read).contains(&value))?;
             story.show_request(outcome, read);
             rejected::show(story, outcome, request, "Took effect anyway");
-            promise = format!("{} returned it in a read", outcome.name(read.node));
+            obligation = format!("{} returned it in a read", outcome.name(read.node));
         }
         let carriers = carriers::find(outcome, value);
         Some(Self {
-            promise,
+            obligation,
             outcome,
             value,
             origin: request.node,
@@ -149,7 +149,7 @@ impl<'a> Trail<'a> {
             None => "but left it out of its final read",
         };
         let start = if read.node == self.origin {
-            self.promise.clone()
+            self.obligation.clone()
         } else {
             format!("after {origin} accepted it, {node} received it")
         };
@@ -161,22 +161,22 @@ impl<'a> Trail<'a> {
 
     fn explain_absence(&self, node: NodeId) -> String {
         let value = self.value;
-        let promise = &self.promise;
+        let obligation = &self.obligation;
         let attempts: Vec<&Message> = self.to(node).map(|(_, message)| message).collect();
         let node = self.outcome.name(node);
-        let all_met = |cause| {
+        let all_dropped_by = |cause| {
             attempts
                 .iter()
                 .all(|message| matches!(message.fate, Fate::Dropped(_, why) if why == cause))
         };
-        let dropped = if all_met(DropReason::Partition) {
+        let dropped = if all_dropped_by(DropReason::Partition) {
             "a partition dropped"
-        } else if all_met(DropReason::NodeDown) {
+        } else if all_dropped_by(DropReason::NodeDown) {
             &format!("{node} was down and missed")
         } else {
             "the network dropped"
         };
-        let but = match attempts.iter().filter(|message| !message.is_copy).count() {
+        let outcome_clause = match attempts.iter().filter(|message| !message.is_copy).count() {
             _ if !self.is_complete => format!("it is missing from {node}’s final read"),
             0 if self.messages.len() == 1 => "never sent it to another node".into(),
             0 => format!("no node ever sent it to {node}"),
@@ -190,12 +190,12 @@ impl<'a> Trail<'a> {
                 counted(count as u64, "message", "messages")
             ),
         };
-        format!("Value {value} was lost: {promise}, but {but}.")
+        format!("Value {value} was lost: {obligation}, but {outcome_clause}.")
     }
 
     /// Adds the value's route to a node, and in a small cluster its routes to the others too.
     fn show(&self, story: &mut Story, target: NodeId) {
-        let is_small = self.nodes().count() <= NODES_SHOWN;
+        let is_small = self.nodes().count() <= SHOWN_NODES_MAX;
         for node in self.nodes().filter(|node| is_small || *node == target) {
             let receipt = self.receipt(node).map(|(index, _)| index);
             let failures: Vec<usize> = self

@@ -17,8 +17,8 @@ const NO_SUCH_KEY: i64 = 20;
 const PRECONDITION_FAILED: i64 = 22;
 /// How many rejected updates are considered, and how many of them the checker is asked about.
 const CANDIDATES_MAX: usize = 200;
-const TRIED_MAX: usize = 12;
-const SHOWN_MAX: usize = 3;
+const CHECKED_MAX: usize = 12;
+const SHOWN_SUSPECTS_MAX: usize = 3;
 
 /// When a rejected update is assumed to take effect.
 #[derive(Clone, Copy, PartialEq)]
@@ -62,13 +62,13 @@ fn key(request: &Request) -> &str {
 }
 
 /// The value that a write or a compare-and-set asks for.
-fn written(request: &Request) -> Option<&str> {
+fn value_written(request: &Request) -> Option<&str> {
     let body = Body::new(&request.body);
     body.get("value").or(body.get("to"))
 }
 
 /// The value that a successful read or compare-and-set found.
-fn found(request: &Request) -> Option<&str> {
+fn value_found(request: &Request) -> Option<&str> {
     let response = request.response.as_deref();
     let response = Body::new(response.filter(|_| request.status == Status::Ok)?);
     let value = Body::new(&request.body).get("from");
@@ -76,7 +76,7 @@ fn found(request: &Request) -> Option<&str> {
 }
 
 /// Whether a request's error is one of a store's ordinary responses, which reveal the key's state.
-fn is_answered(request: &Request) -> bool {
+fn is_informative_error(request: &Request) -> bool {
     matches!(
         (request.kind.as_str(), rejected::code(request)),
         ("read" | "cas", Some(NO_SUCH_KEY)) | ("cas", Some(PRECONDITION_FAILED))
@@ -86,16 +86,19 @@ fn is_answered(request: &Request) -> bool {
 impl<'a> Register<'a> {
     fn rejected_updates(&self) -> impl Iterator<Item = &'a Request> {
         let all = self.requests.iter().copied();
-        all.filter(|request| rejected::code(request).is_some() && written(request).is_some())
+        all.filter(|request| rejected::code(request).is_some() && value_written(request).is_some())
             .take(CANDIDATES_MAX)
     }
 
     /// The write in which a service stored what an update asked for.
     fn stored(&self, update: &Request) -> Option<&Access<'a>> {
-        let is_alike =
-            |other: &Request| (key(other), written(other)) == (key(update), written(update));
-        let mut writes = self.store.writes_for(self.outcome, update, is_alike);
-        writes.find(|write| write.key.contains(key(update)) && Some(write.value) == written(update))
+        let is_similar = |other: &Request| {
+            (key(other), value_written(other)) == (key(update), value_written(update))
+        };
+        let mut writes = self.store.writes_for(self.outcome, update, is_similar);
+        writes.find(|write| {
+            write.key.contains(key(update)) && Some(write.value) == value_written(update)
+        })
     }
 
     /// The latest update that may have written a value and was not rejected.
@@ -103,7 +106,7 @@ impl<'a> Register<'a> {
         let mut all = self.requests.iter().copied();
         all.find(|request| {
             request.status != Status::Fail
-                && written(request) == Some(value)
+                && value_written(request) == Some(value)
                 && !ptr::eq(*request, self.blamed)
         })
     }
@@ -113,38 +116,39 @@ impl<'a> Register<'a> {
         let stored = self
             .rejected_updates()
             .filter(|update| self.stored(update).is_some());
-        self.fewest(stored.take(TRIED_MAX).collect())
+        self.minimal_suspects(stored.take(CHECKED_MAX).collect())
     }
 
     /// Other rejected updates that would explain the anomaly.
     fn other_suspects(&self) -> Vec<&'a Request> {
-        let value = found(self.blamed);
+        let value = value_found(self.blamed);
         let others = || {
             self.rejected_updates()
                 .filter(|request| !ptr::eq(*request, self.blamed))
         };
-        let fitting = || others().filter(|request| value.is_none() || written(request) == value);
-        let mut singles = fitting().take(TRIED_MAX);
+        let fitting =
+            || others().filter(|request| value.is_none() || value_written(request) == value);
+        let mut singles = fitting().take(CHECKED_MAX);
         if let Some(suspect) =
             singles.find(|suspect| self.is_explained(&[*suspect], Effect::BeforeItsError))
         {
             return vec![suspect];
         }
         // An update can take effect after its error only if the node had passed it on.
-        let may_linger = |request: &&Request| {
+        let may_apply_late = |request: &&Request| {
             let is_only_source = value.is_some_and(|value| self.source(value).is_none());
-            !is_answered(request)
+            !is_informative_error(request)
                 && (is_only_source || !requests::calls(self.outcome, request).is_empty())
         };
-        let rest = others().filter(|request| value.is_some() && written(request) != value);
-        let fitting = fitting().filter(may_linger).take(TRIED_MAX / 2);
-        let rest = rest.filter(may_linger).take(TRIED_MAX / 2);
-        self.fewest(fitting.chain(rest).collect())
+        let rest = others().filter(|request| value.is_some() && value_written(request) != value);
+        let fitting = fitting().filter(may_apply_late).take(CHECKED_MAX / 2);
+        let rest = rest.filter(may_apply_late).take(CHECKED_MAX / 2);
+        self.minimal_suspects(fitting.chain(rest).collect())
     }
 
     /// Reduces the suspects to those needed to explain the anomaly, preferring earlier entries. The
     /// result is empty if even all of them together do not explain it.
-    fn fewest(&self, mut suspects: Vec<&'a Request>) -> Vec<&'a Request> {
+    fn minimal_suspects(&self, mut suspects: Vec<&'a Request>) -> Vec<&'a Request> {
         if suspects.is_empty() || !self.is_explained(&suspects, Effect::AtAnyTime) {
             return Vec::new();
         }
@@ -170,16 +174,16 @@ impl<'a> Register<'a> {
     fn operation(&self, request: &Request, assumed: Option<Effect>) -> Option<Operation> {
         let is_known = match assumed {
             Some(effect) => effect == Effect::BeforeItsError,
-            None => request.status == Status::Ok || is_answered(request),
+            None => request.status == Status::Ok || is_informative_error(request),
         };
         let end = request.end;
         let end = end.filter(|_| is_known && request.end <= self.blamed.end);
         let changed = assumed.is_some() || request.status != Status::Fail;
-        let new = written(request).map(String::from);
+        let new = value_written(request).map(String::from);
         let action = match request.kind.as_str() {
             _ if end.is_none() && (new.is_none() || !changed) => return None,
             "read" => Action::Read {
-                result: found(request).map(String::from),
+                result: value_found(request).map(String::from),
             },
             "write" => Action::Write { value: new },
             _ => Action::Cas {
@@ -200,33 +204,34 @@ impl<'a> Register<'a> {
     fn blame(&self, story: &mut Story, suspects: Vec<&Request>) -> Option<String> {
         let (first, others) = suspects.split_first()?;
         let response = story.key;
-        for suspect in suspects.iter().take(SHOWN_MAX) {
+        for suspect in suspects.iter().take(SHOWN_SUSPECTS_MAX) {
             if let Some(write) = self.stored(suspect) {
                 story.messages.extend([write.call, write.reply]);
             }
         }
-        for other in others.iter().take(SHOWN_MAX - 1) {
+        for other in others.iter().take(SHOWN_SUSPECTS_MAX - 1) {
             rejected::show(story, self.outcome, other, "Also rejected");
         }
-        let is_only_source = found(self.blamed).is_some_and(|value| {
+        let is_only_source = value_found(self.blamed).is_some_and(|value| {
             let writers = self.rejected_updates();
-            let mut writers = writers.filter(|request| written(request) == Some(value));
+            let mut writers = writers.filter(|request| value_written(request) == Some(value));
             self.source(value).is_none() && writers.all(|request| ptr::eq(request, *first))
         });
         let is_certain = is_only_source || self.stored(first).is_some();
         // A lost update is an alternative explanation, unless only rejected requests wrote the
         // value that was found.
-        let has_rival = found(self.blamed).is_none_or(|value| self.source(value).is_some());
-        if is_certain || !has_rival {
+        let has_alternative =
+            value_found(self.blamed).is_none_or(|value| self.source(value).is_some());
+        if is_certain || !has_alternative {
             return rejected::blame(story, self.outcome, first, is_certain);
         }
-        let rival = "an update may have been lost or overlooked";
-        let clause = rejected::suspect(story, self.outcome, first, rival);
+        let alternative = "an update may have been lost or overlooked";
+        let clause = rejected::suspect(story, self.outcome, first, alternative);
         // With several rejections, select the anomalous response rather than the suspect. There are
         // few distinct values, so one of an outage's many rejections will fit by chance.
         if self
             .rejected_updates()
-            .filter(|request| !is_answered(request))
+            .filter(|request| !is_informative_error(request))
             .count()
             > 1
         {
@@ -248,22 +253,26 @@ impl<'a> Register<'a> {
         let blamed = self.blamed;
         let contradicts = |value: Option<&str>| match (blamed.kind.as_str(), blamed.status) {
             ("cas", Status::Fail) => value == Body::new(&blamed.body).get("from"),
-            _ => value != found(blamed),
+            _ => value != value_found(blamed),
         };
-        let latest = |is_wanted: fn(&Request) -> bool| {
+        let latest = |predicate: fn(&Request) -> bool| {
             let all = self.requests.iter().copied();
             let earlier = all.filter(|request| request.end.is_some_and(|end| end < blamed.start));
             earlier
-                .filter(|request| is_wanted(request))
+                .filter(|request| predicate(request))
                 .max_by_key(|request| request.end)
         };
         let update = latest(|request| request.status == Status::Ok && request.kind != "read");
         let read = latest(|request| {
-            request.kind == "read" && (request.status == Status::Ok || is_answered(request))
+            request.kind == "read"
+                && (request.status == Status::Ok || is_informative_error(request))
         })
-        .filter(|read| contradicts(found(read)))
-        .filter(|_| update.is_none_or(|update| !contradicts(written(update))));
-        let values = [Some(blamed), read].into_iter().flatten().filter_map(found);
+        .filter(|read| contradicts(value_found(read)))
+        .filter(|_| update.is_none_or(|update| !contradicts(value_written(update))));
+        let values = [Some(blamed), read]
+            .into_iter()
+            .flatten()
+            .filter_map(value_found);
         for request in values.filter_map(|value| self.source(value)).chain(read) {
             story.show_request(self.outcome, request);
         }

@@ -59,13 +59,13 @@ pub fn suspect(
     story: &mut Story,
     outcome: &Outcome,
     request: &Request,
-    rival: &str,
+    alternative: &str,
 ) -> Option<String> {
     let clause = blame(story, outcome, request, false)?;
-    Some(format!("{rival}, or {clause}"))
+    Some(format!("{alternative}, or {clause}"))
 }
 
-/// A read of a set returned a value whose addition was rejected.
+/// Explains a read of a set that returned a value whose addition was rejected.
 pub fn explain_value(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let all = &outcome.results.requests;
     let value: i64 = finding.subject.as_ref()?.parse().ok()?;
@@ -85,7 +85,7 @@ pub fn explain_value(story: &mut Story, outcome: &Outcome, finding: &Finding) ->
     Some(())
 }
 
-/// A poll returned a message whose send was rejected.
+/// Explains a poll that returned a message whose send was rejected.
 pub fn explain_send(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let mut involved = super::involved(outcome, finding);
     let send = involved.find(|request| request.kind == "send" && code(request).is_some())?;
@@ -94,7 +94,8 @@ pub fn explain_send(story: &mut Story, outcome: &Outcome, finding: &Finding) -> 
     Some(())
 }
 
-/// A transaction read what an aborted one had written, which may be anywhere in a list.
+/// Explains a transaction that read an aborted transaction's write, which may be anywhere in a
+/// list.
 pub fn explain_transaction(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let committed =
         super::involved(outcome, finding).filter(|request| request.status == Status::Ok);

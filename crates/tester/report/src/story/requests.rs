@@ -12,12 +12,12 @@ const REQUESTS_MAX: usize = 8;
 const CALLS_MAX: usize = 4;
 /// The longest anomaly name that is shown as a remark. A longer one appears only in the headline.
 const REMARK_MAX: usize = 24;
-const SAME_PROCESS_ID: &str = "Under WASI, every node has the same process ID: Go’s `os.Getpid` \
+const SAME_PROCESS_ID_NOTE: &str = "Under WASI, every node has the same process ID: Go’s `os.Getpid` \
     always returns 3. If your IDs rely on it, use `node_id` instead, or test a native build.";
 
 pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
-    let shown = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];
-    let requests: Vec<&Request> = shown
+    let shown_indices = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];
+    let requests: Vec<&Request> = shown_indices
         .iter()
         .map(|index| &outcome.results.requests[*index])
         .collect();
@@ -28,7 +28,7 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
         story.key = story.key.max(last);
         store.show_stale_read(story, &calls(outcome, request));
     }
-    for (index, request) in shown
+    for (index, request) in shown_indices
         .iter()
         .zip(&requests)
         .filter(|(_, request)| request.kind == "txn")
@@ -48,7 +48,7 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
         ("Duplicate ID", [first, second], Some(id)) => {
             let first_node = outcome.name(first.node);
             let second_node = outcome.name(second.node);
-            let by = match story.fault {
+            let issuers = match story.fault {
                 _ if first_node != second_node => {
                     format!("by {first_node} and then by {second_node}")
                 }
@@ -57,13 +57,16 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
                 }
                 None => format!("both times by {first_node}"),
             };
-            story.headline = format!("The ID {} was given out twice, {by}.", shortened(id, 48));
+            story.headline = format!(
+                "The ID {} was given out twice, {issuers}.",
+                shortened(id, 48)
+            );
             if outcome.is_deterministic && may_hold_process_id(id) {
-                story.notes.push(SAME_PROCESS_ID.into());
+                story.notes.push(SAME_PROCESS_ID_NOTE.into());
             }
         }
         ("Unavailable", [request], _) => {
-            story.add_cause(&failure(outcome, request));
+            story.add_cause(&describe_failure(outcome, request));
         }
         _ => {}
     }
@@ -93,7 +96,7 @@ pub fn name_transaction(story: &mut Story, outcome: &Outcome, request: &Request,
 }
 
 /// Describes how the first failed request failed.
-fn failure(outcome: &Outcome, request: &Request) -> String {
+fn describe_failure(outcome: &Outcome, request: &Request) -> String {
     let node = outcome.name(request.node);
     let is_dropped = |index: usize| journal::is_dropped(&outcome.messages[index]);
     match request
@@ -107,14 +110,14 @@ fn failure(outcome: &Outcome, request: &Request) -> String {
             format!("that request never reached {node}")
         }
         None => match journal::stray_reply(outcome, request) {
-            Some(reply) => misdirection(outcome, request, &outcome.messages[reply]),
+            Some(reply) => describe_stray_reply(outcome, request, &outcome.messages[reply]),
             None => format!("{node} did not answer in time"),
         },
     }
 }
 
 /// Explains why a client did not accept a message as the reply to its request.
-fn misdirection(outcome: &Outcome, request: &Request, reply: &Message) -> String {
+fn describe_stray_reply(outcome: &Outcome, request: &Request, reply: &Message) -> String {
     let [node, to, client] = [reply.from, reply.to, request.client].map(|id| outcome.name(id));
     let id = Body::new(&request.body).text("msg_id");
     match Body::new(&reply.body).get("in_reply_to") {
@@ -155,9 +158,14 @@ pub fn sample(story: &mut Story, outcome: &Outcome) {
 }
 
 /// Adds a request with some of its calls, and returns its response, or else the request.
-pub fn show(story: &mut Story, outcome: &Outcome, request: &Request, most: usize) -> Option<usize> {
+pub fn show(
+    story: &mut Story,
+    outcome: &Outcome,
+    request: &Request,
+    max_calls: usize,
+) -> Option<usize> {
     let (sent, response) = story.show_request(outcome, request)?;
-    for call in calls(outcome, request).into_iter().take(most) {
+    for call in calls(outcome, request).into_iter().take(max_calls) {
         story.show_call(outcome, call);
     }
     response.or(Some(sent))
@@ -166,12 +174,12 @@ pub fn show(story: &mut Story, outcome: &Outcome, request: &Request, most: usize
 /// The messages that a node sent to other nodes and services while it served a request. It may have
 /// been serving others too, so if some of the messages name the request's key, only those count.
 pub fn calls(outcome: &Outcome, request: &Request) -> Vec<usize> {
-    const SEARCHED: usize = 200;
+    const SEARCHED_MAX: usize = 200;
     let period = request.start..=request.end.unwrap_or(outcome.end);
     let key = Body::new(&request.body).text("key");
     let (named, others): (Vec<_>, Vec<_>) = journal::internal(outcome)
         .filter(|(_, message)| message.from == request.node && period.contains(&message.sent))
-        .take(SEARCHED)
+        .take(SEARCHED_MAX)
         .map(|(index, message)| (index, Body::new(&message.body)))
         .filter(|(_, body)| body.get("in_reply_to").is_none())
         .partition(|(_, body)| body.text("key").contains(key));

@@ -39,7 +39,7 @@ impl Access<'_> {
         matches!(self.kind, Kind::Write | Kind::Swap)
     }
 
-    /// How much it added to a number.
+    /// How much this access increased the key's value, if that is a number.
     pub fn increase(&self) -> Option<i64> {
         let before = match self.previous {
             ABSENT => 0,
@@ -105,10 +105,10 @@ impl<'a> Store<'a> {
         request: &Request,
         is_similar: impl Fn(&Request) -> bool,
     ) -> impl Iterator<Item = &Access<'a>> {
-        const SEARCHED: usize = 2_000;
+        const SEARCHED_MAX: usize = 2_000;
         let end = |request: &Request| request.end.unwrap_or(outcome.end);
         let sent = |index: usize| outcome.messages[index].sent;
-        let has_rival = outcome.results.requests.iter().any(|other| {
+        let is_ambiguous = outcome.results.requests.iter().any(|other| {
             let overlaps = other.start <= end(request) && request.start <= end(other);
             let is_other = other.node == request.node && !ptr::eq(other, request);
             overlaps && is_other && other.status != Status::Fail && is_similar(other)
@@ -116,11 +116,11 @@ impl<'a> Store<'a> {
         let first = (self.0).partition_point(|access| sent(access.reply) < request.start);
         let node = request.node;
         let period = request.start..=end(request);
-        let later = self.0[first..].iter().take(SEARCHED);
+        let later = self.0[first..].iter().take(SEARCHED_MAX);
         later.filter(move |access| {
             let is_for_request =
                 access.node == node && period.contains(&outcome.messages[access.call].sent);
-            is_for_request && access.is_write() && !has_rival
+            is_for_request && access.is_write() && !is_ambiguous
         })
     }
 

@@ -14,19 +14,19 @@ use crate::body::Body;
 pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let read = &outcome.results.requests[*finding.requests.last()?];
     let node = outcome.name(read.node);
-    let wrong = total(read)?;
+    let wrong_total = total(read)?;
     let sum: i64 = additions(outcome, Status::Ok).map(|(_, delta)| delta).sum();
     let is_exact = additions(outcome, Status::Info).next().is_none();
     story.show_final_reads(outcome, |read| match total(read).unwrap_or_default() {
         total if is_exact && total != sum => (format!("{total}, not {sum}"), true),
-        total => (total.to_string(), total == wrong),
+        total => (total.to_string(), total == wrong_total),
     });
     story.topic = "leading to the wrong total".into();
     let store = Store::new(outcome);
-    let (least, most) = range(outcome, Status::Info, read);
-    let excess = match wrong.saturating_sub(sum) {
-        rest if (least..=most).contains(&rest) => rest,
-        rest => rest.saturating_sub(rest.clamp(least, most)),
+    let (min, max) = range(outcome, Status::Info, read);
+    let excess = match wrong_total.saturating_sub(sum) {
+        rest if (min..=max).contains(&rest) => rest,
+        rest => rest.saturating_sub(rest.clamp(min, max)),
     };
     let suspects = suspects(outcome, read, excess);
     let observed = blame_stored(story, outcome, &store, &suspects)
@@ -34,18 +34,23 @@ pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Optio
         .or_else(|| blame_likeliest(story, outcome, &suspects, excess))
         .or_else(|| show_peers(story, outcome, read));
     story.headline = format!(
-        "{node}’s final total is {wrong}, but the acknowledged additions come to {sum}{}.",
-        observed.map_or(String::new(), |words| format!("; {words}"))
+        "{node}’s final total is {wrong_total}, but the acknowledged additions come to {sum}{}.",
+        observed.map_or(String::new(), |clause| format!("; {clause}"))
     );
     Some(())
 }
 
-/// A read returned more, or less, than all the additions that were not rejected.
+/// Explains a read that returned more, or less, than the additions that were not rejected can
+/// account for.
 pub fn explain_impossible(story: &mut Story, outcome: &Outcome, finding: &Finding) -> Option<()> {
     let read = super::involved(outcome, finding).next_back()?;
-    let [sure, unsure] = [Status::Ok, Status::Info].map(|status| range(outcome, status, read));
+    let [acknowledged, indeterminate] =
+        [Status::Ok, Status::Info].map(|status| range(outcome, status, read));
     let value = total(read)?;
-    let excess = value.saturating_sub(value.clamp(sure.0 + unsure.0, sure.1 + unsure.1));
+    let excess = value.saturating_sub(value.clamp(
+        acknowledged.0 + indeterminate.0,
+        acknowledged.1 + indeterminate.1,
+    ));
     let suspects = suspects(outcome, read, excess);
     let clause = blame_stored(story, outcome, &Store::new(outcome), &suspects)
         .or_else(|| blame_likeliest(story, outcome, &suspects, excess))?;
@@ -78,20 +83,20 @@ fn delta(request: &Request) -> Option<i64> {
 /// The least and the most that additions with a status can contribute to a read.
 fn range(outcome: &Outcome, status: Status, read: &Request) -> (i64, i64) {
     let earlier = additions(outcome, status).filter(|(request, _)| Some(request.start) <= read.end);
-    earlier.fold((0, 0), |(least, most), (_, delta)| {
-        (least + delta.min(0), most + delta.max(0))
+    earlier.fold((0, 0), |(min, max), (_, delta)| {
+        (min + delta.min(0), max + delta.max(0))
     })
 }
 
 /// The rejected additions that would move a read in the direction of its excess, if they are enough
 /// to explain it. Those that the reader itself rejected come first, and then the latest.
 fn suspects<'a>(outcome: &'a Outcome, read: &Request, excess: i64) -> Vec<(&'a Request, i64)> {
-    let (least, most) = range(outcome, Status::Fail, read);
+    let (min, max) = range(outcome, Status::Fail, read);
     let mut suspects: Vec<_> = additions(outcome, Status::Fail)
         .filter(|(request, delta)| {
             Some(request.start) <= read.end && delta.signum() == excess.signum()
         })
-        .filter(|_| (least..=most).contains(&excess))
+        .filter(|_| (min..=max).contains(&excess))
         .collect();
     suspects.sort_by_key(|(request, _)| (request.node != read.node, Reverse(request.start)));
     suspects
@@ -104,10 +109,10 @@ fn blame_stored(
     store: &Store,
     suspects: &[(&Request, i64)],
 ) -> Option<String> {
-    const SEARCHED: usize = 200;
+    const SEARCHED_MAX: usize = 200;
     let (request, write) = suspects
         .iter()
-        .take(SEARCHED)
+        .take(SEARCHED_MAX)
         .find_map(|&(request, amount)| {
             let mut writes =
                 store.writes_for(outcome, request, |other| delta(other) == Some(amount));
@@ -136,12 +141,12 @@ fn blame_likeliest(
         return None;
     }
     let fitting = suspects.iter().find(|(_, delta)| *delta == excess);
-    let rival = if has_opposite {
+    let alternative = if has_opposite {
         "an addition may have been lost or counted twice"
     } else {
         "an addition may have been counted twice"
     };
-    rejected::suspect(story, outcome, fitting.or(suspects.first())?.0, rival)
+    rejected::suspect(story, outcome, fitting.or(suspects.first())?.0, alternative)
 }
 
 /// Adds the client's addition that caused a write to a service.
@@ -195,9 +200,9 @@ fn show_peers(story: &mut Story, outcome: &Outcome, read: &Request) -> Option<St
             .filter(|(_, message)| message.to == read.node && message.sent <= read.start)
     };
     let dropped = || incoming().filter(|(_, message)| journal::is_dropped(message));
-    let mut show_addition = |is_wanted: &dyn Fn(&Request) -> bool| {
-        let wanted = additions(outcome, Status::Ok).filter(|(request, _)| is_wanted(request));
-        story.show_request(outcome, wanted.last()?.0)
+    let mut show_addition = |predicate: &dyn Fn(&Request) -> bool| {
+        let matching = additions(outcome, Status::Ok).filter(|(request, _)| predicate(request));
+        story.show_request(outcome, matching.last()?.0)
     };
     if let Some(crash) = journal::crash(outcome, read.node, Time::ZERO..=read.start) {
         let at = outcome.episodes()[crash].from;
@@ -209,12 +214,15 @@ fn show_peers(story: &mut Story, outcome: &Outcome, read: &Request) -> Option<St
     let copy = || incoming().find(|(_, message)| message.is_copy);
     if let Some((index, message)) = dropped().next_back().or_else(copy) {
         show_addition(&|request| request.node == message.from && request.start <= message.sent);
-        let twins = incoming().filter(|(_, other)| {
+        let copies = incoming().filter(|(_, other)| {
             (other.from, other.sent, &other.body) == (message.from, message.sent, &message.body)
         });
-        story
-            .messages
-            .extend(twins.take(2).map(|(twin, _)| twin).chain([index]));
+        story.messages.extend(
+            copies
+                .take(2)
+                .map(|(copy_index, _)| copy_index)
+                .chain([index]),
+        );
         story.key = Some(index);
         let (verb, count) = match dropped().count() {
             0 => (

@@ -50,9 +50,9 @@ pub fn data(html: &str) -> Value {
 }
 
 /// The messages that the diagram shows at first, such as "n1>n2 gossip 4 (cut)".
-pub fn shown(outcome: &Outcome) -> Vec<String> {
+pub fn shown_messages(outcome: &Outcome) -> Vec<String> {
     let data = data(&Report::new(outcome, "./node").html());
-    let words = |message: &Value| {
+    let describe = |message: &Value| {
         let [from, to] =
             ["from", "to"].map(|end| &outcome.names[message[end].as_u64().unwrap() as usize]);
         let [label, fate] = ["label", "fate"].map(|name| message[name].as_str().unwrap());
@@ -61,6 +61,6 @@ pub fn shown(outcome: &Outcome) -> Vec<String> {
     let messages = data["messages"].as_array().unwrap().iter();
     messages
         .filter(|message| message["matters"] == true)
-        .map(words)
+        .map(describe)
         .collect()
 }

@@ -6,7 +6,7 @@ use faultline_nodes::Outcome;
 use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{data, headline, outcome, shown, test};
+use crate::common::{data, headline, outcome, shown_messages, test};
 
 fn counting_ids(settings: &str, faults: &[(u64, &str)]) -> Outcome {
     let test = test(&format!("workload=unique-ids {settings}"), faults);
@@ -24,7 +24,7 @@ fn duplicate_id() {
         "The ID 1 was given out twice, by n2 and then by n3."
     );
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c2>n2 generate",
             "n2>c2 generate_ok 1",
@@ -60,8 +60,9 @@ fn an_id_that_may_hold_the_process_id_gets_a_note_in_virtual_time() {
     assert_eq!(notes(&by_process), "");
 }
 
-/// A counter in a service, which an addition reads and then changes with `write` or `cas`. If it
-/// is `fenced`, a read also tries to confirm its value with a `cas` that changes nothing.
+/// A counter kept in a service. An addition reads it and then changes it, with `write` if `update`
+/// is "write" and otherwise with `cas`. If `update` is "fenced", a read also tries to confirm its
+/// value with a `cas` that changes nothing.
 fn stored_counter(settings: &str, faults: &[(u64, &str)], service: &str, update: &str) -> Outcome {
     let test = test(&format!("workload=g-counter {settings}"), faults);
     outcome(
@@ -113,7 +114,7 @@ fn stale_read_through_a_service() {
         "n1’s final total is 34, but the acknowledged additions come to 35; seq-kv gave it a stale value for the key \"total\"."
     );
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c5>n5 add 1",
             "n5>seq-kv cas total 34 → 35",
@@ -143,14 +144,18 @@ fn a_stale_total_shows_the_addition_that_it_missed_and_no_harmless_fault() {
         .find(|outcome| outcome.results.finding.is_some())
         .unwrap();
     assert!(headline(&outcome).contains("seq-kv gave it a stale value"));
-    let shown = shown(&outcome);
-    let kinds: Vec<_> = shown
+    let shown_messages = shown_messages(&outcome);
+    let kinds: Vec<_> = shown_messages
         .iter()
         .filter_map(|line| line.split(' ').nth(1))
         .collect();
     let addition = ["add", "cas", "cas_ok", "add_ok"];
     let read = ["read", "read", "read_ok", "cas", "cas_ok", "read_ok"];
-    assert_eq!(kinds, [&addition[..], &read[..]].concat(), "{shown:?}");
+    assert_eq!(
+        kinds,
+        [&addition[..], &read[..]].concat(),
+        "{shown_messages:?}"
+    );
     let data = data(&Report::new(&outcome, "").html());
     assert_eq!(data["faults"][0]["matters"], false);
 }
@@ -163,7 +168,7 @@ fn overwritten_update() {
         "n1’s final total is 26, but the acknowledged additions come to 32; n1 overwrote an update by n3 in lin-kv without having read it."
     );
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "n1>lin-kv read total",
             "lin-kv>n1 read_ok 8",
@@ -211,7 +216,7 @@ fn kafka_offset_conflict() {
     );
     assert_eq!(headline(&outcome), outcome.reason());
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c2>n2 send 1 to \"1\"",
             "n2>c2 send_ok 0",
@@ -242,7 +247,7 @@ fn transactions_without_replication() {
     assert_eq!(headline(&outcome), outcome.reason());
     assert!(outcome.reason().contains("T4 missed T3"));
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c2>n2 T3: append 1 to k1, read k3=[], append 1 to k5",
             "n2>c2 T3 committed",
@@ -273,7 +278,10 @@ fn malformed_response() {
         },
     );
     assert_eq!(headline(&outcome), outcome.reason());
-    assert_eq!(shown(&outcome), ["c2>n2 generate", "n2>c2 generate_ok 7"]);
+    assert_eq!(
+        shown_messages(&outcome),
+        ["c2>n2 generate", "n2>c2 generate_ok 7"]
+    );
 }
 
 #[test]
@@ -311,7 +319,7 @@ fn a_reply_that_the_client_cannot_match_is_not_called_silence() {
             format!("Unavailable: no generate request succeeded; n1 {cause}.")
         );
         assert_eq!(
-            shown(&outcome),
+            shown_messages(&outcome),
             ["c1>n1 generate", &format!("n1>{client} generate_ok 7")]
         );
     }

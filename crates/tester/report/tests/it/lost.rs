@@ -6,15 +6,15 @@ use faultline_nodes::{Context, EventKind, Outcome};
 use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{headline, outcome, shown, test};
+use crate::common::{headline, outcome, shown_messages, test};
 
 const PARTITION: &[(u64, &str)] = &[(2_000, "partition n1"), (4_000, "heal")];
 
-/// Broadcast nodes that forward a client's value with `pass_on`, and keep the values in `gossip`.
+/// Broadcast nodes that forward a client's value with `forward`, and keep the values in `gossip`.
 fn broadcast(
     settings: &str,
     faults: &[(u64, &str)],
-    mut pass_on: impl FnMut(&mut Context, i64),
+    mut forward: impl FnMut(&mut Context, i64),
 ) -> Outcome {
     let test = test(&format!("workload=broadcast {settings}"), faults);
     outcome(
@@ -25,7 +25,7 @@ fn broadcast(
                 seen.insert(value);
                 node.emit(EventKind::Stderr(format!("stored {value}\n").into()));
                 node.reply(json!({}));
-                pass_on(node, value);
+                forward(node, value);
             }
             "gossip" => seen.extend(
                 body["values"]
@@ -53,7 +53,7 @@ fn dropped_by_a_partition() {
         "Value 9 was lost: n2 acknowledged it, but a partition dropped the only message that carried it to n1."
     );
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c2>n2 broadcast 9",
             "n2>c2 broadcast_ok",
@@ -195,7 +195,7 @@ fn large_clusters_show_one_route() {
         "Value 9 was lost: n16 acknowledged it, but a partition dropped the only message that carried it to n1."
     );
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c16>n16 broadcast 9",
             "n16>c16 broadcast_ok",
@@ -209,7 +209,7 @@ fn passes_show_a_value_spreading() {
     let outcome = broadcast("nodes=5 latency=20ms", &[], gossip);
     assert_eq!(headline(&outcome), outcome.reason());
     assert_eq!(
-        shown(&outcome),
+        shown_messages(&outcome),
         [
             "c3>n3 broadcast 0",
             "n3>c3 broadcast_ok",
@@ -242,7 +242,7 @@ fn a_value_that_was_only_read_is_not_called_acknowledged() {
     assert!(headline.starts_with("Value 3 was lost"), "{headline}");
     assert!(headline.ends_with("returned it in a read, but never sent it to another node."));
     assert!(
-        shown(&outcome)
+        shown_messages(&outcome)
             .iter()
             .any(|line| line.ends_with("error 13"))
     );

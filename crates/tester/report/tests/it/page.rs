@@ -1,4 +1,4 @@
-//! The file: its safety, its size and what it says around the diagram.
+//! Tests of the HTML page: its escaping, its size and the text around the diagram.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;

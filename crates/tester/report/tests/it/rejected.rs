@@ -6,7 +6,7 @@ use faultline_nodes::{Context, Outcome, Validity};
 use faultline_report::Report;
 use serde_json::{Value, json};
 
-use crate::common::{data, headline, outcome, shown, test};
+use crate::common::{data, headline, outcome, shown_messages, test};
 
 fn error(code: u8) -> Value {
     json!({ "type": "error", "code": code })
@@ -16,16 +16,16 @@ fn error(code: u8) -> Value {
 /// type is answered with an error.
 fn misreporting<S: Default>(
     settings: &str,
-    (unlucky, code): (&str, u8),
+    (target_kind, code): (&str, u8),
     mut serve: impl FnMut(&mut S, &str, &Value) -> Value,
 ) -> Outcome {
     let mut state = S::default();
     let mut count = 0;
     outcome(&test(settings, &[]), |(): &mut (), node, kind, body| {
         let response = serve(&mut state, kind, body);
-        let counts = kind == unlucky && response["code"].is_null() && body["delta"] != 0;
-        count += u32::from(counts);
-        node.reply(if counts && count == 5 {
+        let is_counted = kind == target_kind && response["code"].is_null() && body["delta"] != 0;
+        count += u32::from(is_counted);
+        node.reply(if is_counted && count == 5 {
             error(code)
         } else {
             response
@@ -47,9 +47,9 @@ fn assert_blamed(outcome: &Outcome, code: u8, remark: &str) {
     assert!(headline.contains(&format!("{node} answered")), "{headline}");
     assert!(headline.contains(&format!("error {code}")), "{headline}");
     assert!(request.kind == "txn" || headline.contains(&request.label));
-    let shown = shown(outcome);
+    let shown_messages = shown_messages(outcome);
     let is_request = |line: &String| line.starts_with('c') && line.ends_with(&request.label);
-    assert!(shown.iter().any(is_request), "{shown:?}");
+    assert!(shown_messages.iter().any(is_request), "{shown_messages:?}");
 
     let data = data(&Report::new(outcome, "").html());
     let mut messages = data["messages"].as_array().unwrap().iter();
@@ -79,12 +79,12 @@ fn registers(values: &mut BTreeMap<String, Value>, kind: &str, body: &Value) -> 
 #[test]
 fn an_update_of_a_register() {
     let mut failures = 0;
-    for (rate, unlucky) in (40..=130)
+    for (rate, target_kind) in (40..=130)
         .step_by(10)
         .zip(["write", "cas"].into_iter().cycle())
     {
         let settings = format!("workload=lin-kv clients=6 rate={rate}");
-        let outcome = misreporting(&settings, (unlucky, 14), registers);
+        let outcome = misreporting(&settings, (target_kind, 14), registers);
         // The next write may hide the update before anyone sees it.
         if outcome.validity() != Validity::Valid {
             assert_blamed(&outcome, 14, "effect");
@@ -118,12 +118,12 @@ fn proxy(
 #[test]
 fn an_update_that_a_service_stored() {
     let test = test("workload=lin-kv clients=6 rate=50", &[]);
-    let misreporting = |unlucky: u32| {
+    let misreporting = |target_count: u32| {
         let mut count = 0;
         proxy(&test, "lin-kv", |request, response| {
             let has_changed = response["type"] == "cas_ok" && request["from"] != request["to"];
             count += u32::from(has_changed);
-            if has_changed && count == unlucky {
+            if has_changed && count == target_count {
                 error(14)
             } else {
                 response
@@ -138,7 +138,7 @@ fn an_update_that_a_service_stored() {
     assert_blamed(&outcome, 14, "Took effect anyway");
     assert!(headline(&outcome).ends_with("with error 14, yet it took effect."));
     assert!(
-        shown(&outcome)
+        shown_messages(&outcome)
             .iter()
             .any(|line| line.contains(">lin-kv cas"))
     );

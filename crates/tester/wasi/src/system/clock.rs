@@ -7,9 +7,9 @@ use super::{Args, Errno, Memory, Reply, System};
 /// Every test starts at midnight UTC on 1 January 2025.
 const EPOCH: Span = Span::from_secs(1_735_689_600);
 /// The monotonic clock's initial reading. Go rejects a reading of zero.
-const UPTIME: Span = Span::from_secs(1);
+const INITIAL_UPTIME: Span = Span::from_secs(1);
 /// Reading the clock takes this long, so that no two readings are equal.
-const READING: Span = Span::from_nanos(100);
+const READ_DURATION: Span = Span::from_nanos(100);
 
 pub struct Clock {
     now: Time,
@@ -34,7 +34,7 @@ impl Clock {
     pub fn origin(&self, id: u32) -> Result<Span, Errno> {
         match id {
             0 => Ok(EPOCH + self.offset),
-            1..=3 => Ok(UPTIME + self.offset),
+            1..=3 => Ok(INITIAL_UPTIME + self.offset),
             _ => Err(Errno::Inval),
         }
     }
@@ -42,7 +42,7 @@ impl Clock {
 
 pub fn time_get(System { clock, .. }: &mut System, memory: &mut Memory, args: Args) -> Reply {
     let [id, _precision, result_at] = args.get();
-    clock.now += READING;
+    clock.now += READ_DURATION;
     let reading = clock.now + clock.origin(id)?;
     memory.write(result_at, &reading.as_nanos().to_le_bytes())
 }
@@ -50,5 +50,5 @@ pub fn time_get(System { clock, .. }: &mut System, memory: &mut Memory, args: Ar
 pub fn res_get(system: &mut System, memory: &mut Memory, args: Args) -> Reply {
     let [id, result_at] = args.get();
     system.clock.origin(id)?;
-    memory.write(result_at, &READING.as_nanos().to_le_bytes())
+    memory.write(result_at, &READ_DURATION.as_nanos().to_le_bytes())
 }

@@ -123,7 +123,7 @@ pub fn path_open(System { files, .. }: &mut System, memory: &mut Memory, args: A
         _lookup,
         path_at,
         length,
-        how,
+        open_flags,
         rights,
         _inherited,
         flags,
@@ -139,7 +139,7 @@ pub fn path_open(System { files, .. }: &mut System, memory: &mut Memory, args: A
             return Err(Stop::Mistake(mistakes::stored_data).into());
         }
         Some(kind) => kind,
-        None if how & OPEN_CREATE == 0 => return Err(Errno::NoEnt.into()),
+        None if open_flags & OPEN_CREATE == 0 => return Err(Errno::NoEnt.into()),
         None if files.created.len() == FILES_MAX => return Err(Errno::MFile.into()),
         None => {
             files.created.insert(path.to_vec());

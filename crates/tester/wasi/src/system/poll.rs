@@ -10,7 +10,7 @@ use crate::mistakes;
 /// Shorter sleeps are rounded up, as Go's are on Linux, so that a loop of them stays affordable.
 const SLEEP_MIN: Span = Span::from_millis(1);
 /// After this many consecutive polls that find nothing, each further poll takes [`SLEEP_MIN`].
-const FREE_CHECKS: u32 = 100;
+const INSTANT_POLLS_MAX: u32 = 100;
 const YIELDS_MAX: u32 = 10_000;
 
 const CLOCK: u8 = 0;
@@ -37,20 +37,20 @@ impl Wait {
 pub struct Polling {
     /// When the present call was first made, if it has had to wait.
     pub waiting_since: Option<Time>,
-    checks: u32,
+    empty_polls: u32,
     yields: u32,
 }
 
 impl Polling {
     pub const fn made_progress(&mut self) {
-        self.checks = 0;
+        self.empty_polls = 0;
         self.yields = 0;
     }
 
     pub fn found_nothing(&mut self, now: Time) -> Result<(), Stop> {
         self.yields = 0;
-        self.checks = self.checks.saturating_add(1);
-        if self.checks <= FREE_CHECKS || self.waiting_since.is_some() {
+        self.empty_polls = self.empty_polls.saturating_add(1);
+        if self.empty_polls <= INSTANT_POLLS_MAX || self.waiting_since.is_some() {
             return Ok(());
         }
         Err(Stop::Wait(Wait {

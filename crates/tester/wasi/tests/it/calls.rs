@@ -65,7 +65,7 @@ fn a_log_can_be_rotated_and_removed_but_not_read_under_its_new_name() {
     let create = "(drop (call $open (i32.const 1) (i64.const 64)))";
     let exit_with_read = "(call $exit (call $open (i32.const 0) (i64.const 2)))";
     let rotate = format!("(call $rename {log} {other})");
-    for (body, words) in [
+    for (body, expected) in [
         (format!("(call $exit {rotate})"), "status 44"),
         (format!("{create} (call $exit {rotate})"), "status 0"),
         (
@@ -83,7 +83,7 @@ fn a_log_can_be_rotated_and_removed_but_not_read_under_its_new_name() {
             "keeps data in a file",
         ),
     ] {
-        assert_ends(&mut started(&program("node.log", &body)), words);
+        assert_ends(&mut started(&program("node.log", &body)), expected);
     }
 }
 

@@ -54,7 +54,7 @@ fn describe(kind: EventKind) -> String {
 }
 
 #[track_caller]
-pub fn assert_ends(cluster: &mut impl Cluster, words: &str) {
+pub fn assert_ends(cluster: &mut impl Cluster, expected: &str) {
     let last = events(cluster, 1_000).pop().unwrap_or_default();
-    assert!(last.contains(words), "no {words:?} in {last:?}");
+    assert!(last.contains(expected), "no {expected:?} in {last:?}");
 }

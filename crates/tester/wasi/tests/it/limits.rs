@@ -9,7 +9,7 @@ use crate::common::{N0, assert_ends, events, load, program, started};
 
 #[test]
 fn each_way_of_ending_is_named() {
-    for (body, words) in [
+    for (body, expected) in [
         ("(call $exit (i32.const 2))", "exited with status 2"),
         ("unreachable", "panicked or aborted"),
         ("(call $start)", "overflowed its stack"),
@@ -33,7 +33,7 @@ fn each_way_of_ending_is_named() {
     ] {
         assert_ends(
             &mut started(&program("failed to spawn thread", body)),
-            words,
+            expected,
         );
     }
 }
@@ -49,7 +49,7 @@ fn burn(rounds: u32) -> String {
 
 #[test]
 fn fuel_is_renewed_by_time_and_messages_but_not_by_short_sleeps() {
-    for (sleep, messages, words) in [
+    for (sleep, messages, expected) in [
         (1, 0, "kept computing"),
         (1, 200, "exited with status 0"),
         (20_000_000, 0, "exited with status 0"),
@@ -60,7 +60,7 @@ fn fuel_is_renewed_by_time_and_messages_but_not_by_short_sleeps() {
         for _ in 0..messages {
             cluster.write(N0, "work\n".into(), Time::ZERO);
         }
-        assert_ends(&mut cluster, words);
+        assert_ends(&mut cluster, expected);
     }
 }
 

@@ -8,7 +8,7 @@ use crate::common::load;
 
 #[test]
 fn a_refusal_gives_the_reason_and_the_real_time_route() {
-    for (result, words) in [
+    for (result, expected) in [
         (Module::new(b"\x7fELF"), "not a WebAssembly module"),
         (Module::new(b"\0asm\x01\0\0\0\x01\x7f"), "damaged"),
         (Module::new(b"\0asm\x0d\0\x01\0"), "component"),
@@ -36,7 +36,7 @@ fn a_refusal_gives_the_reason_and_the_real_time_route() {
         (load(r#"(func (export "_start"))"#), "export its memory"),
     ] {
         let mistake = result.unwrap_err();
-        assert!(mistake.cause.contains(words), "{mistake:?}");
+        assert!(mistake.cause.contains(expected), "{mistake:?}");
         assert!(mistake.advice.contains("real time"), "{mistake:?}");
     }
 }

@@ -115,7 +115,7 @@ fn clocks_and_random_numbers_differ_by_seed_node_and_incarnation() {
             "",
             &format!("(drop (call {call})) {PRINT_NUMBER} (call $hang)"),
         );
-        let drawn = |seed| {
+        let printed_numbers = |seed| {
             let mut cluster = module.cluster(seed, &[]);
             cluster.start(N0, "n0", Time::ZERO).unwrap();
             cluster.start(NodeId(1), "n1", Time::ZERO).unwrap();
@@ -124,8 +124,8 @@ fn clocks_and_random_numbers_differ_by_seed_node_and_incarnation() {
             cluster.start(N0, "n0", Time::from_millis(1)).unwrap();
             [before, numbers(&mut cluster, 1)].concat()
         };
-        assert_eq!(drawn(1), drawn(1));
-        let all: BTreeSet<u64> = [1, 2].into_iter().flat_map(drawn).collect();
+        assert_eq!(printed_numbers(1), printed_numbers(1));
+        let all: BTreeSet<u64> = [1, 2].into_iter().flat_map(printed_numbers).collect();
         assert_eq!(all.len(), 6);
         assert!(all.last().unwrap() - all.first().unwrap() <= spread_max);
     }

@@ -132,7 +132,8 @@ impl Transactions {
             && reads.any(|(start, found)| start < first_write_end && *found == [value])
     }
 
-    /// Checks the history at every isolation level, giving up when `should_continue` returns `false`.
+    /// Checks the history at every isolation level, giving up when `should_continue` returns
+    /// `false`.
     pub fn check(&self, should_continue: &mut dyn FnMut() -> bool) -> TransactionsReport {
         let verdict = match self.with_initial_writes() {
             Some(history) => check(&history, should_continue),

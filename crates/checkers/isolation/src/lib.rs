@@ -161,9 +161,9 @@ impl Verdict {
     }
 }
 
-/// The first search at each level is limited to `INITIAL_WORK_LIMIT`, or to `WORK_PER_OPERATION` for each
-/// operation if that is more, so that a hard level leaves time for the others. Each further round
-/// multiplies the limit by `WORK_GROWTH`.
+/// The first search at each level is limited to `INITIAL_WORK_LIMIT`, or to `WORK_PER_OPERATION`
+/// for each operation if that is more, so that a hard level leaves time for the others. Each
+/// further round multiplies the limit by `WORK_GROWTH`.
 const INITIAL_WORK_LIMIT: usize = 1 << 16;
 const WORK_PER_OPERATION: usize = 1 << 8;
 const WORK_GROWTH: usize = 1 << 5;
@@ -174,7 +174,8 @@ const READING_WORK: usize = 64;
 /// Checks which levels allow a history. Its transactions may be listed in any order.
 ///
 /// The time needed can grow exponentially with the number of writes whose order no read reveals.
-/// `should_continue` is polled every few milliseconds, and the search gives up when it returns `false`.
+/// `should_continue` is polled every few milliseconds, and the search gives up when it returns
+/// `false`.
 pub fn check(transactions: &[Transaction], should_continue: &mut dyn FnMut() -> bool) -> Verdict {
     let history = History::new(transactions);
     let mut budget = Budget::new(should_continue);

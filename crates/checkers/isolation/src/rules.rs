@@ -44,7 +44,8 @@ impl Points {
 
 /// The time by which each point had happened, or `u64::MAX` if that is unknown. After the
 /// transactions' points come those of a virtual initial transaction that wrote every key first,
-/// then one point per key (see [`unread_write_rules`]), then one per transaction end (see [`in_time`]).
+/// then one point per key (see [`unread_write_rules`]), then one per transaction end (see
+/// [`in_time`]).
 pub fn deadlines(points: Points, transactions: &[Transaction], reading: &Reading) -> Vec<u64> {
     let count = points.begin(transactions.len() + 1) + reading.writers.len() + transactions.len();
     let mut deadlines = vec![u64::MAX; count];

@@ -231,7 +231,7 @@ impl<'a> Search<'a> {
         self.reasons.push(reason);
     }
 
-    /// Learns a clause from the conflicting rules in `conflicting`. It replaces rules with their causes
+    /// Learns a clause from the rules in `conflicting`. It replaces rules with their causes
     /// until only one was added at or after the latest guess involved, then backtracks and adds the
     /// reverse of that rule. If no guess is involved, no order exists, and `cycle` is the error.
     fn learn(&mut self, mut conflicting: Vec<usize>, cycle: Vec<Rule>) -> Result<(), Vec<Rule>> {

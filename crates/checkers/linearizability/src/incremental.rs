@@ -133,7 +133,7 @@ impl Incremental {
         operation_index
     }
 
-    /// Records the response in `action` for the operation at index `operation_index`. Does nothing unless
+    /// Records the response in `action` for the operation at `operation_index`. Does nothing unless
     /// that operation is pending.
     pub fn end(&mut self, operation_index: usize, action: &Action) {
         let Some(operation) = self.take(operation_index) else {
@@ -150,8 +150,8 @@ impl Incremental {
         }
     }
 
-    /// Marks the operation at index `operation_index` as indeterminate, as after a timeout: it will get no
-    /// response, but may still take effect at any time.
+    /// Marks the operation at `operation_index` as indeterminate, as after a timeout: it will get
+    /// no response, but may still take effect at any time.
     pub fn abandon(&mut self, operation_index: usize) {
         if let Some(operation) = self.take(operation_index) {
             let key = &mut self.keys[operation.key];

@@ -112,7 +112,7 @@ pub struct Key<'a> {
 }
 
 impl<'a> Key<'a> {
-    /// Extracts the operations at the indices `indices` from a history. The result of the read at
+    /// Extracts the operations at `indices` from a history. The result of the read at
     /// `queried_read` is ignored, so that the search can compute its possible results.
     pub fn new(
         model: Model,
@@ -179,8 +179,8 @@ impl<'a> Key<'a> {
     }
 }
 
-/// The strings that a response can depend on. With `include_written`, also those that are written, so that
-/// they can be reported as possible results.
+/// The strings that a response can depend on. With `include_written`, also those that are written,
+/// so that they can be reported as possible results.
 fn texts_in(action: &Action, include_written: bool) -> impl Iterator<Item = &str> {
     let (response, new): (&Value, &Value) = match action {
         Action::Read { result } => (result, &None),

@@ -165,9 +165,9 @@ impl Verdict {
 
 /// Checks whether a history is linearizable. Its operations may be listed in any order.
 ///
-/// The time needed can grow exponentially with the number of concurrent operations. `should_continue` is
-/// polled every few milliseconds, and the search gives up when it returns `false`. It also gives up
-/// if it would need more than about a hundred megabytes.
+/// The time needed can grow exponentially with the number of concurrent operations.
+/// `should_continue` is polled every few milliseconds, and the search gives up when it returns
+/// `false`. It also gives up if it would need more than about a hundred megabytes.
 pub fn check(
     model: Model,
     history: &[Operation],
@@ -274,7 +274,8 @@ impl Key<'_> {
         Unexplained::First(self.events[low].0)
     }
 
-    /// The results that the read given to `Key::new` as `queried_read` could have returned at this event.
+    /// The results that the read given to `Key::new` as `queried_read` could have returned at this
+    /// event.
     fn possible_results(&self, event: Event, budget: &mut Budget) -> Vec<Value> {
         let until = self.position_of(event) + 1;
         // The possible results are only a hint in the report, so try only the narrowest searches.

@@ -9,7 +9,8 @@ use crate::{Error, Test};
 const AFFECTED_PERCENT: u32 = 25;
 /// The most node names that fit in a partition command. The remaining nodes are implied.
 const MAX_NAMED_NODES: usize = 50;
-/// The share of the workload, up to `QUIET_PERIOD_MAX`, that is kept free of certain faults at its end.
+/// The share of the workload, up to `QUIET_PERIOD_MAX`, that is kept free of certain faults at its
+/// end.
 const QUIET_PERIOD_SHARE: f64 = 0.35;
 const QUIET_PERIOD_MAX: Span = Span::from_secs(10);
 

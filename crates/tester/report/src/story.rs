@@ -167,8 +167,8 @@ impl Story {
         reply
     }
 
-    /// Adds each node's final read. `describe_read` returns its description and whether it is wrong. Where
-    /// a node had several, a wrong one is preferred.
+    /// Adds each node's final read. `describe_read` returns its description and whether it is
+    /// wrong. Where a node had several, a wrong one is preferred.
     fn show_final_reads(
         &mut self,
         outcome: &Outcome,

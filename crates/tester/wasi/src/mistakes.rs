@@ -5,9 +5,9 @@ use faultline_nodes::{Mistake, MistakeKind};
 use crate::limits;
 
 const REBUILD_ADVICE: &str = "Build it with `GOOS=wasip1 GOARCH=wasm go build` or \
-                       `cargo build --target wasm32-wasip1`.";
-const REAL_TIME_ADVICE: &str = "To test it in real time instead, build an ordinary executable and pass \
-                         that to `faultline test --bin`.";
+    `cargo build --target wasm32-wasip1`.";
+const REAL_TIME_ADVICE: &str = "To test it in real time instead, build an ordinary executable and \
+    pass that to `faultline test --bin`.";
 
 fn with_real_time_advice(kind: MistakeKind, cause: impl Into<String>, advice: &str) -> Mistake {
     Mistake::new(kind, cause, format!("{advice} {REAL_TIME_ADVICE}"))
@@ -54,8 +54,8 @@ pub fn endless_yield(name: &str) -> Mistake {
     with_real_time_advice(MistakeKind::Unsupported, cause, advice)
 }
 
-const NON_BLOCKING_ADVICE: &str = "TinyGo reads stdin that way, so build with Go itself, and leave stdin \
-                            in non-blocking mode.";
+const NON_BLOCKING_ADVICE: &str = "TinyGo reads stdin that way, so build with Go itself, and leave \
+    stdin in non-blocking mode.";
 
 pub fn blocked_goroutines(name: &str) -> Mistake {
     let cause = format!(

@@ -8,9 +8,9 @@ use workload::{Planted, Workload};
 
 const TRANSACTIONS: usize = 5_000;
 
-/// Checks a history with a work budget proportional to its length. The checker polls `should_continue` every
-/// million steps, so this allows about 400 steps per transaction. A search that compares all pairs
-/// needs many times as much.
+/// Checks a history with a work budget proportional to its length. The checker polls
+/// `should_continue` every million steps, so this allows about 400 steps per transaction. A search
+/// that compares all pairs needs many times as much.
 fn check_in_linear_work(history: &[Transaction]) -> Verdict {
     let mut polls = 0;
     check(history, &mut || {

@@ -257,7 +257,8 @@ proptest! {
     #[test]
     fn the_verdict_is_that_of_all_orders(history in histories()) {
         let verdict = check(&history, &mut || true);
-        prop_assert_eq!(verdict.allowed, allowed_by_definition(&history).map(Some), "{:?}", verdict);
+        let expected = allowed_by_definition(&history).map(Some);
+        prop_assert_eq!(verdict.allowed, expected, "{:?}", verdict);
         assert_witness(&history, &verdict);
     }
 }

@@ -155,8 +155,8 @@ impl Sweep {
         open.insert_sorted(&mut self.awaited);
     }
 
-    /// Processes the response of the operation at `operation_index`, before which `begun` operations had
-    /// started. Returns the number of steps taken.
+    /// Processes the response of the operation at `operation_index`, before which `begun`
+    /// operations had started. Returns the number of steps taken.
     pub fn process_response(
         &mut self,
         operation_index: usize,
@@ -254,8 +254,8 @@ impl Sweep {
         used_up
     }
 
-    /// The operations that may have to take effect before the response of the one at `operation_index`, and
-    /// the number of steps taken to find them.
+    /// The operations that may have to take effect before the response of the one at
+    /// `operation_index`, and the number of steps taken to find them.
     fn actors(
         &self,
         operation_index: usize,

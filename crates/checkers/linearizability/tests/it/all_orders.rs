@@ -27,7 +27,8 @@ fn apply(current: &Value, action: &Action, pending: bool) -> Option<Value> {
 /// A response's time and its operation's index, which breaks ties.
 type Response = (u64, usize);
 
-/// Whether some order of the operations at the indices `remaining` explains all responses up to `last`.
+/// Whether some order of the operations at the indices `remaining` explains all responses up to
+/// `last`.
 fn is_explained(
     current: &Value,
     history: &[Operation],
@@ -156,7 +157,10 @@ proptest! {
 
     #[test]
     fn the_verdict_is_that_of_all_orders((model, history) in histories()) {
-        prop_assert_eq!(first_violation_by_checker(model, &history), first_unexplained(model, &history, apply));
+        prop_assert_eq!(
+            first_violation_by_checker(model, &history),
+            first_unexplained(model, &history, apply)
+        );
     }
 
     #[test]

@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    /// Commits or aborts according to the `deciding_vote` vote. The decision is on disk before it is sent.
+    /// Commits or aborts according to `deciding_vote`. The decision is on disk before it is sent.
     fn decide(&mut self, state: Routing, voter: NodeId, deciding_vote: Vote, out: &mut Out) {
         let commit = deciding_vote.yes;
         self.record_decision(state, commit, out);

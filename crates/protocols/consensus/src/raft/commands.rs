@@ -249,8 +249,8 @@ fn say(words: &Words, names: Names) -> Result<RaftCommand, CommandError> {
         command_text,
         move |run: &mut Scene<Raft>| {
             let node = node.map_or_else(|| current_leader(run), Ok)?;
-            // The node may not exist yet, because an `add-member` later on the timeline already makes
-            // its name valid.
+            // The node may not exist yet, because an `add-member` later on the timeline already
+            // makes its name valid.
             if run.status(node).is_none() {
                 return Err(CommandError(format!("there is no node {node} yet")));
             }

@@ -457,7 +457,7 @@ impl Server {
 }
 
 impl Leader {
-    /// The highest value that a majority has reached, given the leader's `leader_value` value and each
+    /// The highest value that a majority has reached, given the leader's own value and each
     /// peer's. Only voters count, and only with the disk that the configuration names.
     fn majority_value<T: Ord + Copy + Default>(
         &self,

@@ -46,8 +46,8 @@ fn refusals(lab: &Lab) -> Vec<String> {
         .collect()
 }
 
-/// Random faults, all repaired at `until`. With `may_erase_disks`, disks are erased too, which can leave
-/// too few voters to elect a leader.
+/// Random faults, all repaired at `until`. With `may_erase_disks`, disks are erased too, which can
+/// leave too few voters to elect a leader.
 fn random_faults(seed: u64, may_erase_disks: bool, until: Time) -> Vec<(Time, String)> {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
     let mut commands = Vec::new();
@@ -231,8 +231,8 @@ fn a_leader_hands_over() {
     }
 }
 
-/// Runs without one rule, under many more crashes than [`random_faults`] has. With `--restart_flag`, restarts
-/// erase the disk.
+/// Runs without one rule, under many more crashes than [`random_faults`] has. If `restart_flag` is
+/// `--empty`, restarts erase the disk.
 fn run_without_rule(left_out: Rule, restart_flag: &str, seed: u64) -> Broken {
     let params = [
         ("nodes", "3"),

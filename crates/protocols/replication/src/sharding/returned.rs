@@ -33,6 +33,7 @@ fn refusal(value: &Datum, key: &str) -> String {
         _ => value.describe(),
     };
     format!(
-        "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is {description}{hint}"
+        "hash must return a whole number from 0 to 2**256 - 1, but hash({key:?}) is \
+         {description}{hint}"
     )
 }

@@ -116,8 +116,11 @@ fn hashed(program: &mut dyn Caller, hash: Option<&Function>, text: &str) -> Resu
             return TOO_BIG.to_owned().into();
         }
         let description = answer.describe();
-        format!("the hash must return a whole number from 0 to 2**256 - 1, but it returned {description}")
-            .into()
+        format!(
+            "the hash must return a whole number from 0 to 2**256 - 1, but it returned \
+             {description}"
+        )
+        .into()
     })
 }
 

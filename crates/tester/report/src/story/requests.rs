@@ -12,8 +12,9 @@ const REQUESTS_MAX: usize = 8;
 const CALLS_MAX: usize = 4;
 /// The longest anomaly name that is shown as a remark. A longer one appears only in the headline.
 const REMARK_MAX: usize = 24;
-const SAME_PROCESS_ID_NOTE: &str = "Under WASI, every node has the same process ID: Go’s `os.Getpid` \
-    always returns 3. If your IDs rely on it, use `node_id` instead, or test a native build.";
+const SAME_PROCESS_ID_NOTE: &str = "Under WASI, every node has the same process ID: Go’s \
+    `os.Getpid` always returns 3. If your IDs rely on it, use `node_id` instead, or test a native \
+    build.";
 
 pub fn explain(story: &mut Story, outcome: &Outcome, finding: &Finding) {
     let shown_indices = &finding.requests[finding.requests.len().saturating_sub(REQUESTS_MAX)..];

@@ -299,8 +299,8 @@ fn one_stuck_pair_of_bits_fails() {
     };
     for keys in [numbered(1_000), uuids(100)] {
         let verdict = grid(&hash, &keys).verdict("it").to_string();
-        let expected = "<0.1% of the pairs of bits are biased, and bit 2 of character 5 flips bit 9 \
-                     of the hash 0% of the time.";
+        let expected = "<0.1% of the pairs of bits are biased, and bit 2 of character 5 flips bit \
+                        9 of the hash 0% of the time.";
         assert!(verdict.ends_with(expected), "{verdict}");
     }
 }

@@ -62,7 +62,7 @@ fn workspace() -> Graph {
         .collect()
 }
 
-/// Reads the tables that have three columns.
+/// Reads the dependencies listed in the code map, which is every table with three columns.
 fn code_map(text: &str) -> Graph {
     let row = |line: &str| {
         let ["", folder, _, builds_on, ""] = line.split('|').collect::<Vec<_>>()[..] else {
@@ -117,17 +117,19 @@ const LAYERS: [&[&str]; 6] = [
 
 /// The layer that a crate lies in, with its height; none for the programs and tests on top.
 fn layer_of(name: &str) -> Option<(usize, &'static str)> {
-    let has_it = |layer: &&&str| root().join("crates").join(layer).join(name).is_dir();
+    let contains_crate = |layer: &&&str| root().join("crates").join(layer).join(name).is_dir();
     let mut levels = LAYERS.iter().enumerate();
-    levels.find_map(|(height, layers)| Some((height, *layers.iter().find(has_it)?)))
+    levels.find_map(|(height, layers)| Some((height, *layers.iter().find(contains_crate)?)))
 }
 
 fn upward_dependencies(graph: &Graph) -> Vec<String> {
     let mut found = Vec::new();
     for (name, used) in graph {
-        let Some(own) = layer_of(name) else { continue };
+        let Some(layer) = layer_of(name) else {
+            continue;
+        };
         let is_allowed =
-            |other: &&String| layer_of(other).is_some_and(|it| it == own || it.0 < own.0);
+            |other: &&String| layer_of(other).is_some_and(|base| base == layer || base.0 < layer.0);
         let refused = used.iter().filter(|other| !is_allowed(other));
         found.extend(refused.map(|other| format!("{name} uses {other}")));
     }

@@ -1,4 +1,5 @@
-//! The archive's manual: its pages, and every file that they link to.
+//! Selects the manual for the release archive: its pages and every file that they link to. Also
+//! checks those links.
 
 use std::collections::BTreeSet;
 
@@ -8,11 +9,11 @@ use markdown::ParseOptions;
 use markdown::mdast::Node;
 
 /// The pages that a reader may open first: files, or folders of them.
-const STARTS: [&str; 3] = ["README.md", "CHANGELOG.md", "docs"];
+const ENTRY_POINTS: [&str; 3] = ["README.md", "CHANGELOG.md", "docs"];
 
 /// The source files that the manual needs. Fails if a link or an anchor leads nowhere.
 pub fn files(source: &Files) -> Result<BTreeSet<&str>> {
-    let starts = STARTS.iter().flat_map(|start| under(source, start));
+    let starts = ENTRY_POINTS.iter().flat_map(|start| under(source, start));
     let mut pending: Vec<_> = starts.collect();
     let mut found = BTreeSet::new();
     let mut anchors = BTreeSet::new();

@@ -33,7 +33,7 @@ impl Assembler {
 
     /// The command that builds the native assembler.
     pub fn cargo(context: &Context) -> Command {
-        process::parsed(
+        process::from_line(
             &format!("cargo build {WORKSPACE} --bin {NATIVE}"),
             &context.root,
         )
@@ -53,14 +53,14 @@ impl Assembler {
 
     /// The command that makes tapes and articles on demand, for the addresses that it reads from
     /// its input.
-    pub fn answering(self, context: &Context, site: &Path) -> Command {
+    pub fn on_demand_command(self, context: &Context, site: &Path) -> Command {
         let mut command = self.command(context, site);
         command.args(["answer", LESSONS]).arg(cache(context));
         command
     }
 
     /// Writes the lessons with all their tapes and articles.
-    pub fn everything(self, context: &Context, site: &Path) -> Command {
+    pub fn full_build(self, context: &Context, site: &Path) -> Command {
         let mut command = self.command(context, site);
         command.args(["all", LESSONS]).arg(site).arg(cache(context));
         command

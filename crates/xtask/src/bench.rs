@@ -81,7 +81,7 @@ fn command_line(context: &Context, given: Option<&Path>) -> Result<PathBuf> {
         return Ok(path::absolute(program)?);
     }
     let build = "cargo build --release -p faultline-cli";
-    process::run(&mut process::parsed(build, &context.root))?;
+    process::run(&mut process::from_line(build, &context.root))?;
     Ok(context.release_program("faultline"))
 }
 
@@ -149,8 +149,8 @@ impl Measurement {
     }
 
     fn target(&self) -> f64 {
-        let of_workload = TARGETS.iter().find(|(name, ..)| *name == self.workload);
-        of_workload.map_or(
+        let targets = TARGETS.iter().find(|(name, ..)| *name == self.workload);
+        targets.map_or(
             f64::NAN,
             |(_, without, with)| {
                 if self.trace { *with } else { *without }
@@ -159,7 +159,7 @@ impl Measurement {
     }
 }
 
-/// Measures and prints.
+/// Runs the benchmark that the options select, and prints its results.
 pub fn run(context: &Context, options: &Options) -> Result<()> {
     if let Some(systems) = &options.long_runs {
         return long_runs::run(context, systems, options.program.as_deref());
@@ -174,19 +174,23 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         return lighthouse::run(context, runs);
     }
     if options.page {
-        return report_page(&of_page(context, "figures", "ten minutes")?);
+        return report_page(&measure_page(context, "figures", "ten minutes")?);
     }
     if options.studio {
-        return report_with_memory(&of_page(context, "studio_minutes", "two minutes")?);
+        return report_with_memory(&measure_page(context, "studio_minutes", "two minutes")?);
     }
     if options.sliders {
-        return report_with_memory(&of_page(context, "slider_drags", "three minutes")?);
+        return report_with_memory(&measure_page(context, "slider_drags", "three minutes")?);
     }
     if options.hashes {
-        return conclude(&print_times(&of_page(context, "hash_runs", "a minute")?));
+        return fail_if_over_budget(&print_times(&measure_page(
+            context,
+            "hash_runs",
+            "a minute",
+        )?));
     }
     if options.debugger {
-        return conclude(&print_times(&of_page(
+        return fail_if_over_budget(&print_times(&measure_page(
             context,
             "debugger_calls",
             "a minute",
@@ -194,7 +198,11 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
     }
     if options.room {
         end_to_end::prepare(context, Browser::Chromium)?;
-        return conclude(&print_times(&of_page(context, "full_room", "a minute")?));
+        return fail_if_over_budget(&print_times(&measure_page(
+            context,
+            "full_room",
+            "a minute",
+        )?));
     }
     let native = native(context)?;
     println!("\nNatively, beside a bare loop over the standard library's binary heap");
@@ -210,8 +218,8 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
 }
 
 /// Measures the finished page, and returns the test's output.
-fn of_page(context: &Context, test: &str, takes: &str) -> Result<String> {
-    println!("  measuring the site in dist/, which `cargo xtask build` makes ({takes})");
+fn measure_page(context: &Context, test: &str, duration: &str) -> Result<String> {
+    println!("  measuring the site in dist/, which `cargo xtask build` makes ({duration})");
     let (_driver, mut tests) = end_to_end::tests(
         context,
         &context.dist(),
@@ -220,7 +228,7 @@ fn of_page(context: &Context, test: &str, takes: &str) -> Result<String> {
         Scheduling::Normal,
     )?;
     tests.args(["--", "--nocapture", "--exact", test]);
-    process::captured(&mut tests)
+    process::capture(&mut tests)
 }
 
 /// Prints the page's figures, and fails if any is over its budget.
@@ -232,7 +240,7 @@ fn report_page(output: &str) -> Result<()> {
     let mut missed = print_times(output);
     println!("\nThe engine and the editor after gzip: {engine_bytes} of {budget_bytes} bytes");
     missed.extend((engine_bytes > budget_bytes).then(|| "the engine's size".into()));
-    conclude(&missed)
+    fail_if_over_budget(&missed)
 }
 
 /// Like [`report_page`], for a test that measures memory.
@@ -247,7 +255,7 @@ fn report_with_memory(output: &str) -> Result<()> {
         );
         missed.extend((memory.megabytes > memory.budget_mb).then_some(memory.figure));
     }
-    conclude(&missed)
+    fail_if_over_budget(&missed)
 }
 
 /// Prints the times, and returns the names of those that are over budget.
@@ -259,7 +267,7 @@ fn print_times(output: &str) -> Vec<String> {
     missed.map(|figure| figure.figure).collect()
 }
 
-fn conclude(missed: &[String]) -> Result<()> {
+fn fail_if_over_budget(missed: &[String]) -> Result<()> {
     println!("\nMeasure on a machine that is otherwise idle.");
     ensure!(missed.is_empty(), "over budget: {}", missed.join("; "));
     Ok(())
@@ -273,7 +281,7 @@ fn page_table(figures: &[PageFigure]) -> String {
     for figure in figures {
         let budget = figure
             .budget_ms
-            .map_or("-".into(), |most| format!("{most:.0}"));
+            .map_or("-".into(), |budget_ms| format!("{budget_ms:.0}"));
         let verdict = match figure.budget_ms {
             Some(_) if figure.is_over_budget() => "MISSED",
             Some(_) => "kept",
@@ -288,7 +296,7 @@ fn page_table(figures: &[PageFigure]) -> String {
     table
 }
 
-/// Every workload in a process of its own.
+/// Measures every workload natively, each in a process of its own.
 fn native(context: &Context) -> Result<Vec<Measurement>> {
     println!(
         "  measuring natively (some minutes, and ten to build the command line the first time)"
@@ -303,16 +311,16 @@ fn native(context: &Context) -> Result<Vec<Measurement>> {
             if trace {
                 bench.arg("--trace");
             }
-            let output = process::captured(&mut bench)?;
+            let output = process::capture(&mut bench)?;
             let measurement = serde_json::from_str(&output)
                 .with_context(|| format!("not a measurement: {output}"))?;
-            all.push(agreeing(measurement)?);
+            all.push(ensure_agrees(measurement)?);
         }
     }
     Ok(all)
 }
 
-/// Every workload in one page of a headless browser.
+/// Measures every workload in one page of a headless browser.
 fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
     println!("  measuring in a browser (a minute, and one more to build the first time)");
     let toolchain = wasm::Toolchain::new(context)?;
@@ -322,7 +330,7 @@ fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
     test.args(["--profile", "page"])
         .args(["-p", "faultline-conformance"])
         .args(["--test", "speed", "--", "--nocapture"]);
-    let output = process::captured(&mut test)?;
+    let output = process::capture(&mut test)?;
     let measurements = medians(&json_lines(&output))?;
     ensure!(
         measurements.len() == 2 * TARGETS.len(),
@@ -330,10 +338,10 @@ fn in_browser(context: &Context) -> Result<Vec<Measurement>> {
         measurements.len(),
         2 * TARGETS.len()
     );
-    measurements.into_iter().map(agreeing).collect()
+    measurements.into_iter().map(ensure_agrees).collect()
 }
 
-/// The lines of a test's output that are JSON of a type.
+/// The lines of a test's output that parse as the JSON of a `T`.
 fn json_lines<T: DeserializeOwned>(output: &str) -> Vec<T> {
     output
         .lines()
@@ -342,23 +350,24 @@ fn json_lines<T: DeserializeOwned>(output: &str) -> Vec<T> {
 }
 
 /// Combines the repeated measurements of each workload into one, by taking medians.
-fn medians(turns: &[Measurement]) -> Result<Vec<Measurement>> {
+fn medians(repeats: &[Measurement]) -> Result<Vec<Measurement>> {
     let mut all = Vec::new();
     for trace in [false, true] {
         for (name, ..) in TARGETS {
-            let of_this = |turn: &&Measurement| turn.workload == name && turn.trace == trace;
-            let turns: Vec<_> = turns.iter().filter(of_this).collect();
-            let Some(first) = turns.first() else {
+            let is_this_workload =
+                |repeat: &&Measurement| repeat.workload == name && repeat.trace == trace;
+            let repeats: Vec<_> = repeats.iter().filter(is_this_workload).collect();
+            let Some(first) = repeats.first() else {
                 continue;
             };
-            if let Some(other) = turns.iter().find(|turn| turn.check != first.check) {
+            if let Some(other) = repeats.iter().find(|repeat| repeat.check != first.check) {
                 bail!("{name} computes {} and then {}", first.check, other.check);
             }
             all.push(Measurement {
-                seconds: median(turns.iter().map(|turn| turn.seconds)),
+                seconds: median(repeats.iter().map(|repeat| repeat.seconds)),
                 limit: Limit {
-                    seconds: median(turns.iter().map(|turn| turn.limit.seconds)),
-                    agrees: turns.iter().all(|turn| turn.limit.agrees),
+                    seconds: median(repeats.iter().map(|repeat| repeat.limit.seconds)),
+                    agrees: repeats.iter().all(|repeat| repeat.limit.agrees),
                 },
                 ..(*first).clone()
             });
@@ -376,7 +385,7 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 
 /// Fails unless the kernel and the bare loop computed the same result, since speed is worthless
 /// otherwise.
-fn agreeing(measurement: Measurement) -> Result<Measurement> {
+fn ensure_agrees(measurement: Measurement) -> Result<Measurement> {
     ensure!(
         measurement.limit.agrees,
         "{}: the kernel and the bare loop compute different values",
@@ -459,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn the_medians_of_the_turns_are_compared_with_the_targets() {
+    fn the_medians_of_the_repeats_are_compared_with_the_targets() {
         let lines = [
             line("mm1", 9.0, 7),
             line("mm1", 1.0, 7),
@@ -502,7 +511,7 @@ mod tests {
     }
 
     #[test]
-    fn other_results_are_no_measurement() {
+    fn differing_results_are_rejected() {
         let output = [line("timers", 1.0, 7), line("timers", 1.0, 8)].join("\n");
         assert!(medians(&json_lines(&output)).is_err());
         let measure = |end_ns| medians(&json_lines(&line("timers", 1.0, end_ns))).unwrap();

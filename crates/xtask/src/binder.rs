@@ -14,7 +14,7 @@ pub fn cargo(context: &Context) -> Command {
     // An installed `faultline` turns on cargo's progress bar for every build, but should show only
     // the page's.
     let line = "CARGO_TERM_PROGRESS_WHEN=never cargo build --quiet --package faultline-bind";
-    process::parsed(line, &context.root)
+    process::from_line(line, &context.root)
 }
 
 /// Builds the binder during `compile`, on the cores that this leaves idle.

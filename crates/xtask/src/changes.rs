@@ -18,7 +18,7 @@ const COURSE: &str = "faultline-course";
 const INTEGRATION: &str = "faultline-integration";
 const BROWSER: &str = "faultline-e2e";
 /// The packages from which the site for the browser tests is built.
-const IN_SITE: [&str; 9] = [
+const SITE_PACKAGES: [&str; 9] = [
     PAGE,
     "faultline-assembler-wasm",
     "faultline-bind",
@@ -30,7 +30,7 @@ const IN_SITE: [&str; 9] = [
     "xtask",
 ];
 /// The browser tests that are not for the development site.
-const RUN_APART: [&str; 4] = [
+const SEPARATE_BROWSER_TESTS: [&str; 4] = [
     "tests/browser/any_browser",
     "tests/browser/published/",
     "tests/browser/webkit",
@@ -64,16 +64,15 @@ impl Scope {
     /// The tests affected by the changes since a commit, by default the one at which this branch
     /// left its upstream or `origin/main`. None if the changes may affect any test.
     pub fn of_changes(context: &Context, since: Option<&str>) -> Result<Option<Self>> {
-        let git = |line: &str| process::parsed(&format!("git {line}"), &context.root);
+        let git = |line: &str| process::from_line(&format!("git {line}"), &context.root);
         let fork = |branch| process::output(&mut git(&format!("merge-base HEAD {branch}")));
         let base = since.map(str::to_owned).or_else(|| fork("@{upstream}"));
         let base = base
             .or_else(|| fork("origin/main"))
             .unwrap_or("HEAD".to_owned());
-        let changed =
-            process::captured(git("diff -z --name-only --no-renames").args([&base, "--"]))
-                .context("--changed needs a git checkout, and a commit that it has")?;
-        let new = process::captured(&mut git("ls-files -z --others --exclude-standard"))?;
+        let changed = process::capture(git("diff -z --name-only --no-renames").args([&base, "--"]))
+            .context("--changed needs a git checkout, and a commit that it has")?;
+        let new = process::capture(&mut git("ls-files -z --others --exclude-standard"))?;
         let files: Vec<_> = [&changed, &new]
             .map(|list| list.split_terminator('\0'))
             .into_iter()
@@ -131,7 +130,7 @@ impl Scope {
         {
             scope.add(INTEGRATION, ALL);
         }
-        if IN_SITE.iter().any(|name| rebuilt.contains(name)) {
+        if SITE_PACKAGES.iter().any(|name| rebuilt.contains(name)) {
             scope.add(BROWSER, ALL);
         } else if rebuilt.contains(CLI) {
             scope.add_tests_naming(context, &packages, "support::cli");
@@ -164,8 +163,11 @@ impl Scope {
     }
 
     fn add_tests_in(&mut self, package: &str, path: &str) {
-        let is_apart = package == BROWSER && RUN_APART.iter().any(|start| path.starts_with(start));
-        if !is_apart {
+        let is_separate = package == BROWSER
+            && SEPARATE_BROWSER_TESTS
+                .iter()
+                .any(|start| path.starts_with(start));
+        if !is_separate {
             self.add(package, &filter_of(path));
         }
     }
@@ -208,7 +210,7 @@ impl Scope {
 }
 
 fn files_with(context: &Context, text: &str, pattern: &str) -> Vec<String> {
-    let mut grep = process::parsed("git grep --files-with-matches -F -e", &context.root);
+    let mut grep = process::from_line("git grep --files-with-matches -F -e", &context.root);
     let found = process::output(grep.args([text, "--", pattern])).unwrap_or_default();
     found.lines().map(str::to_owned).collect()
 }

@@ -21,7 +21,7 @@ use crate::test;
 /// until it timed out.
 const PREFLIGHT: &str = "preflight::the_browser_draws_frames";
 /// How long a driver may take to start or stop, on a machine that is busy with other work.
-const DRIVER_PATIENCE: Duration = Duration::from_secs(120);
+const DRIVER_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// The tests that go through whole lessons.
 const WALKS: [&str; 2] = [
@@ -72,7 +72,7 @@ pub enum Suite {
 
 impl Suite {
     /// Whether its tests take every lesson instead of a sample.
-    fn is_swept(self, only: &[String]) -> bool {
+    fn covers_every_lesson(self, only: &[String]) -> bool {
         match self {
             Self::Journeys | Self::Walks | Self::Layouts | Self::Presses => true,
             // There is time to cover every lesson only if `--only` selects a few tests.
@@ -141,7 +141,7 @@ pub fn run(
     };
     after_preflight(&filters(browser, suite, only), |filters| {
         let (_driver, mut tests) = tests(context, site, "browser", browser, scheduling)?;
-        tests.envs(suite.is_swept(only).then_some(test::SWEEP));
+        tests.envs(suite.covers_every_lesson(only).then_some(test::SWEEP));
         tests.envs(shell.map(|shell| ("FAULTLINE_CHROMIUM", shell)));
         // libtest would otherwise hold a failure's message back until every test has ended.
         failures::run_tests(tests.args(["--", "--nocapture"]).args(filters))
@@ -181,7 +181,7 @@ fn filters(browser: Browser, suite: Suite, only: &[String]) -> Vec<&str> {
 
 /// Fails unless each of these names selects a test.
 pub fn ensure_exist(context: &Context, names: &[String]) -> Result<()> {
-    let listing = process::captured(cargo(context, "browser").args(["--", "--list"]))?;
+    let listing = process::capture(cargo(context, "browser").args(["--", "--list"]))?;
     crate::filters::ensure_all_match(names, &listing, "browser")
 }
 
@@ -223,7 +223,7 @@ pub fn tests(
 fn cargo(context: &Context, name: &str) -> Command {
     let packages = test::WORKSPACE;
     let line = format!("cargo test --test {name} {packages} --features faultline-e2e/browser");
-    process::parsed(&line, &context.root)
+    process::from_line(&line, &context.root)
 }
 
 /// WebKit gives a worker the system's default stack, which is 512 KB on macOS and iOS. On Linux,
@@ -274,8 +274,8 @@ impl Driver {
             .push(silent.spawn().context("starting the browser's driver")?);
         let start = Instant::now();
         while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).is_err() {
-            if start.elapsed() > DRIVER_PATIENCE {
-                bail!("the browser's driver does not answer within {DRIVER_PATIENCE:?}");
+            if start.elapsed() > DRIVER_TIMEOUT {
+                bail!("the browser's driver does not answer within {DRIVER_TIMEOUT:?}");
             }
             thread::sleep(Duration::from_millis(50));
         }
@@ -285,7 +285,7 @@ impl Driver {
     /// Waits for the reply, which chromedriver sends once its browsers have closed.
     fn shut_down(&self) -> io::Result<()> {
         let mut connection = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
-        connection.set_read_timeout(Some(DRIVER_PATIENCE))?;
+        connection.set_read_timeout(Some(DRIVER_TIMEOUT))?;
         let request = "GET /shutdown HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
         connection.write_all(request.as_bytes())?;
         connection.read_exact(&mut [0])
@@ -368,27 +368,35 @@ mod tests {
 
     #[test]
     fn the_journeys_skip_exactly_what_the_other_parts_run() {
-        let of = |suite| filters(Browser::Chromium, suite, &[]);
-        let swept = [of(Suite::Walks), of(Suite::Layouts), of(Suite::Presses)].concat();
-        assert_eq!(BTreeSet::from_iter(&swept).len(), swept.len());
-        let development = of(Suite::Development).join(" ");
-        let expected = format!("{development} --skip {}", swept.join(" --skip "));
-        assert_eq!(of(Suite::Journeys).join(" "), expected);
+        let filters_of = |suite| filters(Browser::Chromium, suite, &[]);
+        let divided_tests = [
+            filters_of(Suite::Walks),
+            filters_of(Suite::Layouts),
+            filters_of(Suite::Presses),
+        ]
+        .concat();
+        assert_eq!(
+            BTreeSet::from_iter(&divided_tests).len(),
+            divided_tests.len()
+        );
+        let development = filters_of(Suite::Development).join(" ");
+        let expected = format!("{development} --skip {}", divided_tests.join(" --skip "));
+        assert_eq!(filters_of(Suite::Journeys).join(" "), expected);
     }
 
     /// Whether libtest runs a test, given a suite's arguments.
     fn selects(suite: Suite, test: &str) -> bool {
         let mut arguments = filters(Browser::Chromium, suite, &[]).into_iter();
-        let mut wanted = Vec::new();
+        let mut included = Vec::new();
         let mut skipped = Vec::new();
         while let Some(argument) = arguments.next() {
             match argument {
                 "--skip" => skipped.extend(arguments.next()),
-                name => wanted.push(name),
+                name => included.push(name),
             }
         }
         let matches = |names: &[&str]| names.iter().any(|name| test.contains(name));
-        (wanted.is_empty() || matches(&wanted)) && !matches(&skipped)
+        (included.is_empty() || matches(&included)) && !matches(&skipped)
     }
 
     #[test]
@@ -397,8 +405,8 @@ mod tests {
         assert!(selects(Suite::Budgets, budget) && selects(Suite::Published, budget));
         assert!(!selects(Suite::Smoke, budget) && !selects(Suite::Development, budget));
 
-        let mut grep = process::parsed("git grep -l gzip_bytes", &Context::new().unwrap().root);
-        let measuring = process::captured(grep.arg("tests/e2e/tests/browser")).unwrap();
+        let mut grep = process::from_line("git grep -l gzip_bytes", &Context::new().unwrap().root);
+        let measuring = process::capture(grep.arg("tests/e2e/tests/browser")).unwrap();
         assert_eq!(
             measuring.trim(),
             "tests/e2e/tests/browser/published/size.rs"
@@ -413,8 +421,11 @@ mod tests {
             Suite::Layouts,
             Suite::Presses,
         ];
-        assert!(divided.iter().all(|suite| suite.is_swept(&[])));
+        assert!(divided.iter().all(|suite| suite.covers_every_lesson(&[])));
         let only = ["every_lesson::".to_owned()];
-        assert!(Suite::Published.is_swept(&only) && !Suite::Development.is_swept(&only));
+        assert!(
+            Suite::Published.covers_every_lesson(&only)
+                && !Suite::Development.covers_every_lesson(&only)
+        );
     }
 }

@@ -1,4 +1,5 @@
-//! One line for each failed test, to repeat at the end of a run, because CI shows only its tail.
+//! Collects one line for each failed test, to repeat at the end of a run, because CI shows only the
+//! tail of the log.
 
 use std::fmt;
 use std::io::{BufRead as _, BufReader};
@@ -14,7 +15,7 @@ use crate::process;
 const CAUSE_CHARS_MAX: usize = 400;
 /// How long to wait for the last output. A process that a test left behind may keep the pipe open
 /// for ever.
-const LAST_OUTPUT: Duration = Duration::from_secs(5);
+const FINAL_OUTPUT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The error of a test command that failed.
 #[derive(Debug)]
@@ -33,9 +34,9 @@ impl std::error::Error for FailedTests {}
 
 /// Like [`process::run`] for tests that run with `--nocapture`, but fails with [`FailedTests`].
 pub fn run_tests(command: &mut Command) -> Result<()> {
-    let shown = process::shown(command);
+    let description = process::describe(command);
     let child = command.stderr(Stdio::piped()).spawn();
-    let mut child = child.with_context(|| format!("could not start: {shown}"))?;
+    let mut child = child.with_context(|| format!("could not start: {description}"))?;
     let stderr = child.stderr.take().context("stderr is piped")?;
     let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
@@ -46,11 +47,12 @@ pub fn run_tests(command: &mut Command) -> Result<()> {
         }
     });
     let status = child.wait()?;
-    let lines: Vec<_> = std::iter::from_fn(|| receiver.recv_timeout(LAST_OUTPUT).ok()).collect();
+    let lines: Vec<_> =
+        std::iter::from_fn(|| receiver.recv_timeout(FINAL_OUTPUT_TIMEOUT).ok()).collect();
     if status.success() {
         return Ok(());
     }
-    let summary = format!("failed ({status}): {shown}");
+    let summary = format!("failed ({status}): {description}");
     let causes = causes(&lines);
     Err(FailedTests { summary, causes }.into())
 }

@@ -26,8 +26,8 @@ fn builds(packages: &str, is_tested: bool) -> [BTreeSet<Build>; 2] {
             ""
         };
         let line = format!("cargo tree {packages} {macros} --edges {edges}{tests} --prefix none");
-        let mut tree = process::parsed(&line, &root);
-        let tree = process::captured(tree.args(["--color", "never", "--format", "{p}|{f}|"]));
+        let mut tree = process::from_line(&line, &root);
+        let tree = process::capture(tree.args(["--color", "never", "--format", "{p}|{f}|"]));
         let build = |line: &str| {
             let mut parts = line.split('|').map(str::to_owned);
             parts.next().zip(parts.next())
@@ -36,27 +36,27 @@ fn builds(packages: &str, is_tested: bool) -> [BTreeSet<Build>; 2] {
     })
 }
 
-/// The builds of `own` that `other` does not share, among the crates that matter.
+/// The builds of `ours` that `other` does not share, among the crates that matter.
 fn differences(
-    own: &[BTreeSet<Build>; 2],
+    ours: &[BTreeSet<Build>; 2],
     other: &[BTreeSet<Build>; 2],
     matters: impl Fn(&str) -> bool,
 ) -> Vec<String> {
     let mut found = Vec::new();
-    for (own, other) in own.iter().zip(other) {
-        for (name, features) in own.difference(other).filter(|(name, _)| matters(name)) {
+    for (ours, other) in ours.iter().zip(other) {
+        for (name, features) in ours.difference(other).filter(|(name, _)| matters(name)) {
             let others = other.iter().filter(|(other, _)| other == name);
-            found.extend(
-                others.map(|(_, theirs)| format!("{name} has [{features}], not [{theirs}]")),
-            );
+            found.extend(others.map(|(_, other_features)| {
+                format!("{name} has [{features}], not [{other_features}]")
+            }));
         }
     }
     // A crate's settings for link-time optimisation depend on what it is linked into.
     let is_linked = |builds: &[BTreeSet<Build>; 2], name: &str| {
         builds[1].iter().any(|(known, _)| known == name)
     };
-    for (name, _) in own[0].iter().filter(|(name, _)| matters(name)) {
-        if is_linked(other, name) && !is_linked(own, name) {
+    for (name, _) in ours[0].iter().filter(|(name, _)| matters(name)) {
+        if is_linked(other, name) && !is_linked(ours, name) {
             found.push(format!("{name} is only in macros or build scripts"));
         }
     }

@@ -1,4 +1,5 @@
-//! `--only NAME`. A test program passes when its filter selects nothing, so a typo would too.
+//! Checks that each `--only NAME` filter matches a test. A test program passes when its filter
+//! selects nothing, so a typo would otherwise pass too.
 
 use anyhow::{Result, ensure};
 

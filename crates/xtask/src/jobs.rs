@@ -10,7 +10,7 @@ use anyhow::{Context as _, Result, ensure};
 
 use crate::cores;
 
-/// One process to run. It must use libtest's output.
+/// A test process to run. Its output must be in libtest's format.
 pub struct Job {
     pub name: String,
     pub command: Command,
@@ -91,7 +91,7 @@ mod tests {
     fn every_failed_job_is_named() {
         let job = |name: &str, line| Job {
             name: name.to_owned(),
-            command: process::parsed(line, &std::env::temp_dir()),
+            command: process::from_line(line, &std::env::temp_dir()),
         };
         let jobs = vec![
             job("wrong", "cargo --no-such-option"),

@@ -26,7 +26,7 @@ impl Layout {
     /// build either, and the first build will say why.
     pub fn of(checkout: &Path) -> Self {
         let line = "cargo metadata --format-version 1 --no-deps";
-        let json = process::output(&mut process::parsed(line, checkout));
+        let json = process::output(&mut process::from_line(line, checkout));
         let (target, build) = match json.map(|json| serde_json::from_str::<Metadata>(&json)) {
             Some(Ok(metadata)) => (metadata.target_directory, metadata.build_directory),
             _ => (checkout.join("target"), checkout.join("target")),

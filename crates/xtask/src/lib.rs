@@ -174,7 +174,7 @@ fn package(context: &Context, page: Option<&Path>, any_glibc: bool) -> Result<()
 #[cfg(not(feature = "publish"))]
 fn publisher(context: &Context) -> std::process::Command {
     let line = "cargo run --package xtask --features publish --bin xtask-publish --";
-    process::parsed(line, &context.root)
+    process::from_line(line, &context.root)
 }
 
 fn perform(task: &Task) -> Result<()> {

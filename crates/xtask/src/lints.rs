@@ -27,7 +27,7 @@ pub fn are_part_of_compiling() -> bool {
 /// Lints all our code or, if builds already lint what they compile, only the code that the tests
 /// and the site leave out.
 pub fn run(context: &Context) -> Result<()> {
-    let cargo = |line: &str| process::parsed(&format!("cargo {line}"), &context.root);
+    let cargo = |line: &str| process::from_line(&format!("cargo {line}"), &context.root);
     let toolchain = Toolchain::new(context)?;
     if are_part_of_compiling() {
         let rest = format!("build {WORKSPACE} --bins --examples --bench kernel");

@@ -24,7 +24,7 @@ use crate::{cores, process};
 const LINT_TEST: &str = "lessons::the_lessons_have_no_fault";
 const LINT_PACKAGE: &str = "faultline-integration";
 /// The environment variable that lists the lessons for the lint to play, separated by commas.
-const LINTED: &str = "FAULTLINE_LESSONS";
+const LESSONS_VARIABLE: &str = "FAULTLINE_LESSONS";
 
 /// Native tests that can be compiled and run without the others.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -115,7 +115,7 @@ impl Tests {
         let mut others: Vec<Job> = programs.iter().filter_map(job).collect();
         let cargo_test = |name: &str, arguments: &str| Job {
             name: name.to_owned(),
-            command: process::parsed(&format!("cargo test {arguments}"), &context.root),
+            command: process::from_line(&format!("cargo test {arguments}"), &context.root),
         };
         for (group, name) in [
             (Group::Core, "the core's documentation"),
@@ -136,12 +136,12 @@ impl Tests {
     /// Starts the lessons' lint in the background at low priority, which is safe because it has no
     /// time limits. If the priority cannot be lowered, the lint runs with the other tests.
     pub fn start_lint(&mut self) -> Option<JoinHandle<Result<()>>> {
-        let yielding = |job: &Job| {
+        let low_priority = |job: &Job| {
             let name = job.name.clone();
             let command = process::at_low_priority(&job.command)?;
             Some(Job { name, command })
         };
-        let jobs = self.lint.iter().map(yielding).collect::<Option<_>>()?;
+        let jobs = self.lint.iter().map(low_priority).collect::<Option<_>>()?;
         self.lint.clear();
         Some(thread::spawn(|| run_all(jobs)))
     }
@@ -160,14 +160,16 @@ fn lint_jobs(context: &Context, programs: &[Program], scope: Option<&Scope>) -> 
     if let Some(scope) = scope
         && scope
             .filters(LINT_PACKAGE)
-            .is_none_or(|some| !some.is_empty())
+            .is_none_or(|filters| !filters.is_empty())
     {
         lessons.retain(|slug| scope.lessons.contains(slug));
     }
     let job = |share: String| {
         let count = share.split(',').count();
         let mut job = linter.job(format!("the lint of {count} of the lessons"));
-        job.command.args(["--exact", LINT_TEST]).env(LINTED, share);
+        job.command
+            .args(["--exact", LINT_TEST])
+            .env(LESSONS_VARIABLE, share);
         job
     };
     Ok(shares(&lessons, cores::count()).map(job).collect())
@@ -176,8 +178,8 @@ fn lint_jobs(context: &Context, programs: &[Program], scope: Option<&Scope>) -> 
 /// Compiles the test programs, and returns them in the order in which they should start.
 fn compile(context: &Context, selection: &str) -> Result<Vec<Program>> {
     let build = format!("cargo test {selection} --tests --no-run --quiet --message-format");
-    let mut build = process::parsed(&build, &context.root);
-    let mut programs = programs(&process::captured(build.arg("json-render-diagnostics"))?);
+    let mut build = process::from_line(&build, &context.root);
+    let mut programs = programs(&process::capture(build.arg("json-render-diagnostics"))?);
     // The largest have the Python engine and take longest, so they must not start last.
     let size = |program: &Program| fs::metadata(&program.file).map_or(0, |it| it.len());
     programs.sort_by_cached_key(|program| Reverse(size(program)));
@@ -210,10 +212,10 @@ fn programs(messages: &str) -> Vec<Program> {
         let message: Value = serde_json::from_str(line).ok()?;
         let manifest = PathBuf::from(message["manifest_path"].as_str()?);
         // An id ends in "#name@version", or in "name#version" if its folder has that name.
-        let (place, end) = message["package_id"].as_str()?.rsplit_once('#')?;
+        let (source, end) = message["package_id"].as_str()?.rsplit_once('#')?;
         let package = end.split_once('@').map(|(name, _)| name);
         let program = Program {
-            package: package.or(place.rsplit('/').next())?.to_owned(),
+            package: package.or(source.rsplit('/').next())?.to_owned(),
             target: message["target"]["name"].as_str()?.to_owned(),
             folder: manifest.parent()?.to_owned(),
             file: message["executable"].as_str()?.into(),
@@ -277,7 +279,7 @@ mod tests {
         let packages = packages::all(&context).unwrap();
         let selected = |selection: &str| -> Vec<String> {
             let line = format!("cargo tree {selection} --depth 0 --color never");
-            let tree = process::captured(&mut process::parsed(&line, &context.root)).unwrap();
+            let tree = process::capture(&mut process::from_line(&line, &context.root)).unwrap();
             let name = |line: &str| Some(line.split_once(' ')?.0.to_owned());
             tree.lines().filter_map(name).collect()
         };

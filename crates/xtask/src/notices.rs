@@ -72,7 +72,7 @@ pub fn of_site(context: &Context) -> Result<String> {
 #[cfg(any(feature = "publish", test))]
 pub fn of_command_line(context: &Context) -> Result<String> {
     let host = "rustc --print host-tuple";
-    let host = process::captured(&mut process::parsed(host, &context.root))?;
+    let host = process::capture(&mut process::from_line(host, &context.root))?;
     Ok(document(&crates(context, host.trim(), &["faultline-cli"])?))
 }
 
@@ -112,7 +112,7 @@ fn source() -> String {
 /// The crates from a registry that some of our packages are linked with.
 fn crates(context: &Context, platform: &str, roots: &[&str]) -> Result<Vec<Package>> {
     let line = format!("cargo metadata --format-version 1 --filter-platform {platform}");
-    let metadata = process::captured(&mut process::parsed(&line, &context.root))?;
+    let metadata = process::capture(&mut process::from_line(&line, &context.root))?;
     let metadata: Value = serde_json::from_str(&metadata)?;
     let packages = by_id(&metadata["packages"]);
     let nodes = by_id(&metadata["resolve"]["nodes"]);

@@ -66,14 +66,14 @@ pub fn run(context: &Context, page: Option<&Path>, any_glibc: bool) -> Result<()
 
 fn check_page(context: &Context, folder: &Path) -> Result<()> {
     let page = faultline_site::Site::read(folder).map_err(Error::msg)?;
-    let shown = folder.display();
+    let path = folder.display();
     let zip = page.file(SOURCE).unwrap_or_default();
     ensure!(
         !zip.is_empty(),
-        "{shown} has no {SOURCE}; run `cargo xtask build`"
+        "{path} has no {SOURCE}; run `cargo xtask build`"
     );
     if !Source::of_page(&context.root)?.is_in(zip) {
-        eprintln!("warning: the source has changed since {shown} was built");
+        eprintln!("warning: the source has changed since {path} was built");
     }
     Ok(())
 }
@@ -81,7 +81,7 @@ fn check_page(context: &Context, folder: &Path) -> Result<()> {
 /// Builds with the settings of `cargo install --locked`, so that each reuses the other's work.
 fn build_program(context: &Context, any_glibc: bool) -> Result<PathBuf> {
     let build = "cargo build --release --locked --package faultline-cli";
-    process::run(&mut process::parsed(build, &context.root))?;
+    process::run(&mut process::from_line(build, &context.root))?;
     let path = context.release_program("faultline");
     let program = fs::read(&path).with_context(|| format!("reading {path:?}"))?;
     executable::check_environment(&program).map_err(|why| anyhow!("faultline {why}"))?;

@@ -22,7 +22,7 @@ pub struct Package {
 /// Reads the workspace's packages from their manifests.
 pub fn all(context: &Context) -> Result<Vec<Package>> {
     let line = "cargo metadata --format-version 1 --no-deps";
-    let metadata = process::captured(&mut process::parsed(line, &context.root))?;
+    let metadata = process::capture(&mut process::from_line(line, &context.root))?;
     let metadata: Value = serde_json::from_str(&metadata)?;
     let core = metadata["workspace_default_members"].as_array();
     let core = core.context("cargo names no default members")?;
@@ -31,17 +31,18 @@ pub fn all(context: &Context) -> Result<Vec<Package>> {
         let folder = folder
             .strip_prefix(metadata["workspace_root"].as_str()?)
             .ok()?;
-        let named = |is_for_tests: bool| {
+        let dependency_names = |is_for_tests: bool| {
             let all = package["dependencies"].as_array().into_iter().flatten();
-            let some = all.filter(|dependency| (dependency["kind"] == "dev") == is_for_tests);
-            some.filter_map(|dependency| Some(dependency["name"].as_str()?.to_owned()))
+            let matching = all.filter(|dependency| (dependency["kind"] == "dev") == is_for_tests);
+            matching
+                .filter_map(|dependency| Some(dependency["name"].as_str()?.to_owned()))
                 .collect()
         };
         Some(Package {
             name: package["name"].as_str()?.to_owned(),
             folder: format!("{}/", folder.to_str()?.replace('\\', "/")),
-            dependencies: named(false),
-            test_dependencies: named(true),
+            dependencies: dependency_names(false),
+            test_dependencies: dependency_names(true),
             is_core: core.contains(&package["id"]),
         })
     };
@@ -86,8 +87,12 @@ mod tests {
             for root in roots.chain(has_unit_tests.then(|| folder.join("src/lib.rs"))) {
                 if root.extension() == Some("rs".as_ref()) && root.is_file() {
                     let source = fs::read_to_string(&root).unwrap();
-                    let is_for = source.contains(r#"target_arch = "wasm32""#);
-                    assert!(is_for, "{} must say which target it is for", root.display());
+                    let names_target = source.contains(r#"target_arch = "wasm32""#);
+                    assert!(
+                        names_target,
+                        "{} must say which target it is for",
+                        root.display()
+                    );
                     checked += 1;
                 }
             }
@@ -106,7 +111,7 @@ mod tests {
             .filter(|package| package.is_core)
         {
             let folder = context.root.join(package.folder.trim_start_matches('/'));
-            let mut grep = process::parsed("git grep -h -E", &folder);
+            let mut grep = process::from_line("git grep -h -E", &folder);
             let fences = process::output(grep.args(["^ *//[/!] ```", "src"])).unwrap_or_default();
             let is_rust = |fence: &str| ["```", "```rust"].iter().any(|end| fence.ends_with(end));
             if fences.lines().step_by(2).any(is_rust) {

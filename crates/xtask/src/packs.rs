@@ -7,11 +7,11 @@ use std::iter;
 pub type Lists = BTreeMap<String, Vec<String>>;
 
 /// From this size on, a shared chunk is worth a request of its own.
-const LARGE_BYTES: usize = 12_000;
+const LARGE_CHUNK_BYTES: usize = 12_000;
 
 /// How many parts must share a chunk for it to get a file of its own. A chunk compresses better
 /// within a pack, so a separate file pays off only if a visitor is likely to need it again.
-const WIDELY_SHARED: usize = 5;
+const MIN_SHARING_PARTS: usize = 5;
 
 /// A part that needs this percentage of a smaller part uses it as a base: it loads that part's
 /// packs, which the visitor often has already. The studio's editor builds on the studio's system,
@@ -33,18 +33,18 @@ pub fn packs(needs: &Lists, size: impl Fn(&String) -> usize) -> Packs {
         .keys()
         .filter_map(|part| Some((part, base(needs, part, &size)?)))
         .collect();
-    let mut own = needs.clone();
-    for (part, chunks) in &mut own {
+    let mut beyond_base = needs.clone();
+    for (part, chunks) in &mut beyond_base {
         if let Some(&base) = bases.get(part) {
             chunks.retain(|chunk| !needs[base].contains(chunk));
         }
     }
     let is_separate = |chunk: &String| {
-        let users = own.values().filter(|list| list.contains(chunk));
-        size(chunk) >= LARGE_BYTES && users.count() >= WIDELY_SHARED
+        let users = beyond_base.values().filter(|list| list.contains(chunk));
+        size(chunk) >= LARGE_CHUNK_BYTES && users.count() >= MIN_SHARING_PARTS
     };
     let mut packs = Packs::default();
-    for (part, chunks) in &own {
+    for (part, chunks) in &beyond_base {
         let (separate, together): (Vec<_>, _) = chunks.iter().cloned().partition(is_separate);
         packs.chunks.insert(part.clone(), together);
         for chunk in separate {
@@ -54,7 +54,7 @@ pub fn packs(needs: &Lists, size: impl Fn(&String) -> usize) -> Packs {
         for layer in iter::successors(Some(part), |part| bases.get(part).copied()) {
             names.push(layer.clone());
             names.extend(
-                own[layer]
+                beyond_base[layer]
                     .iter()
                     .filter(|chunk| is_separate(chunk))
                     .cloned(),
@@ -67,7 +67,7 @@ pub fn packs(needs: &Lists, size: impl Fn(&String) -> usize) -> Packs {
 /// The largest part that a part can build on.
 fn base<'a>(needs: &'a Lists, part: &str, size: &impl Fn(&String) -> usize) -> Option<&'a String> {
     let needed = &needs[part];
-    let sizes = LARGE_BYTES..needed.iter().map(size).sum();
+    let sizes = LARGE_CHUNK_BYTES..needed.iter().map(size).sum();
     let candidates = needs.iter().filter_map(|(other, chunks)| {
         let total: usize = chunks.iter().map(size).sum();
         let shared = chunks.iter().filter(|chunk| needed.contains(chunk));
@@ -92,9 +92,9 @@ mod tests {
     /// The packs that a part loads, each with its chunks.
     fn loaded(needs: &[(&str, &str)], part: &str) -> Lists {
         let mut packs = packs(&lists(needs), |chunk| match chunk.as_str() {
-            "large" => LARGE_BYTES,
+            "large" => LARGE_CHUNK_BYTES,
             "tiny" => 1,
-            _ => LARGE_BYTES / 2,
+            _ => LARGE_CHUNK_BYTES / 2,
         });
         let names = &packs.of_part[part];
         assert_eq!(names[0], part);

@@ -9,7 +9,7 @@ use std::thread;
 
 use anyhow::{Context as _, Result, bail};
 
-/// A command in `folder` without what `cargo run` left in the environment.
+/// A command that runs in `folder`, without the variables that `cargo run` left in the environment.
 ///
 /// Cargo sets variables that describe xtask's own package. A nested cargo must not mistake them for
 /// its own, nor use the outer cargo's binary.
@@ -33,8 +33,9 @@ pub fn command(program: impl AsRef<OsStr>, folder: &Path) -> Command {
     command
 }
 
-/// A command as one would type it: settings of the environment, the program, its arguments.
-pub fn parsed(line: &str, folder: &Path) -> Command {
+/// Parses a command as one would type it: environment variables, then the program and its
+/// arguments, separated by whitespace.
+pub fn from_line(line: &str, folder: &Path) -> Command {
     let mut words = line.split_whitespace();
     let mut settings = Vec::new();
     let program = loop {
@@ -82,22 +83,22 @@ pub fn run_on_idle_cores(mut cargo: Command, work: impl FnOnce() -> Result<()>) 
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command
         .status()
-        .with_context(|| format!("could not start: {}", shown(command)))?;
+        .with_context(|| format!("could not start: {}", describe(command)))?;
     if !status.success() {
-        bail!("failed ({status}): {}", shown(command));
+        bail!("failed ({status}): {}", describe(command));
     }
     Ok(())
 }
 
 /// Runs a command, gives its standard output, and fails if it fails; its errors are shown.
-pub fn captured(command: &mut Command) -> Result<String> {
+pub fn capture(command: &mut Command) -> Result<String> {
     let output = command
         .stderr(Stdio::inherit())
         .output()
-        .with_context(|| format!("could not start: {}", shown(command)))?;
+        .with_context(|| format!("could not start: {}", describe(command)))?;
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
     if !output.status.success() {
-        bail!("failed ({}): {}\n{text}", output.status, shown(command));
+        bail!("failed ({}): {}\n{text}", output.status, describe(command));
     }
     Ok(text)
 }
@@ -112,7 +113,7 @@ pub fn output(command: &mut Command) -> Option<String> {
 }
 
 /// The command as one would type it, without the environment.
-pub fn shown(command: &Command) -> String {
+pub fn describe(command: &Command) -> String {
     let mut text = quoted(command.get_program());
     for argument in command.get_args() {
         text.push(' ');
@@ -168,7 +169,7 @@ pub fn path_with(folders: &[PathBuf]) -> Result<OsString> {
     env::join_paths(all).context("a folder on PATH has a name that PATH cannot hold")
 }
 
-/// Does two things at once, and waits for both.
+/// Runs two closures concurrently, and waits for both.
 pub fn both(
     first: impl FnOnce() -> Result<()> + Send,
     second: impl FnOnce() -> Result<()>,
@@ -185,8 +186,8 @@ mod tests {
 
     #[test]
     fn a_line_is_settings_a_program_and_arguments() {
-        let command = parsed("A=1 B= cargo doc --config x=1", Path::new("/"));
-        assert_eq!(shown(&command), "cargo doc --config x=1");
+        let command = from_line("A=1 B= cargo doc --config x=1", Path::new("/"));
+        assert_eq!(describe(&command), "cargo doc --config x=1");
         let set = |name: &str| {
             let mut all = command.get_envs();
             all.any(|(found, value)| found == name && value.is_some())
@@ -197,7 +198,7 @@ mod tests {
     #[cfg(unix)]
     #[test]
     fn at_low_priority_a_command_keeps_its_folder_and_environment() {
-        let mut shell = parsed("WORD=a sh -c", Path::new("/"));
+        let mut shell = from_line("WORD=a sh -c", Path::new("/"));
         shell.arg("echo $WORD$(pwd) $(nice)");
         let printed = output(&mut at_low_priority(&shell).unwrap());
         assert_eq!(printed.as_deref(), Some("a/ 19"));
@@ -210,9 +211,9 @@ mod tests {
     }
 
     #[test]
-    fn shown_commands_can_be_typed() {
+    fn a_described_command_can_be_typed_into_a_shell() {
         let mut command = Command::new("my program");
         command.args(["it's", "--a=b", ""]);
-        assert_eq!(shown(&command), r"'my program' 'it'\''s' --a=b ''");
+        assert_eq!(describe(&command), r"'my program' 'it'\''s' --a=b ''");
     }
 }

@@ -17,8 +17,8 @@ fn every_debug_assertion_runs_in_the_tests() {
     let context = Context::new().unwrap();
     let profiles = profiles(&context);
     let packages = packages::all(&context).unwrap();
-    let mut grep = process::parsed("git grep -l -E", &context.root);
-    let files = process::captured(grep.args([r"debug_assert(_eq|_ne)?!", "--", "*.rs"])).unwrap();
+    let mut grep = process::from_line("git grep -l -E", &context.root);
+    let files = process::capture(grep.args([r"debug_assert(_eq|_ne)?!", "--", "*.rs"])).unwrap();
     for file in files.lines() {
         let package = packages
             .iter()
@@ -42,7 +42,7 @@ fn no_procedural_macro_is_stripped() {
         assert_eq!(profiles[name]["build-override"]["strip"], "none".into());
     }
     let line = "cargo tree --workspace --prefix none --color never";
-    let tree = process::captured(&mut process::parsed(line, &context.root)).unwrap();
+    let tree = process::capture(&mut process::from_line(line, &context.root)).unwrap();
     let macros = tree.lines().filter(|line| line.contains("(proc-macro)"));
     let macros = macros.filter_map(|line| line.split(' ').next());
     for package in macros.chain(["*"]) {

@@ -55,14 +55,14 @@ pub fn site(context: &Context, dist: &Path, url: Option<&SiteAddress>) -> Result
     let toolchain = Toolchain::new(context)?;
     let packages = npm::Packages::required(context)?;
     let _lock = context.lock(&context.target(), "dist")?;
-    let site = begin(context)?;
+    let site = new_site(context)?;
     // Link-time optimisation and binaryen spend minutes on a single core.
     process::run_on_idle_cores(Assembler::cargo(context), || {
-        build_small(context, &toolchain, &packages, &site)
+        build_optimised(context, &toolchain, &packages, &site)
     })?;
     site.assemble_course(Assembler::Native)?;
     let _ = fs::remove_dir_all(dist);
-    site.place(dist, url)?;
+    site.write_to(dist, url)?;
     packages.minify(context, &dist.join(SERVICE_WORKER))?;
     // The whole folder is replaced every time, so it needs no list of our files.
     Ok(fs::remove_file(dist.join(output::LIST))?)
@@ -75,9 +75,9 @@ pub fn page(context: &Context, out: &Path) -> Result<()> {
     let toolchain = Toolchain::new(context)?;
     let packages = npm::Packages::new(context)?;
     let _lock = context.lock(&context.target(), "dist")?;
-    let site = begin(context)?;
+    let site = new_site(context)?;
     match packages {
-        Some(packages) => build_small(context, &toolchain, &packages, &site)?,
+        Some(packages) => build_optimised(context, &toolchain, &packages, &site)?,
         // Without npm, build the program unsplit, because the loader of a split program needs an
         // npm package.
         None => {
@@ -86,11 +86,11 @@ pub fn page(context: &Context, out: &Path) -> Result<()> {
             build_workers(&toolchain, &site)?;
         }
     }
-    site.place(out, None)
+    site.write_to(out, None)
 }
 
 /// A fresh site with everything that needs no compiler.
-fn begin(context: &Context) -> Result<Site<'_>> {
+fn new_site(context: &Context) -> Result<Site<'_>> {
     let site = Site::with(context, "published", PROFILE);
     let _ = fs::remove_dir_all(&site.folder);
     site.copy_files()?;
@@ -104,7 +104,7 @@ fn begin(context: &Context) -> Result<Site<'_>> {
 }
 
 /// Builds the programs, split, optimised and compressed.
-fn build_small(
+fn build_optimised(
     context: &Context,
     toolchain: &Toolchain,
     packages: &npm::Packages,
@@ -198,17 +198,17 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>> {
 
 /// Runs binaryen over the page's WebAssembly on all processors, reusing cached results.
 fn optimise(context: &Context, packages: &npm::Packages, modules: &[PathBuf]) -> Result<()> {
-    let kept = context.target().join("binaryen");
-    fs::create_dir_all(&kept)?;
-    let with = Sha256::new()
+    let cache = context.target().join("binaryen");
+    fs::create_dir_all(&cache)?;
+    let hasher = Sha256::new()
         .chain_update(OPTIMISE)
         .chain_update(fs::read(context.root.join("package-lock.json"))?);
     let files: Vec<_> = modules
         .iter()
-        .map(|module| optimised(module, with.clone(), &kept).map(|kept| (module, kept)))
+        .map(|module| cache_path(module, hasher.clone(), &cache).map(|cached| (module, cached)))
         .collect::<Result<_>>()?;
-    let missing = files.iter().filter(|(_, kept)| !kept.is_file());
-    make(context, packages, &missing.cloned().collect::<Vec<_>>())?;
+    let missing = files.iter().filter(|(_, cached)| !cached.is_file());
+    run_binaryen(context, packages, &missing.cloned().collect::<Vec<_>>())?;
     for (module, optimised) in &files {
         fs::copy(optimised, module).with_context(|| format!("writing {module:?}"))?;
     }
@@ -216,14 +216,18 @@ fn optimise(context: &Context, packages: &npm::Packages, modules: &[PathBuf]) ->
 }
 
 /// The cache path of a file's optimised form, named by the hash of its inputs.
-fn optimised(input: &Path, with: Sha256, kept: &Path) -> Result<PathBuf> {
+fn cache_path(input: &Path, hasher: Sha256, cache: &Path) -> Result<PathBuf> {
     let bytes = fs::read(input).with_context(|| format!("reading {input:?}"))?;
-    let name = short_hash(with.chain_update(bytes));
-    Ok(kept.join(name).with_extension("wasm"))
+    let name = short_hash(hasher.chain_update(bytes));
+    Ok(cache.join(name).with_extension("wasm"))
 }
 
 /// Optimises each (input, output) pair of files, in as many processes as there are processors.
-fn make(context: &Context, packages: &npm::Packages, files: &[(&PathBuf, PathBuf)]) -> Result<()> {
+fn run_binaryen(
+    context: &Context,
+    packages: &npm::Packages,
+    files: &[(&PathBuf, PathBuf)],
+) -> Result<()> {
     if files.is_empty() {
         return Ok(());
     }
@@ -260,9 +264,9 @@ fn make(context: &Context, packages: &npm::Packages, files: &[(&PathBuf, PathBuf
     }
     // Wait for every process before checking the results, so that none keeps running after another
     // has failed.
-    let ends = processes.into_iter().map(Child::wait_with_output);
-    for end in ends.collect::<Vec<_>>() {
-        let output = end?;
+    let results = processes.into_iter().map(Child::wait_with_output);
+    for result in results.collect::<Vec<_>>() {
+        let output = result?;
         if !output.status.success() {
             bail!("binaryen: {}", String::from_utf8_lossy(&output.stderr));
         }

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: the page on this machine, which follows every change.
+//! `cargo xtask serve`: serves the page on this machine, and rebuilds it after every change.
 
 mod on_demand;
 mod plan;
@@ -26,7 +26,7 @@ pub use plan::WATCHED;
 use plan::{Part, Plan, changed_parts};
 
 /// How long the files must stay unchanged before a build starts.
-const SETTLED: Duration = Duration::from_millis(50);
+const DEBOUNCE: Duration = Duration::from_millis(50);
 
 /// The path prefixes of the parts that are built while the lab is already open. These files are
 /// withheld while their part is waiting to be built.
@@ -108,12 +108,12 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         // Download the npm packages while the page compiles. If that fails, the editor's step
         // retries and reports it.
         scope.spawn(|| npm::Packages::new(context));
-        follow(&builder, plan, &changes, &address)
+        build_and_watch(&builder, plan, &changes, &address)
     })
 }
 
 /// Builds what is planned, and then whatever changes.
-fn follow(
+fn build_and_watch(
     builder: &Builder,
     mut plan: Plan,
     changes: &mpsc::Receiver<notify::Result<Event>>,
@@ -156,7 +156,7 @@ fn follow(
             let first = changes.recv().context("nothing is watched")?;
             // Wait for the changes to settle, because one save can change several files, or one
             // file several times.
-            let more = iter::from_fn(|| changes.recv_timeout(SETTLED).ok());
+            let more = iter::from_fn(|| changes.recv_timeout(DEBOUNCE).ok());
             plan.add(changed_parts(root, iter::once(first).chain(more).flatten()));
         }
     }
@@ -189,17 +189,16 @@ impl Builder<'_> {
         let step = part.step();
         let begun = Instant::now();
         println!("  {step}");
-        let answering = || self.assembler.answering(self.context, &site.folder);
+        let on_demand_command = || self.assembler.on_demand_command(self.context, &site.folder);
         let built = self.live.step(step, || match part {
             Part::Files => site.copy_files(),
             Part::Editor => site.bundle_libraries(),
             Part::Program => site.build_programs(self.toolchain()?),
-            Part::Lessons => {
-                (site.compile_lessons(self.assembler)).map(|()| self.on_demand.restart(answering()))
-            }
+            Part::Lessons => (site.compile_lessons(self.assembler))
+                .map(|()| self.on_demand.restart(on_demand_command())),
             Part::Notices => site.write_notices(),
             Part::LearnerCode => (site.build_workers(self.toolchain()?))
-                .map(|()| self.on_demand.set(Some(answering()))),
+                .map(|()| self.on_demand.set(Some(on_demand_command()))),
         });
         match &built {
             Ok(()) => println!("  {step} took {}", spoken(begun.elapsed())),

@@ -28,14 +28,15 @@ use crate::setup::wasm::{TARGET, Toolchain};
 use crate::{binder, manual, notices, process};
 
 /// The cargo profile of the development site.
-pub const DEVELOPMENT: &str = "site";
+pub const DEVELOPMENT_PROFILE: &str = "site";
 
 /// The packages that run in Web Workers.
 pub const WORKERS: &str = "-p faultline-worker -p faultline-history-worker \
     -p faultline-nodes-worker -p faultline-room-worker";
 /// The packages that every development build selects besides `WORKERS`, so that cargo resolves the
 /// same features each time and compiles shared crates once.
-pub const OTHERS: &str = "-p faultline -p faultline-assembler-wasm -p faultline-conformance";
+pub const OTHER_PACKAGES: &str =
+    "-p faultline -p faultline-assembler-wasm -p faultline-conformance";
 
 /// The page's program and the site assembler.
 const PROGRAMS: &str = "--bin app --bin assembler";
@@ -61,7 +62,7 @@ impl<'a> Site<'a> {
 
     /// A development site in the given folder of `target`.
     pub fn for_development(context: &'a Context, folder: &str) -> Self {
-        Self::with(context, folder, DEVELOPMENT)
+        Self::with(context, folder, DEVELOPMENT_PROFILE)
     }
 
     /// A site in a folder of `target`, with programs of a profile.
@@ -84,11 +85,11 @@ impl<'a> Site<'a> {
         let Some(live) = self.live else {
             return process::run(command);
         };
-        let shown = process::shown(command);
+        let description = process::describe(command);
         let status = live
             .run(command)
-            .with_context(|| format!("could not start: {shown}"))?;
-        ensure!(status.success(), "failed ({status}): {shown}");
+            .with_context(|| format!("could not start: {description}"))?;
+        ensure!(status.success(), "failed ({status}): {description}");
         Ok(())
     }
 
@@ -139,18 +140,18 @@ impl<'a> Site<'a> {
 
     /// Compiles the lessons, and deletes any tapes and articles.
     pub fn compile_lessons(&self, assembler: Assembler) -> Result<()> {
-        self.provide(assembler)?;
+        self.build_assembler(assembler)?;
         self.run(&mut assembler.lessons(self.context, &self.folder))
     }
 
     /// Compiles the lessons, and makes all their tapes and articles.
     pub fn assemble_course(&self, assembler: Assembler) -> Result<()> {
-        self.provide(assembler)?;
+        self.build_assembler(assembler)?;
         println!("  recording the lessons and writing the articles (a few minutes the first time)");
-        self.run(&mut assembler.everything(self.context, &self.folder))
+        self.run(&mut assembler.full_build(self.context, &self.folder))
     }
 
-    fn provide(&self, assembler: Assembler) -> Result<()> {
+    fn build_assembler(&self, assembler: Assembler) -> Result<()> {
         match assembler {
             Assembler::Native => self.run(&mut Assembler::cargo(self.context)),
             Assembler::Node => Ok(()),
@@ -198,7 +199,7 @@ impl<'a> Site<'a> {
     /// Builds what runs in Web Workers: the Python engine, the two checkers and the live room.
     pub fn build_workers(&self, toolchain: &Toolchain) -> Result<()> {
         self.compile(match self.profile {
-            DEVELOPMENT => self.cargo_for(toolchain, MODULES)?,
+            DEVELOPMENT_PROFILE => self.cargo_for(toolchain, MODULES)?,
             // Build the published workers without the page, so that the engine leaves out the code
             // for pictures.
             _ => self.cargo(toolchain, &format!("{WORKERS} {MODULES}"))?,
@@ -207,7 +208,7 @@ impl<'a> Site<'a> {
     }
 
     fn cargo_for(&self, toolchain: &Toolchain, targets: &str) -> Result<Command> {
-        self.cargo(toolchain, &format!("{WORKERS} {OTHERS} {targets}"))
+        self.cargo(toolchain, &format!("{WORKERS} {OTHER_PACKAGES} {targets}"))
     }
 
     fn cargo(&self, toolchain: &Toolchain, selection: &str) -> Result<Command> {
@@ -283,7 +284,7 @@ impl<'a> Site<'a> {
     }
 
     /// Writes the finished site, with its version, into the folder from which it is published.
-    pub fn place(&self, dist: &Path, url: Option<&SiteAddress>) -> Result<()> {
+    pub fn write_to(&self, dist: &Path, url: Option<&SiteAddress>) -> Result<()> {
         faultline_site::Site::read(&self.folder)
             .and_then(|site| site.at(url.cloned()).published())
             .and_then(|files| output::write(dist, &files))
@@ -305,8 +306,10 @@ pub fn cargo_with_tests(
     subcommand: &str,
 ) -> Result<Command> {
     let mut cargo = toolchain.cargo(context, subcommand)?;
-    cargo.args(["--profile", DEVELOPMENT]);
-    cargo.args(WORKERS.split(' ')).args(OTHERS.split(' '));
+    cargo.args(["--profile", DEVELOPMENT_PROFILE]);
+    cargo
+        .args(WORKERS.split(' '))
+        .args(OTHER_PACKAGES.split(' '));
     Ok(cargo)
 }
 
@@ -325,7 +328,7 @@ pub fn local_page(context: &Context, out: &Path) -> Result<()> {
     )?)?;
     process::both(|| site.bind_page(), || site.bind_workers())?;
     site.write_notices()?;
-    site.place(out, None)
+    site.write_to(out, None)
 }
 
 fn modified(path: &Path) -> Option<SystemTime> {
@@ -369,7 +372,7 @@ mod tests {
         let source = Source::of_page(&checkout.root).unwrap();
         source.write(&root).unwrap();
         let resolve = "cargo tree --locked --package xtask --depth 0";
-        process::captured(&mut process::parsed(resolve, &root)).unwrap();
+        process::capture(&mut process::from_line(resolve, &root)).unwrap();
         let unpacked = Context { root, ..checkout };
         let site = Site::with(&unpacked, "tmp/page-files", "page");
         site.copy_files().unwrap();

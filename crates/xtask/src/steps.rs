@@ -10,12 +10,12 @@ use crate::failures::FailedTests;
 #[derive(Default)]
 pub struct Steps {
     keep_going: bool,
-    done: Vec<Done>,
+    done: Vec<StepResult>,
     /// A line for each failed test, with which the final error ends.
     causes: String,
 }
 
-struct Done {
+struct StepResult {
     name: &'static str,
     time: Duration,
     passed: bool,
@@ -31,12 +31,12 @@ impl Steps {
         }
     }
 
-    /// Runs one step; `description` says what it does, and `again` is the command that repeats it alone.
+    /// Runs one step; `description` says what it does, and `rerun_command` is the command that repeats it alone.
     pub fn run(
         &mut self,
         name: &'static str,
         description: &str,
-        again: &str,
+        rerun_command: &str,
         step: impl FnOnce() -> Result<()>,
     ) -> Result<()> {
         println!("\n== {name}: {description}");
@@ -44,17 +44,17 @@ impl Steps {
         let result = step();
         let time = start.elapsed();
         let passed = result.is_ok();
-        self.done.push(Done { name, time, passed });
+        self.done.push(StepResult { name, time, passed });
         if let Err(error) = result {
             println!("\n== {name} FAILED: {error:#}");
-            println!("   again: {again}");
+            println!("   again: {rerun_command}");
             if let Some(FailedTests { causes, .. }) = error.downcast_ref() {
                 self.causes
                     .extend(causes.iter().map(|cause| format!("\n  {cause}")));
             }
             if !self.keep_going {
                 self.print();
-                bail!("{name} failed; again: {again}{}", self.causes);
+                bail!("{name} failed; again: {rerun_command}{}", self.causes);
             }
         }
         Ok(())
@@ -77,7 +77,7 @@ impl Steps {
 
     fn print(&self) {
         println!("\n{:<14} {:>8}", "step", "seconds");
-        for Done { name, time, passed } in &self.done {
+        for StepResult { name, time, passed } in &self.done {
             let verdict = if *passed { "passed" } else { "FAILED" };
             println!("{name:<14} {:>8.1}  {verdict}", time.as_secs_f64());
         }

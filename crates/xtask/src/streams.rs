@@ -93,21 +93,21 @@ fn vocabulary<'a>(modules: &[Module<'a>]) -> Vec<Phrase<'a>> {
         phrase.operand == Some(INSTRUCTIONS) && bytes.len() <= PHRASE_BYTES_MAX
     });
     let whole = short.map(|(bytes, _)| Phrase::whole(bytes));
-    let mut phrases = commonest(whole, WHOLE_INSTRUCTIONS);
+    let mut phrases = most_common(whole, WHOLE_INSTRUCTIONS);
     let spare = usize::from(ESCAPE) - phrases.len();
-    phrases.extend(commonest(all.iter().map(|(_, phrase)| *phrase), spare));
+    phrases.extend(most_common(all.iter().map(|(_, phrase)| *phrase), spare));
     phrases.sort();
     phrases
 }
 
-fn commonest<'a>(phrases: impl Iterator<Item = Phrase<'a>>, most: usize) -> Vec<Phrase<'a>> {
+fn most_common<'a>(phrases: impl Iterator<Item = Phrase<'a>>, limit: usize) -> Vec<Phrase<'a>> {
     let mut counts = BTreeMap::<_, usize>::new();
     for phrase in phrases {
         *counts.entry(phrase).or_default() += 1;
     }
     let mut distinct: Vec<_> = counts.keys().copied().collect();
     distinct.sort_by_key(|phrase| Reverse(counts[phrase]));
-    distinct.truncate(most);
+    distinct.truncate(limit);
     distinct
 }
 

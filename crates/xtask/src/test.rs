@@ -135,7 +135,7 @@ pub fn run(context: &Context, options: &Options) -> Result<()> {
         println!("One of the changed files can affect any test, so they all run.");
     }
     let mut steps: Vec<Step> = options
-        .wanted()
+        .requested_steps()
         .filter(|step| scope.as_ref().is_none_or(|scope| step.is_in(scope)))
         .collect();
     if lints::are_part_of_compiling() {
@@ -168,40 +168,40 @@ pub fn check(context: &Context) -> Result<()> {
 
 fn run_steps(
     context: &Context,
-    wanted: &[Step],
+    requested_steps: &[Step],
     options: &Options,
     scope: Option<&Scope>,
 ) -> Result<()> {
-    let selected = selected_step(wanted).filter(|_| !options.only.is_empty());
+    let selected = selected_step(requested_steps).filter(|_| !options.only.is_empty());
     ensure!(
         options.only.is_empty() || selected.is_some(),
         "--only needs a step that runs tests: native, wasm or one that tests the page, such as e2e"
     );
     let mut steps = Steps::new(options.keep_going);
     // Report a missing tool now, rather than after minutes of other steps.
-    if wanted.iter().any(|step| step.needs_tools()) {
+    if requested_steps.iter().any(|step| step.needs_tools()) {
         steps.run(
             "setup",
             "the tools that are missing",
             "cargo xtask test",
             || {
                 // The browser first, because it is the likeliest to need the user's help.
-                let mut wanted = wanted.to_vec();
-                wanted.sort_by_key(|step| !step.tests_page());
-                wanted
+                let mut requested_steps = requested_steps.to_vec();
+                requested_steps.sort_by_key(|step| !step.tests_page());
+                requested_steps
                     .iter()
                     .try_for_each(|step| step.prepare(context, options.browser))
             },
         )?;
     }
     let mut lint = None;
-    for step in wanted {
+    for step in requested_steps {
         let name = step.name();
         let is_selection = selected == Some(*step) || selected.is_some() && step.tests_page();
-        let mut again = format!("cargo xtask test {name}");
-        again.extend(options.full.then_some(" --full"));
+        let mut rerun_command = format!("cargo xtask test {name}");
+        rerun_command.extend(options.full.then_some(" --full"));
         if is_selection {
-            again.extend(options.only.iter().map(|name| format!(" --only {name}")));
+            rerun_command.extend(options.only.iter().map(|name| format!(" --only {name}")));
         }
         let description = if is_selection {
             "the selected tests"
@@ -217,20 +217,20 @@ fn run_steps(
                 .and_then(|()| step.perform(context, options, scope)),
             // The browser tests are often idle, so run the lessons' lint in the background during
             // them.
-            Step::Native if wanted.contains(&Step::E2e) => {
+            Step::Native if requested_steps.contains(&Step::E2e) => {
                 let mut tests = options.native_tests(context, scope)?;
                 lint = tests.start_lint();
                 tests.run()
             }
             _ => step.perform(context, options, scope),
         };
-        let result = steps.run(name, description, &again, perform);
+        let result = steps.run(name, description, &rerun_command, perform);
         // Wait for the background lint after the browser tests, and also after a failure, whose
         // cause it may name.
         if let Some(lint) = lint.take_if(|_| *step == Step::E2e || result.is_err()) {
             let description = "the lessons' lint, which has run in the background at low priority";
-            let again = "cargo xtask test native";
-            steps.run("native lint", description, again, || {
+            let rerun_command = "cargo xtask test native";
+            steps.run("native lint", description, rerun_command, || {
                 lint.join().unwrap_or_else(|panic| resume_unwind(panic))
             })?;
         }
@@ -240,14 +240,14 @@ fn run_steps(
 }
 
 /// The step whose tests `--only` chooses among: the last one that runs any.
-fn selected_step(wanted: &[Step]) -> Option<Step> {
+fn selected_step(requested_steps: &[Step]) -> Option<Step> {
     let runs_tests = |step: &Step| matches!(step, Step::Native | Step::Wasm) || step.tests_page();
-    wanted.iter().copied().rfind(runs_tests)
+    requested_steps.iter().copied().rfind(runs_tests)
 }
 
 impl Options {
     /// The steps that the arguments ask for, in order.
-    fn wanted(&self) -> impl Iterator<Item = Step> {
+    fn requested_steps(&self) -> impl Iterator<Item = Step> {
         let all = Step::value_variants().iter().copied();
         all.filter(|step| self.wants(*step))
     }
@@ -435,7 +435,7 @@ impl Step {
             Self::Go => {
                 let line = "cargo test -p faultline-cli --test it -- --ignored external::go::";
                 let path = process::path_with(&[go::provide(context)?])?;
-                process::run(process::parsed(line, &context.root).env("PATH", path))
+                process::run(process::from_line(line, &context.root).env("PATH", path))
             }
             Self::Verify => {
                 let mut faultline = process::command(command_line(context)?, &context.root);
@@ -479,12 +479,12 @@ impl Step {
                     site::cargo_with_tests(context, &wasm::Toolchain::new(context)?, "doc")?;
                 page.arg("--no-deps");
                 let [native, tools] =
-                    [&*native, tools].map(|line| process::parsed(line, &context.root));
+                    [&*native, tools].map(|line| process::from_line(line, &context.root));
                 [native, tools, page]
                     .iter_mut()
                     .try_for_each(|doc| process::run(doc.env("RUSTDOCFLAGS", "-Dwarnings")))
             }
-            Self::Fmt => process::run(&mut process::parsed(
+            Self::Fmt => process::run(&mut process::from_line(
                 "cargo fmt --all --check",
                 &context.root,
             )),
@@ -501,14 +501,14 @@ fn compile(context: &Context) -> Result<()> {
     process::both(site, || {
         let tests =
             format!("cargo test {WORKSPACE} --tests --no-run --features faultline-e2e/browser");
-        cores.run(&mut process::parsed(&tests, &context.root))?;
+        cores.run(&mut process::from_line(&tests, &context.root))?;
         cores.run(&mut binder::cargo(context))
     })
 }
 
 /// The command line, built.
 pub fn command_line(context: &Context) -> Result<PathBuf> {
-    process::run(&mut process::parsed(
+    process::run(&mut process::from_line(
         "cargo build --package faultline-cli",
         &context.root,
     ))?;

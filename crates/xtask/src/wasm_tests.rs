@@ -36,7 +36,7 @@ pub fn run(context: &Context, only: &[String]) -> Result<()> {
     if only.is_empty() {
         return process::run(&mut with(&[])?);
     }
-    let listing = process::captured(&mut with(&["--list"])?)?;
+    let listing = process::capture(&mut with(&["--list"])?)?;
     filters::ensure_all_match(only, &listing, "wasm-bindgen")?;
     // The runner takes a single filter.
     (only.iter()).try_for_each(|name| process::run(&mut with(&[name])?))

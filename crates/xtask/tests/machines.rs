@@ -76,18 +76,19 @@ fn a_missing_npm_is_named_before_anything_is_built() {
 #[test]
 fn rustup_is_asked_for_the_target_where_it_may_install() {
     let machine = Machine::new("no-target");
-    let asked = machine.root.join("asked");
-    let machine = machine
-        .with("rustc", "exit 1")
-        .with("rustup", &format!("echo \"$*\" >> '{}'", asked.display()));
+    let rustup_log = machine.root.join("asked");
+    let machine = machine.with("rustc", "exit 1").with(
+        "rustup",
+        &format!("echo \"$*\" >> '{}'", rustup_log.display()),
+    );
     // rustup does not add the target. xtask then tries the distribution's compiler, as a user who
     // may not install it.
     let machine = machine.with("id", "echo 1000");
     machine.failure(&["wasm", "check"], false);
-    assert!(!asked.exists());
+    assert!(!rustup_log.exists());
     machine.failure(&["wasm", "check"], true);
-    let asked = fs::read_to_string(asked).unwrap();
-    assert_eq!(asked, "target add wasm32-unknown-unknown\n");
+    let rustup_log = fs::read_to_string(rustup_log).unwrap();
+    assert_eq!(rustup_log, "target add wasm32-unknown-unknown\n");
 }
 
 #[test]

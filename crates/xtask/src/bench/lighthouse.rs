@@ -23,12 +23,12 @@ pub fn run(context: &Context, runs: NonZero<u8>) -> Result<()> {
     );
     // This installs Chromium as well.
     browser::chromedriver()?;
-    let mut node = process::parsed("node crates/xtask/lighthouse/measure.mjs", &context.root);
+    let mut node = process::from_line("node crates/xtask/lighthouse/measure.mjs", &context.root);
     node.arg(install(context)?).arg(dist).arg(runs.to_string());
     node.envs(env::var_os("FAULTLINE_CHROMIUM").map(|program| ("CHROME_PATH", program)));
     println!("\nLighthouse {VERSION} with its mobile preset; each figure is the median of {runs}");
     process::run(&mut node)?;
-    super::conclude(&[])
+    super::fail_if_over_budget(&[])
 }
 
 /// Installs Lighthouse if necessary, and returns its folder. It is not in `package.json`, because

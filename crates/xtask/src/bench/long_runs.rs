@@ -55,7 +55,7 @@ pub fn run(context: &Context, chosen: &[String], program: Option<&Path>) -> Resu
         command.args(line.split_whitespace());
         command
     };
-    let listed = process::captured(&mut command("list --format json"))?;
+    let listed = process::capture(&mut command("list --format json"))?;
     let Catalogue {
         lessons,
         mut systems,

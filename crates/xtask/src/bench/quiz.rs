@@ -1,4 +1,4 @@
-//! A quiz of a thousand problems, with their pictures.
+//! Times `faultline quiz` as it generates a thousand problems with their pictures.
 
 use std::path::Path;
 use std::time::Instant;
@@ -21,7 +21,7 @@ pub fn run(context: &Context, program: Option<&Path>) -> Result<()> {
         let options = format!(
             "quiz {LESSONS} --variants {variants} --format moodle --site https://example.edu/"
         );
-        process::captured(quiz.args(options.split_whitespace()))
+        process::capture(quiz.args(options.split_whitespace()))
     };
     let problems_in = |xml: &str| xml.matches("<questiontext").count();
     let kinds = problems_in(&write(1)?);
@@ -35,5 +35,5 @@ pub fn run(context: &Context, program: Option<&Path>) -> Result<()> {
         xml.len() as f64 / 1e6
     );
     let missed = (seconds > BUDGET_SECONDS).then(|| "the quiz".to_owned());
-    super::conclude(missed.as_slice())
+    super::fail_if_over_budget(missed.as_slice())
 }

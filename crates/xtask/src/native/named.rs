@@ -40,7 +40,7 @@ pub fn run(context: &Context, names: &[String], is_full: bool) -> Result<()> {
 }
 
 fn list(program: &Program) -> Result<String> {
-    process::captured(program.job(program.title()).command.arg("--list"))
+    process::capture(program.job(program.title()).command.arg("--list"))
 }
 
 /// The libtest filter for a name, if it selects any test in a program's listing.

@@ -51,8 +51,9 @@ impl OnDemand {
     /// The file of this name, if there is one.
     pub fn make(&self, name: &str) -> Option<Vec<u8>> {
         let assembler = lock(&self.0).clone()?;
-        let made = lock(&assembler).make(name);
-        made.inspect_err(|why| eprintln!("warning: {name} was not made: {why:#}"))
+        let result = lock(&assembler).make(name);
+        result
+            .inspect_err(|why| eprintln!("warning: {name} was not made: {why:#}"))
             .ok()?
     }
 }
@@ -129,14 +130,14 @@ mod tests {
         let make = |name| {
             files
                 .make(name)
-                .map(|made| String::from_utf8(made).unwrap())
+                .map(|result| String::from_utf8(result).unwrap())
         };
         files.restart(counter());
         assert_eq!(make("a"), None);
         files.set(Some(counter()));
-        let made = ["a", "missing", "failing", "b", "crash", "c", "d"].map(make);
+        let result = ["a", "missing", "failing", "b", "crash", "c", "d"].map(make);
         assert_eq!(
-            made.map(Option::unwrap_or_default),
+            result.map(Option::unwrap_or_default),
             ["1", "", "", "4", "", "1", "2"]
         );
         files.restart(counter());

@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sentence_compiles_nothing_and_a_line_of_rust_all_that_may_need_it() {
+    fn an_edit_rebuilds_only_the_parts_that_depend_on_its_file() {
         let parts = |kind, path: &str| {
             let event = Event::new(kind).add_path(Path::new("/f").join(path));
             let parts = changed_parts(Path::new("/f"), iter::once(event));

@@ -25,8 +25,8 @@ pub fn install(what: &str, packages: &[&str]) -> Result<()> {
         root: is_root(),
     };
     let list = packages.join(" ");
-    if let Some(refusal) = refusal(machine, what, &list) {
-        bail!(refusal);
+    if let Some(manual_instructions) = manual_instructions(machine, what, &list) {
+        bail!(manual_instructions);
     }
     println!("  installing {list} with apt-get (a minute or two)");
     let root = Path::new("/");
@@ -40,7 +40,7 @@ pub fn install(what: &str, packages: &[&str]) -> Result<()> {
 }
 
 /// Instructions for the user, if we may not install the packages.
-fn refusal(machine: Machine, what: &str, list: &str) -> Option<String> {
+fn manual_instructions(machine: Machine, what: &str, list: &str) -> Option<String> {
     let Machine {
         debian,
         apt_get,
@@ -86,7 +86,7 @@ mod tests {
                 apt_get,
                 root,
             };
-            refusal(machine, "a browser", "chromium")
+            manual_instructions(machine, "a browser", "chromium")
         };
         assert_eq!(advice(true, true, true), None);
         let not_root = advice(true, true, false).unwrap();

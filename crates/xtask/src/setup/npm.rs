@@ -20,9 +20,10 @@ impl Packages {
     pub fn new(context: &Context) -> Result<Option<Self>> {
         let folder = context.root.join("node_modules");
         let lock_file = context.root.join("package-lock.json");
-        let wanted = fs::read(&lock_file).with_context(|| format!("reading {lock_file:?}"))?;
+        let lock_contents =
+            fs::read(&lock_file).with_context(|| format!("reading {lock_file:?}"))?;
         let stamp = folder.join(".faultline-lock.json");
-        if fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
+        if fs::read(&stamp).is_ok_and(|installed| installed == lock_contents) {
             return Ok(Some(Self { folder }));
         }
         let Some(npm) = process::find("npm") else {
@@ -33,7 +34,7 @@ impl Packages {
             return Ok(None);
         }
         let _lock = context.lock(&context.target(), "npm")?;
-        if !fs::read(&stamp).is_ok_and(|installed| installed == wanted) {
+        if !fs::read(&stamp).is_ok_and(|installed| installed == lock_contents) {
             println!("  installing npm packages (about 10 s)");
             let mut install = process::command(npm, &context.root);
             // Skip the install scripts, so that esbuild stays a script that node runs, as binaryen
@@ -45,7 +46,7 @@ impl Packages {
                 "--no-fund",
                 "--loglevel=error",
             ]))?;
-            fs::write(&stamp, wanted).with_context(|| format!("writing {stamp:?}"))?;
+            fs::write(&stamp, lock_contents).with_context(|| format!("writing {stamp:?}"))?;
         }
         Ok(Some(Self { folder }))
     }
@@ -108,7 +109,7 @@ impl Packages {
         ];
         let tests = || {
             let mut lines = ["node tests/live/all.js", "node tests/offline/all.js"].into_iter();
-            lines.try_for_each(|line| process::run(&mut process::parsed(line, &context.root)))
+            lines.try_for_each(|line| process::run(&mut process::from_line(line, &context.root)))
         };
         process::both(
             || run("eslint/bin/eslint.js", &[]).and_then(|()| tests()),

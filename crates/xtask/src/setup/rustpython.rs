@@ -52,7 +52,7 @@ fn copy_name(corrected: &str) -> String {
 /// Where cargo has unpacked the package.
 fn source(context: &Context) -> Result<PathBuf> {
     let line = "cargo metadata --format-version 1 --filter-platform wasm32-unknown-unknown";
-    let metadata = process::captured(&mut process::parsed(line, &context.root))?;
+    let metadata = process::capture(&mut process::from_line(line, &context.root))?;
     let metadata: Value = serde_json::from_str(&metadata)?;
     let mut packages = metadata["packages"].as_array().into_iter().flatten();
     packages

@@ -67,7 +67,7 @@ mod tests {
         let Task::Test(options) = Arguments::try_parse_from(line.split_whitespace())?.task else {
             panic!("{line} is another task");
         };
-        Ok(options.wanted().map(Step::name).collect())
+        Ok(options.requested_steps().map(Step::name).collect())
     }
 
     fn names() -> Vec<String> {
@@ -138,8 +138,8 @@ mod tests {
     /// None of the nightly parts would run any other ignored test, so there must be none.
     #[test]
     fn only_the_tests_that_need_go_are_ignored() {
-        let mut grep = process::parsed("git grep -l -E", &Context::new().unwrap().root);
-        let files = process::captured(grep.args([r"^ *#\[ignore", "--", "*.rs"])).unwrap();
+        let mut grep = process::from_line("git grep -l -E", &Context::new().unwrap().root);
+        let files = process::capture(grep.args([r"^ *#\[ignore", "--", "*.rs"])).unwrap();
         assert_eq!(files.trim(), "crates/cli/tests/it/external/go.rs");
     }
 }

@@ -39,27 +39,27 @@
 //! - [`goal`] is something for the learner to bring about, and its checker.
 //! - [`handout`] is a lesson on paper, made of prose and stages as [`html`].
 //! - [`incident`] is a lesson in which the learner is on call.
-//! - [`story`] is somebody's own steps, shown instead of a lesson's.
+//! - [`story`] is a sequence of steps that a user wrote, shown instead of a lesson's.
 //! - [`option_order`] is the order in which a question's options are shown.
 //! - [`outline`] lists each lesson's goals and its closing [`question`]s.
 //! - [`pacing`] slows playback down for quick messages.
 //! - [`playground`] is a system without a lesson.
 //! - [`ranking`] runs a learner's program beside what is built in.
-//! - [`recording`] is a run with a learner's program on its way to the engine and back.
+//! - [`recording`] asks the Python engine to run a learner's program, and holds the result.
 //! - [`samples`] are a run's numbers over time, [`sweep`] and [`statistics`] those of many runs.
 //! - [`search`] finds lessons.
 //! - [`session`] is an open run with its cursor, as both the page and the command line hold it.
 //! - [`staging`] has the views that a step shows.
 //! - [`suite`] tests a learner's program against an exercise's specification.
 //! - [`thumbnail`] is a lesson's picture on the home page.
-//! - [`walkthrough`] is a reader's way through the steps, with votes and presenting.
+//! - [`walkthrough`] is a reader's progress through a lesson's steps, with votes and presenting.
 //! - [`author`] (feature `author`) reads lesson folders, says what is wrong with them, and plays
 //!   them through.
 
 // This crate's tests and doctests only run natively, so a wasm32 test build compiles it as empty.
 #![cfg(not(all(target_arch = "wasm32", any(test, doctest))))]
 
-/// The page's addresses.
+/// Parsing and writing the page's URLs.
 pub mod address {
     pub use faultline_sharing::{Address, AddressError};
 }
@@ -105,7 +105,7 @@ pub mod early_end {
 /// let mut export = Export::new(&session, 0, Format::JsonLines)?;
 /// let mut file = String::new();
 /// while !export.step(1_000, &mut file)?.done {
-///     // Here a page lets the browser draw, and shows how far it is.
+///     // Here a page lets the browser draw, and shows the progress.
 /// }
 /// assert!(file.starts_with("{\"id\":1,"));
 /// # Ok::<(), Box<dyn std::error::Error>>(())
@@ -176,7 +176,7 @@ pub mod session {
     };
 }
 
-/// A story: somebody's own steps through runs of a lesson's system.
+/// A story: a sequence of steps that a user wrote, each showing a run of a lesson's system.
 pub mod story {
     pub use faultline_sharing::{MAX_NOTE, MAX_STORY_STEPS, Story, StoryStep};
 }

@@ -3,7 +3,7 @@
 use faultline_view::paint::node_name;
 use faultline_view::{Topology, push_message_id};
 
-/// An attempt at the cursor.
+/// The state of an attempt at the cursor: its checklist, the available moves and any verdict.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Board {
@@ -15,7 +15,7 @@ pub struct Board {
     pub ruled_out: Vec<(usize, Offer)>,
     /// The moves made so far.
     pub moves: usize,
-    /// The most that may be made, if the goal has a limit.
+    /// The maximum number of moves, if the goal has a limit.
     pub max_moves: Option<usize>,
     /// The question that is being decided.
     pub question: Option<String>,
@@ -43,13 +43,13 @@ pub struct Board {
 #[doc(hidden)]
 #[non_exhaustive]
 pub struct Decision {
-    /// How many came before it.
+    /// The number of earlier decisions.
     pub index: usize,
     /// The labels of its choices.
     pub options: Vec<String>,
-    /// The indexes of those that are right, beginning with the rule's own.
+    /// The indexes of the right choices, beginning with the one that the algorithm makes.
     pub right: Vec<usize>,
-    /// The index of the one that was made.
+    /// The index of the learner's choice.
     pub chosen: Option<usize>,
 }
 
@@ -145,7 +145,7 @@ pub struct Offer {
     pub detail: String,
     /// The command to give to `Input::Move`.
     pub command: String,
-    /// Time runs on by itself after it.
+    /// Whether time runs on by itself after this move.
     pub advances: bool,
 }
 
@@ -162,7 +162,7 @@ pub enum Subject {
 }
 
 impl Subject {
-    /// Describes it in the words of the stage: "Write (v2), from Alice to node 3".
+    /// Describes the target as the stage names it: "Write (v2), from Alice to node 3".
     pub fn title(&self, cluster: &Topology) -> String {
         let id = match self {
             Self::System => return String::new(),
@@ -171,9 +171,14 @@ impl Subject {
         };
         let name = |index: u32| &*cluster.nodes[index as usize].name;
         let message = cluster.messages.iter().find(|message| {
-            let mut own = String::new();
-            push_message_id(&mut own, name(message.from), message.number, message.copy);
-            own == *id
+            let mut message_id = String::new();
+            push_message_id(
+                &mut message_id,
+                name(message.from),
+                message.number,
+                message.copy,
+            );
+            message_id == *id
         });
         let Some(message) = message else {
             return format!("Message {id}");

@@ -1,4 +1,5 @@
-//! *Break it*: the learner makes moves while time waits.
+//! The *Break it* kind of goal: time stops at set points, and the learner injects faults to meet a
+//! checklist.
 
 use std::rc::Rc;
 
@@ -8,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::board::{Board, Offer, Verdict};
 use crate::checklist::{Checklist, Outcome};
-use crate::events::under_way;
+use crate::events::time_in_flight;
 use crate::expr::Expr;
 use crate::game::{Game, GoalSession, go_to};
 use crate::moves::Rule;
@@ -17,7 +18,7 @@ use crate::scope::Scope;
 use crate::{Goal, MAX_MOVES, moves_text};
 
 /// The fraction of its flight that a message has covered when time stops for it.
-const STOP_AT_PART: f64 = 0.45;
+const STOP_AT_FLIGHT_FRACTION: f64 = 0.45;
 const HOW_TO_SPLIT: &str = "Cutting off a node and moving others across to it is one move.";
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
@@ -56,36 +57,47 @@ impl Terms {
         has_moved: bool,
     ) -> impl Iterator<Item = Time> {
         let regular = self.stop_every.map(Span::as_nanos).map(|every| {
-            let least = if has_moved && self.plays_out {
+            let min_gap = if has_moved && self.plays_out {
                 every / 2
             } else {
                 0
             };
-            let passed = (now.since(begins).as_nanos() + least) / every;
-            begins + Span::from_nanos((passed + 1) * every)
+            let intervals_passed = (now.since(begins).as_nanos() + min_gap) / every;
+            begins + Span::from_nanos((intervals_passed + 1) * every)
         });
         let listed = self.stops.iter().map(|(at, _)| *at);
         listed.filter(move |at| *at > now).chain(regular)
     }
 
-    /// The rules that are not used up, with their indices. `used` has the rule of each move made.
-    fn rules_left<'a>(&'a self, used: &'a [usize]) -> impl Iterator<Item = (usize, &'a Rule)> {
+    /// The rules that are not used up, with their indices. `used_rules` has the rule of each move made.
+    fn rules_left<'a>(
+        &'a self,
+        used_rules: &'a [usize],
+    ) -> impl Iterator<Item = (usize, &'a Rule)> {
         self.rules.iter().enumerate().filter(move |(index, rule)| {
-            let uses = used.iter().filter(|earlier| *earlier == index).count();
-            used.len() < self.max_moves.unwrap_or(MAX_MOVES)
+            let uses = used_rules
+                .iter()
+                .filter(|earlier| *earlier == index)
+                .count();
+            used_rules.len() < self.max_moves.unwrap_or(MAX_MOVES)
                 && rule.limit.is_none_or(|limit| uses < limit)
         })
     }
 
     /// The index of the rule that allows a move.
-    fn admit(&self, scope: &Scope, used: &[usize], command: &str) -> Result<usize, String> {
+    fn check_move(
+        &self,
+        scope: &Scope,
+        used_rules: &[usize],
+        command: &str,
+    ) -> Result<usize, String> {
         let rule = self
-            .rules_left(used)
+            .rules_left(used_rules)
             .find(|(_, rule)| rule.allows(scope, command));
         match (rule, self.max_moves) {
             (Some((index, _)), _) => Ok(index),
-            (None, Some(most)) if used.len() >= most => {
-                Err(format!("this goal allows only {}", moves_text(most)))
+            (None, Some(limit)) if used_rules.len() >= limit => {
+                Err(format!("this goal allows only {}", moves_text(limit)))
             }
             _ if self.rules.iter().any(|rule| rule.allows(scope, command)) => {
                 Err(format!("this goal allows no more moves like \"{command}\""))
@@ -96,10 +108,10 @@ impl Terms {
         }
     }
 
-    fn offers(&self, scope: &Scope, used: &[usize]) -> Vec<Offer> {
+    fn offers(&self, scope: &Scope, used_rules: &[usize]) -> Vec<Offer> {
         let mut offers = Vec::new();
         for offer in self
-            .rules_left(used)
+            .rules_left(used_rules)
             .flat_map(|(_, rule)| rule.offers(scope))
         {
             if !offers.contains(&offer) {
@@ -121,7 +133,7 @@ pub(crate) struct Breaking {
 struct Attempt {
     replay: Replay,
     /// For each move, the rule that allowed it.
-    used: Vec<usize>,
+    used_rules: Vec<usize>,
     outcome: Outcome,
     /// When the attempt ends, as far as the recording shows.
     end: Time,
@@ -143,7 +155,7 @@ impl Breaking {
         let scope = attempt.replay.scope_at(session.lab(0));
         if self
             .terms
-            .rules_left(&attempt.used[..scope.moves.len()])
+            .rules_left(&attempt.used_rules[..scope.moves.len()])
             .next()
             .is_none()
         {
@@ -161,7 +173,7 @@ impl Breaking {
                 let is_lost = event.kind == "sent" && event.arrives.is_none();
                 event.at >= now && !is_lost && scope.about(event).holds(condition)
             });
-            stops.extend(events.map(|event| under_way(event, STOP_AT_PART)));
+            stops.extend(events.map(|event| time_in_flight(event, STOP_AT_FLIGHT_FRACTION)));
         }
         stops
             .into_iter()
@@ -190,19 +202,19 @@ impl Game for Breaking {
     fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String> {
         let has_moved = std::mem::take(&mut self.has_moved);
         let mut replay = Replay::new(session, &self.goal.start)?;
-        let mut used = Vec::new();
-        let known = session.recorded_until();
+        let mut used_rules = Vec::new();
+        let recorded_until = session.recorded_until();
         let outcome = self.terms.checklist.judge(
             &mut replay,
-            self.goal.until.min(known),
+            self.goal.until.min(recorded_until),
             "",
             &mut |scope, command| {
-                used.push(self.terms.admit(scope, &used, command)?);
+                used_rules.push(self.terms.check_move(scope, &used_rules, command)?);
                 Ok(())
             },
         )?;
         let end = match replay.lab.now() {
-            reached if reached < known => reached,
+            reached if reached < recorded_until => reached,
             _ => self.goal.until,
         };
         // Puzzles are exempt, because they have always allowed faults after the violation.
@@ -213,12 +225,12 @@ impl Game for Breaking {
             return Err(format!("\"{}\" comes after the attempt is over", late.text));
         }
         let advances = has_moved
-            && used
+            && used_rules
                 .last()
                 .is_some_and(|rule| self.terms.rules[*rule].advance);
         let attempt = Attempt {
             replay,
-            used,
+            used_rules,
             outcome,
             end,
         };
@@ -236,18 +248,19 @@ impl Game for Breaking {
             .ok_or("this attempt is over")?;
         // Discard the moves after the cursor, since the new move replaces that future.
         let scope = attempt.replay.scope_at(session.lab(0));
-        let kept =
+        let kept_moves =
             scope.moves.len() - usize::from(is_partition(command) && self.is_splitting(&scope));
         // Reject a forbidden move now. The judge would also refuse it, but only after the lesson's
         // program had been run with it.
-        if kept == scope.moves.len() && session.now() >= self.goal.begins() {
+        if kept_moves == scope.moves.len() && session.now() >= self.goal.begins() {
             let command = scope.lab.normal_form(command).map_err(|why| why.0)?;
-            self.terms.admit(&scope, &attempt.used[..kept], &command)?;
+            self.terms
+                .check_move(&scope, &attempt.used_rules[..kept_moves], &command)?;
         }
         let mut run = self.goal.start.clone();
         run.at = run.at.max(session.now().as_nanos());
-        for made in &scope.moves[..kept] {
-            run.place(made.clone());
+        for earlier_move in &scope.moves[..kept_moves] {
+            run.place(earlier_move.clone());
         }
         run.place(TimedCommand::new(run.at, command));
         go_to(session, &run)?;
@@ -270,7 +283,7 @@ impl Game for Breaking {
     fn board(&self, session: &dyn GoalSession) -> Board {
         let Some(Attempt {
             replay,
-            used,
+            used_rules,
             outcome,
             end,
         }) = &self.attempt
@@ -278,9 +291,9 @@ impl Game for Breaking {
             return Board::default();
         };
         let scope = replay.scope_at(session.lab(0));
-        let used = &used[..scope.moves.len()];
+        let used_rules = &used_rules[..scope.moves.len()];
         let mut board = Board {
-            moves: used.len(),
+            moves: used_rules.len(),
             max_moves: self.terms.max_moves,
             ..Board::default()
         };
@@ -290,7 +303,7 @@ impl Game for Breaking {
             board.verdict = Some(Verdict {
                 is_won,
                 heading: if is_won {
-                    format!("Solved in {}.", moves_text(used.len()))
+                    format!("Solved in {}.", moves_text(used_rules.len()))
                 } else {
                     "Not yet.".to_owned()
                 },
@@ -298,12 +311,14 @@ impl Game for Breaking {
             });
         } else {
             board.checklist = self.terms.checklist.so_far(&scope, outcome);
-            board.offers = self.terms.offers(&scope, used);
+            board.offers = self.terms.offers(&scope, used_rules);
             if self.is_splitting(&scope) {
-                let instead = self.terms.offers(&scope, &used[..used.len() - 1]);
+                let replacements = self
+                    .terms
+                    .offers(&scope, &used_rules[..used_rules.len() - 1]);
                 board.offers.retain(|offer| !is_partition(&offer.command));
                 board.offers.extend(
-                    instead
+                    replacements
                         .into_iter()
                         .filter(|offer| is_partition(&offer.command)),
                 );

@@ -16,7 +16,7 @@ impl Chart {
         let tested: Vec<_> = tested
             .filter_map(|(x, point)| point.map(|(y, is_won)| ((x, y), is_won)))
             .collect();
-        let mut drawn = chart::Chart::new(x, Axis::new(&self.label, "").floating())
+        let mut plot = chart::Chart::new(x, Axis::new(&self.label, "").floating())
             .line(
                 Line::new(
                     "",
@@ -31,19 +31,19 @@ impl Chart {
         if self.theory.iter().any(Option::is_some) {
             let values = self.theory.iter().map(|value| value.unwrap_or(f64::NAN));
             let points = (0..).map(f64::from).zip(values).collect();
-            drawn = drawn.line(Line::new("Theory", Tone::Series(0), points).theory());
+            plot = plot.line(Line::new("Theory", Tone::Series(0), points).theory());
         }
         // The current value comes first, so that its label always finds room.
         let (current, others): (Vec<_>, Vec<_>) = tested
             .into_iter()
             .partition(|((x, _), _)| *x == dial.chosen as f64);
         for (point, is_won) in current.into_iter().chain(others) {
-            drawn = drawn.note(
+            plot = plot.note(
                 point,
                 &number(point.1),
                 if is_won { Tone::Ok } else { Tone::Ink },
             );
         }
-        drawn
+        plot
     }
 }

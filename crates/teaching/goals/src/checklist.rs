@@ -53,7 +53,7 @@ impl Item {
 }
 
 impl Checklist {
-    /// Whether it must be evaluated at every instant of a run.
+    /// Whether the checklist must be evaluated at every instant of a run, and not only at its end.
     pub fn is_watchful(&self) -> bool {
         self.ends.is_some() || self.items.iter().any(|item| item.when != When::End)
     }

@@ -11,14 +11,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::Goal;
 use crate::board::{Board, Decision, Line, Mark, Offer, Subject, Verdict};
-use crate::events::under_way;
+use crate::events::time_in_flight;
 use crate::expr::{Expr, Template, Value};
 use crate::game::{Game, GoalSession, go_to};
 use crate::replay::{Replay, seek};
 use crate::variants::Variants;
 
 /// The fraction of its flight that a decision's message has covered when time stops to show it.
-const SHOWN_PART: f64 = 0.75;
+const SHOW_AT_FLIGHT_FRACTION: f64 = 0.75;
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Terms {
@@ -86,7 +86,7 @@ pub(crate) struct Deciding {
 }
 
 /// An attempt that was played without a session.
-pub(crate) struct Rehearsal {
+pub(crate) struct DryRun {
     pub script: Vec<String>,
     pub is_won: bool,
 }
@@ -155,28 +155,35 @@ impl Deciding {
                 let scope = replay.scope().about(event).caused_by(cause.as_ref());
                 let answer = scope.value(&self.terms.answer);
                 let show = self.terms.show;
-                let shown_at = show.map_or(under_way(event, SHOWN_PART), |show| event.at + show);
+                let shown_at = show
+                    .map_or(time_in_flight(event, SHOW_AT_FLIGHT_FRACTION), |show| {
+                        event.at + show
+                    });
                 (scope, answer, shown_at)
             }
-            None => (replay.scope(), self.outcome(replay)?, self.goal.until),
+            None => (
+                replay.scope(),
+                self.prediction_answer(replay)?,
+                self.goal.until,
+            ),
         };
         let is_answer = |choice: &Choice| answer.equals(&Value::from(&*choice.value));
         if !self.terms.choices.iter().any(is_answer) {
             scope.note_flaw(format!("the answer \"{answer}\" is not among the choices"));
         }
         let choices = &self.terms.choices;
-        let given = |choice: &Choice| {
+        let scope_for = |choice: &Choice| {
             let scope = scope.clone().with("choice", &*choice.value);
             scope.with("answer", answer.clone())
         };
         let is_as_good = |index: &usize| {
             let choice = &choices[*index];
             let accept = self.terms.accept.as_ref();
-            is_answer(choice) || accept.is_some_and(|tie| given(choice).holds(tie))
+            is_answer(choice) || accept.is_some_and(|tie| scope_for(choice).holds(tie))
         };
-        let own = choices.iter().position(is_answer);
-        let others = (0..choices.len()).filter(|index| Some(*index) != own);
-        let is_made = |choice: &Choice| replay.due_move() == Some(&choice.command());
+        let rule_choice = choices.iter().position(is_answer);
+        let others = (0..choices.len()).filter(|index| Some(*index) != rule_choice);
+        let is_chosen = |choice: &Choice| replay.due_move() == Some(&choice.command());
         let mut round = Round {
             at,
             shown_at,
@@ -184,8 +191,11 @@ impl Deciding {
             decision: Decision {
                 index: self.rounds.len(),
                 options: choices.iter().map(|choice| choice.label.clone()).collect(),
-                right: own.into_iter().chain(others.filter(is_as_good)).collect(),
-                chosen: choices.iter().position(is_made),
+                right: rule_choice
+                    .into_iter()
+                    .chain(others.filter(is_as_good))
+                    .collect(),
+                chosen: choices.iter().position(is_chosen),
             },
             decided: None,
         };
@@ -197,7 +207,7 @@ impl Deciding {
         let feedback = Verdict {
             is_won,
             heading: if is_won { "Right." } else { "Not quite." }.to_owned(),
-            reason: given(choice).fill(&self.terms.because),
+            reason: scope_for(choice).fill(&self.terms.because),
         };
         round.decided = Some((choice.label.clone(), feedback));
         for command in self.commands(choice) {
@@ -213,30 +223,32 @@ impl Deciding {
     }
 
     /// Follows a script, and gives the rule's own answers once that has run out.
-    pub fn rehearse(mut self, replay: &mut Replay, script: &[String]) -> Result<Rehearsal, String> {
-        let mut made = Vec::new();
+    pub fn dry_run(mut self, replay: &mut Replay, script: &[String]) -> Result<DryRun, String> {
+        let mut played_script = Vec::new();
         for index in 0..self.terms.rounds {
-            let due = self.round(replay)?;
+            let pending_round = self.round(replay)?;
             let choice = match script.get(index) {
                 Some(command) => self.choice(command),
-                None => (due.decision.right.first()).map(|right| &self.terms.choices[*right]),
+                None => {
+                    (pending_round.decision.right.first()).map(|right| &self.terms.choices[*right])
+                }
             };
             let choice = choice.ok_or("an answer is not among the choices")?;
             for command in self.commands(choice) {
                 let text = replay.lab.normal_form(&command).map_err(|why| why.0)?;
-                (replay.moves).push(TimedCommand::new(due.at.as_nanos(), text));
+                (replay.moves).push(TimedCommand::new(pending_round.at.as_nanos(), text));
             }
-            made.push(choice.command());
+            played_script.push(choice.command());
             self.rounds.push(self.round(replay)?);
         }
-        Ok(Rehearsal {
-            script: made,
-            is_won: self.conclude(replay)?.is_won,
+        Ok(DryRun {
+            script: played_script,
+            is_won: self.final_verdict(replay)?.is_won,
         })
     }
 
     /// The answer to a prediction.
-    fn outcome(&self, replay: &Replay) -> Result<Value, String> {
+    fn prediction_answer(&self, replay: &Replay) -> Result<Value, String> {
         let mut ahead = replay.lab.clone();
         seek(&mut ahead, self.goal.until)?;
         Ok(replay.scope_at(&ahead).value(&self.terms.answer))
@@ -259,7 +271,7 @@ impl Deciding {
         [choice.command()].into_iter().chain(effect)
     }
 
-    fn due(&self) -> Option<&Round> {
+    fn pending_round(&self) -> Option<&Round> {
         self.rounds.last().filter(|round| round.decided.is_none())
     }
 
@@ -269,25 +281,29 @@ impl Deciding {
 
     /// The time to which the run should play next.
     fn destination(&self) -> Time {
-        let next = self.due().map_or(self.goal.until, |round| round.at);
+        let next = self
+            .pending_round()
+            .map_or(self.goal.until, |round| round.at);
         match self.last_decided() {
-            Some(round) if self.is_reviewing || self.due().is_none() => round.shown_at.min(next),
+            Some(round) if self.is_reviewing || self.pending_round().is_none() => {
+                round.shown_at.min(next)
+            }
             _ => next,
         }
     }
 
-    fn conclude(&self, replay: &mut Replay) -> Result<Verdict, String> {
+    fn final_verdict(&self, replay: &mut Replay) -> Result<Verdict, String> {
         seek(&mut replay.lab, self.destination())?;
         let decided = self.rounds.iter().flat_map(|round| &round.decided);
         let right = decided.filter(|(_, feedback)| feedback.is_won).count();
-        let all = self.terms.rounds;
+        let total = self.terms.rounds;
         let wrong = self.terms.rounds - right;
         let is_won = wrong <= self.terms.mistakes;
         let scope = replay.scope().with("right", right).with("wrong", wrong);
         Ok(Verdict {
             is_won,
             heading: format!(
-                "{}: {right} of {all} right.",
+                "{}: {right} of {total} right.",
                 if is_won { "Solved" } else { "Not yet" }
             ),
             reason: self.goal.explain(is_won, &scope),
@@ -300,7 +316,7 @@ impl Game for Deciding {
         let mut replay = Replay::new(session, &self.goal.start_of(session)?)?;
         self.rounds = Vec::new();
         self.verdict = None;
-        while self.due().is_none() && self.rounds.len() < self.terms.rounds {
+        while self.pending_round().is_none() && self.rounds.len() < self.terms.rounds {
             self.rounds.push(self.round(&mut replay)?);
         }
         if let Some(stray) = replay.next_move() {
@@ -309,8 +325,8 @@ impl Game for Deciding {
                 stray.text
             ));
         }
-        if self.due().is_none() {
-            self.verdict = Some(self.conclude(&mut replay)?);
+        if self.pending_round().is_none() {
+            self.verdict = Some(self.final_verdict(&mut replay)?);
         }
         self.flaw = replay.memory.flaw();
         Ok(Some(self.destination()))
@@ -318,7 +334,7 @@ impl Game for Deciding {
 
     fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
         let round = self
-            .due()
+            .pending_round()
             .filter(|_| !self.is_reviewing)
             .ok_or("there is nothing to decide now")?;
         let choice = self
@@ -364,12 +380,12 @@ impl Game for Deciding {
         };
         let mut board = Board {
             checklist: (0..self.terms.rounds).map(line).collect(),
-            moves: self.rounds.len() - usize::from(self.due().is_some()),
+            moves: self.rounds.len() - usize::from(self.pending_round().is_some()),
             caption: Some(match self.terms.mistakes {
                 0 => format!("Get all {} right", self.terms.rounds),
-                spare => format!(
+                allowed_mistakes => format!(
                     "Get {} of {} right",
-                    self.terms.rounds.saturating_sub(spare),
+                    self.terms.rounds.saturating_sub(allowed_mistakes),
                     self.terms.rounds
                 ),
             }),
@@ -378,14 +394,15 @@ impl Game for Deciding {
         };
         match (
             self.last_decided().filter(|_| self.is_reviewing),
-            self.due(),
+            self.pending_round(),
         ) {
-            (Some(round), due) => {
+            (Some(round), pending_round) => {
                 board.question = Some(round.question.clone());
                 board.decision = Some(round.decision.clone());
                 board.feedback = round.decided.clone().map(|(_, feedback)| feedback);
                 board.button = Some(
-                    due.map_or("See how you did", |_| "Next decision")
+                    pending_round
+                        .map_or("See how you did", |_| "Next decision")
                         .to_owned(),
                 );
             }

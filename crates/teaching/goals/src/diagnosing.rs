@@ -67,7 +67,7 @@ impl Diagnosing {
     }
 
     /// The index of the cause that a command names, if that is still open.
-    fn admit(&self, command: &str) -> Result<usize, String> {
+    fn check_guess(&self, command: &str) -> Result<usize, String> {
         match self
             .causes
             .iter()
@@ -94,7 +94,7 @@ impl Game for Diagnosing {
                     answer.text
                 ));
             }
-            self.named.push(self.admit(&answer.text)?);
+            self.named.push(self.check_guess(&answer.text)?);
         }
         if let Some(last) = self.named.last() {
             let refuted = self.causes[*last].refuted.as_ref();
@@ -105,7 +105,7 @@ impl Game for Diagnosing {
     }
 
     fn make(&mut self, session: &mut dyn GoalSession, command: &str) -> Result<(), String> {
-        self.admit(command)?;
+        self.check_guess(command)?;
         let mut run = Run {
             at: self.goal.start.at,
             ..session.edits()

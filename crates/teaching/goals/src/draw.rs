@@ -53,7 +53,7 @@ pub struct Drawn {
     pub run: Run,
 }
 
-/// A mistake of the author's that a draw has brought to light.
+/// A mistake by the goal's author that a draw has revealed.
 #[derive(Clone, Debug, PartialEq, thiserror::Error)]
 pub enum DrawError {
     #[error("none of {MAX_ATTEMPTS} draws meets the conditions under where")]
@@ -73,8 +73,8 @@ impl Draw {
     ///
     /// # Errors
     /// The conditions never hold, or an expression has no sensible value.
-    pub fn sample(&self, base: &Run, lab: &Lab, dice: Stream) -> Result<Drawn, DrawError> {
-        let memory = Memory::new(lab).with_dice(dice);
+    pub fn sample(&self, base: &Run, lab: &Lab, rng: Stream) -> Result<Drawn, DrawError> {
+        let memory = Memory::new(lab).with_dice(rng);
         for _ in 0..MAX_ATTEMPTS {
             let mut scope = memory.scope(lab, &[]);
             let mut values = Bindings::new();
@@ -83,11 +83,11 @@ impl Draw {
                 scope = scope.with(name.clone(), value.clone());
                 values.push((name.clone(), value));
             }
-            let is_fit = (self.conditions.iter()).all(|condition| scope.holds(condition));
+            let meets_conditions = (self.conditions.iter()).all(|condition| scope.holds(condition));
             if let Some(flaw) = memory.flaw() {
                 return Err(DrawError::Flaw(flaw));
             }
-            if is_fit {
+            if meets_conditions {
                 if let Some((name, _)) = values.iter().find(|(_, value)| *value == Value::None) {
                     return Err(DrawError::NoValue(format!("draw.{name}")));
                 }
@@ -143,7 +143,7 @@ impl<T> Repeated<T> {
 /// # Errors
 /// One of its values does not exist.
 pub fn spell(scope: &Scope, template: &[Expr]) -> Result<String, DrawError> {
-    fn word(value: &Value) -> Option<String> {
+    fn exact_text(value: &Value) -> Option<String> {
         match value {
             Value::None => None,
             // Sums such as 0.1 + 0.2 are off in their last digit.
@@ -152,14 +152,14 @@ pub fn spell(scope: &Scope, template: &[Expr]) -> Result<String, DrawError> {
             Value::List(items) => Some(
                 items
                     .iter()
-                    .map(word)
+                    .map(exact_text)
                     .collect::<Option<Vec<_>>>()?
                     .join(","),
             ),
         }
     }
-    let words = template.iter().map(|part| word(&scope.value(part)));
-    words.collect::<Option<String>>().ok_or_else(|| {
+    let parts = template.iter().map(|part| exact_text(&scope.value(part)));
+    parts.collect::<Option<String>>().ok_or_else(|| {
         let text: String = template
             .iter()
             .map(|part| scope.value(part).name())

@@ -1,4 +1,4 @@
-//! Searching the trace of one attempt.
+//! Searches an attempt's trace for the expression functions `count`, `first` and `last`.
 
 use faultline_sim::Time;
 use faultline_systems::{Lab, LogEntry};
@@ -20,7 +20,9 @@ struct Search {
 }
 
 impl Events {
-    /// Searches up to the lab's cursor, and from `begins` unless the fields say otherwise.
+    /// Counts the events that match `fields`, or reads a field of the first or last of them. The
+    /// search ends at the lab's cursor, and starts at `begins` unless `fields` has an `after`
+    /// bound.
     pub fn pick(
         &mut self,
         lab: &Lab,
@@ -85,10 +87,10 @@ impl Events {
 }
 
 fn matches(event: &LogEntry, fields: &[(String, Value)]) -> bool {
-    fields.iter().all(|(name, wanted)| match wanted {
-        _ if name == "contains" => event.label.contains(&wanted.name()),
-        Value::List(_) => wanted.contains(&field(event, name)),
-        _ => wanted.equals(&field(event, name)),
+    fields.iter().all(|(name, expected)| match expected {
+        _ if name == "contains" => event.label.contains(&expected.name()),
+        Value::List(_) => expected.contains(&field(event, name)),
+        _ => expected.equals(&field(event, name)),
     })
 }
 
@@ -117,11 +119,11 @@ pub(crate) fn unquoted(text: &str) -> &str {
     inner('"').or_else(|| inner('\'')).unwrap_or(text)
 }
 
-/// The time at which a sent message has covered `part` of its flight; for any other event, the
+/// The time at which a sent message has covered `fraction` of its flight; for any other event, the
 /// event's own time.
-pub(crate) fn under_way(event: &LogEntry, part: f64) -> Time {
+pub(crate) fn time_in_flight(event: &LogEntry, fraction: f64) -> Time {
     match event.arrives.filter(|_| event.kind == "sent") {
-        Some(arrives) => event.at + arrives.since(event.at).scaled(part),
+        Some(arrives) => event.at + arrives.since(event.at).scaled(fraction),
         None => event.at,
     }
 }

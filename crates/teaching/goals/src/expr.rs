@@ -132,7 +132,8 @@ impl Expr {
                 Self::Call(*function, arguments.collect())
             }
             Self::Events(pick, fields) => {
-                let field = |(name, wanted): &(String, Self)| (name.clone(), wanted.bind(bindings));
+                let field =
+                    |(name, expected): &(String, Self)| (name.clone(), expected.bind(bindings));
                 Self::Events(pick.clone(), fields.iter().map(field).collect())
             }
             Self::Literal(_) | Self::EventField(_) | Self::CauseField(_) => self.clone(),

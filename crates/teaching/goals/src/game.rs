@@ -11,7 +11,7 @@ use crate::board::Board;
 pub trait Game {
     /// Judges the session's run, which has changed and is recorded.
     fn judge(&mut self, session: &mut dyn GoalSession) -> Result<Option<Time>, String>;
-    /// Whether it has more to judge, even if the run is the same.
+    /// Whether [`Game::judge`] must be called again, even if the run has not changed.
     fn is_busy(&self) -> bool {
         false
     }
@@ -52,7 +52,7 @@ pub trait GoalSession {
     fn go_to(&mut self, run: &Run) -> Result<(), RunError>;
 }
 
-/// Changes a session's run, with the error as a game gives it.
+/// Changes a session's run, and converts any error to the text that a [`Game`] returns.
 pub fn go_to(session: &mut dyn GoalSession, run: &Run) -> Result<(), String> {
     session.go_to(run).map_err(|why| why.to_string())
 }

@@ -57,7 +57,7 @@ use game::{Game, GoalSession};
 use scope::Scope;
 use script::{is_move, time_in};
 
-/// The most moves of one attempt.
+/// The maximum number of moves in one attempt.
 pub const MAX_MOVES: usize = 100;
 
 /// Something for the learner to bring about.
@@ -202,9 +202,9 @@ impl Goal {
                 continue;
             }
             run.place(TimedCommand::new(now.as_nanos(), line));
-            let gives =
+            let offers_line =
                 |rule: &&moves::Rule| rule.button().is_some_and(|(command, _)| command == line);
-            if terms.rules.iter().find(gives)?.advance {
+            if terms.rules.iter().find(offers_line)?.advance {
                 now = next_stop(now, true);
             }
         }
@@ -227,7 +227,7 @@ impl Goal {
         start
     }
 
-    /// Its game, for the attempt that a session holds.
+    /// Creates the [`Game`] that judges the attempt in a session.
     ///
     /// # Errors
     /// How the session's run differs from any that the goal could lead to.

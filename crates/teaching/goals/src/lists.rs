@@ -11,7 +11,8 @@ const MAX_ITEMS: usize = 200;
 const MAX_VALUES: usize = 2_000;
 const MAX_TEXT_BYTES: usize = 2_000;
 
-/// Applies a function of lists. Like any other, it has no value if its arguments do not fit it.
+/// Applies a list function. Like every function in an expression, it has no value if its arguments
+/// have the wrong types.
 pub(crate) fn apply(function: Function, arguments: &[Value]) -> Option<Value> {
     let first = arguments.first()?;
     Some(match function {
@@ -73,23 +74,23 @@ pub(crate) fn apply(function: Function, arguments: &[Value]) -> Option<Value> {
 }
 
 /// Applies one of the functions that Python has in `random`.
-pub(crate) fn draw(function: Function, arguments: &[Value], dice: &mut Stream) -> Option<Value> {
+pub(crate) fn draw(function: Function, arguments: &[Value], rng: &mut Stream) -> Option<Value> {
     let first = arguments.first()?;
     match function {
         Function::RandomInteger => {
             let low = integer(first)?;
             let high = integer(arguments.get(1)?)?;
-            let offset = dice.range(0, u64::try_from(high - low).ok()?);
+            let offset = rng.range(0, u64::try_from(high - low).ok()?);
             Some((low as f64 + offset as f64).into())
         }
         Function::Choice => {
             let items = items(first).filter(|items| !items.is_empty())?;
-            Some(items[dice.index(items.len())].clone())
+            Some(items[rng.index(items.len())].clone())
         }
         Function::Sample => {
             let mut items = items(first)?.to_vec();
             let count = usize::try_from(integer(arguments.get(1)?)?).ok()?;
-            dice.shuffle(&mut items);
+            rng.shuffle(&mut items);
             Some(Value::List(items.get(..count)?.to_vec()))
         }
         _ => None,

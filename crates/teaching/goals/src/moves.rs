@@ -56,7 +56,8 @@ pub enum Verb {
 }
 
 impl Verb {
-    /// Its label and command for a node, if it makes sense there now.
+    /// The label and command of this move on a node, if the move applies to the node's current
+    /// state.
     fn for_node(self, lab: &Lab, node: NodeId, name: &str) -> Option<(&'static str, String)> {
         Some(match (self, lab.kernel().status(node)?) {
             (Self::Crash, Status::Up | Status::Paused) => ("Crash", format!("crash {name}")),
@@ -79,7 +80,7 @@ impl Verb {
         })
     }
 
-    /// Its label and first word for a message.
+    /// The label and the command's first word for this move on a message.
     fn for_message(self, is_held: bool) -> Option<(&'static str, &'static str)> {
         match self {
             Self::Hold if !is_held => Some(("Hold back", "hold")),
@@ -140,20 +141,21 @@ impl Rule {
         offers
     }
 
-    /// Whether it allows a command, which is in its normal form.
+    /// Whether the rule allows a command, which must be in its normal form.
     pub(crate) fn allows(&self, scope: &Scope, command: &str) -> bool {
         if let Grant::Faults(kinds) = &self.grant {
             return is_fault_of(kinds, scope.lab, command);
         }
         let names = scope.lab.node_names();
         let is_movable = |name: &str| self.covers(name) && self.holds_for(scope, name);
-        let is_fair = |split: Split| {
+        let is_allowed_split = |split: Split| {
             split.is_divided() && split.keeps_together(|node| !is_movable(&names[node]))
         };
         self.offers(scope)
             .iter()
             .any(|offer| is_same(scope.lab, &offer.command, command))
-            || self.allows_any_split() && Split::read(scope.lab, command).is_some_and(is_fair)
+            || self.allows_any_split()
+                && Split::read(scope.lab, command).is_some_and(is_allowed_split)
     }
 
     pub(crate) fn allows_any_split(&self) -> bool {
@@ -218,7 +220,7 @@ impl Rule {
         for id in ids {
             let is_held = kernel.held_since(id).is_some();
             let id = Names(&names).message(id);
-            if sending(scope.lab, &id)
+            if send_event(scope.lab, &id)
                 .is_some_and(|event| scope.about(&event).holds(&self.messages))
             {
                 let moves = verbs.iter().filter_map(|verb| verb.for_message(is_held));
@@ -262,7 +264,7 @@ fn has_cut_links(lab: &Lab) -> bool {
 }
 
 /// The event that sent a message, rebuilt because a duplicate has none in the trace.
-fn sending(lab: &Lab, id: &str) -> Option<LogEntry> {
+fn send_event(lab: &Lab, id: &str) -> Option<LogEntry> {
     let message = lab.message(id)?;
     Some(LogEntry {
         id: 0,

@@ -1,4 +1,5 @@
-//! A puzzle as a challenge.
+//! Turns a puzzle (violating an invariant with as few faults as possible) into a goal, and judges
+//! attempts at it.
 
 use faultline_curriculum::puzzle::{Attempt, Puzzle};
 use faultline_run::{Run, TimedCommand};
@@ -16,7 +17,7 @@ use crate::{Goal, Terms, breaking};
 
 /// A puzzle's run is divided into this many intervals by regular stops. Time also stops wherever
 /// its solution has a fault.
-const STOPS: u64 = 10;
+const STOP_INTERVALS: u64 = 10;
 
 impl Goal {
     /// The challenge of violating a puzzle's invariant by a time. `lab` is any run of its system.
@@ -51,15 +52,17 @@ impl Goal {
             items: vec![item],
             ends: None,
         });
-        terms.stop_every = Some(Span::from_nanos(until.as_nanos().div_ceil(STOPS).max(1)));
+        terms.stop_every = Some(Span::from_nanos(
+            until.as_nanos().div_ceil(STOP_INTERVALS).max(1),
+        ));
         terms.stops = faults
             .iter()
             .map(|fault| (time(fault), terms.button.clone()))
             .collect();
         terms.rules = rules(&puzzle.faults, &faults);
-        let with_time = |words| {
+        let with_time = |prefix| {
             vec![
-                Expr::text(words),
+                Expr::text(prefix),
                 Expr::Call(Function::Now, Vec::new()),
                 Expr::text(" s."),
             ]

@@ -26,9 +26,9 @@ pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedComm
     } else if session.code() != start.code {
         return differs("program");
     }
-    let own = start.panes.first().map_or(&[][..], |pane| &pane.set);
+    let pane_params = start.panes.first().map_or(&[][..], |pane| &pane.set);
     let values = system
-        .values(&over(&start.params, own))
+        .values(&over(&start.params, pane_params))
         .map_err(|why| why.to_string())?;
     let mut names = values.specs().iter().map(|spec| spec.name);
     if let Some(name) = names.find(|name| values.get(name) != lab.values().get(name)) {
@@ -37,11 +37,11 @@ pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedComm
     if values != *lab.values() && system.takes_design() {
         return differs("design");
     }
-    let mut given = start.commands.iter().peekable();
+    let mut start_commands = start.commands.iter().peekable();
     let mut moves = Vec::new();
     for command in lab.commands() {
         let at = command.at.as_nanos();
-        match given.next_if(|expected| expected.at <= at) {
+        match start_commands.next_if(|expected| expected.at <= at) {
             Some(expected)
                 if expected.at == at
                     && lab.normal_form(&expected.text) == lab.normal_form(&command.text) => {}
@@ -49,7 +49,7 @@ pub fn moves_in(session: &dyn GoalSession, start: &Run) -> Result<Vec<PlacedComm
             _ => return differs("timeline"),
         }
     }
-    match given.next() {
+    match start_commands.next() {
         Some(_) => differs("timeline"),
         None if moves.len() > MAX_MOVES => Err(format!("it has more than {MAX_MOVES} moves")),
         None => Ok(moves),
@@ -62,7 +62,7 @@ pub(crate) struct Replay {
     pub lab: Lab,
     pub memory: Memory,
     pub moves: Vec<TimedCommand>,
-    made: usize,
+    moves_made: usize,
 }
 
 impl Replay {
@@ -80,7 +80,7 @@ impl Replay {
         Ok(Self {
             memory: Memory::new(&lab),
             moves: placed.into_iter().map(timed).collect(),
-            made: 0,
+            moves_made: 0,
             lab,
         })
     }
@@ -91,7 +91,7 @@ impl Replay {
         Ok(Self {
             memory: Memory::new(&lab),
             moves: Vec::new(),
-            made: 0,
+            moves_made: 0,
             lab,
         })
     }
@@ -102,11 +102,11 @@ impl Replay {
 
     /// The same attempt at the cursor of another copy of its run.
     pub fn scope_at<'a>(&'a self, lab: &'a Lab) -> Scope<'a> {
-        self.memory.scope(lab, &self.moves[..self.made])
+        self.memory.scope(lab, &self.moves[..self.moves_made])
     }
 
     pub fn next_move(&self) -> Option<&TimedCommand> {
-        self.moves.get(self.made)
+        self.moves.get(self.moves_made)
     }
 
     /// The next move, if its time has come.
@@ -120,10 +120,10 @@ impl Replay {
     /// Makes the move that is due.
     pub fn make(&mut self) -> Result<(), String> {
         let now = self.lab.now();
-        let text = &self.moves[self.made].text;
+        let text = &self.moves[self.moves_made].text;
         let id = self.lab.insert(now, text).map_err(|why| why.0)?;
         seek(&mut self.lab, now)?;
-        self.made += 1;
+        self.moves_made += 1;
         match self.lab.command(id).and_then(|command| command.refused) {
             Some(why) => Err(format!("\"{text}\" has no effect: {why}")),
             None => Ok(()),

@@ -16,7 +16,7 @@ use crate::expr::{Expr, Function, Value};
 use crate::lists;
 
 /// How many snapshots are cached for the expression function `at`.
-const SNAPSHOTS: usize = 32;
+const MAX_SNAPSHOTS: usize = 32;
 /// The most items that a list comprehension may go through, with those nested in it.
 const MAX_ITERATIONS: usize = 5_000;
 /// The tolerance for rounding. A quotient such as 0.3 / 0.1 can fall just short of the whole number
@@ -31,14 +31,14 @@ pub struct Memory {
     events: RefCell<Events>,
     /// The first authoring mistake that evaluation has revealed, which lint reports.
     flaw: OnceCell<String>,
-    metrics: Option<OwnMetrics>,
-    dice: Option<RefCell<Stream>>,
+    metrics: Option<CustomMetrics>,
+    rng: Option<RefCell<Stream>>,
     /// The items that the outermost comprehension has gone through so far.
     iterations: Cell<usize>,
 }
 
 /// Looks up a metric that a kind of goal defines itself.
-type OwnMetrics = Box<dyn Fn(&Lab, &str) -> Option<Value>>;
+type CustomMetrics = Box<dyn Fn(&Lab, &str) -> Option<Value>>;
 
 struct Snapshot(Lab, Rc<OnceCell<Readings>>);
 
@@ -65,24 +65,24 @@ impl Memory {
             events: RefCell::default(),
             flaw: OnceCell::new(),
             metrics: None,
-            dice: None,
+            rng: None,
             iterations: Cell::new(0),
         }
     }
 
     /// Lets expressions draw at random.
-    pub fn with_dice(mut self, dice: Stream) -> Self {
-        self.dice = Some(RefCell::new(dice));
+    pub fn with_dice(mut self, rng: Stream) -> Self {
+        self.rng = Some(RefCell::new(rng));
         self
     }
 
     /// Adds metrics, which take precedence over the system's.
-    pub fn with_metrics(mut self, metrics: OwnMetrics) -> Self {
+    pub fn with_metrics(mut self, metrics: CustomMetrics) -> Self {
         self.metrics = Some(metrics);
         self
     }
 
-    /// For expressions that look at a run from its very start.
+    /// Like [`Memory::new`], for expressions that look at a run from time zero.
     pub fn from_zero(lab: &Lab) -> Self {
         let mut start = lab.clone();
         start.seek(Time::ZERO, u64::MAX);
@@ -117,7 +117,7 @@ impl Memory {
         if let Some(known) = past.iter().find(|known| known.0.now() == at) {
             return Rc::clone(known);
         }
-        if past.len() == SNAPSHOTS {
+        if past.len() == MAX_SNAPSHOTS {
             past.remove(0);
         }
         let mut lab = lab.clone();
@@ -179,7 +179,8 @@ impl<'a> Scope<'a> {
             Expr::CauseField(name) => self.cause.map(|event| events::field(event, name)),
             Expr::Call(function, arguments) => self.call(*function, arguments),
             Expr::Events(pick, fields) => {
-                let field = |(name, wanted): &(String, Expr)| (name.clone(), self.value(wanted));
+                let field =
+                    |(name, expected): &(String, Expr)| (name.clone(), self.value(expected));
                 let fields = fields.iter().map(field).collect();
                 let begins = self.memory.start.0.now();
                 Some(
@@ -257,8 +258,8 @@ impl<'a> Scope<'a> {
                     .map(|part| part.name())
                     .collect::<Vec<_>>()
                     .join(".");
-                let own = self.memory.metrics.as_ref();
-                if let Some(value) = own.and_then(|find| find(self.lab, &name)) {
+                let custom = self.memory.metrics.as_ref();
+                if let Some(value) = custom.and_then(|find| find(self.lab, &name)) {
                     return Some(value);
                 }
                 match self
@@ -292,9 +293,8 @@ impl<'a> Scope<'a> {
             Function::At => {
                 let at = Time::from_nanos((number(0)? * 1e9).round() as u64);
                 match at.cmp(&self.lab.now()) {
-                    Ordering::Less => {
-                        self.then(&self.memory.snapshot(self.lab, at), arguments.get(1)?)
-                    }
+                    Ordering::Less => self
+                        .value_in_snapshot(&self.memory.snapshot(self.lab, at), arguments.get(1)?),
                     Ordering::Equal => value(1)?,
                     Ordering::Greater => return None,
                 }
@@ -303,12 +303,13 @@ impl<'a> Scope<'a> {
                 let now = self.lab.now();
                 let window = (number(1).unwrap_or(1.0) * 1e9).round() as u64;
                 let from = Time::from_nanos(now.as_nanos().saturating_sub(window));
-                let before = self.then(&self.memory.snapshot(self.lab, from), arguments.first()?);
+                let before = self
+                    .value_in_snapshot(&self.memory.snapshot(self.lab, from), arguments.first()?);
                 let growth = number(0)? - before.number().unwrap_or(0.0);
                 (growth / now.since(from).as_secs_f64()).into()
             }
             Function::Gain => {
-                let before = self.then(&self.memory.start, arguments.first()?);
+                let before = self.value_in_snapshot(&self.memory.start, arguments.first()?);
                 (number(0)? - before.number().unwrap_or(0.0)).into()
             }
             Function::Floor => (number(0)? + ROUNDING_ERROR).floor().into(),
@@ -331,8 +332,8 @@ impl<'a> Scope<'a> {
                 // Evaluate the arguments before borrowing the random stream, because they may draw
                 // from it too.
                 let arguments = Vec::from_iter(values());
-                let mut dice = self.memory.dice.as_ref()?.borrow_mut();
-                lists::draw(function, &arguments, &mut dice)?
+                let mut rng = self.memory.rng.as_ref()?.borrow_mut();
+                lists::draw(function, &arguments, &mut rng)?
             }
         })
     }
@@ -367,7 +368,7 @@ impl<'a> Scope<'a> {
         lists::bounded(Value::List(items))
     }
 
-    fn then(&self, Snapshot(lab, readings): &Snapshot, expr: &Expr) -> Value {
+    fn value_in_snapshot(&self, Snapshot(lab, readings): &Snapshot, expr: &Expr) -> Value {
         let scope = Scope {
             readings: Rc::clone(readings),
             event: self.event,
@@ -379,14 +380,14 @@ impl<'a> Scope<'a> {
         scope.value(expr)
     }
 
-    /// How many moves begin with these words.
-    fn used(&self, words: &str) -> usize {
+    /// The number of moves whose command begins with the words in `prefix`.
+    fn used(&self, prefix: &str) -> usize {
         let rests = self
             .moves
             .iter()
-            .filter_map(|command| command.text.strip_prefix(words));
+            .filter_map(|command| command.text.strip_prefix(prefix));
         rests
-            .filter(|rest| words.is_empty() || rest.is_empty() || rest.starts_with(' '))
+            .filter(|rest| prefix.is_empty() || rest.is_empty() || rest.starts_with(' '))
             .count()
     }
 

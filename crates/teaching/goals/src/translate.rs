@@ -77,11 +77,11 @@ pub fn evaluate(session: &dyn GoalSession, start: &Run, text: &str) -> Result<St
     let expr = Translator::new(session.system(), BTreeMap::new(), &[]).expression(text)?;
     // Fall back to the session's own run, because testing a *Tune it* goal shows runs other than
     // the starting one.
-    let own = Run {
+    let session_run = Run {
         at: start.at,
         ..session.edits()
     };
-    let replay = Replay::new(session, start).or_else(|_| Replay::new(session, &own))?;
+    let replay = Replay::new(session, start).or_else(|_| Replay::new(session, &session_run))?;
     let scope = replay.memory.scope(session.lab(0), &replay.moves);
     Ok(scope.value(&expr).name())
 }
@@ -155,8 +155,8 @@ impl<'a> Translator<'a> {
             ast::Expr::BooleanLiteral(it) => Ok(Expr::Literal(it.value.into())),
             ast::Expr::StringLiteral(it) => Ok(Expr::text(it.value.to_str())),
             ast::Expr::NumberLiteral(it) => match &it.value {
-                Number::Int(whole) => Ok(Expr::Literal(
-                    (whole.as_u64().ok_or("this number is too large")? as f64).into(),
+                Number::Int(integer) => Ok(Expr::Literal(
+                    (integer.as_u64().ok_or("this number is too large")? as f64).into(),
                 )),
                 Number::Float(number) => Ok(Expr::Literal((*number).into())),
                 Number::Complex { .. } => unsupported(),

@@ -115,7 +115,7 @@ struct TrialResult {
 }
 
 impl Tuning {
-    /// Takes up the settings of a session, whose run must be one of the trials.
+    /// Reads the settings from a session, whose run must be one of the trials.
     pub fn new(goal: Rc<Goal>, terms: Terms, session: &dyn GoalSession) -> Result<Self, String> {
         let points = vec![None; terms.settings[0].values.len()];
         let mut tuning = Self {
@@ -156,14 +156,14 @@ impl Tuning {
         self.chosen = settings
             .map(|setting| setting.chosen(session))
             .collect::<Result<_, _>>()?;
-        if (0..self.terms.trials.len()).any(|trial| self.expect(session, trial).is_ok()) {
+        if (0..self.terms.trials.len()).any(|trial| self.check_run(session, trial).is_ok()) {
             Ok(())
         } else {
-            self.expect(session, 0)
+            self.check_run(session, 0)
         }
     }
 
-    fn expect(&self, session: &dyn GoalSession, trial: usize) -> Result<(), String> {
+    fn check_run(&self, session: &dyn GoalSession, trial: usize) -> Result<(), String> {
         match moves_in(session, &self.run(trial))?.first() {
             Some(stray) => Err(format!("this goal does not allow \"{}\"", stray.text)),
             None => Ok(()),
@@ -191,7 +191,7 @@ impl Tuning {
     }
 
     fn test(&self, session: &dyn GoalSession, trial: usize) -> Result<TrialResult, String> {
-        self.expect(session, trial)?;
+        self.check_run(session, trial)?;
         let scenario = self.terms.trials[trial].scenario.as_str();
         let mut replay = Replay::new(session, &self.run(trial))?;
         let outcome =
@@ -233,7 +233,7 @@ impl Tuning {
     /// The trial to replay: one that failed if any did, or else the hardest. If the goal has a
     /// chart, the trial with the worst plotted result is chosen. Ties between equally severe trials
     /// go to the one with the narrowest margin.
-    fn replayed(&self, results: &[TrialResult]) -> usize {
+    fn trial_to_replay(&self, results: &[TrialResult]) -> usize {
         let failed = (0..results.len()).filter(|trial| !results[*trial].outcome.is_won());
         let mut hardest_first: Vec<_> = (0..results.len()).collect();
         let ease = |trial: usize| {
@@ -250,7 +250,7 @@ impl Tuning {
 
     /// Says which trial is being replayed.
     fn caption(&self, results: &[TrialResult], trial: usize, is_won: bool) -> String {
-        let all = results.len();
+        let total = results.len();
         let is_closest = results
             .iter()
             .any(|other| other.margins > results[trial].margins);
@@ -258,45 +258,45 @@ impl Tuning {
             (false, "") if results.iter().all(|result| !result.outcome.is_won()) => {
                 "This run failed.".to_owned()
             }
-            (false, "") => format!("Tested on {all} runs. This one failed."),
+            (false, "") => format!("Tested on {total} runs. This one failed."),
             (false, scenario) => format!("This run failed: {scenario}."),
             (true, "") if is_closest || self.terms.plot.is_some() => {
                 "This is the run that came closest to failing.".to_owned()
             }
-            (true, "") => format!("Tested on {all} similar runs. This is the first."),
+            (true, "") => format!("Tested on {total} similar runs. This is the first."),
             (true, scenario) => format!("This is the hardest run: {scenario}."),
         }
     }
 
     fn report(&self, results: &[TrialResult], board: &mut Board) {
-        let all = results.len();
-        let trial = self.replayed(results);
+        let total = results.len();
+        let trial = self.trial_to_replay(results);
         let failed = results
             .iter()
             .filter(|result| !result.outcome.is_won())
             .count();
-        let shown = &results[trial];
+        let replayed = &results[trial];
         for (index, line) in board.checklist.iter_mut().enumerate() {
-            let mut lines = [shown]
+            let mut lines = [replayed]
                 .into_iter()
                 .chain(results)
                 .map(|result| &result.outcome.lines[index]);
             *line = lines
                 .find(|line| line.mark != Mark::Met)
-                .unwrap_or(&shown.outcome.lines[index])
+                .unwrap_or(&replayed.outcome.lines[index])
                 .clone();
         }
         let heading = match failed {
-            0 => format!("Solved: {all} of {all} runs passed."),
+            0 => format!("Solved: {total} of {total} runs passed."),
             // Omit the count when every run failed, because it would seem to contradict a checklist
             // that has some ticks.
-            _ if failed == all => "Not yet.".to_owned(),
-            _ => format!("Not yet: {failed} of {all} runs failed."),
+            _ if failed == total => "Not yet.".to_owned(),
+            _ => format!("Not yet: {failed} of {total} runs failed."),
         };
         board.verdict = Some(Verdict {
             is_won: failed == 0,
             heading,
-            reason: shown.reason.clone(),
+            reason: replayed.reason.clone(),
         });
         board.caption = Some(self.caption(results, trial, failed == 0));
         board.flaw = results.iter().find_map(|result| result.flaw.clone());
@@ -316,21 +316,21 @@ impl Game for Tuning {
             let next = if results.len() < count {
                 results.len()
             } else {
-                self.replayed(&results)
+                self.trial_to_replay(&results)
             };
             go_to(session, &self.run(next))?;
         }
         if results.len() == count {
             // Check that the session still holds the replayed trial, since the verdict is invalid
             // once that run changes.
-            let trial = self.replayed(&results);
-            self.expect(session, trial)?;
-            let shown = &results[trial];
+            let trial = self.trial_to_replay(&results);
+            self.check_run(session, trial)?;
+            let replayed = &results[trial];
             let worst = self
                 .worst(&results, 0..count)
                 .and_then(|trial| results[trial].plotted);
-            self.points[self.chosen[0]] = worst.map(|worst| (worst, shown.outcome.is_won()));
-            until = Some(shown.end);
+            self.points[self.chosen[0]] = worst.map(|worst| (worst, replayed.outcome.is_won()));
+            until = Some(replayed.end);
         }
         self.results = Some(results);
         Ok(until)
@@ -348,15 +348,15 @@ impl Game for Tuning {
             .settings
             .iter()
             .enumerate()
-            .find_map(|(place, setting)| {
+            .find_map(|(setting_index, setting)| {
                 Some((
-                    place,
+                    setting_index,
                     (0..setting.values.len()).find(|index| setting.command(*index) == command)?,
                 ))
             });
-        let (place, index) =
+        let (setting_index, index) =
             found.ok_or_else(|| format!("this goal does not allow \"{command}\""))?;
-        self.chosen[place] = index;
+        self.chosen[setting_index] = index;
         self.results = None;
         go_to(session, &self.run(0))
     }

@@ -11,7 +11,7 @@ use faultline_sim::{Purpose, Stream};
 use faultline_systems::Lab;
 use serde::{Deserialize, Serialize};
 
-use crate::deciding::{self, Deciding, Rehearsal};
+use crate::deciding::{self, Deciding, DryRun};
 use crate::draw::{Draw, DrawError};
 use crate::game::GoalSession;
 use crate::replay::Replay;
@@ -26,13 +26,13 @@ pub const MAX_CANDIDATES: u64 = 200;
 /// How a goal is varied.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub struct Variants {
-    /// Its timeline, unless that is empty, replaces the starting run's.
+    /// The random part of a variant. Its timeline, unless empty, replaces the starting run's.
     pub draw: Draw,
     /// The goal's near misses, which must lose in every variant that is set.
     pub near_misses: Vec<Vec<String>>,
 }
 
-/// A variant that is fair.
+/// A fair variant: one that cannot be won by always giving the same answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variant {
     pub start: Run,
@@ -95,8 +95,8 @@ impl Goal {
             base.commands.clear();
         }
         // No run draws from this stream, so the numbers are independent of the run's own.
-        let dice = Stream::derive(seed, Purpose::Chaos, u64::MAX);
-        Ok(draw.sample(&base, session.lab(0), dice)?.run)
+        let rng = Stream::derive(seed, Purpose::Chaos, u64::MAX);
+        Ok(draw.sample(&base, session.lab(0), rng)?.run)
     }
 
     /// The variant that a seed names. The session only supplies the system.
@@ -109,7 +109,7 @@ impl Goal {
         session: &dyn GoalSession,
         seed: u64,
     ) -> Result<Variant, VariantError> {
-        self.audition(session, seed, &[])
+        self.try_variant(session, seed, &[])
     }
 
     /// The first fair variant, searching from a given number, in which the answers already `seen`
@@ -126,12 +126,12 @@ impl Goal {
     ) -> Result<Variant, VariantError> {
         let (_, variants) = self.variation().ok_or(VariantError::Fixed)?;
         let near_misses = variants.near_misses.iter().map(Vec::as_slice);
-        let losers: Vec<_> = [seen].into_iter().chain(near_misses).collect();
+        let losing_scripts: Vec<_> = [seen].into_iter().chain(near_misses).collect();
         let count = SEEDS.end - SEEDS.start;
         let mut reason = String::new();
         for offset in 0..MAX_CANDIDATES {
             let seed = SEEDS.start + (number % count + offset) % count;
-            match self.audition(session, seed, &losers) {
+            match self.try_variant(session, seed, &losing_scripts) {
                 Err(VariantError::Unfair(why)) => reason = why,
                 outcome => return outcome,
             }
@@ -139,20 +139,19 @@ impl Goal {
         Err(VariantError::NoneFair(reason))
     }
 
-    fn audition(
+    fn try_variant(
         self: &Rc<Self>,
         session: &dyn GoalSession,
         seed: u64,
-        losers: &[&[String]],
+        losing_scripts: &[&[String]],
     ) -> Result<Variant, VariantError> {
         let (terms, _) = self.variation().ok_or(VariantError::Fixed)?;
         let start = self.draw(session, seed)?;
         let lab = lab_of(session, &start).map_err(VariantError::Flaw)?;
-        let rehearse = |script: &[String]| -> Result<Rehearsal, VariantError> {
+        let dry_run = |script: &[String]| -> Result<DryRun, VariantError> {
             let mut replay =
                 Replay::of(lab.clone(), self.begins()).map_err(VariantError::Unfair)?;
-            let played =
-                Deciding::new(Rc::clone(self), terms.clone()).rehearse(&mut replay, script);
+            let played = Deciding::new(Rc::clone(self), terms.clone()).dry_run(&mut replay, script);
             match replay.memory.flaw() {
                 Some(flaw) => Err(VariantError::Flaw(flaw)),
                 None => played.map_err(VariantError::Unfair),
@@ -162,21 +161,21 @@ impl Goal {
             .map(|choice| vec![choice.command(); terms.rounds])
             .collect();
         let scripts = constants.iter().map(Vec::as_slice);
-        for script in scripts.chain(losers.iter().copied()) {
-            if !script.is_empty() && rehearse(script)?.is_won {
+        for script in scripts.chain(losing_scripts.iter().copied()) {
+            if !script.is_empty() && dry_run(script)?.is_won {
                 let why = format!("the answers {script:?} win");
                 return Err(VariantError::Unfair(why));
             }
         }
-        let solution = rehearse(&[])?.script;
+        let solution = dry_run(&[])?.script;
         Ok(Variant { start, solution })
     }
 }
 
 fn lab_of(session: &dyn GoalSession, run: &Run) -> Result<Lab, String> {
     let system = session.system();
-    let own = run.panes.first().map_or(&[][..], |pane| &pane.set);
-    let values = system.values(&over(&run.params, own));
+    let pane_params = run.panes.first().map_or(&[][..], |pane| &pane.set);
+    let values = system.values(&over(&run.params, pane_params));
     let lab = (system.start)(&values.map_err(|why| why.to_string())?, run.seed);
     let commands: Vec<_> = (run.commands.iter())
         .map(|command| (command.at, command.text.clone()))

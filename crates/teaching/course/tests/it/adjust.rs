@@ -359,7 +359,7 @@ fn a_users_command_is_distinguished_from_scripted_ones() {
 }
 
 #[test]
-fn a_range_of_whole_refills_keeps_its_whole_values() {
+fn a_sweep_range_with_integer_bounds_gives_integer_values() {
     let system = faultline_systems::find("rate-limit").unwrap();
     let values = |range| {
         let run = Run::of_system(system.name, 1);

@@ -100,9 +100,9 @@ fn the_starter_keeps_its_steps_settings_but_not_its_faults() {
 
 #[test]
 fn a_solution_is_described_as_changes_to_the_starter() {
-    let words = solution_in_words(&key(&[]).goal);
-    assert_eq!(words[0], "Add Load balancer after Customers");
-    assert_eq!(words.last().unwrap(), "Tickets: set “Instances” to 2");
+    let changes = solution_in_words(&key(&[]).goal);
+    assert_eq!(changes[0], "Add Load balancer after Customers");
+    assert_eq!(changes.last().unwrap(), "Tickets: set “Instances” to 2");
 }
 
 #[test]
@@ -152,7 +152,7 @@ fn the_search_finds_tricks_that_lint_misses() {
 /// This tries only a few designs. The full sweep tries 200 for each brief, in the test of
 /// `faultline verify --mutants`.
 #[test]
-fn no_brief_of_the_course_falls_to_its_first_random_designs() {
+fn no_shipped_brief_is_won_by_a_trick_in_its_first_random_designs() {
     let files = lessons();
     let course = course();
     let keys: Vec<_> = course

@@ -1,9 +1,10 @@
-//! The proof that a caption's event has happened when it appears.
+//! The lint's check that a caption appears only once the event that it describes has happened.
 
 use faultline_compiler::withhold;
 use faultline_course::author::{Files, Selection, captions_of, compile, lint};
 
-/// The step plays from 1 s to 2 s. Node D joins at its start, and the move ends at 1.59 s.
+/// A lesson with these captions on a step that plays from 1 s to 2 s. Node D joins at the start of
+/// the step, and rebalancing ends at 1.59 s.
 fn lesson(captions: &str) -> Files {
     let manifest = format!(
         r#"
@@ -92,11 +93,11 @@ fn a_caption_that_is_early_unproved_or_out_of_place_is_reported() {
         (r#"{ says = " " }"#.to_owned(), "1 to 100 characters"),
         (five.join(", "), "up to 4 captions"),
     ] {
-        let faults = lint(&lesson(&captions), None);
-        let faults: Vec<_> = faults.iter().map(ToString::to_string).collect();
+        let diagnostics = lint(&lesson(&captions), None);
+        let diagnostics: Vec<_> = diagnostics.iter().map(ToString::to_string).collect();
         assert!(
-            faults.len() == 1 && faults[0].contains(problem),
-            "{captions}: {faults:?}"
+            diagnostics.len() == 1 && diagnostics[0].contains(problem),
+            "{captions}: {diagnostics:?}"
         );
     }
 }

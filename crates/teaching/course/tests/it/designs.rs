@@ -1,4 +1,4 @@
-//! A design of one's own in sessions, links, stories and sweeps.
+//! A user's own studio design in sessions, links, stories and sweeps.
 
 use faultline_course::story::{Story, StoryStep};
 use faultline_course::sweep::{Curves, Field, Form, Plan};

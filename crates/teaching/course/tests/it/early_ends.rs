@@ -146,12 +146,12 @@ fn statistics_over_seeds_keep_dead_runs_apart() {
     };
     assert_eq!([P95, "overflowed", "score"].map(runs), [1, 2, 2]);
     assert!(all.iter().all(|metric| !metric.name.contains("ended")));
-    let words = EarlyEnds::among(&outcomes, 0).unwrap().to_string();
+    let summary = EarlyEnds::among(&outcomes, 0).unwrap().to_string();
     assert!(
-        words.starts_with("1 of 2 runs ended early, at 3."),
-        "{words}"
+        summary.starts_with("1 of 2 runs ended early, at 3."),
+        "{summary}"
     );
-    assert!(words.ends_with("With seed 2, W1's queue overflowed."));
+    assert!(summary.ends_with("With seed 2, W1's queue overflowed."));
     assert_eq!(EarlyEnds::among(&outcomes[..1], 0), None);
 }
 

@@ -24,7 +24,7 @@ const FORMATS: [Format; 6] = [
     Format::RunFile,
 ];
 
-/// A lesson or system, with commands at milliseconds.
+/// Opens a lesson or a system by name, with commands at times in milliseconds.
 fn open(name: &str, commands: &[(u64, &str)], until_ms: u64) -> Session {
     let nanos = |millis| Time::from_millis(millis).as_nanos();
     let commands = commands.iter();
@@ -51,8 +51,8 @@ fn trace(session: &Session) -> Vec<Value> {
         .collect()
 }
 
-/// A crash, a partition, a message lost on purpose and one doubled.
-fn troubled() -> Session {
+/// A run with a crash, a partition, one dropped message and one duplicated message.
+fn session_with_faults() -> Session {
     let mut session = open(
         "sharding",
         &[
@@ -84,7 +84,7 @@ fn troubled() -> Session {
 
 #[test]
 fn the_exported_trace_matches_the_labs() {
-    let session = troubled();
+    let session = session_with_faults();
     let lines = trace(&session);
     let lab = session.lab(0);
     let entries = lab.trace(0, usize::MAX);
@@ -113,24 +113,30 @@ fn the_exported_trace_matches_the_labs() {
 
 #[test]
 fn exports_are_the_same_for_any_event_budget() {
-    for session in [troubled(), open("01-tiny", &[(500, "add D")], 1_234)] {
+    for session in [
+        session_with_faults(),
+        open("01-tiny", &[(500, "add D")], 1_234),
+    ] {
         for format in FORMATS {
-            let whole = exported(&session, format);
-            assert!(!whole.is_empty(), "{format:?}");
+            let expected = exported(&session, format);
+            assert!(!expected.is_empty(), "{format:?}");
             for budget in [1, 7, 1_000] {
                 let mut export = Export::new(&session, 0, format).unwrap();
                 let mut text = String::new();
-                let mut share = 0.0;
+                let mut fraction_done = 0.0;
                 loop {
                     let progress = export.step(budget, &mut text).unwrap();
-                    assert!((share..=1.0).contains(&progress.share), "{progress:?}");
-                    share = progress.share;
+                    assert!(
+                        (fraction_done..=1.0).contains(&progress.share),
+                        "{progress:?}"
+                    );
+                    fraction_done = progress.share;
                     if progress.done {
                         break;
                     }
                 }
                 assert!(
-                    text == whole,
+                    text == expected,
                     "{format:?} with a budget of {budget} events differs"
                 );
             }
@@ -159,18 +165,18 @@ fn exports_depend_on_where_the_cursor_stands_and_on_nothing_else() {
     // Between two events of one instant, and back to before anything happened.
     session.seek(Time::from_millis(1_000), u64::MAX);
     let mut last = usize::MAX;
-    let mut within = 0;
+    let mut same_instant_steps = 0;
     loop {
         let lines = trace(&session).len();
         assert_eq!(lines as u64, session.lab(0).last_entry());
         assert!(lines <= last, "a step back adds nothing");
         last = lines;
-        within += u32::from(session.next_time() == Some(session.now()));
+        same_instant_steps += u32::from(session.next_time() == Some(session.now()));
         if !session.step_back() {
             break;
         }
     }
-    assert!(within > 0, "no two events of one instant");
+    assert!(same_instant_steps > 0, "no two events of one instant");
 
     // A table that ends within an instant ends with what the session shows.
     while session.next_time() != Some(session.now()) {
@@ -225,7 +231,7 @@ fn commands_that_need_later_ones_are_exported_too() {
 
 #[test]
 fn an_export_is_of_the_run_as_it_was() {
-    let mut session = troubled();
+    let mut session = session_with_faults();
     for format in FORMATS {
         let before = exported(&session, format);
         let mut export = Export::new(&session, 0, format).unwrap();
@@ -256,7 +262,7 @@ fn a_history_lists_client_requests_and_responses() {
         .lines()
         .map(|line| serde_json::from_str(line).expect("JSON"));
     let lines: Vec<Value> = lines.collect();
-    let what = |line: &Value| {
+    let summarise = |line: &Value| {
         let parts = ["client", "key", "op", "value", "result"].map(|name| line[name].to_string());
         (parts.join(" "), line["end"].is_null())
     };
@@ -266,8 +272,8 @@ fn a_history_lists_client_requests_and_responses() {
         (r#"0 "my_key" "read" null "value_1""#, false),
         (r#"0 "my_key" "write" "x" null"#, true),
     ];
-    let expected = expected.map(|(text, never)| (text.to_owned(), never));
-    assert_eq!(lines.iter().map(what).collect::<Vec<_>>(), expected);
+    let expected = expected.map(|(text, is_unanswered)| (text.to_owned(), is_unanswered));
+    assert_eq!(lines.iter().map(summarise).collect::<Vec<_>>(), expected);
     assert_eq!(lines[1]["start"], 1_000_000_000_u64);
 }
 
@@ -278,23 +284,23 @@ fn what_cannot_be_exported_is_refused() {
         let export = Export::new(session, pane, format);
         export.err().expect("it is refused").to_string()
     };
-    let said = refusal(&session, 1, Format::ShiViz);
-    assert_eq!(said, "there is no pane 1; allowed: 0 to 0");
-    let said = refusal(&session, 0, Format::History);
+    let message = refusal(&session, 1, Format::ShiViz);
+    assert_eq!(message, "there is no pane 1; allowed: 0 to 0");
+    let message = refusal(&session, 0, Format::History);
     assert!(
-        said.starts_with("this run has no client reads or writes"),
-        "{said}"
+        message.starts_with("this run has no client reads or writes"),
+        "{message}"
     );
     session.seek(Time::from_secs(10), 1);
-    let said = refusal(&session, 0, Format::Json);
-    assert!(said.contains("still being computed"), "{said}");
+    let message = refusal(&session, 0, Format::Json);
+    assert!(message.contains("still being computed"), "{message}");
     session.settle(u64::MAX);
-    for (every, least) in [(0, "110us"), (99_999, "110us")] {
+    for (every, min_interval) in [(0, "110us"), (99_999, "110us")] {
         let every = Some(Span::from_nanos(every));
-        let said = refusal(&session, 0, Format::Csv { every });
+        let message = refusal(&session, 0, Format::Csv { every });
         assert!(
-            said.contains("100000 rows") && said.contains(least),
-            "{said}"
+            message.contains("100000 rows") && message.contains(min_interval),
+            "{message}"
         );
     }
     let every = Some(Span::from_micros(110));
@@ -313,20 +319,20 @@ fn number(session: &Session, pane: usize, name: &str) -> Option<f64> {
 
 #[test]
 fn a_table_holds_the_metrics_of_every_moment() {
-    for (of, panes) in [("sharding", 1), ("01-tiny", 2)] {
+    for (run_name, panes) in [("sharding", 1), ("01-tiny", 2)] {
         let commands = [
             (500, "add D"),
             (1_200, "crash B"),
             (2_000, "lookup =1+1,\"x\""),
         ];
-        let session = open(of, &commands, 3_210);
+        let session = open(run_name, &commands, 3_210);
         let every = Some(Span::from_millis(100));
         let table = csv::read(&exported(&session, Format::Csv { every })).expect("a table");
-        assert_eq!(table.len(), 1 + panes * 34, "{of}");
+        assert_eq!(table.len(), 1 + panes * 34, "{run_name}");
         let head = &table[0];
         assert!(head.iter().any(|name| name == "node.D.keys"), "{head:?}");
         let first = if panes > 1 { 2 } else { 1 };
-        let mut fresh = open(of, &commands, 0);
+        let mut fresh = open(run_name, &commands, 0);
         for row in &table[1..] {
             let time_ms: u64 = row[0].parse().unwrap();
             assert!(time_ms.is_multiple_of(100) || time_ms == 3_210);
@@ -340,12 +346,12 @@ fn a_table_holds_the_metrics_of_every_moment() {
 
         // The table at the cursor includes texts, one of which would be a formula unless escaped.
         let table = csv::read(&exported(&session, Format::Csv { every: None })).expect("a table");
-        let of_text: Vec<_> = table
+        let text_cells: Vec<_> = table
             .iter()
             .filter(|row| row.iter().any(|cell| cell == "lookup_key"))
             .map(|row| &*row[first])
             .collect();
-        assert_eq!(of_text, vec!["'=1+1,\"x\""; panes]);
+        assert_eq!(text_cells, vec!["'=1+1,\"x\""; panes]);
         assert!(table.iter().flatten().all(|cell| !cell.starts_with('=')));
     }
 }

@@ -16,14 +16,14 @@ fn stored_feedback_stays_readable() {
 
 #[test]
 fn damaged_feedback_is_never_misread() {
-    let whole = Feedback::from_link(STORED);
-    for place in 0..STORED.len() {
-        let before = &STORED[..place];
-        let after = &STORED[place + 1..];
+    let intact = Feedback::from_link(STORED);
+    for index in 0..STORED.len() {
+        let before = &STORED[..index];
+        let after = &STORED[index + 1..];
         assert_eq!(Feedback::from_link(before), None, "{before}");
         for letter in ' '..='ÿ' {
             let read = Feedback::from_link(&format!("{before}{letter}{after}"));
-            assert!(read.is_none() || read == whole, "{read:?}");
+            assert!(read.is_none() || read == intact, "{read:?}");
         }
     }
 }

@@ -23,7 +23,7 @@ fn open(system: &str, params: &[(&str, &str)]) -> Session {
     Session::open(&Course::default(), run).expect("it opens")
 }
 
-/// The run again, by its link.
+/// Reopens the run from its link.
 fn rebuild(session: &Session) -> Session {
     let link = session.run().to_link().expect("it fits");
     let run = Run::from_link(&link).expect("our own link");
@@ -42,9 +42,9 @@ fn listing(session: &Session) -> Vec<(u64, String, Panes)> {
         .collect()
 }
 
-fn same(session: &Session) -> bool {
-    let prints = session.fingerprints();
-    prints[0] == prints[1]
+fn panes_are_equal(session: &Session) -> bool {
+    let fingerprints = session.fingerprints();
+    fingerprints[0] == fingerprints[1]
 }
 
 /// The messages that a node sends in a pane, in order.
@@ -77,7 +77,7 @@ fn a_fork_that_changes_nothing_is_equal_at_every_event() {
         );
         for millis in (0..20_000).step_by(137) {
             session.seek(Time::from_millis(millis), u64::MAX);
-            assert!(same(&session), "{system} differs at {millis} ms");
+            assert!(panes_are_equal(&session), "{system} differs at {millis} ms");
         }
         let reopened = rebuild(&session);
         assert_eq!(reopened.fingerprints(), session.fingerprints());
@@ -99,10 +99,13 @@ fn a_change_in_one_pane_leaves_the_other_alone_and_its_removal_restores_equality
             .expect("allowed");
         for seconds in [0, 4, 8, 9] {
             session.seek(at(seconds), u64::MAX);
-            assert!(same(&session), "{system} differs at {seconds} s");
+            assert!(panes_are_equal(&session), "{system} differs at {seconds} s");
         }
         session.seek(at(30), u64::MAX);
-        assert!(!same(&session), "{system}: nothing came of the change");
+        assert!(
+            !panes_are_equal(&session),
+            "{system}: nothing came of the change"
+        );
         assert_eq!(session.fingerprints()[0], alone.fingerprint(), "{system}");
         let mut killed = open(system, &[]);
         killed.insert(at(10), "kill 3").expect("allowed");
@@ -110,7 +113,7 @@ fn a_change_in_one_pane_leaves_the_other_alone_and_its_removal_restores_equality
         assert_eq!(session.fingerprints()[1], killed.fingerprint(), "{system}");
         assert_eq!(rebuild(&session).fingerprints(), session.fingerprints());
         session.remove_in(SECOND, kill).expect("it is there");
-        assert!(same(&session), "{system} stays changed");
+        assert!(panes_are_equal(&session), "{system} stays changed");
         assert_eq!(session.fingerprints()[0], alone.fingerprint(), "{system}");
     }
 }
@@ -124,8 +127,8 @@ fn both_panes_get_the_same_arrivals() {
     session.fork(0).expect("allowed");
     session.insert_in(SECOND, at(4), "kill 3").expect("allowed");
     session.seek(at(30), u64::MAX);
-    assert!(!same(&session));
-    let asked = |pane: usize| -> Vec<_> {
+    assert!(!panes_are_equal(&session));
+    let requests = |pane: usize| -> Vec<_> {
         let sent = sent(&session, pane, "client").into_iter();
         sent.map(|e| {
             (
@@ -138,11 +141,14 @@ fn both_panes_get_the_same_arrivals() {
         })
         .collect()
     };
-    let first = asked(0);
-    let second = asked(1);
-    let both = first.len().min(second.len());
-    assert!(both > 100, "{both} messages are too few to tell");
-    assert_eq!(first[..both], second[..both]);
+    let first = requests(0);
+    let second = requests(1);
+    let common_length = first.len().min(second.len());
+    assert!(
+        common_length > 100,
+        "{common_length} messages are too few to tell"
+    );
+    assert_eq!(first[..common_length], second[..common_length]);
 }
 
 /// Nodes that the change does not reach draw the same random numbers as before, so they contact the
@@ -157,7 +163,7 @@ fn nodes_draw_the_same_numbers_in_both_panes() {
         .insert_in(SECOND, at(5), "update 1")
         .expect("allowed");
     session.seek(at(60), u64::MAX);
-    assert!(!same(&session));
+    assert!(!panes_are_equal(&session));
     for node in ["1", "2", "3"] {
         let calls = |pane: usize| -> Vec<_> {
             let sent = sent(&session, pane, node).into_iter();
@@ -234,21 +240,21 @@ fn either_branch_can_be_kept_and_all_of_it_undone() {
         .expect("allowed");
     session.seek(at(20), u64::MAX);
     let forked = session.run();
-    let prints = session.fingerprints();
+    let fingerprints = session.fingerprints();
     for pane in [0, 1] {
         session.keep(pane).expect("allowed");
         assert_eq!((session.pane_count(), session.pane_id(0)), (1, "run"));
-        assert_eq!(session.fingerprint(), prints[pane]);
-        assert_eq!(rebuild(&session).fingerprint(), prints[pane]);
+        assert_eq!(session.fingerprint(), fingerprints[pane]);
+        assert_eq!(rebuild(&session).fingerprint(), fingerprints[pane]);
         assert_eq!(session.run().params.len(), pane);
         assert_eq!(session.commands()[0].text, ["crash 2", "crash 3"][pane]);
         assert!(session.undo());
         assert_eq!(
             (session.run(), session.fingerprints()),
-            (forked.clone(), prints.clone())
+            (forked.clone(), fingerprints.clone())
         );
         assert!(session.redo());
-        assert_eq!(session.fingerprint(), prints[pane]);
+        assert_eq!(session.fingerprint(), fingerprints[pane]);
         assert!(session.undo());
     }
     while session.undo() {}
@@ -256,7 +262,7 @@ fn either_branch_can_be_kept_and_all_of_it_undone() {
     assert_eq!(session.run(), plain);
     while session.redo() {}
     session.seek(at(20), u64::MAX);
-    assert_eq!(session.fingerprints(), prints[1..]);
+    assert_eq!(session.fingerprints(), fingerprints[1..]);
 }
 
 #[test]
@@ -267,19 +273,19 @@ fn a_parameter_can_differ_and_be_made_equal_again() {
     let set = |session: &mut Session, panes, value: &str| {
         let outcome = session.set_in(panes, &pairs(&[("poll_every", value)]));
         outcome.expect("allowed");
-        let of =
+        let poll_seconds =
             |pane: usize| session.lab(pane).values().span("poll_every").as_nanos() / 1_000_000_000;
         assert_eq!(rebuild(session).fingerprints(), session.fingerprints());
-        (of(0), of(1))
+        (poll_seconds(0), poll_seconds(1))
     };
     assert_eq!(set(&mut session, SECOND, "4s"), (3, 4));
     assert_eq!(set(&mut session, FIRST, "2s"), (2, 4));
     assert_eq!(set(&mut session, SECOND, "2s"), (2, 2));
-    assert!(same(&session));
+    assert!(panes_are_equal(&session));
     assert_eq!(set(&mut session, FIRST, "5s"), (5, 2));
     // A setting for all panes overrides each pane's own.
     assert_eq!(set(&mut session, Panes::All, "3s"), (3, 3));
-    assert!(same(&session));
+    assert!(panes_are_equal(&session));
     let run = session.run();
     assert!(run.params.is_empty() && run.panes.iter().all(|pane| pane.set.is_empty()));
 }
@@ -290,10 +296,10 @@ fn a_lesson_with_several_panes_forks_one_of_them() {
     session.insert(at(1), "add D").expect("allowed");
     session.seek(at(2), u64::MAX);
     let opening = session.run();
-    let prints = session.fingerprints();
+    let fingerprints = session.fingerprints();
     session.fork(0).expect("allowed");
     assert!(session.is_compared());
-    assert_eq!(session.fingerprints(), [prints[0], prints[0]]);
+    assert_eq!(session.fingerprints(), [fingerprints[0], fingerprints[0]]);
     assert_eq!(session.lab(1).values().choice("strategy"), "modulo");
     session
         .insert_in(SECOND, at(3), "crash A")
@@ -304,7 +310,10 @@ fn a_lesson_with_several_panes_forks_one_of_them() {
     while session.undo() {}
     session.redo();
     session.seek(at(2), u64::MAX);
-    assert_eq!((session.run(), session.fingerprints()), (opening, prints));
+    assert_eq!(
+        (session.run(), session.fingerprints()),
+        (opening, fingerprints)
+    );
 }
 
 /// Whatever is done in one pane, the other is the run that it would be alone.
@@ -341,15 +350,15 @@ fn each_pane_is_the_run_that_it_would_be_alone() {
             for single in &mut alone {
                 single.seek(to, u64::MAX);
             }
-            let wanted = [alone[0].fingerprint(), alone[1].fingerprint()];
-            assert_eq!(session.fingerprints(), wanted, "at {to}");
-            assert_eq!(rebuild(&session).fingerprints(), wanted);
+            let expected = [alone[0].fingerprint(), alone[1].fingerprint()];
+            assert_eq!(session.fingerprints(), expected, "at {to}");
+            assert_eq!(rebuild(&session).fingerprints(), expected);
         }
-        let kept = random.below(2);
-        session.keep(kept).expect("allowed");
-        assert_eq!(session.fingerprint(), alone[kept].fingerprint());
-        alone[kept].seek(session.now(), u64::MAX);
-        assert_eq!(session.run(), alone[kept].run());
+        let kept_pane = random.below(2);
+        session.keep(kept_pane).expect("allowed");
+        assert_eq!(session.fingerprint(), alone[kept_pane].fingerprint());
+        alone[kept_pane].seek(session.now(), u64::MAX);
+        assert_eq!(session.run(), alone[kept_pane].run());
     }
 }
 

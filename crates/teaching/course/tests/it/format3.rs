@@ -46,7 +46,7 @@ fn files() -> Files {
     files
 }
 
-fn faults(files: &Files) -> Vec<String> {
+fn lint_messages(files: &Files) -> Vec<String> {
     lint(files, None).iter().map(ToString::to_string).collect()
 }
 
@@ -82,10 +82,10 @@ fn an_inherited_keyword_leads_to_its_term_unless_it_names_another() {
 
 #[test]
 fn each_rule_has_a_lesson_that_breaks_it() {
-    assert_eq!(faults(&files()), [""; 0]);
+    assert_eq!(lint_messages(&files()), [""; 0]);
     let requires = |slug: &str| format!("requires = [\"{slug}\"]\nminutes");
     let order = |slugs: &str| format!("order = [{slugs}]\nsummary");
-    for (file, from, to, wanted) in [
+    for (file, from, to, expected) in [
         (TOML, "format = 3", "format = 4", "format 3"),
         (
             TOML,
@@ -190,9 +190,9 @@ fn each_rule_has_a_lesson_that_breaks_it() {
     ] {
         let mut files = files();
         edit(&mut files, file, from, to);
-        let found = faults(&files);
+        let found = lint_messages(&files);
         assert!(
-            found.iter().any(|fault| fault.contains(wanted)),
+            found.iter().any(|message| message.contains(expected)),
             "{to}: {found:#?}"
         );
     }
@@ -202,10 +202,10 @@ fn each_rule_has_a_lesson_that_breaks_it() {
 fn an_emphasised_term_opens_its_definition_as_text() {
     let course = compile(&files()).unwrap();
     let lesson = &course.lessons[0];
-    let said = html::sentence(&lesson.steps[0]);
+    let narration = html::sentence(&lesson.steps[0]);
     assert!(
-        said.contains("popovertarget=\"term-sharding\">sharded</button>.</span> Where"),
-        "{said}"
+        narration.contains("popovertarget=\"term-sharding\">sharded</button>.</span> Where"),
+        "{narration}"
     );
     let definitions = html::definitions(&lesson.terms);
     for part in [

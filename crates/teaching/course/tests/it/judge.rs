@@ -1,4 +1,5 @@
-//! The judge of design briefs, on the small lesson in `judge/lessons`.
+//! Checking a design against a brief (a goal whose answer is a design), on the small lesson in
+//! `judge/lessons`.
 
 mod drills;
 mod graph;
@@ -89,7 +90,7 @@ fn each_design_gets_its_verdict() {
 }
 
 #[test]
-fn the_report_is_the_same_in_slices() {
+fn the_report_is_the_same_when_the_test_advances_in_small_steps() {
     let brief = brief("data");
     for design in [design("starter", ""), design("starter", SAFE)] {
         let mut test = brief.test(&design);
@@ -181,8 +182,8 @@ fn only_the_design_is_taken_from_a_link() {
     assert!(!board.is_won());
     assert_eq!(board, grade(&brief, &honest).unwrap());
 
-    let foul = grade(&brief, &brief.run(&design("starter", "Users.writes=0")));
-    assert_says(&foul.unwrap_err().to_string(), "writes is fixed");
+    let rejection = grade(&brief, &brief.run(&design("starter", "Users.writes=0")));
+    assert_says(&rejection.unwrap_err().to_string(), "writes is fixed");
 }
 
 #[test]
@@ -227,17 +228,17 @@ fn an_event_finds_every_machine_whatever_it_is_called() {
 
 #[test]
 fn the_faults_are_announced() {
-    let said = |brief: Brief| brief.announcement().join(" ");
+    let announcement = |brief: Brief| brief.announcement().join(" ");
     assert_says(
-        &said(brief("pair")),
+        &announcement(brief("pair")),
         "Between 1 s and 4 s, any one service instance may crash and stay down. Two machines",
     );
     assert_says(
-        &said(brief("surge")),
+        &announcement(brief("surge")),
         "At 2 s, every cache node crashes and restarts 1 s later. In some runs, the users surge.",
     );
     assert_says(
-        &said(amended(&brief("data"), |terms| terms.faults.clear())),
+        &announcement(amended(&brief("data"), |terms| terms.faults.clear())),
         "No machine fails",
     );
 }

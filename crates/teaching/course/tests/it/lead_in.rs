@@ -41,7 +41,7 @@ fn lesson(setting: &str, narration: &str) -> Files {
 
 #[test]
 fn no_sentence_is_shown_unless_the_lesson_says_so() {
-    for (setting, narration, shown) in [
+    for (setting, narration, expected_count) in [
         ("lead_in_sentences = 1", "Each dot is a key. Most move.", 1),
         ("", "There are four nodes.", 0),
         ("", "Most keys are on another node.", 0),
@@ -54,7 +54,7 @@ fn no_sentence_is_shown_unless_the_lesson_says_so() {
         let course = compile(&files).unwrap();
         assert_eq!(
             lead_in_sentences_of(&files, &course.lessons[0]),
-            shown,
+            expected_count,
             "{narration}"
         );
     }
@@ -72,10 +72,10 @@ fn lint_finds_words_that_run_ahead_of_the_picture() {
         for setting in ["", "lead_in_sentences = 1"] {
             assert_eq!(lint(&lesson(setting, &narration), None), []);
         }
-        let faults = lint(&lesson("lead_in_sentences = 2", &narration), None);
+        let diagnostics = lint(&lesson("lead_in_sentences = 2", &narration), None);
         assert!(
-            matches!(&faults[..], [fault] if fault.message.contains(expected)),
-            "{faults:?}"
+            matches!(&diagnostics[..], [only] if only.message.contains(expected)),
+            "{diagnostics:?}"
         );
     }
 }

@@ -89,12 +89,12 @@ fn an_early_exercise_has_a_solution_of_its_own() {
 fn the_quorum_rule_is_not_claimed_of_quorums_that_miss_each_other() {
     let course = course();
     let lesson = course.lesson("06-quorums").unwrap();
-    for (id, words) in [("overlap", "always overlap"), ("empty", "no overlap here")] {
+    for (id, expected) in [("overlap", "always overlap"), ("empty", "no overlap here")] {
         let step = lesson.steps.iter().position(|step| step.id == id).unwrap();
         let session = Session::open(&course, lesson.moment(step)).unwrap();
         let view = session.view(session.followed_pane());
-        let said = view.mechanism.describe().join(" ");
-        assert!(said.contains(words), "{id}: {said}");
+        let description = view.mechanism.describe().join(" ");
+        assert!(description.contains(expected), "{id}: {description}");
     }
 }
 
@@ -128,7 +128,7 @@ fn every_lesson_that_is_not_an_exercise_has_a_goal() {
     const FIRST_TOPICS: [u32; 7] = [3, 4, 5, 6, 8, 9, 10];
     let files = lessons();
     let course = course();
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let roadmap = Selection::new(lessons(), Files::new()).roadmap(&course);
     for lesson in &course.lessons {
         let goals = goals_of(&files, lesson);
@@ -138,14 +138,14 @@ fn every_lesson_that_is_not_an_exercise_has_a_goal() {
             .position(|step| goals.iter().any(|goal| goal.id == step.id));
         let is_exercise = lesson.shows_program() || lesson.opening.system == "lab";
         if first.is_none() && !is_exercise {
-            faults.push(format!("{} has no goal", lesson.slug));
+            problems.push(format!("{} has no goal", lesson.slug));
         }
         if first >= Some(roadmap.main_steps(lesson)) {
-            faults.push(format!("{} has no goal before Go deeper", lesson.slug));
+            problems.push(format!("{} has no goal before Go deeper", lesson.slug));
         }
         if FIRST_TOPICS.contains(&lesson.number) && (first > Some(2) || goals.len() < 3) {
-            faults.push(format!("{} needs an early goal and two more", lesson.slug));
+            problems.push(format!("{} needs an early goal and two more", lesson.slug));
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
 }

@@ -27,16 +27,16 @@ fn every_run_comes_back_from_its_link() {
         let code = run.to_link().expect("within the limits");
         assert_eq!(Run::from_link(&code).as_ref(), Ok(&run));
         let address = Address::of_run(&run, seed % 2 == 0).expect("within the limits");
-        let whole = address.on("https://example.org/faultline/#/old");
-        assert_eq!(Run::from_link(&whole).as_ref(), Ok(&run));
-        let parsed = Address::parse(&whole).expect("our own address");
+        let url = address.on("https://example.org/faultline/#/old");
+        assert_eq!(Run::from_link(&url).as_ref(), Ok(&run));
+        let parsed = Address::parse(&url).expect("our own address");
         assert_eq!(parsed, address);
         assert_eq!(parsed.run(), Ok(Some(run)));
     }
 }
 
-/// Links that people hold. A line is a code, a space, and the run as JSON. Never change a line; add
-/// one when a new form is made.
+/// Links that have been shared must stay readable. Each line of `links.txt` is a code, a space, and
+/// the run as JSON. Never change a line; add one for each new format.
 #[test]
 fn pinned_links_stay_readable() {
     let lines = include_str!("../links.txt").lines();
@@ -88,9 +88,12 @@ fn bytes(run: &Run) -> Vec<u8> {
 
 #[test]
 fn each_error_has_its_own_message() {
-    let check = |text: &str, wanted: &str| {
+    let check = |text: &str, expected: &str| {
         let error = Run::from_link(text).expect_err(text).to_string();
-        assert!(error.contains(wanted), "{error:?} does not say {wanted:?}");
+        assert!(
+            error.contains(expected),
+            "{error:?} does not say {expected:?}"
+        );
         assert!(
             !error.contains('\n') && error.len() < 400,
             "{error:?} is not one short line"
@@ -124,17 +127,20 @@ fn each_error_has_its_own_message() {
         check(&code[..cut], "cut off or damaged");
     }
     check(&pack(&[b' '; 300 * 1024]), "more than 262144 bytes");
-    let whole = bytes(&sample());
-    for cut in 0..whole.len() {
-        check(&pack(&whole[..cut]), "contains no run");
+    let encoded = bytes(&sample());
+    for cut in 0..encoded.len() {
+        check(&pack(&encoded[..cut]), "contains no run");
     }
     check(&pack(b"{}"), "contains no run");
-    check(&pack(&[whole.as_slice(), &[0]].concat()), "contains no run");
+    check(
+        &pack(&[encoded.as_slice(), &[0]].concat()),
+        "contains no run",
+    );
 
-    let run = |change: &dyn Fn(&mut Run), wanted: &str| {
+    let run = |change: &dyn Fn(&mut Run), expected: &str| {
         let mut run = sample();
         change(&mut run);
-        check(&pack(&bytes(&run)), wanted);
+        check(&pack(&bytes(&run)), expected);
     };
     let long = "y".repeat(201);
     run(&|run| run.system.clear(), "system has no name");
@@ -231,7 +237,7 @@ fn addresses_lead_somewhere_or_say_why_not() {
         story: None,
         embed,
     };
-    for (text, wanted, written) in [
+    for (text, expected, written) in [
         ("", Address::Course, "#/"),
         ("#", Address::Course, "#/"),
         ("#/", Address::Course, "#/"),
@@ -270,11 +276,11 @@ fn addresses_lead_somewhere_or_say_why_not() {
         ),
     ] {
         let address = Address::parse(text).expect(text);
-        assert_eq!(address, wanted, "{text}");
+        assert_eq!(address, expected, "{text}");
         assert_eq!(address.to_string(), written, "{text}");
         assert_eq!(Address::parse(written).as_ref(), Ok(&address), "{written}");
     }
-    for (text, wanted) in [
+    for (text, expected) in [
         ("#main", "\"main\" is not a page"),
         ("#/Ä", "is not a page"),
         ("#/a/b", "is not a page"),
@@ -285,7 +291,10 @@ fn addresses_lead_somewhere_or_say_why_not() {
         ("#/a?run=1.x&run=1.y", "\"run=1.y\" is not recognised"),
     ] {
         let error = Address::parse(text).expect_err(text).to_string();
-        assert!(error.contains(wanted), "{error:?} does not say {wanted:?}");
+        assert!(
+            error.contains(expected),
+            "{error:?} does not say {expected:?}"
+        );
     }
     let long = format!("#/a?run={}", "x".repeat(MAX_LINK_CHARS + 1));
     assert!(matches!(

@@ -11,10 +11,10 @@ const MD: &str = "01-tiny/lesson.md";
 /// file's start), and part of the expected message.
 type Case<'a> = (&'a str, &'a str, &'a str, &'a str);
 
-/// Changes a file of the tiny lesson in each of these ways, and expects the fault.
+/// Applies each case's edit to a file of the tiny lesson, and expects that case's diagnostic.
 #[track_caller]
 fn check(file: &str, cases: &[Case]) {
-    for (from, to, at, wanted) in cases {
+    for (from, to, at, expected) in cases {
         let mut files = tiny();
         let text = files.get_mut(file).expect("a file of the tiny lesson");
         assert!(text.contains(from), "{file} does not contain {from:?}");
@@ -25,34 +25,34 @@ fn check(file: &str, cases: &[Case]) {
         let before = &text[..offset];
         let line = before.matches('\n').count() + 1;
         let column = before.chars().rev().take_while(|c| *c != '\n').count() + 1;
-        expect(&files, &format!("{file}:{line}:{column}: "), wanted);
+        expect(&files, &format!("{file}:{line}:{column}: "), expected);
     }
 }
 
 #[track_caller]
-fn expect(files: &Files, place: &str, wanted: &str) {
-    let faults: Vec<String> = lint(files, None).iter().map(ToString::to_string).collect();
-    let found = faults
+fn expect(files: &Files, location: &str, expected: &str) {
+    let diagnostics: Vec<String> = lint(files, None).iter().map(ToString::to_string).collect();
+    let found = diagnostics
         .iter()
-        .any(|fault| fault.starts_with(place) && fault.contains(wanted));
+        .any(|diagnostic| diagnostic.starts_with(location) && diagnostic.contains(expected));
     assert!(
         found,
-        "no fault at {place:?} with {wanted:?} among:\n{}",
-        faults.join("\n")
+        "no fault at {location:?} with {expected:?} among:\n{}",
+        diagnostics.join("\n")
     );
 }
 
 #[test]
-fn the_tiny_lesson_has_no_fault() {
-    let faults: Vec<String> = lint(&tiny(), None)
+fn the_tiny_lesson_passes_the_lint() {
+    let diagnostics: Vec<String> = lint(&tiny(), None)
         .iter()
         .map(ToString::to_string)
         .collect();
-    assert_eq!(faults, Vec::<String>::new());
+    assert_eq!(diagnostics, Vec::<String>::new());
 }
 
 #[test]
-fn a_lesson_opens_with_what_stands_on_its_timeline() {
+fn a_lesson_opens_with_the_commands_on_its_timeline() {
     let mut files = tiny();
     let toml = files.get_mut(TOML).expect("the tiny lesson");
     let with = "at = \"3s\"\ntimeline = [{ at = \"1s\", command = \"add\", pane = \"left\" }]";
@@ -644,32 +644,42 @@ fn prose_has_its_sections() {
 
 #[test]
 fn prose_is_plain() {
-    let it = "It lives somewhere.";
+    let sentence = "It lives somewhere.";
     check(
         MD,
         &[
-            (it, "<script>x</script>", "<script>", "HTML is not allowed"),
-            (it, "Ask <b>it</b>.", "<b>", "HTML is not allowed"),
             (
-                it,
+                sentence,
+                "<script>x</script>",
+                "<script>",
+                "HTML is not allowed",
+            ),
+            (sentence, "Ask <b>it</b>.", "<b>", "HTML is not allowed"),
+            (
+                sentence,
                 "- Ask\n\n  <div>it</div>",
                 "<div>",
                 "HTML is not allowed",
             ),
-            (it, "Ask <!-- it -->.", "<!--", "HTML is not allowed"),
+            (sentence, "Ask <!-- it -->.", "<!--", "HTML is not allowed"),
             (
-                it,
+                sentence,
                 "![it](https://example.org/x.png)",
                 "![it]",
                 "images are not allowed",
             ),
-            (it, "- Ask ![it](x.png)", "![it]", "images are not allowed"),
-            (it, "<me@example.org>", "<me@", "cannot link to"),
-            (it, "Ask\\\nit.", "\\\nit", "start a new paragraph"),
+            (
+                sentence,
+                "- Ask ![it](x.png)",
+                "![it]",
+                "images are not allowed",
+            ),
+            (sentence, "<me@example.org>", "<me@", "cannot link to"),
+            (sentence, "Ask\\\nit.", "\\\nit", "start a new paragraph"),
             ("1. Add it.\n2. ", "3. Add it.\n4. ", "3. Add", "start at 1"),
             (
-                it,
-                &("> ".repeat(12) + it),
+                sentence,
+                &("> ".repeat(12) + sentence),
                 "> > > > > > It",
                 "at most 6 deep",
             ),
@@ -689,8 +699,8 @@ fn prose_is_plain() {
         "#ask",
         "",
     ] {
-        let wanted = "use an https:// address or a lesson (01-tiny)";
-        check(MD, &[(it, &format!("[it]({to})"), "[it](", wanted)]);
+        let expected = "use an https:// address or a lesson (01-tiny)";
+        check(MD, &[(sentence, &format!("[it]({to})"), "[it](", expected)]);
     }
 }
 
@@ -754,7 +764,7 @@ fn lessons_must_be_playable() {
 }
 
 #[test]
-fn any_text_as_a_file_gives_faults_and_no_panic() {
+fn a_damaged_file_never_causes_a_panic() {
     // Every file cut at every place, and with every byte replaced by a bracket.
     let files = tiny();
     for (path, text) in &files {
@@ -773,7 +783,7 @@ fn any_text_as_a_file_gives_faults_and_no_panic() {
 /// `docs/lessons.md` must mention every field of the schema.
 #[test]
 fn the_description_of_lesson_folders_names_every_field() {
-    let described = include_str!("../../../../../docs/lessons.md");
+    let manual = include_str!("../../../../../docs/lessons.md");
     let places = [
         (TOML, "minutes = 5"),
         (TOML, "seed = 7"),
@@ -795,16 +805,21 @@ fn the_description_of_lesson_folders_names_every_field() {
             "\n"
         };
         *text = text.replacen(field, &format!("{field}{comma}unheard_of = 1"), 1);
-        let faults = lint(&files, None);
-        let unheard = |fault: &&faultline_course::Diagnostic| fault.message.contains("unheard_of");
-        let message = &faults.iter().find(unheard).expect("a fault").message;
+        let diagnostics = lint(&files, None);
+        let is_unknown_field =
+            |diagnostic: &&faultline_course::Diagnostic| diagnostic.message.contains("unheard_of");
+        let message = &diagnostics
+            .iter()
+            .find(is_unknown_field)
+            .expect("a fault")
+            .message;
         let fields: Vec<&str> = message.split('`').skip(3).step_by(2).collect();
         assert!(fields.len() >= 2, "{message}");
         for name in fields {
             let word = format!("`{name}`");
             let table = format!("[{name}]");
             assert!(
-                described.contains(&word) || described.contains(&table),
+                manual.contains(&word) || manual.contains(&table),
                 "docs/lessons.md does not name {name}"
             );
         }
@@ -815,8 +830,11 @@ fn the_description_of_lesson_folders_names_every_field() {
 fn no_lesson_is_blamed_for_a_syntax_error_in_the_course_file() {
     let mut files = tiny();
     files.get_mut("course.toml").unwrap().push_str("[[tracks");
-    let faults = lint(&files, None);
-    let blamed: Vec<_> = faults.iter().map(|fault| &*fault.file).collect();
+    let diagnostics = lint(&files, None);
+    let blamed: Vec<_> = diagnostics
+        .iter()
+        .map(|diagnostic| &*diagnostic.file)
+        .collect();
     assert_eq!(blamed, ["course.toml"]);
     assert!(compile(&files).is_err());
 }

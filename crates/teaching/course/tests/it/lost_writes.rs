@@ -31,7 +31,7 @@ impl Terminal {
         Self { session, console }
     }
 
-    fn pass(&mut self, span: Span) {
+    fn advance(&mut self, span: Span) {
         let next = self.session.now() + span;
         if next > self.session.end() {
             self.session.extend();
@@ -42,15 +42,15 @@ impl Terminal {
 
     fn enter(&mut self, lines: &str) {
         self.console.enter(lines);
-        self.pass(Span::ZERO);
+        self.advance(Span::ZERO);
     }
 
     /// The output of these lines, once the terminal is idle.
-    fn answers(&mut self, lines: &str) -> Vec<String> {
+    fn output_of(&mut self, lines: &str) -> Vec<String> {
         let before = self.console.entries().len();
         self.enter(lines);
         while self.console.is_busy() {
-            self.pass(Span::from_millis(50));
+            self.advance(Span::from_millis(50));
         }
         let entries = self.console.entries()[before..].iter();
         entries.map(|entry| entry.text.clone()).collect()
@@ -67,8 +67,8 @@ fn a_write_that_is_overwritten_while_it_is_awaited_says_so() {
             .session
             .insert(Time::from_secs(18), "heal")
             .unwrap();
-        let said = terminal.answers("partition 2\nsay 2 lost");
-        assert_eq!(said, ["Done.", LOST]);
+        let output = terminal.output_of("partition 2\nsay 2 lost");
+        assert_eq!(output, ["Done.", LOST]);
     }
 }
 
@@ -76,10 +76,10 @@ fn a_write_that_is_overwritten_while_it_is_awaited_says_so() {
 fn an_open_outcome_holds_up_no_other_command_and_is_reported_once() {
     let mut terminal = Terminal::of_raft(&[]);
     let lines = "partition 2\nsay 2 lost\nsleep 6\nsay leader kept\nheal\nsleep 4\nsleep 4";
-    let said = terminal.answers(lines);
-    assert!(said[1].contains("is still uncommitted"), "{said:?}");
-    assert!(said[3].contains("was committed at index"), "{said:?}");
-    assert_eq!(said[4..], ["Done.", LOST, ""]);
+    let output = terminal.output_of(lines);
+    assert!(output[1].contains("is still uncommitted"), "{output:?}");
+    assert!(output[3].contains("was committed at index"), "{output:?}");
+    assert_eq!(output[4..], ["Done.", LOST, ""]);
     assert!(terminal.session.now() < Time::from_secs(24));
     assert!(terminal.session.lab(0).text().contains(LOST));
 }
@@ -90,12 +90,12 @@ fn a_write_that_outlives_its_leader_is_not_called_lost() {
     // The followers have the entry, but their acknowledgements find the leader down.
     let crash = Time::from_millis(4_150);
     terminal.session.insert(crash, "crash 2").unwrap();
-    let said = terminal.answers("say 2 kept");
-    assert!(said[0].contains("was committed at index"), "{said:?}");
+    let output = terminal.output_of("say 2 kept");
+    assert!(output[0].contains("was committed at index"), "{output:?}");
 }
 
 #[test]
-fn no_request_that_may_be_lost_is_done() {
+fn a_request_that_may_be_lost_is_not_reported_as_done() {
     for (system, lines) in [
         ("raft", "partition 2\nread 2"),
         ("raft", "partition 2\ntransfer 3"),
@@ -106,19 +106,19 @@ fn no_request_that_may_be_lost_is_done() {
         ("quorum", "loss 100\nwrite 7"),
     ] {
         let mut terminal = Terminal::at_four_seconds(playground::opening(find(system).unwrap()));
-        let said = terminal.answers(lines);
-        assert_eq!(terminal.session.command_count(), 2, "{lines}: {said:?}");
-        assert_eq!(said[0], "Done.");
-        assert!(!["", "Done."].contains(&&*said[1]), "{lines}: {said:?}");
+        let output = terminal.output_of(lines);
+        assert_eq!(terminal.session.command_count(), 2, "{lines}: {output:?}");
+        assert_eq!(output[0], "Done.");
+        assert!(!["", "Done."].contains(&&*output[1]), "{lines}: {output:?}");
     }
 }
 
 #[test]
 fn queued_lines_are_listed_and_not_discarded_silently() {
     let mut terminal = Terminal::of_raft(&[]);
-    terminal.answers("partition 2");
+    terminal.output_of("partition 2");
     terminal.enter("say 2 lost\nheal\n\nstatus");
-    terminal.pass(Span::from_secs(1));
+    terminal.advance(Span::from_secs(1));
     assert_eq!(
         Vec::from_iter(terminal.console.queued()),
         ["heal", "status"]
@@ -128,7 +128,7 @@ fn queued_lines_are_listed_and_not_discarded_silently() {
     assert!(text.ends_with("^C\nDiscarded 2 queued lines."), "{text}");
     assert!(terminal.console.awaits_outcome());
     terminal.session.undo();
-    terminal.pass(Span::from_secs(1));
+    terminal.advance(Span::from_secs(1));
     assert!(!terminal.console.awaits_outcome());
 }
 
@@ -143,7 +143,7 @@ fn the_playgrounds_scenario_shows_the_loss_in_the_chat_and_the_events() {
         session.seek(Time::from_secs(seconds), u64::MAX);
         let events = playground::latest_events(&session, 5).into_iter();
         let mut parts = sentences::mechanism(&session.view(0));
-        parts.extend(events.map(|(_, words)| words));
+        parts.extend(events.map(|(_, sentence)| sentence));
         parts.join(" ")
     };
     let before = description_at(9);

@@ -148,7 +148,7 @@ fn the_ids_of_withdrawn_questions_ask_nothing() {
 
 /// A guessing strategy. It returns the positions of the options that it would pick from, or none if
 /// it does not apply to the question.
-type Trick = Box<dyn Fn(&[String]) -> Vec<usize>>;
+type Strategy = Box<dyn Fn(&[String]) -> Vec<usize>>;
 
 fn places(options: &[String], is_picked: impl Fn(&str) -> bool) -> Vec<usize> {
     (0..options.len())
@@ -156,22 +156,22 @@ fn places(options: &[String], is_picked: impl Fn(&str) -> bool) -> Vec<usize> {
         .collect()
 }
 
-fn tricks() -> Vec<(String, Trick)> {
-    let mut tricks: Vec<(String, Trick)> = Vec::new();
+fn strategies() -> Vec<(String, Strategy)> {
+    let mut strategies: Vec<(String, Strategy)> = Vec::new();
     for count in 2..=4 {
         for place in 0..count {
             let pick =
                 move |options: &[String]| Vec::from_iter((options.len() == count).then_some(place));
-            tricks.push((format!("option {} of {count}", place + 1), Box::new(pick)));
+            strategies.push((format!("option {} of {count}", place + 1), Box::new(pick)));
         }
     }
     for (name, sign) in [("longest", 1), ("shortest", -1)] {
         let size = move |option: &str| sign * i32::try_from(option.chars().count()).unwrap();
         let pick = move |options: &[String]| {
-            let most = options.iter().map(|option| size(option)).max();
-            places(options, |option| Some(size(option)) == most)
+            let best = options.iter().map(|option| size(option)).max();
+            places(options, |option| Some(size(option)) == best)
         };
-        tricks.push((format!("the {name} option"), Box::new(pick)));
+        strategies.push((format!("the {name} option"), Box::new(pick)));
     }
     for word in ["Yes", "No", "Both", "Neither"] {
         let pick = move |options: &[String]| {
@@ -179,7 +179,7 @@ fn tricks() -> Vec<(String, Trick)> {
                 option.split([' ', ',', ':']).next() == Some(word)
             })
         };
-        tricks.push((format!("“{word}”"), Box::new(pick)));
+        strategies.push((format!("“{word}”"), Box::new(pick)));
     }
     let middle = |options: &[String]| {
         let numbers = places(options, |option| {
@@ -187,29 +187,30 @@ fn tricks() -> Vec<(String, Trick)> {
         });
         Vec::from_iter((options.len() == 3 && numbers.len() == 3).then_some(1))
     };
-    tricks.push(("the middle number".to_owned(), Box::new(middle)));
-    tricks
+    strategies.push(("the middle number".to_owned(), Box::new(middle)));
+    strategies
 }
 
-/// The tricks that do better or worse than chance by more than two standard deviations.
+/// The guessing strategies that differ from chance by more than two standard deviations.
 pub fn biases(lessons: &[Lesson]) -> Vec<String> {
     let mut biases = Vec::new();
-    for (name, trick) in tricks() {
-        let mut asked = 0;
+    for (name, strategy) in strategies() {
+        let mut question_count = 0;
         let mut right = 0.0;
         let mut chance = 0.0;
         let mut variance = 0.0;
         for step in lessons.iter().flat_map(|lesson| &lesson.steps) {
-            let picked = trick(&step.options);
+            let picked = strategy(&step.options);
             if !picked.is_empty() {
                 let odds = 1.0 / step.options.len() as f64;
-                asked += 1;
+                question_count += 1;
                 right += f64::from(picked.contains(&step.answer)) / picked.len() as f64;
                 chance += odds;
                 variance += odds * (1.0 - odds);
             }
         }
-        let score = format!("{name}: right {right:.1} times in {asked}, by chance {chance:.1}");
+        let score =
+            format!("{name}: right {right:.1} times in {question_count}, by chance {chance:.1}");
         println!("{score}");
         if (right - chance).abs() > 2.0 * f64::sqrt(variance) {
             biases.push(score);
@@ -219,7 +220,7 @@ pub fn biases(lessons: &[Lesson]) -> Vec<String> {
 }
 
 #[test]
-fn no_trick_answers_the_courses_questions() {
+fn no_guessing_strategy_beats_chance_on_the_courses_questions() {
     let files = lessons();
     let mut lessons = course().lessons;
     for lesson in &mut lessons {
@@ -229,8 +230,8 @@ fn no_trick_answers_the_courses_questions() {
 }
 
 #[test]
-fn a_course_that_a_trick_answers_is_caught() {
-    for (options, answer, trick) in [
+fn a_course_that_rewards_a_guessing_strategy_is_caught() {
+    for (options, answer, strategy) in [
         ("No|Yes", 0, "“No”"),
         ("1|2|3", 1, "the middle number"),
         ("Tea|Milk|Eggs and jam", 2, "the longest option"),
@@ -245,7 +246,7 @@ fn a_course_that_a_trick_answers_is_caught() {
         };
         let biases = biases(&[lesson]);
         assert!(
-            biases.iter().any(|bias| bias.starts_with(trick)),
+            biases.iter().any(|bias| bias.starts_with(strategy)),
             "{biases:?}"
         );
     }

@@ -56,9 +56,9 @@ fn draw(topic: &Topic, seed: u64) -> Problem {
     topic.draw(&topic.kinds[0], system, seed).unwrap()
 }
 
-fn complaints(changes: &[(&str, &str)]) -> String {
+fn lint_messages(changes: &[(&str, &str)]) -> String {
     let all = lint(&files(changes), None).into_iter();
-    all.map(|fault| format!("{fault}\n")).collect()
+    all.map(|diagnostic| format!("{diagnostic}\n")).collect()
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn lists_work_as_in_python() {
 
 #[test]
 fn lint_accepts_a_sound_kind() {
-    assert_eq!(complaints(&[]), "");
+    assert_eq!(lint_messages(&[]), "");
 }
 
 #[test]
@@ -209,10 +209,10 @@ fn lint_names_each_mistake_in_a_kind() {
         (&[("step = \"grow", "step = \"gone")], "no step \"gone\""),
         (&[("title", "heading")], "heading"),
     ];
-    for (changes, words) in cases {
-        let found = complaints(changes);
+    for (changes, expected) in cases {
+        let found = lint_messages(changes);
         assert!(
-            found.starts_with(FILE) && found.contains(words),
+            found.starts_with(FILE) && found.contains(expected),
             "{changes:?}: {found}"
         );
     }

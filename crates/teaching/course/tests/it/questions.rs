@@ -38,7 +38,7 @@ fn options_are_arranged_and_the_answer_follows() {
 fn mistakes_are_reported_where_they_are() {
     let edited = |old: &str, new: &str| QUESTION.replace(old, new);
     let many = (0..11).map(|number| edited("five", &format!("q{number}")));
-    for (text, wanted) in [
+    for (text, expected) in [
         (edited("five", "Five!"), "2:6: a question's id must be"),
         (edited("How many?", ""), "3:7: ask is empty"),
         (
@@ -66,7 +66,7 @@ fn mistakes_are_reported_where_they_are() {
         assert!(
             found[0]
                 .to_string()
-                .starts_with(&format!("{FILE}:{wanted}")),
+                .starts_with(&format!("{FILE}:{expected}")),
             "{found:?}"
         );
     }
@@ -84,7 +84,7 @@ fn every_lesson_ends_with_questions() {
 }
 
 #[test]
-fn no_trick_answers_the_closing_questions() {
+fn no_guessing_strategy_beats_chance_on_the_closing_questions() {
     let files = lessons();
     let course = course();
     let steps = (course.lessons.iter())

@@ -13,12 +13,12 @@ use faultline_systems::{MetricValue, registry};
 
 /// Picks servers round robin, and records its answers on a tape.
 #[derive(Default)]
-struct InTurn {
+struct RoundRobin {
     picks: Cell<usize>,
     tape: RefCell<Tape>,
 }
 
-impl Program for InTurn {
+impl Program for RoundRobin {
     fn defines(&self, function: &str) -> bool {
         function == "pick"
     }
@@ -59,7 +59,7 @@ impl Program for InTurn {
 /// Stands in for the Python engine.
 fn record(recording: &RecordingRequest) -> Recorded {
     let pane = |index| {
-        let program = Rc::new(InTurn::default());
+        let program = Rc::new(RoundRobin::default());
         let mut lab = recording
             .start(registry(), index, Some(program.clone()))
             .unwrap();

@@ -62,7 +62,7 @@ fn v1() -> Run {
 }
 
 #[test]
-fn the_form_is_pinned() {
+fn the_file_format_is_pinned() {
     assert_eq!(
         v1().to_file(),
         Ok(V1.replace("\"version\": 1", "\"version\": 3"))
@@ -102,7 +102,7 @@ fn each_error_has_its_own_message() {
         V1.replacen(old, new, 1)
     };
     let name = format!("\"{}\"", "x".repeat(65));
-    for (text, says) in [
+    for (text, expected) in [
         ("", "not a run file"),
         ("{", "line 1 column 1"),
         ("null", "invalid type: null"),
@@ -174,7 +174,10 @@ fn each_error_has_its_own_message() {
         (&" ".repeat((1 << 20) + 1), "1048577 bytes"),
     ] {
         let error = Run::from_file(text).expect_err(text).to_string();
-        assert!(error.contains(says), "{error:?} does not say {says:?}");
+        assert!(
+            error.contains(expected),
+            "{error:?} does not say {expected:?}"
+        );
         assert!(!error.contains(char::is_control), "{error:?}");
         assert!(error.len() < 500, "{error:?}");
     }
@@ -228,10 +231,10 @@ fn a_damaged_file_is_a_run_or_a_clear_error() {
             // The run must either open or return an error.
             Ok(run) => drop(Session::open(&Course::default(), Run { at: 0, ..run })),
             Err(error) => {
-                let said = error.to_string();
+                let message = error.to_string();
                 assert!(
-                    !said.contains(char::is_control) && said.len() < 500,
-                    "{said:?}"
+                    !message.contains(char::is_control) && message.len() < 500,
+                    "{message:?}"
                 );
             }
         }

@@ -22,7 +22,7 @@ fn open(system: &str, seed: u64) -> Session {
     Session::open(&Course::default(), run).expect("it opens")
 }
 
-fn sampled(samples: &mut Samples, until: Time) -> String {
+fn sampled_incrementally(samples: &mut Samples, until: Time) -> String {
     let mut calls = 0;
     while !samples.step(until, 30) {
         calls += 1;
@@ -45,7 +45,7 @@ fn text(table: &Table) -> String {
 }
 
 /// A run's metrics, read by seeking directly to each sample time.
-fn straight(session: &mut Session, until: Time) -> String {
+fn sampled_by_seeking(session: &mut Session, until: Time) -> String {
     let mut table = Table::default();
     let mut at = Time::ZERO;
     while at <= until {
@@ -60,13 +60,13 @@ fn straight(session: &mut Session, until: Time) -> String {
 
 #[test]
 fn samples_are_what_the_run_measures_at_those_moments() {
-    for of in ["gossip", "bully", "quorum", "sharding"] {
-        let mut session = open(of, 7);
+    for system in ["gossip", "bully", "quorum", "sharding"] {
+        let mut session = open(system, 7);
         let mut samples = Samples::new(&session, EVERY);
         // First a part, as far as a learner has played, then the rest.
-        sampled(&mut samples, Time::from_millis(3_100));
-        let found = sampled(&mut samples, END);
-        assert_eq!(found, straight(&mut session, END), "{of}");
+        sampled_incrementally(&mut samples, Time::from_millis(3_100));
+        let found = sampled_incrementally(&mut samples, END);
+        assert_eq!(found, sampled_by_seeking(&mut session, END), "{system}");
     }
 }
 
@@ -74,7 +74,7 @@ fn samples_are_what_the_run_measures_at_those_moments() {
 fn a_change_keeps_earlier_samples_and_recomputes_later_ones() {
     let mut session = open("bully", 3);
     let mut samples = Samples::new(&session, EVERY);
-    sampled(&mut samples, END);
+    sampled_incrementally(&mut samples, END);
     assert!(!samples.follow(&session));
 
     let id = session
@@ -82,42 +82,42 @@ fn a_change_keeps_earlier_samples_and_recomputes_later_ones() {
         .expect("a node");
     assert!(samples.follow(&session));
     assert_eq!(samples.next(), Time::from_secs(5));
-    let found = sampled(&mut samples, END);
-    assert_eq!(found, straight(&mut session, END));
+    let found = sampled_incrementally(&mut samples, END);
+    assert_eq!(found, sampled_by_seeking(&mut session, END));
 
     session
         .edit(id, Time::from_millis(7_100), "crash 3")
         .expect("a node");
     assert!(samples.follow(&session));
     assert_eq!(samples.next(), Time::from_secs(5));
-    let found = sampled(&mut samples, END);
-    assert_eq!(found, straight(&mut session, END));
+    let found = sampled_incrementally(&mut samples, END);
+    assert_eq!(found, sampled_by_seeking(&mut session, END));
 
     session.remove(id);
     samples.follow(&session);
     assert_eq!(samples.next(), Time::from_millis(7_250));
-    let found = sampled(&mut samples, END);
-    assert_eq!(found, straight(&mut session, END));
+    let found = sampled_incrementally(&mut samples, END);
+    assert_eq!(found, sampled_by_seeking(&mut session, END));
 
     session.set_seed(4).expect("any seed runs");
     samples.follow(&session);
     assert_eq!(samples.next(), Time::ZERO);
-    let found = sampled(&mut samples, END);
-    assert_eq!(found, straight(&mut session, END));
+    let found = sampled_incrementally(&mut samples, END);
+    assert_eq!(found, sampled_by_seeking(&mut session, END));
 }
 
 #[test]
 fn an_incremental_sweep_matches_each_seed_run_alone() {
-    for of in ["gossip", "sharding"] {
-        let session = open(of, 1);
+    for system in ["gossip", "sharding"] {
+        let session = open(system, 1);
         for budget in [17, 100_000] {
             let mut sweep = Sweep::new(&session, 1..=20, END);
             while !sweep.step(budget).expect("it runs under every seed") {}
             let alone: Vec<SeedResult> = (1..=20)
-                .map(|seed| SeedResult::of(&open(of, seed)))
+                .map(|seed| SeedResult::of(&open(system, seed)))
                 .collect();
-            assert_eq!(sweep.outcomes(), alone, "{of}");
-            assert_eq!(metrics(sweep.outcomes(), 1), metrics(&alone, 1), "{of}");
+            assert_eq!(sweep.outcomes(), alone, "{system}");
+            assert_eq!(metrics(sweep.outcomes(), 1), metrics(&alone, 1), "{system}");
         }
     }
     let session = open("gossip", 1);

@@ -1,5 +1,5 @@
-//! Sessions: panes in lock-step, changes that can be taken back, and runs that come back from
-//! their links event for event.
+//! Sessions: panes advance in lock-step, changes can be undone, and a link reopens a run at the
+//! same event.
 
 use crate::fuzz::Random;
 use crate::tiny;
@@ -12,7 +12,7 @@ use faultline_course::{
 use faultline_sim::{Span, Time};
 use faultline_testing::seeds;
 
-/// A session of the bare system.
+/// A session of the sharding system without a lesson.
 fn bare() -> Session {
     open(Run::of_system("sharding", 3))
 }
@@ -81,11 +81,11 @@ fn a_panes_settings_override_the_runs() {
 #[test]
 fn what_cannot_be_opened_says_why() {
     let of = |system: &str| Run::of_system(system, 1);
-    let check = |run: Run, wanted: &str| {
+    let check = |run: Run, expected: &str| {
         let message = refusal(run);
         assert!(
-            message.contains(wanted),
-            "{message:?} does not say {wanted:?}"
+            message.contains(expected),
+            "{message:?} does not say {expected:?}"
         );
         assert!(!message.contains('\n'), "{message:?}");
     };
@@ -155,32 +155,32 @@ fn stepping_goes_through_every_event_of_every_pane_and_back() {
     session
         .insert(Time::from_millis(150), "lookup x")
         .expect("allowed");
-    let mut trail = vec![state(&session)];
+    let mut states = vec![state(&session)];
     for _ in 0..400 {
         assert!(session.step());
-        trail.push(state(&session));
+        states.push(state(&session));
     }
     assert!(
-        trail.windows(2).all(|pair| pair[0].0 <= pair[1].0),
+        states.windows(2).all(|pair| pair[0].0 <= pair[1].0),
         "time goes forward"
     );
-    let within = trail
+    let same_instant_count = states
         .windows(2)
         .filter(|pair| pair[0].0 == pair[1].0)
         .count();
     assert!(
-        within > 0,
+        same_instant_count > 0,
         "no two events of one instant: the test does not reach that case"
     );
-    for before in trail.iter().rev().skip(1) {
+    for before in states.iter().rev().skip(1) {
         assert!(session.step_back());
         assert_eq!(state(&session), *before);
     }
     while session.step_back() {}
     assert_eq!(session.now(), Time::ZERO);
-    session.seek(trail.last().expect("a trail").0, u64::MAX);
+    session.seek(states.last().expect("a trail").0, u64::MAX);
     session.seek(Time::from_millis(100), u64::MAX);
-    assert_eq!(state(&session), trail[0]);
+    assert_eq!(state(&session), states[0]);
 }
 
 #[test]
@@ -189,11 +189,11 @@ fn a_link_made_between_two_events_of_an_instant_opens_there() {
     session
         .insert(Time::from_millis(150), "add D")
         .expect("allowed");
-    let mut within = 0;
+    let mut same_instant_count = 0;
     for _ in 0..300 {
         assert!(session.step());
         let run = session.run();
-        within += u32::from(run.steps > 0);
+        same_instant_count += u32::from(run.steps > 0);
         let link = run.to_link().expect("it fits");
         let again = open(Run::from_link(&link).expect("our own link"));
         assert_eq!(state(&again), state(&session));
@@ -204,27 +204,27 @@ fn a_link_made_between_two_events_of_an_instant_opens_there() {
         assert_eq!(state(&session), before);
     }
     assert!(
-        within > 0,
+        same_instant_count > 0,
         "no instant with several events: the test does not reach that case"
     );
 }
 
 #[test]
 fn an_incremental_seek_reaches_the_same_state() {
-    let mut whole = tiny();
-    whole
+    let mut direct = tiny();
+    direct
         .insert(Time::from_millis(200), "add D")
         .expect("allowed");
-    let mut sliced = open(whole.run());
+    let mut sliced = open(direct.run());
     let to = Time::from_secs(1);
-    assert!(whole.seek(to, u64::MAX).reached);
+    assert!(direct.seek(to, u64::MAX).reached);
     let mut calls = 1;
     while !sliced.seek(to, 10).reached {
         assert!(!sliced.is_settled());
         calls += 1;
     }
     assert!(calls > 5 && sliced.is_settled());
-    assert_eq!(state(&sliced), state(&whole));
+    assert_eq!(state(&sliced), state(&direct));
 }
 
 #[test]
@@ -463,7 +463,7 @@ fn a_comparison_has_two_panes_and_can_be_ended() {
 }
 
 /// Does what the current step's button does, and plays that.
-fn take(session: &mut Session) {
+fn take_step_and_play(session: &mut Session) {
     let span = session.take_step().expect("allowed");
     session.seek(session.now() + span, u64::MAX);
 }
@@ -473,7 +473,7 @@ fn each_step_starts_from_its_authored_run() {
     let mut session = tiny();
     assert_eq!(session.step_index(), 0);
     assert!(!session.step_holds(), "it asks for nothing");
-    take(&mut session);
+    take_step_and_play(&mut session);
     assert!(session.finish_step() && session.is_done("ask"));
     let checks = session.check_status();
     let holds: Vec<bool> = checks.iter().map(|check| check.holds).collect();
@@ -484,7 +484,7 @@ fn each_step_starts_from_its_authored_run() {
     // The learner's changes do not affect the next step.
     session.insert(session.now(), "crash A").expect("allowed");
     session.seek(Time::from_secs(9), u64::MAX);
-    take(&mut session);
+    take_step_and_play(&mut session);
     assert!(session.step_holds());
     assert_eq!(session.commands().len(), 2, "the crash was put aside");
     assert!(session.finish_step());
@@ -493,7 +493,7 @@ fn each_step_starts_from_its_authored_run() {
     session.go_to_step(1).expect("it was there");
     assert_eq!((session.fingerprints(), session.now()), moment);
     session.go_to_step(2).expect("it was there");
-    take(&mut session);
+    take_step_and_play(&mut session);
     assert!(session.step_holds() && session.finish_step());
     assert_eq!(session.current_step().expect("a step").id, "end");
     assert!(session.is_done("end") && !session.finish_step());
@@ -509,7 +509,7 @@ fn undo_brings_back_the_step_too() {
         .insert(Time::from_millis(50), "crash A")
         .expect("allowed");
     let before = session.run();
-    take(&mut session);
+    take_step_and_play(&mut session);
     session.finish_step();
     assert!(session.undo());
     assert_eq!(session.run(), before);
@@ -525,12 +525,12 @@ fn the_run_reproduces_the_session_after_any_edits() {
         let mut session = if seed % 2 == 0 { tiny() } else { bare() };
         let mut undone = 0;
         for _ in 0..random.below(14) {
-            do_something(&mut session, random, &mut undone);
+            random_edit(&mut session, random, &mut undone);
             let run = session.run();
             let again = open(run.clone());
             assert_eq!(again.run(), run);
             assert_eq!(state(&again), state(&session), "after {run:?}");
-            check_fork(&session);
+            check_pane_timelines(&session);
         }
         // Undoing everything restores the opening, and leaves the cursor in place.
         while session.undo() {}
@@ -539,19 +539,19 @@ fn the_run_reproduces_the_session_after_any_edits() {
 }
 
 /// Checks that each pane's timeline matches the session's list of commands.
-fn check_fork(session: &Session) {
+fn check_pane_timelines(session: &Session) {
     for pane in 0..session.pane_count() {
         let listed = session.commands().into_iter();
         let listed = listed.filter(|command| session.id_in_pane(command.id, pane).is_some());
-        let there = session.lab(pane).commands().into_iter();
+        let on_timeline = session.lab(pane).commands().into_iter();
         assert_eq!(
-            there.map(|c| (c.at, c.text)).collect::<Vec<_>>(),
+            on_timeline.map(|c| (c.at, c.text)).collect::<Vec<_>>(),
             listed.map(|c| (c.at, c.text)).collect::<Vec<_>>()
         );
     }
 }
 
-fn do_something(session: &mut Session, random: &mut Random, undone: &mut u32) {
+fn random_edit(session: &mut Session, random: &mut Random, undone: &mut u32) {
     // Use few distinct times, so that commands often share one.
     let at = Time::from_millis(random.next() % 30 * 100);
     let texts = [
@@ -655,9 +655,9 @@ fn a_changed_run_has_another_fingerprint() {
     assert_eq!(open(run).fingerprint(), session.fingerprint());
 }
 
-/// Goes on with a search until it ends, a few events at a time.
-fn search(session: &mut Session, sought: SearchGoal) -> SearchResult {
-    let mut search = session.search_for(sought);
+/// Runs a search to its end, a few events at a time.
+fn search(session: &mut Session, goal: SearchGoal) -> SearchResult {
+    let mut search = session.search_for(goal);
     for _ in 0..100_000 {
         match session.search(&mut search, 7) {
             SearchResult::Going => {}
@@ -761,12 +761,12 @@ fn going_to_a_run_restores_its_exact_moment() {
     session.seek(Time::from_millis(300), u64::MAX);
     session.step();
     let run = session.run();
-    let was = state(&session);
+    let before = state(&session);
     session.set("keys", "70").unwrap();
     session.insert(Time::from_millis(400), "crash B").unwrap();
     session.seek(Time::from_secs(5), u64::MAX);
     session.go_to(&run).unwrap();
-    assert_eq!((session.run(), state(&session)), (run, was));
+    assert_eq!((session.run(), state(&session)), (run, before));
     assert!(session.undo());
     assert_eq!(session.commands().len(), 2);
 }

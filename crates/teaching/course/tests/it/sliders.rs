@@ -56,7 +56,7 @@ const PROSE: &str = "An update spreads.\n\n## One. {#first}\n\nIt begins.\n\n\
 
 const EDITS: &str = "format = 9\nlesson = '01-tiny'\nsteps = [{ id = 'first', skip = true }]";
 
-fn small(step: &str, line: &str, article: &str) -> Files {
+fn small_lesson(step: &str, line: &str, article: &str) -> Files {
     let mut files = crate::tiny::files();
     let manifest = MANIFEST.replace(&format!("# {step}"), line);
     files.insert("01-tiny/lesson.toml".into(), manifest);
@@ -65,7 +65,7 @@ fn small(step: &str, line: &str, article: &str) -> Files {
     files
 }
 
-fn described(files: &Files, lesson: &Lesson) -> Vec<String> {
+fn describe_sliders(files: &Files, lesson: &Lesson) -> Vec<String> {
     let sliders = sliders_of(files, lesson).into_iter();
     sliders
         .map(|slider| {
@@ -75,8 +75,8 @@ fn described(files: &Files, lesson: &Lesson) -> Vec<String> {
         .collect()
 }
 
-fn offered(files: &Files) -> Vec<String> {
-    described(files, &compile(files).unwrap().lessons[0])
+fn offered_sliders(files: &Files) -> Vec<String> {
+    describe_sliders(files, &compile(files).unwrap().lessons[0])
 }
 
 #[test]
@@ -109,10 +109,10 @@ fn every_stop_is_accepted_by_its_steps_run_and_keeps_its_commands() {
             let mut session = Session::open(&course, start).unwrap();
             let commands = session.command_count();
             for stop in &slider.stops {
-                let place = format!("{} at {stop}: {slider:?}", lesson.slug);
+                let location = format!("{} at {stop}: {slider:?}", lesson.slug);
                 let adjusted = session.adjust(panes, &[(slider.param.clone(), stop.clone())]);
-                assert_eq!(adjusted.err(), None, "{place}");
-                assert!(session.command_count() >= commands, "{place}");
+                assert_eq!(adjusted.err(), None, "{location}");
+                assert!(session.command_count() >= commands, "{location}");
             }
         }
     }
@@ -133,9 +133,9 @@ fn a_step_offers_its_articles_slider_unless_it_says_otherwise() {
             Some("first/mode/pull/Style: push pull push-pull"),
         ),
     ] {
-        let files = small("first", line, article);
+        let files = small_lesson("first", line, article);
         assert_eq!(lint(&files, None), [], "{line}");
-        assert_eq!(offered(&files), Vec::from_iter(expected), "{line}");
+        assert_eq!(offered_sliders(&files), Vec::from_iter(expected), "{line}");
     }
 }
 
@@ -146,11 +146,14 @@ fn an_articles_slider_is_left_out_if_it_is_slow_or_at_a_question() {
         ("steps.last = { slider = 'nodes', values = [1000] }", 0),
         ("steps.asked = { slider = 'nodes', values = [10] }", 0),
     ] {
-        let files = small("last", "", article);
-        assert_eq!(offered(&files).len(), count, "{article}");
+        let files = small_lesson("last", "", article);
+        assert_eq!(offered_sliders(&files).len(), count, "{article}");
     }
-    let own = "slider = { param = 'nodes', values = [1000] }";
-    assert_eq!(offered(&small("last", own, "")).len(), 1);
+    let step_slider = "slider = { param = 'nodes', values = [1000] }";
+    assert_eq!(
+        offered_sliders(&small_lesson("last", step_slider, "")).len(),
+        1
+    );
 }
 
 #[test]
@@ -188,7 +191,7 @@ fn a_mistake_is_named_with_its_place() {
         ("asked", "{ param = 'fanout' }", "'fanout'", "a question"),
     ] {
         let line = format!("slider = {slider}");
-        let files = small(step, &line, "");
+        let files = small_lesson(step, &line, "");
         let mistakes = lint(&files, None);
         let [mistake] = &mistakes[..] else {
             panic!("{line}: {mistakes:?}")
@@ -196,10 +199,10 @@ fn a_mistake_is_named_with_its_place() {
         let mut lines = files["01-tiny/lesson.toml"].lines();
         let row = lines.position(|text| text == line).unwrap() + 1;
         let column = line.find(culprit).unwrap() + 1;
-        let said = mistake.to_string();
-        let place = format!("01-tiny/lesson.toml:{row}:{column}: ");
-        assert!(said.starts_with(&place), "{line}: {said}");
-        assert!(said.contains(message), "{line}: {said}");
+        let diagnostic = mistake.to_string();
+        let location = format!("01-tiny/lesson.toml:{row}:{column}: ");
+        assert!(diagnostic.starts_with(&location), "{line}: {diagnostic}");
+        assert!(diagnostic.contains(message), "{line}: {diagnostic}");
     }
 }
 
@@ -248,8 +251,8 @@ fn a_program_that_a_site_has_replaced_has_no_slider() {
 fn a_lesson_that_its_course_has_edited_keeps_the_sliders_of_the_steps_that_remain() {
     let line = "slider = { param = 'fanout', values = [2], label = 'Peers' }";
     let article = "steps.first = { slider = 'fanout', values = [3] }";
-    let mut files = small("last", line, article);
-    assert_eq!(offered(&files).len(), 2);
+    let mut files = small_lesson("last", line, article);
+    assert_eq!(offered_sliders(&files).len(), 2);
     files.insert("edits/01-tiny.edits.toml".into(), EDITS.into());
-    assert_eq!(offered(&files), ["last/fanout//Peers: 1 2"]);
+    assert_eq!(offered_sliders(&files), ["last/fanout//Peers: 1 2"]);
 }

@@ -25,7 +25,7 @@ fn the_first_releases_links_decode_to_the_runs_beside_them() {
     let links = pinned("4f50318/links.txt");
     assert_eq!(links.lines().count(), 8);
     for line in links.lines().skip(1) {
-        let (code, wanted) = line.split_once(' ').unwrap();
+        let (code, expected) = line.split_once(' ').unwrap();
         let (version, bytes) = link::decode(code).unwrap();
         let mut found = json!(v0::Run::from_bytes(version, &bytes).unwrap());
         // The pinned JSON leaves out empty fields, and has only parameters for version 1's fork.
@@ -40,7 +40,7 @@ fn the_first_releases_links_decode_to_the_runs_beside_them() {
                 .retain(|_, value| !is_empty(value)),
             None => {}
         }
-        assert_eq!(found, wanted.parse::<Value>().unwrap());
+        assert_eq!(found, expected.parse::<Value>().unwrap());
     }
 }
 
@@ -54,11 +54,11 @@ fn an_old_link_to_an_authors_own_lesson_needs_that_lesson() {
             .to_string()
             .contains("\"09-hash\" is not in this course")
     );
-    let own = course().lesson("13-hash").unwrap().opening.clone();
-    let run = SavedRun::from_link(code, &|_| Some(own.clone()))
+    let opening = course().lesson("13-hash").unwrap().opening.clone();
+    let run = SavedRun::from_link(code, &|_| Some(opening.clone()))
         .unwrap()
         .run;
-    assert_eq!((run.params, run.panes.len()), (own.params, 2));
+    assert_eq!((run.params, run.panes.len()), (opening.params, 2));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Stories: as links, as lessons, and as folders.
+//! Stories (sequences of steps that a user wrote), converted to links, lessons and folders.
 
 use faultline_course::story::{Story, StoryStep};
 use faultline_course::{Address, Course, Lesson, Run, Session, TimedCommand, handout, lint};
@@ -20,7 +20,8 @@ fn base() -> Lesson {
     }
 }
 
-/// A run, the same beyond the lesson's end with a crash, and another run with a question.
+/// A story of three steps: a run, the same run with a crash and beyond the lesson's end, and
+/// another run with a question.
 fn story() -> Story {
     let step = |say: &str, seed, at| StoryStep {
         say: say.into(),
@@ -72,7 +73,7 @@ fn a_link_leads_through_every_moment_to_the_last_answer() {
 }
 
 #[test]
-fn its_folder_has_no_fault_and_is_the_same_story() {
+fn a_storys_folder_passes_the_lint_and_reads_back_the_same() {
     for count in 1..=3 {
         let mut story = story();
         story.steps.truncate(count);
@@ -102,11 +103,11 @@ fn a_damaged_folder_is_refused_with_the_place() {
 
 #[test]
 fn an_invalid_story_says_what_is_allowed() {
-    let refused = |change: fn(&mut Story), words: &str| {
+    let refused = |change: fn(&mut Story), expected: &str| {
         let mut story = story();
         change(&mut story);
         let why = story.lesson(&base()).unwrap_err().to_string();
-        assert!(why.contains(words), "{why}");
+        assert!(why.contains(expected), "{why}");
     };
     refused(|story| story.title.clear(), "title is empty");
     refused(|story| story.steps.clear(), "1 to 8");
@@ -130,7 +131,7 @@ fn an_invalid_story_says_what_is_allowed() {
 }
 
 #[test]
-fn on_paper_its_text_is_text_and_only_the_key_has_the_answer() {
+fn a_handout_escapes_the_storys_text_and_only_the_key_has_the_answer() {
     let lesson = story().lesson(&base()).unwrap();
     let session = Session::open(&Course::default(), lesson.opening.clone()).unwrap();
     let sheet = handout::sheet(&lesson, &session);

@@ -31,7 +31,7 @@ fn system(name: &str) -> &'static SystemInfo {
     find(name).expect("a system")
 }
 
-fn blank(name: &str, vary: (&str, &str)) -> Result<Curves, String> {
+fn empty_curves(name: &str, vary: (&str, &str)) -> Result<Curves, String> {
     let run = Run {
         at: 3_000_000_000,
         ..Run::of_system(name, 1)
@@ -52,7 +52,7 @@ fn files(sweep: &str) -> Files {
     files
 }
 
-fn authored() -> Plan {
+fn authored_plan() -> Plan {
     sweeps_of(&files(SWEEP), &tiny::course().lessons[0])
         .remove(0)
         .plan
@@ -75,7 +75,7 @@ fn lists_and_ranges_give_their_values_in_order() {
         ("timeout", "2s..2s", "2 s"),
         ("route_by_hand", "true,off", "on|off"),
     ] {
-        let curves = blank("service", (param, values)).unwrap();
+        let curves = empty_curves("service", (param, values)).unwrap();
         let labels: Vec<_> = curves.stops().iter().map(|stop| &*stop.label).collect();
         assert_eq!(labels.join("|"), expected, "{param}={values}");
     }
@@ -94,7 +94,7 @@ fn any_values_give_an_ascending_axis_or_an_error_that_names_the_parameter() {
             text = text + *random.pick(&["..", "..", ",", ":", ":x"]) + *random.pick(&numbers);
         }
         let param = *random.pick(&["nodes", "rate", "timeout"]);
-        match blank("service", (param, &text)) {
+        match empty_curves("service", (param, &text)) {
             Ok(curves) => {
                 assert!(
                     curves.stops().is_sorted_by(|a, b| a.x < b.x),
@@ -110,7 +110,10 @@ fn any_values_give_an_ascending_axis_or_an_error_that_names_the_parameter() {
 
 #[test]
 fn a_point_opens_the_run_that_is_closest_to_its_mean() {
-    let plan = blank("service", ("rate", "20,40")).unwrap().plan().clone();
+    let plan = empty_curves("service", ("rate", "20,40"))
+        .unwrap()
+        .plan()
+        .clone();
     let curves = Curves::compute(plan.over_seeds(3, 3), None).unwrap();
     let run = Run::from_link(&curves.run_address(0, 1).unwrap()).unwrap();
     let session = Session::open(&Course::default(), run).unwrap();
@@ -123,7 +126,7 @@ fn a_point_opens_the_run_that_is_closest_to_its_mean() {
 
 #[test]
 fn results_may_come_in_any_order_and_a_failed_run_is_a_gap() {
-    let mut curves = blank("service", ("nodes", "1..3")).unwrap();
+    let mut curves = empty_curves("service", ("nodes", "1..3")).unwrap();
     curves.record(2, Ok(vec![("messages_sent".into(), Number::Int(7))]));
     curves.record(0, Err("no node 2".into()));
     assert_eq!(Vec::from_iter(curves.pending()), [1]);
@@ -148,7 +151,7 @@ fn results_may_come_in_any_order_and_a_failed_run_is_a_gap() {
 
 #[test]
 fn an_authors_labels_and_scale_reach_the_chart_and_stay_text() {
-    let curves = Curves::compute(authored(), None).unwrap();
+    let curves = Curves::compute(authored_plan(), None).unwrap();
     assert_eq!(
         curves.reading(curves.selected()),
         "Keys: more. =<b>: 10. Three: 10."
@@ -169,10 +172,10 @@ fn an_authors_labels_and_scale_reach_the_chart_and_stay_text() {
 
 #[test]
 fn a_link_keeps_the_whole_sweep_and_an_altered_one_never_panics() {
-    let address = authored().address().unwrap();
+    let address = authored_plan().address().unwrap();
     assert_eq!(Address::parse(&address), Ok(Address::lesson("sharding")));
     let code = Address::sweep_in(&address).unwrap();
-    assert_eq!(Plan::from_link(code), Ok(authored()));
+    assert_eq!(Plan::from_link(code), Ok(authored_plan()));
     assert!(Plan::from_link(&code[..code.len() - 3]).is_err());
 
     let mut random = Random::new(49);
@@ -197,7 +200,7 @@ fn a_link_keeps_the_whole_sweep_and_an_altered_one_never_panics() {
 #[test]
 fn lint_reports_mistakes_where_they_are() {
     assert_eq!(lint(&files(SWEEP), None), []);
-    for (old, new, line, words) in [
+    for (old, new, line, expected) in [
         ("'end'", "'ends'", 2, "did you mean \"end\""),
         ("'end'", "'ask'", 2, "the first step"),
         ("until", "untill", 3, "untill"),
@@ -239,10 +242,10 @@ fn lint_reports_mistakes_where_they_are() {
             .iter()
             .map(ToString::to_string)
             .collect();
-        let is_it = |message: &String| {
-            message.starts_with(&format!("{FILE}:{line}:")) && message.contains(words)
+        let is_expected = |message: &String| {
+            message.starts_with(&format!("{FILE}:{line}:")) && message.contains(expected)
         };
-        assert!(found.iter().any(is_it), "{new}: {found:?}");
+        assert!(found.iter().any(is_expected), "{new}: {found:?}");
     }
     let renamed = lint(&files(&SWEEP.replace("Three", "All")), None);
     assert!(
@@ -339,8 +342,8 @@ fn a_retry_storm_is_plotted_against_requests_per_second() {
 
 #[test]
 fn the_form_keeps_an_authors_labels_only_while_they_are_true() {
-    let mut form = Form::of(&tiny::tiny(), authored());
-    assert_eq!(form.plan(), Ok(authored()));
+    let mut form = Form::of(&tiny::tiny(), authored_plan());
+    assert_eq!(form.plan(), Ok(authored_plan()));
     let curves = |form: &Form| Curves::compute(form.plan().unwrap(), None).unwrap();
     form.set(Field::Metric, "keys_moved");
     assert_eq!(curves(&form).chart(None).title(), "Keys moved");
@@ -364,10 +367,10 @@ fn the_charts_of_the_course_are_legible_on_every_screen() {
                 let size = Size::new((screen.widths.0 * 0.62).max(358.0), screen.height - 50.0);
                 let mut list = DisplayList::new();
                 curves.chart(Some(curves.selected())).paint(size, &mut list);
-                let faults = legibility::faults(&list, size);
+                let problems = legibility::faults(&list, size);
                 assert!(
-                    faults.is_empty(),
-                    "{} on {}: {faults:?}",
+                    problems.is_empty(),
+                    "{} on {}: {problems:?}",
                     lesson.slug,
                     screen.name
                 );
@@ -376,7 +379,7 @@ fn the_charts_of_the_course_are_legible_on_every_screen() {
     }
 }
 
-/// The file is never edited: people have shared links like it.
+/// Never edit `sweep_link.txt`: people have shared links like it.
 #[test]
 fn a_link_in_the_first_layout_still_opens() {
     let plan = Plan::from_link(include_str!("../sweep_link.txt").trim()).unwrap();

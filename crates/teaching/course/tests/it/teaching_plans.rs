@@ -30,9 +30,9 @@ fn tables() -> impl Iterator<Item = &'static str> {
 }
 
 /// The errors in a table, read from left to right and from top to bottom.
-fn faults(course: &Course, table: &str) -> Vec<String> {
+fn table_errors(course: &Course, table: &str) -> Vec<String> {
     let roadmap = Selection::new(lessons(), Files::new()).roadmap(course);
-    let mut faults = Vec::new();
+    let mut errors = Vec::new();
     let mut taken = Vec::new();
     let header = table.lines().next().unwrap();
     for row in table.lines().skip(2) {
@@ -45,16 +45,16 @@ fn faults(course: &Course, table: &str) -> Vec<String> {
                     .iter()
                     .find(|lesson| Some(lesson.number) == number)
                 else {
-                    faults.push(format!("{word} is not a lesson"));
+                    errors.push(format!("{word} is not a lesson"));
                     continue;
                 };
                 if !row.contains(&format!("{word} {}", lesson.title)) {
-                    faults.push(format!("{word} is called {}", lesson.title));
+                    errors.push(format!("{word} is called {}", lesson.title));
                 }
                 let extra = (word == DEEPER_NEEDS.0).then_some(DEEPER_NEEDS.1);
                 let required = lesson.requires.iter().map(String::as_str).chain(extra);
                 let missing = required.filter(|slug| !taken.contains(slug));
-                faults.extend(missing.map(|slug| format!("{word} needs {slug}")));
+                errors.extend(missing.map(|slug| format!("{word} needs {slug}")));
                 taken.push(lesson.slug.as_str());
                 needed += if word.ends_with('+') {
                     lesson.minutes as usize
@@ -62,7 +62,7 @@ fn faults(course: &Course, table: &str) -> Vec<String> {
                     roadmap.main_minutes(lesson)
                 };
                 if word.ends_with('+') && roadmap.main_part(&lesson.slug).is_none() {
-                    faults.push(format!("{word} has no deeper part"));
+                    errors.push(format!("{word} has no deeper part"));
                 }
             }
             // A time covers the lessons between it and the time before it.
@@ -72,11 +72,11 @@ fn faults(course: &Course, table: &str) -> Vec<String> {
                 _ => continue,
             };
             if !(needed..=needed * 3 / 2).contains(&cell.parse::<usize>().unwrap()) {
-                faults.push(format!("{row} takes {needed} minutes"));
+                errors.push(format!("{row} takes {needed} minutes"));
             }
         }
     }
-    faults
+    errors
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn every_plan_respects_prerequisites_and_allows_the_right_time() {
     assert_eq!(tables.len(), 6);
     let found: Vec<_> = tables
         .iter()
-        .flat_map(|table| faults(&course, table))
+        .flat_map(|table| table_errors(&course, table))
         .collect();
     assert!(found.is_empty(), "{found:#?}");
 }
@@ -96,11 +96,11 @@ fn a_bad_plan_is_noticed() {
     let table = "| lessons | minutes alone |\n| --- | --- |\n\
         | 02 Vertical and horizontal scaling, (01 RPC and timeouts), 00, 30 Retries, \
         38+ Two generals and FLP, 91+ Table requests are failing | 5 |";
-    let found = faults(&course(), table).join("; ");
-    let wanted = "02 needs 01-nodes; 00 is not a lesson; 30 is called Retries and idempotency; \
+    let found = table_errors(&course(), table).join("; ");
+    let expected = "02 needs 01-nodes; 00 is not a lesson; 30 is called Retries and idempotency; \
         38+ needs 47-paxos; 91+ has no deeper part; ";
     assert!(
-        found.starts_with(wanted) && found.ends_with("minutes"),
+        found.starts_with(expected) && found.ends_with("minutes"),
         "{found}"
     );
 }

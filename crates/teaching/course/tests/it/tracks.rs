@@ -17,15 +17,15 @@ const RELEASED: [(&str, &[u32]); 7] = [
 ];
 
 /// An instructor's course with lesson 60 in a track.
-fn own_course(course_file: &str, track: &str) -> Selection {
-    let own = |(path, text): (String, String)| {
+fn instructors_course(course_file: &str, track: &str) -> Selection {
+    let renumber = |(path, text): (String, String)| {
         (
             path.replace("01-tiny", "60-tiny"),
             text.replace("01-tiny", "60-tiny")
                 .replace("\"workshop\"", &format!("{track:?}")),
         )
     };
-    let mut files: Files = crate::tiny::files().into_iter().map(own).collect();
+    let mut files: Files = crate::tiny::files().into_iter().map(renumber).collect();
     files.insert("course.toml".to_owned(), course_file.to_owned());
     Selection::new(files, lessons())
 }
@@ -41,9 +41,9 @@ fn numbers_in(selection: &Selection, track: &str) -> Vec<u32> {
 #[test]
 fn released_track_ids_select_and_arrange_their_lessons() {
     for (track, numbers) in RELEASED {
-        let included = own_course(&format!("include = [{track:?}]"), track);
+        let included = instructors_course(&format!("include = [{track:?}]"), track);
         assert_eq!(numbers_in(&included, track), [numbers, &[60]].concat());
-        assert_eq!(numbers_in(&own_course("", track), track), [60]);
+        assert_eq!(numbers_in(&instructors_course("", track), track), [60]);
 
         let mut only = Selection::new(Files::new(), lessons());
         only.include("all").unwrap();
@@ -56,7 +56,10 @@ fn released_track_ids_select_and_arrange_their_lessons() {
 fn an_instructors_lesson_stays_beside_those_of_its_track() {
     for track in ["workshop", "handling-load"] {
         assert_eq!(
-            numbers_in(&own_course("include = ['03-balancing']", track), track),
+            numbers_in(
+                &instructors_course("include = ['03-balancing']", track),
+                track
+            ),
             [3, 60]
         );
     }
@@ -81,7 +84,7 @@ fn coding_lessons_are_optional_and_no_other_lesson_requires_them() {
 fn in_an_instructors_course_only_the_instructor_makes_lessons_optional() {
     let file =
         "include = ['31-echo']\noptional = ['60-tiny']\nfeatured = ['06-quorums', '31-echo']";
-    let selection = own_course(file, "first-steps");
+    let selection = instructors_course(file, "first-steps");
     let outline = selection.outline(&selection.compile().unwrap());
     assert_eq!(
         ["31-echo", "60-tiny"].map(|slug| outline.is_optional(slug)),
@@ -92,7 +95,7 @@ fn in_an_instructors_course_only_the_instructor_makes_lessons_optional() {
 
 #[test]
 fn featured_and_optional_lessons_are_checked() {
-    for (line, wanted) in [
+    for (line, expected) in [
         (
             "featured = ['01-tin']\n",
             "course.toml:1:13: \"01-tin\" is not a lesson",
@@ -105,7 +108,7 @@ fn featured_and_optional_lessons_are_checked() {
         let mut files = crate::tiny::files();
         files.get_mut("course.toml").unwrap().insert_str(0, line);
         let found = compile(&files).unwrap_err();
-        assert!(found[0].to_string().starts_with(wanted), "{found:?}");
+        assert!(found[0].to_string().starts_with(expected), "{found:?}");
     }
 }
 
@@ -183,20 +186,20 @@ fn the_two_design_paths_have_every_brief_in_order() {
 #[test]
 fn a_course_offers_only_its_own_paths_and_only_whole_ones() {
     let paths = path("short", &["60-tiny"]) + &path("long", &["01-nodes", "60-tiny"]);
-    let mut own = own_course(
+    let mut selection = instructors_course(
         &format!("include = ['01-nodes', '91-table-errors']\n{paths}"),
         "first-steps",
     );
-    assert_eq!(path_ids(&own), ["short", "long"]);
-    own.keep_only(&["60-tiny".to_owned()]).unwrap();
-    assert_eq!(path_ids(&own), ["short"]);
-    assert!(path_ids(&own_course("include = ['all']", "first-steps")).is_empty());
+    assert_eq!(path_ids(&selection), ["short", "long"]);
+    selection.keep_only(&["60-tiny".to_owned()]).unwrap();
+    assert_eq!(path_ids(&selection), ["short"]);
+    assert!(path_ids(&instructors_course("include = ['all']", "first-steps")).is_empty());
 }
 
 #[test]
 fn paths_are_checked() {
     let valid = path("a", &["60-tiny"]);
-    for (paths, wanted) in [
+    for (paths, expected) in [
         (path("a", &["60-tin"]), "is not a lesson"),
         (path("a", &["60-tiny", "60-tiny"]), "is listed twice"),
         (
@@ -216,7 +219,12 @@ fn paths_are_checked() {
         ),
     ] {
         let file = format!("include = ['01-nodes', '02-scaling']\n{paths}");
-        let found = own_course(&file, "first-steps").compile().unwrap_err();
-        assert!(found[0].to_string().contains(wanted), "{wanted}: {found:?}");
+        let found = instructors_course(&file, "first-steps")
+            .compile()
+            .unwrap_err();
+        assert!(
+            found[0].to_string().contains(expected),
+            "{expected}: {found:?}"
+        );
     }
 }

@@ -29,8 +29,8 @@ fn replayed<'a>(seed: u64, episodes: impl Iterator<Item = &'a Vec<TimedCommand>>
 
 fn is_healthy(lab: &Lab) -> bool {
     let kernel = lab.kernel();
-    let is_well = |node| kernel.is_up(node) && kernel.clock_offset_of(node) == 0;
-    kernel.ids().all(is_well) && lab.network() == raft(1).network()
+    let is_node_healthy = |node| kernel.is_up(node) && kernel.clock_offset_of(node) == 0;
+    kernel.ids().all(is_node_healthy) && lab.network() == raft(1).network()
 }
 
 #[test]

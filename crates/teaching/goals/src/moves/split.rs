@@ -1,4 +1,4 @@
-//! A partition of the nodes, however a command spells it.
+//! A network partition in canonical form, so that commands that spell it differently compare equal.
 
 use faultline_run::TimedCommand;
 use faultline_sim::{Fault, NodeId};
@@ -10,15 +10,15 @@ use faultline_systems::commands::{Names, fault_text};
 pub(super) struct Split(Vec<usize>);
 
 impl Split {
-    fn by(sides: &[Option<usize>]) -> Self {
+    fn from_sides(sides: &[Option<usize>]) -> Self {
         let first = |side| sides.iter().position(|other| other == side);
         Self(sides.iter().filter_map(first).collect())
     }
 
-    /// The network as it is.
+    /// The lab's current partition.
     pub fn of(lab: &Lab) -> Self {
         let side = |node| Some(lab.kernel().network().group(node)? as usize);
-        Self::by(&lab.kernel().ids().map(side).collect::<Vec<_>>())
+        Self::from_sides(&lab.kernel().ids().map(side).collect::<Vec<_>>())
     }
 
     /// The partition that a command would create; none unless it is a partition command.
@@ -28,7 +28,9 @@ impl Split {
             return None;
         };
         let side = |node| groups.iter().position(|group| group.contains(&node));
-        Some(Self::by(&lab.kernel().ids().map(side).collect::<Vec<_>>()))
+        Some(Self::from_sides(
+            &lab.kernel().ids().map(side).collect::<Vec<_>>(),
+        ))
     }
 
     /// This partition with `node` moved to a side of its own; none if it is alone already.
@@ -45,7 +47,7 @@ impl Split {
     fn placing(&self, node: NodeId, side: Option<usize>) -> Self {
         let mut sides: Vec<_> = self.0.iter().copied().map(Some).collect();
         sides[node.index()] = side;
-        Self::by(&sides)
+        Self::from_sides(&sides)
     }
 
     pub fn is_divided(&self) -> bool {
@@ -53,9 +55,9 @@ impl Split {
     }
 
     /// Whether the nodes with these indices are all on one side.
-    pub fn keeps_together(&self, is_meant: impl Fn(usize) -> bool) -> bool {
+    pub fn keeps_together(&self, is_included: impl Fn(usize) -> bool) -> bool {
         let mut sides = (0..self.0.len())
-            .filter(|node| is_meant(*node))
+            .filter(|node| is_included(*node))
             .map(|node| self.0[node]);
         sides
             .next()

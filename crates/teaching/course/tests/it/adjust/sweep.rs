@@ -34,7 +34,7 @@ fn authored_runs() -> Vec<Run> {
     runs
 }
 
-/// A setting that the panes share: half of the time, the cluster's size.
+/// Picks a setting whose value all panes share. Half of the time it is the cluster's size.
 fn pick_setting(session: &Session, random: &mut Random) -> Option<(&'static ParamSpec, Value)> {
     let mut shared: Vec<_> = session.lab(0).values().iter().collect();
     shared.retain(|(spec, value)| {
@@ -48,9 +48,9 @@ fn pick_setting(session: &Session, random: &mut Random) -> Option<(&'static Para
     size.filter(|_| random.below(2) == 0).or(any).copied()
 }
 
-fn pick_value(spec: &ParamSpec, own: Value, random: &mut Random) -> Value {
+fn pick_value(spec: &ParamSpec, original: Value, random: &mut Random) -> Value {
     let factor = [0.25, 0.5, 2.0, 4.0][random.below(4)];
-    match (spec.kind, own) {
+    match (spec.kind, original) {
         (ParamKind::Int { min, max, .. }, _) => Value::Int(max.min(min + random.below(9) as i64)),
         (ParamKind::Choice { options, .. }, _) => {
             Value::Choice(options[random.below(options.len())].0)
@@ -104,8 +104,10 @@ fn check_commands(authored: &Session, session: &Session, notice: &str, case: &st
                     "{case}"
                 );
             }
-            if let Some((was, is)) = strikes_leader(authored.lab(pane)).zip(strikes_leader(&lab)) {
-                assert_eq!(is, was, "{case}");
+            if let Some((before, after)) =
+                strikes_leader(authored.lab(pane)).zip(strikes_leader(&lab))
+            {
+                assert_eq!(after, before, "{case}");
             }
         }
     }
@@ -113,7 +115,7 @@ fn check_commands(authored: &Session, session: &Session, notice: &str, case: &st
 
 fn check(run: &Run, random: &mut Random) {
     let authored = open_lazily(run.clone());
-    let Some((spec, own)) = pick_setting(&authored, random) else {
+    let Some((spec, original)) = pick_setting(&authored, random) else {
         return;
     };
     let set = |session: &mut Session, value: Value| {
@@ -127,11 +129,11 @@ fn check(run: &Run, random: &mut Random) {
         bare.set(spec.name, &value.to_string()).is_ok()
     };
     let [detour, value] = [(); 2].map(|()| {
-        Some(pick_value(spec, own, random))
+        Some(pick_value(spec, original, random))
             .filter(is_allowed)
-            .unwrap_or(own)
+            .unwrap_or(original)
     });
-    let seed = run.seed + random.below(3) as u64 + u64::from(value == own);
+    let seed = run.seed + random.below(3) as u64 + u64::from(value == original);
     let case = format!(
         "{} {}, {} = {detour}, then {value}, seed {seed}",
         run.name(),
@@ -141,7 +143,7 @@ fn check(run: &Run, random: &mut Random) {
 
     let mut direct = authored.duplicate();
     let mut adjusted = direct.adjust_seed(seed);
-    if value != own {
+    if value != original {
         adjusted = set(&mut direct, value);
     }
     check_commands(
@@ -161,7 +163,7 @@ fn check(run: &Run, random: &mut Random) {
     session.adjust_seed(seed).expect(&case);
     assert_eq!(session.run().commands, direct.run().commands, "{case}");
 
-    set(&mut session, own).expect(&case);
+    set(&mut session, original).expect(&case);
     session.adjust_seed(run.seed).expect(&case);
     assert_eq!(session.run().commands, authored.run().commands, "{case}");
     assert!(

@@ -1,4 +1,4 @@
-//! A reader of CSV after RFC 4180's grammar, which takes nothing else.
+//! A strict CSV reader, which accepts only RFC 4180's grammar.
 
 /// The rows of a file; all have as many cells as the first.
 pub fn read(text: &str) -> Result<Vec<Vec<String>>, String> {

@@ -8,7 +8,7 @@ use faultline_sim::{Span, Time};
 use faultline_systems::registry;
 use serde_json::Value;
 
-use super::{exported, open, trace, troubled};
+use super::{exported, open, session_with_faults, trace};
 
 /// An event as ShiViz knows it.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,20 +28,20 @@ fn is_space(c: char) -> bool {
 }
 
 /// The characters that `.` does not match in JavaScript.
-const ENDS: [char; 4] = ['\n', '\r', '\u{2028}', '\u{2029}'];
+const LINE_TERMINATORS: [char; 4] = ['\n', '\r', '\u{2028}', '\u{2029}'];
 
 /// The groups of a match that starts here, and what follows it.
 fn match_here(text: &str) -> Option<([&str; 3], &str)> {
     let host = &text[..text.find(is_space).unwrap_or(text.len())];
     let after = text[host.len()..].strip_prefix(' ')?;
-    let line = &after[..after.find(ENDS).unwrap_or(after.len())];
+    let line = &after[..after.find(LINE_TERMINATORS).unwrap_or(after.len())];
     // The match is greedy, so the clock extends to the last brace before the newline.
     let clock = line.starts_with('{').then_some(line)?;
     let event = after[clock.len()..].strip_prefix('\n')?;
     if !clock.ends_with('}') {
         return None;
     }
-    let text = &event[..event.find(ENDS).unwrap_or(event.len())];
+    let text = &event[..event.find(LINE_TERMINATORS).unwrap_or(event.len())];
     Some(([host, clock, text], &event[text.len()..]))
 }
 
@@ -76,9 +76,9 @@ pub fn read(log: &str) -> Result<Vec<Event>, String> {
 pub fn check(events: &[Event]) -> Result<(), String> {
     let mut times: BTreeMap<&str, Vec<i64>> = BTreeMap::new();
     for event in events {
-        let own = event.clock.get(&event.host);
-        let own = own.ok_or_else(|| format!("{event:?} lacks its own host"))?;
-        times.entry(&event.host).or_default().push(*own);
+        let own_time = event.clock.get(&event.host);
+        let own_time = own_time.ok_or_else(|| format!("{event:?} lacks its own host"))?;
+        times.entry(&event.host).or_default().push(*own_time);
     }
     for (host, times) in &mut times {
         times.sort_unstable();
@@ -106,7 +106,7 @@ pub fn compare(events: &[Event], trace: &[Value]) -> Result<(), String> {
     }
     let words = events.len().div_ceil(64);
     let bit = |index: usize| (index / 64, 1_u64 << (index % 64));
-    let mut of_host: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
+    let mut events_by_host: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
     let mut latest: BTreeMap<&str, usize> = BTreeMap::new();
     // For each event, the set of those that happened before it, and itself.
     let mut past: Vec<Vec<u64>> = Vec::new();
@@ -123,15 +123,17 @@ pub fn compare(events: &[Event], trace: &[Value]) -> Result<(), String> {
             before
                 .iter_mut()
                 .zip(&past[other])
-                .for_each(|(mine, its)| *mine |= its);
+                .for_each(|(own_word, other_word)| *own_word |= other_word);
         }
         let (word, mask) = bit(index);
         before[word] |= mask;
-        of_host.entry(&event.host).or_insert_with(|| vec![0; words])[word] |= mask;
+        events_by_host
+            .entry(&event.host)
+            .or_insert_with(|| vec![0; words])[word] |= mask;
         latest.insert(&event.host, index);
         let mut clock = BTreeMap::new();
-        for (host, theirs) in &of_host {
-            let both = theirs
+        for (host, host_events) in &events_by_host {
+            let both = host_events
                 .iter()
                 .zip(&before)
                 .map(|(a, b)| (a & b).count_ones());
@@ -150,7 +152,7 @@ pub fn compare(events: &[Event], trace: &[Value]) -> Result<(), String> {
 
 #[test]
 fn shiviz_reads_the_log_of_every_system_and_its_clocks_are_right() {
-    let mut sessions = vec![troubled()];
+    let mut sessions = vec![session_with_faults()];
     for info in registry() {
         let mut session = open(info.name, &[], 0);
         let node = session.lab(0).node_names()[0].to_string();
@@ -171,7 +173,7 @@ fn shiviz_reads_the_log_of_every_system_and_its_clocks_are_right() {
         let events = read(&log).expect("ShiViz reads it");
         check(&events).expect("ShiViz draws it");
         let name = session.system().name;
-        compare(&events, &trace(&session)).unwrap_or_else(|fault| panic!("{name}: {fault}"));
+        compare(&events, &trace(&session)).unwrap_or_else(|error| panic!("{name}: {error}"));
         let last = events.last().expect("an event");
         assert!(last.clock.len() > 1, "{name}: nobody hears of anybody");
     }
@@ -180,7 +182,7 @@ fn shiviz_reads_the_log_of_every_system_and_its_clocks_are_right() {
 /// The test's own readers must detect errors.
 #[test]
 fn a_log_with_a_wrong_clock_is_caught() {
-    let session = troubled();
+    let session = session_with_faults();
     let log = exported(&session, Format::ShiViz);
     let lines = trace(&session);
     let events = read(&log).unwrap();

@@ -1,4 +1,4 @@
-//! Deterministic inputs for tests.
+//! A seeded random number generator, and random runs built with it, for fuzz tests.
 
 use faultline_course::{MAX_TIME_NS, Pane, Panes, Run, TimedCommand};
 
@@ -27,9 +27,9 @@ impl Random {
         &from[self.below(from.len())]
     }
 
-    /// Up to `most` characters out of `alphabet`.
-    pub fn text(&mut self, alphabet: &[char], most: usize) -> String {
-        (0..self.below(most + 1))
+    /// Up to `max_length` characters out of `alphabet`.
+    pub fn text(&mut self, alphabet: &[char], max_length: usize) -> String {
+        (0..self.below(max_length + 1))
             .map(|_| *self.pick(alphabet))
             .collect()
     }

@@ -1,4 +1,5 @@
-//! A drill strikes at the worst moment.
+//! Drills: the planned runs in a test of a design, each of which injects a fault at the worst
+//! moment for that design.
 
 use faultline_briefs::search::{Findings, Limits};
 use faultline_design::Design;
@@ -61,9 +62,10 @@ fn a_zone_is_lost_when_an_autoscaler_has_the_fewest_instances() {
     for settings in [
         "",
         "U.traffic=steady",
-        // It shrinks long after the usual end of a run.
+        // The fleet shrinks long after the usual end of a run.
         "Shop.cooldown=45s",
-        // It starts small, and the replacement has arrived by the time that the surge is over.
+        // The fleet starts small, and the replacement has arrived by the time that the surge is
+        // over.
         "Shop.instances=1 U.surge=1.2 U.surge_at=100s U.rate=20",
         // A replacement starts at once, but only after the cool-down.
         "U.traffic=steady Shop.startup=0s Shop.cooldown=20s",

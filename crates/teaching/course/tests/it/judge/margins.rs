@@ -1,4 +1,4 @@
-//! Designs at the very edge of a promise.
+//! Designs that only just meet or miss a promise (a requirement of a brief).
 
 use faultline_briefs::{Brief, Report};
 use faultline_course::author::{compile, goals_of};

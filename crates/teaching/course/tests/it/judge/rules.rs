@@ -1,4 +1,5 @@
-//! The rules on a design's shape, and the physics of what is added to it.
+//! A brief's rules on the shape of a design, and the fixed settings, such as latencies, that added
+//! parts get.
 
 use faultline_design::{Connection, Design, Item, Kind, Part};
 

@@ -58,7 +58,7 @@ fn search(name: &str, settings: &str) -> Findings {
 fn each_design_gets_the_verdict_that_its_planned_runs_have_earned() {
     for [name, settings, verdict, expected] in crate::table::rows(include_str!("searches.txt")) {
         let findings = search(name, settings);
-        let words = match &findings.explored.found {
+        let summary = match &findings.explored.found {
             Some(found) => format!("{found:?}"),
             None => format!(
                 "{} {} {}",
@@ -70,9 +70,9 @@ fn each_design_gets_the_verdict_that_its_planned_runs_have_earned() {
         assert_eq!(
             format!("{:?}", findings.conclusion()),
             verdict,
-            "{settings}: {words}"
+            "{settings}: {summary}"
         );
-        assert_says(&words, expected);
+        assert_says(&summary, expected);
     }
 }
 

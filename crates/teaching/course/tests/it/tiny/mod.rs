@@ -1,4 +1,4 @@
-//! A small lesson with one of everything, and no fault.
+//! A small, valid lesson that uses each feature of the format once, for tests.
 
 #![allow(dead_code, reason = "no test uses all of it")]
 
@@ -19,7 +19,7 @@ pub fn course() -> Course {
     compile(&files()).expect("no faults")
 }
 
-/// A session of it, which has two panes.
+/// A session of the tiny lesson, which has two panes.
 pub fn tiny() -> Session {
     open(course().lessons[0].opening.clone())
 }

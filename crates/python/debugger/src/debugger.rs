@@ -1,4 +1,5 @@
-//! The selection, and how each action changes it.
+//! The debugger's state (the selected call, the filter and the cursor), and how each action changes
+//! it.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,7 @@ pub struct Debugger {
     /// How far the learner has stepped through the selected call's lines.
     pub(crate) pass: Option<usize>,
     /// The source line to focus on, set by a link, the line filter or a failed test's evidence.
-    pub(crate) pointed: Option<Line>,
+    pub(crate) highlighted_line: Option<Line>,
     /// Whether the last action selected a call, so that the page's cursor should follow.
     pub(crate) has_moved: bool,
     /// The message that is selected on the stage.
@@ -41,7 +42,8 @@ pub struct Debugger {
 }
 
 impl Debugger {
-    /// Traces a subject. The learner's choices in an `earlier` run are kept where they still apply.
+    /// Traces `subject`, and opens the debugger at `cursor`. The filter and the expanded values of
+    /// an `earlier` debugger are kept where they still apply.
     pub fn open(python: &Python, subject: Subject, cursor: Moment, earlier: Option<Self>) -> Self {
         // Taking `earlier` apart also frees its trace before the next one is made.
         let (mut filter, expanded, compared, earlier_call) = earlier
@@ -62,7 +64,7 @@ impl Debugger {
             elapsed: 0,
             selected: None,
             pass: None,
-            pointed: None,
+            highlighted_line: None,
             has_moved: false,
             message: None,
             inspected: None,
@@ -70,12 +72,12 @@ impl Debugger {
             compared,
             suspect: None,
         };
-        debugger.follow(cursor);
+        debugger.follow_cursor(cursor);
         if let Some(fatal) = debugger.history.fatal_call() {
             debugger.select(fatal);
         } else if debugger.history.is_timeless {
             let same = earlier_call.filter(|index| debugger.matches.contains(index));
-            debugger.select_some(same.or(debugger.matches.first().copied()));
+            debugger.select_if_some(same.or(debugger.matches.first().copied()));
         }
         debugger
     }
@@ -85,17 +87,17 @@ impl Debugger {
     pub fn update(&mut self, python: &Python, action: Action) -> View {
         self.has_moved = false;
         match action {
-            Action::Cursor(moment) => self.follow(moment),
-            Action::Begin => self.select_some(self.selected.or_else(|| self.nearest())),
-            Action::Call(step) => self.select_some(self.neighbour(step)),
+            Action::Cursor(moment) => self.follow_cursor(moment),
+            Action::Begin => self.select_if_some(self.selected.or_else(|| self.nearest_match())),
+            Action::Call(step) => self.select_if_some(self.neighbour(step)),
             Action::Number(number) => {
-                self.select_some(self.matches.iter().take(number.max(1)).next_back().copied());
+                self.select_if_some(self.matches.iter().take(number.max(1)).next_back().copied());
             }
             Action::Line(step) => self.step_line(step),
             Action::Pass(pass) => self.pass = pass.filter(|pass| *pass < self.pass_count()),
             Action::Select { call, line } => {
-                self.select_some(self.history.indices().contains(&call).then_some(call));
-                self.pointed = line;
+                self.select_if_some(self.history.indices().contains(&call).then_some(call));
+                self.highlighted_line = line;
             }
             Action::OnlyNode(node) => self.only_node(node),
             Action::OnlyHandler(handler) => {
@@ -146,7 +148,7 @@ impl Debugger {
             .map_or(0, |index| passes::of(self.history.call(index), None).len())
     }
 
-    fn follow(&mut self, cursor: Moment) {
+    fn follow_cursor(&mut self, cursor: Moment) {
         // Several calls can share a moment, and the cursor cannot say which is meant.
         let is_on_selected = self.selected.is_some_and(|index| {
             let moment = self.history.moments[index];
@@ -157,24 +159,24 @@ impl Debugger {
         self.cursor = cursor;
         if !is_on_selected && !self.history.is_timeless {
             self.elapsed = self.history.count_until(cursor);
-            let latest = self.latest();
+            let latest = self.latest_match();
             if latest != self.selected {
                 self.selected = latest;
                 self.pass = None;
-                self.pointed = None;
+                self.highlighted_line = None;
                 self.suspect = None;
             }
         }
     }
 
     /// The last matching call that has run by the cursor.
-    fn latest(&self) -> Option<usize> {
+    fn latest_match(&self) -> Option<usize> {
         let mut matches = self.matches.iter().copied();
         matches.rfind(|index| *index < self.elapsed)
     }
 
-    fn nearest(&self) -> Option<usize> {
-        self.latest().or(self.matches.first().copied())
+    fn nearest_match(&self) -> Option<usize> {
+        self.latest_match().or(self.matches.first().copied())
     }
 
     fn select(&mut self, index: usize) {
@@ -183,7 +185,7 @@ impl Debugger {
         self.selected = Some(index);
         self.elapsed = index + 1;
         self.pass = None;
-        self.pointed = self.filter.line;
+        self.highlighted_line = self.filter.line;
         self.inspected = None;
         self.message = None;
         self.suspect = None;
@@ -191,7 +193,7 @@ impl Debugger {
         self.has_moved = true;
     }
 
-    fn select_some(&mut self, index: Option<usize>) {
+    fn select_if_some(&mut self, index: Option<usize>) {
         if let Some(index) = index {
             self.select(index);
         }
@@ -201,8 +203,8 @@ impl Debugger {
         self.matches = self.filter.apply(&self.history);
         self.selected = None;
         self.pass = None;
-        self.pointed = None;
-        self.select_some(self.nearest());
+        self.highlighted_line = None;
+        self.select_if_some(self.nearest_match());
     }
 
     fn only_node(&mut self, node: Option<String>) {
@@ -248,7 +250,7 @@ impl Debugger {
         self.matches = self.filter.apply(history);
         let moment = Moment { at, entry: None };
         self.elapsed = history.count_until(moment);
-        let of_message = message.and_then(|name| {
+        let message_call = message.and_then(|name| {
             let id = history.message(name)?;
             let calls = [history.handler(id), history.sender(id).map(|from| from.0)];
             let mut calls = calls.into_iter().flatten();
@@ -258,7 +260,7 @@ impl Debugger {
                     && node.is_none_or(|node| node == history.node(*index))
             })
         });
-        let of_key = key.and_then(|key| {
+        let key_call = key.and_then(|key| {
             let argument = format!("{key:?}");
             let mut calls = history.trace.calls.iter();
             calls.position(|call| {
@@ -275,14 +277,14 @@ impl Debugger {
         let resumed = history.indices().find(|index| {
             history.call(*index).origin == Origin::Driver && history.moments[*index].at == at
         });
-        let named = of_message.or(of_key).or(first.copied()).or(resumed);
-        let call = fatal.or(named).or(self.latest());
+        let evidence_call = message_call.or(key_call).or(first.copied()).or(resumed);
+        let call = fatal.or(evidence_call).or(self.latest_match());
         let elapsed = self.elapsed;
         self.selected = None;
-        self.select_some(call);
+        self.select_if_some(call);
         // If no call is tied to the failure, move the cursor to the failure's own time, which may
         // be much later than the latest call.
-        if call.is_none() || self.cursor.at < at && fatal.or(named).is_none() {
+        if call.is_none() || self.cursor.at < at && fatal.or(evidence_call).is_none() {
             self.cursor = moment;
             self.elapsed = elapsed;
             self.has_moved = true;
@@ -306,7 +308,7 @@ impl Debugger {
             });
         if let Some(change) = change {
             self.select(change.call);
-            self.pointed = change.place.map(Line::from);
+            self.highlighted_line = change.place.map(Line::from);
         }
         let (name, _) = self.variable_named(self.selected?, word)?;
         Some(name.to_owned())

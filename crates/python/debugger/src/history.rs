@@ -12,7 +12,7 @@ use faultline_script::trace::{
 use faultline_sim::{Entry, Kind, MessageId};
 
 use crate::Moment;
-use crate::replay::{Occasion, Replay};
+use crate::replay::{Replay, TurnContext};
 
 /// The run or hash function that is being debugged.
 #[derive(Clone, Debug)]
@@ -70,20 +70,20 @@ impl History {
             ..Self::default()
         };
         for index in history.indices() {
-            history.locate(index);
+            history.index_call(index);
         }
         history
     }
 
-    fn locate(&mut self, index: usize) {
+    fn index_call(&mut self, index: usize) {
         let call = self.call(index);
-        let occasion = turn_of(call).and_then(|turn| self.replay.turns.get(&turn));
+        let turn_context = turn_of(call).and_then(|turn| self.replay.turns.get(&turn));
         let instant = Moment {
             at: call.at.as_nanos(),
             entry: None,
         };
         self.moments
-            .push(occasion.map_or(instant, |occasion| occasion.moment));
+            .push(turn_context.map_or(instant, |turn_context| turn_context.moment));
         if let Some(suspended) = self.call(index).resumes {
             self.continuations.entry(suspended).or_default().push(index);
         }
@@ -137,7 +137,7 @@ impl History {
         names.map(|name| &**name).collect()
     }
 
-    pub fn occasion(&self, index: usize) -> Option<&Occasion> {
+    pub fn turn_context(&self, index: usize) -> Option<&TurnContext> {
         match self.call(index).origin {
             Origin::Turn(turn) => self.replay.turns.get(&turn),
             _ => None,
@@ -145,7 +145,7 @@ impl History {
     }
 
     pub fn trigger(&self, index: usize) -> Option<&Entry> {
-        self.occasion(index)?.trigger.as_ref()
+        self.turn_context(index)?.trigger.as_ref()
     }
 
     /// The message that a call handled.
@@ -158,7 +158,7 @@ impl History {
 
     /// The messages that a call sent, each with the index of its effect.
     pub fn sent(&self, index: usize) -> Vec<(usize, &Entry)> {
-        let entries = self.occasion(index).map_or(&[][..], |turn| &turn.sent);
+        let entries = self.turn_context(index).map_or(&[][..], |turn| &turn.sent);
         let effects = self.call(index).effects.iter().enumerate();
         let sends: Vec<_> = effects
             .filter_map(|(position, effect)| match &effect.kind {

@@ -22,7 +22,7 @@ pub fn of(call: &Call, last: Option<usize>) -> Vec<Pass<'_>> {
                 .last_mut()
                 .filter(|pass| pass.place == event.place && pass.has_just_entered()),
             EventKind::Enter { .. } | EventKind::Resume { .. } | EventKind::Omitted(_) => None,
-            _ => passes.iter_mut().rfind(|pass| pass.goes_on_with(event)),
+            _ => passes.iter_mut().rfind(|pass| pass.continues_with(event)),
         };
         if let Some(pass) = open {
             pass.events.push(&event.kind);
@@ -49,7 +49,7 @@ impl Pass<'_> {
     /// Whether `event` belongs to this pass. A pass continues after the functions that its line
     /// calls, even if they ran the same line. Its comprehensions have a greater depth, but no
     /// passes of their own.
-    fn goes_on_with(&self, event: &Event) -> bool {
+    fn continues_with(&self, event: &Event) -> bool {
         let has_returned = matches!(self.events.last(), Some(EventKind::Return(_)));
         self.place == event.place && self.depth <= event.depth && !has_returned
     }

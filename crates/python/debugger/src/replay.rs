@@ -18,17 +18,17 @@ use crate::Moment;
 pub struct Replay {
     lab: Option<RefCell<Lab>>,
     pub names: Vec<Label>,
-    pub turns: BTreeMap<Turn, Occasion>,
-    /// The fate of each message that is no longer in flight at the end.
-    pub fates: BTreeMap<MessageId, Fate>,
+    pub turns: BTreeMap<Turn, TurnContext>,
+    /// Whether each message was delivered or dropped. Those still in flight at the end are absent.
+    pub deliveries: BTreeMap<MessageId, Delivery>,
     /// The index of each node that restarted, and when it did.
     pub restarts: Vec<(u32, Moment)>,
     /// The message that each duplicate is a copy of.
     originals: BTreeMap<MessageId, MessageId>,
 }
 
-/// A turn's place in the run.
-pub struct Occasion {
+/// When a turn took place, what triggered it, and the messages that it sent.
+pub struct TurnContext {
     pub moment: Moment,
     /// The delivery, timer, command or start that the node was handling.
     pub trigger: Option<Entry>,
@@ -39,7 +39,7 @@ pub struct Occasion {
 }
 
 #[derive(Clone, Copy)]
-pub enum Fate {
+pub enum Delivery {
     Delivered(Time),
     Dropped(DropReason),
 }
@@ -52,9 +52,9 @@ impl Replay {
         systems: &[&'static SystemInfo],
         tape: Tape,
     ) -> Self {
-        let program = Rc::new(Listener {
+        let program = Rc::new(RecordingPlayer {
             player: TapePlayer::new(Rc::new(tape)),
-            asked: RefCell::new(Some(Vec::new())),
+            requested_turns: RefCell::new(Some(Vec::new())),
         });
         let mut replay = Self::default();
         let Ok(mut lab) = request.start(systems, pane, Some(program.clone())) else {
@@ -64,28 +64,28 @@ impl Replay {
         program.drive(&mut lab, until);
         let mut first_entry = 1;
         loop {
-            let asked = program.asked.replace(Some(Vec::new()));
-            replay.note_step(&lab, first_entry, &asked.unwrap_or_default());
+            let requested_turns = program.requested_turns.replace(Some(Vec::new()));
+            replay.record_step(&lab, first_entry, &requested_turns.unwrap_or_default());
             first_entry = lab.last_entry() + 1;
             if program.ended() || lab.next_time().is_none_or(|next| next > until) || !lab.step() {
                 break;
             }
         }
-        program.asked.take();
+        program.requested_turns.take();
         replay.names = lab.node_names();
         replay.lab = Some(RefCell::new(lab));
         replay
     }
 
-    fn note_step(&mut self, lab: &Lab, first_entry: u64, asked: &[(Turn, &str)]) {
+    fn record_step(&mut self, lab: &Lab, first_entry: u64, requested_turns: &[(Turn, &str)]) {
         let entries: Vec<_> = lab.entries(first_entry, usize::MAX).collect();
         for entry in &entries {
             match entry.kind {
                 Kind::Delivered { id, .. } => {
-                    self.fates.insert(id, Fate::Delivered(entry.time));
+                    self.deliveries.insert(id, Delivery::Delivered(entry.time));
                 }
                 Kind::Dropped { id, why, .. } => {
-                    self.fates.insert(id, Fate::Dropped(why));
+                    self.deliveries.insert(id, Delivery::Dropped(why));
                 }
                 Kind::Duplicated { id, original, .. } => {
                     self.originals.insert(id, self.original(original));
@@ -103,9 +103,9 @@ impl Replay {
                 _ => {}
             }
         }
-        for (index, (turn, function)) in asked.iter().enumerate() {
+        for (index, (turn, function)) in requested_turns.iter().enumerate() {
             // A node that resumes after a pause can have several turns in one step.
-            let earlier = asked[..index]
+            let earlier = requested_turns[..index]
                 .iter()
                 .filter(|(other, _)| other.node == turn.node);
             let triggers = entries.iter().filter(|entry| is_trigger(entry, *turn));
@@ -114,7 +114,7 @@ impl Replay {
                 matches!(entry.kind, Kind::Sent { .. })
                     && trigger.is_some_and(|trigger| entry.cause == Some(trigger.id))
             });
-            self.turns.entry(*turn).or_insert_with(|| Occasion {
+            self.turns.entry(*turn).or_insert_with(|| TurnContext {
                 moment: Moment {
                     at: lab.now().as_nanos(),
                     // No entry at time zero, because the page's cursor cannot stop between that
@@ -164,13 +164,13 @@ fn is_trigger(entry: &Entry, turn: Turn) -> bool {
 }
 
 /// Plays a tape, and records which turns are requested.
-struct Listener {
+struct RecordingPlayer {
     player: TapePlayer,
     /// The requested turns, each with its function; `None` once the first replay is over.
-    asked: RefCell<Option<Vec<(Turn, &'static str)>>>,
+    requested_turns: RefCell<Option<Vec<(Turn, &'static str)>>>,
 }
 
-impl Program for Listener {
+impl Program for RecordingPlayer {
     fn defines(&self, function: &str) -> bool {
         self.player.defines(function)
     }
@@ -190,8 +190,8 @@ impl Program for Listener {
         turn: Turn,
         arguments: &dyn Fn() -> Vec<Datum>,
     ) -> Option<Datum> {
-        if let Some(asked) = &mut *self.asked.borrow_mut() {
-            asked.push((turn, function));
+        if let Some(requested_turns) = &mut *self.requested_turns.borrow_mut() {
+            requested_turns.push((turn, function));
         }
         self.player.ask(function, turn, arguments)
     }

@@ -1,4 +1,4 @@
-//! Writing and comparing the copies of Python values in a trace.
+//! Formatting and comparing the snapshots of Python values that a trace holds.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -6,11 +6,11 @@ use std::rc::Rc;
 use faultline_runtime::text::shortened;
 use faultline_script::trace::{Shape, Text, Value};
 
-/// The length of each value in a description of a change.
+/// The maximum length of each value in a description of a change.
 const CHANGE_CHARS: usize = 80;
 
 /// A value's Python representation, truncated with `…` after about `chars` characters.
-pub fn written(value: &Value, chars: usize) -> String {
+pub fn repr(value: &Value, chars: usize) -> String {
     let mut text = String::new();
     write(value, chars, &mut text);
     text
@@ -61,7 +61,7 @@ pub fn parts(value: &Value) -> impl Iterator<Item = (String, &Value)> {
         let name = match value.shape {
             Shape::Dict => format!("[{key}]"),
             Shape::Object => format!(".{key}"),
-            Shape::Set => written(item, usize::MAX),
+            Shape::Set => repr(item, usize::MAX),
             _ => format!("[{index}]"),
         };
         (name, &**item)
@@ -72,8 +72,8 @@ pub fn parts(value: &Value) -> impl Iterator<Item = (String, &Value)> {
 pub fn at<'a>(variables: &'a [(Text, Rc<Value>)], path: &[String]) -> Option<&'a Value> {
     let (variable, rest) = path.split_first()?;
     let (_, root) = variables.iter().find(|(name, _)| **name == **variable)?;
-    rest.iter().try_fold(&**root, |value, wanted| {
-        parts(value).find_map(|(name, part)| (name == *wanted).then_some(part))
+    rest.iter().try_fold(&**root, |value, segment| {
+        parts(value).find_map(|(name, part)| (name == *segment).then_some(part))
     })
 }
 
@@ -100,7 +100,7 @@ pub fn describe_changes(
     new: Option<&Value>,
     out: &mut Vec<String>,
 ) {
-    let brief = |value| written(value, CHANGE_CHARS);
+    let brief = |value| repr(value, CHANGE_CHARS);
     let (old, new) = match (old, new) {
         (Some(old), Some(new)) if !are_equal(old, new) => (old, new),
         (None, Some(new)) => return out.push(format!("{name} = {}", brief(new))),

@@ -20,7 +20,7 @@ pub use call::{CallView, MessageView};
 pub use comparison::{ComparedRow, Comparison};
 pub use hash::HashRow;
 pub use lines::{LineView, Note, NoteKind, PassView};
-pub use list::{Listed, Page};
+pub use list::{ListItem, Page};
 pub use state::{Group, Row, StateView};
 
 /// Everything that the debugger shows.

@@ -1,8 +1,8 @@
 //! Writes contact sheets of a lesson's stages, and prints the text on them that is illegible.
 //!
-//! `cargo run -p faultline-integration --example stages -- target/stages 09-bully [dark]` writes, for
+//! `cargo run -p faultline-integration --example stages_sheet -- target/stages_sheet 09-bully [dark]` writes, for
 //! each step, `09-bully-<step>.svg` with the stage on a laptop, a phone and a projector, and
-//! `09-bully-<step>-motion.svg` with the mechanism at earlier moments.
+//! `09-bully-<step>-motion_sheet.svg` with the mechanism at earlier moments.
 //! `09-bully-sheet-<n>.svg` has four steps, each with its text and the picture that it shows.
 
 use std::error::Error;
@@ -47,33 +47,34 @@ fn main() -> Result<(), Box<dyn Error>> {
     let files = lesson_files(slug)?;
     let mut watch = |scene: &Scene| {
         let session = scene.session;
-        steps.push(as_shown(scene, theme));
+        steps.push(step_tiles(scene, theme));
         if let Some(lesson) = session.lesson().filter(|_| session.step_index() == 0) {
             for goal in goals_of(&files, lesson) {
-                for fault in screens::goal_faults(&Course::of(lesson.clone()), &goal, Some(&engine))
+                for problem in
+                    screens::goal_faults(&Course::of(lesson.clone()), &goal, Some(&engine))
                 {
-                    println!("{slug}, goal {}: {fault}", goal.id);
+                    println!("{slug}, goal {}: {problem}", goal.id);
                 }
             }
         }
         let name = format!("{slug}-{}", session.step_index() + 1);
-        for fault in screens::faults(session) {
-            println!("{name}: {fault}");
+        for problem in screens::faults(session) {
+            println!("{name}: {problem}");
         }
-        sheets.push((format!("{name}.svg"), stages(session, theme)));
-        sheets.push((format!("{name}-motion.svg"), motion(session, theme)));
+        sheets.push((format!("{name}.svg"), stages_sheet(session, theme)));
+        sheets.push((format!("{name}-motion.svg"), motion_sheet(session, theme)));
     };
-    let faults = lint_scenes(&files, Some(&engine), &mut watch);
-    for fault in faults
+    let diagnostics = lint_scenes(&files, Some(&engine), &mut watch);
+    for problem in diagnostics
         .iter()
-        .filter(|fault| fault.file.starts_with(slug) || !fault.file.contains('/'))
+        .filter(|problem| problem.file.starts_with(slug) || !problem.file.contains('/'))
     {
-        println!("{fault}");
+        println!("{problem}");
     }
-    for (index, some) in steps.chunks(STEPS_PER_SHEET).enumerate() {
+    for (index, chunk) in steps.chunks(STEPS_PER_SHEET).enumerate() {
         sheets.push((
             format!("{slug}-sheet-{}.svg", index + 1),
-            sheet(&some.concat()),
+            sheet(&chunk.concat()),
         ));
     }
     fs::create_dir_all(output)?;
@@ -113,7 +114,7 @@ fn lesson_files(slug: &str) -> Result<Files, Box<dyn Error>> {
 }
 
 /// A step's text, then its picture on a laptop and on a phone.
-fn as_shown(scene: &Scene, theme: &Theme) -> Vec<(Size, String)> {
+fn step_tiles(scene: &Scene, theme: &Theme) -> Vec<(Size, String)> {
     let mut tiles = Vec::from_iter(caption(scene.session));
     for screen in scene.screens() {
         let (size, canvases) = scene.paint(&screen);
@@ -167,31 +168,31 @@ fn tile(canvases: &[Canvas], theme: &Theme) -> String {
         let picture = svg::write(&canvas.list, canvas.size, theme, Description::default());
         let (x, y) = (canvas.rect.x, canvas.rect.y);
         let scale = canvas.rect.width / canvas.size.width;
-        let place = format!("translate({x} {y}) scale({scale})");
-        let _ = write!(tile, "<g transform='{place}'>{picture}</g>");
+        let transform = format!("translate({x} {y}) scale({scale})");
+        let _ = write!(tile, "<g transform='{transform}'>{picture}</g>");
     }
     tile
 }
 
-fn stages(session: &Session, theme: &Theme) -> String {
+fn stages_sheet(session: &Session, theme: &Theme) -> String {
     let views = screens::views(session);
     let mut tiles = Vec::new();
     for screen in SCREENS {
         let choices = screen.choices(session);
-        let wanted = match screen.name {
+        let pictures = match screen.name {
             "laptop" => &choices[..1],
             "phone" | "presenter" => &[Shown::Mechanism, Shown::Result],
             _ => &[],
         };
-        for shown in wanted {
-            let canvases = screen.paint(session, &views, *shown);
+        for picture in pictures {
+            let canvases = screen.paint(session, &views, *picture);
             tiles.push((screen.stage(session), tile(&canvases, theme)));
         }
     }
     sheet(&tiles)
 }
 
-fn motion(session: &Session, theme: &Theme) -> String {
+fn motion_sheet(session: &Session, theme: &Theme) -> String {
     let size = Size::new(740.0, 390.0);
     let tile = |(_, view)| (size, svg::mechanism(&view, size, &session.focus(), theme));
     let tiles: Vec<_> = screens::earlier_views(session)
@@ -201,7 +202,7 @@ fn motion(session: &Session, theme: &Theme) -> String {
     sheet(&tiles)
 }
 
-/// Pictures in rows on a grey ground.
+/// Lays the tiles out in rows on a grey background, as one SVG.
 fn sheet(tiles: &[(Size, String)]) -> String {
     let (mut x, mut y, mut bottom) = (GAP, GAP, 0.0_f32);
     let mut body = String::new();

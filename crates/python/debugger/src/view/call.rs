@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::{LineView, Link, lines, words};
 use crate::filter::runs_program;
 use crate::history::History;
-use crate::replay::Fate;
+use crate::replay::Delivery;
 use crate::{Debugger, Line, passes, values};
 
 const CHANGES_MAX: usize = 20;
@@ -65,7 +65,7 @@ impl Debugger {
         let call = self.history.call(index);
         let passes = passes::of(call, self.pass);
         let stepped = self.pass.and(passes.last()).map(|pass| pass.place.into());
-        let pointed = stepped.or(self.pointed);
+        let highlighted_line = stepped.or(self.highlighted_line);
         let mut places = passes.iter().map(|pass| pass.place);
         let first = places.find(|place| place.file == File::Program || !runs_program(call));
         let first = lines::fatal_place(history, index)
@@ -80,12 +80,12 @@ impl Debugger {
             related: related(history, index),
             changes: changes(history, index),
             sent: sent
-                .filter_map(|(_, entry)| described(history, entry))
+                .filter_map(|(_, entry)| message_view(history, entry))
                 .collect(),
             lines: lines::of(history, index, &passes, self.pass.is_none()),
-            functions: lines::functions(&passes, lines::has_whole_past(history, index)),
-            focus: pointed.or(first.map(Into::into)),
-            is_pointed: pointed.is_some(),
+            functions: lines::functions(&passes, lines::reaches_function_start(history, index)),
+            focus: highlighted_line.or(first.map(Into::into)),
+            is_pointed: highlighted_line.is_some(),
             pass: self.pass,
             passes: self.pass_count(),
         }
@@ -94,7 +94,9 @@ impl Debugger {
 
 /// A call's arguments, or the fields of its message or command.
 pub fn input(history: &History, index: usize) -> String {
-    let is_handler = history.occasion(index).is_some_and(|turn| turn.is_handler);
+    let is_handler = history
+        .turn_context(index)
+        .is_some_and(|turn| turn.is_handler);
     match history.trigger(index) {
         Some(entry)
             if is_handler && matches!(entry.kind, Kind::Delivered { .. } | Kind::Commanded) =>
@@ -149,7 +151,7 @@ fn changes(history: &History, index: usize) -> Option<Vec<String>> {
             values::describe_changes(name, earlier, Some(value), &mut changes);
         }
         for (name, value) in old.iter() {
-            if new.iter().all(|(kept, _)| kept != name) {
+            if new.iter().all(|(new_name, _)| new_name != name) {
                 values::describe_changes(name, Some(value), None, &mut changes);
             }
         }
@@ -157,10 +159,10 @@ fn changes(history: &History, index: usize) -> Option<Vec<String>> {
     Some(abridged(changes, CHANGES_MAX))
 }
 
-/// The first items of a list, and the number of the others.
-pub fn abridged(mut items: Vec<String>, most: usize) -> Vec<String> {
-    if items.len() > most {
-        let rest = items.split_off(most).len();
+/// Truncates a list to `max_items`, and appends an item that counts the rest.
+pub fn abridged(mut items: Vec<String>, max_items: usize) -> Vec<String> {
+    if items.len() > max_items {
+        let rest = items.split_off(max_items).len();
         items.push(format!("and {} more", grouped(rest as u64)));
     }
     items
@@ -169,29 +171,29 @@ pub fn abridged(mut items: Vec<String>, most: usize) -> Vec<String> {
 /// A message that the program sent or handled.
 pub fn message(history: &History, id: MessageId) -> Option<MessageView> {
     if let Some(handler) = history.handler(id) {
-        return described(history, history.trigger(handler)?);
+        return message_view(history, history.trigger(handler)?);
     }
     let mut sent = history.sent(history.sender(id)?.0).into_iter();
     let (_, entry) = sent.find(|(_, entry)| entry.kind.message_id() == Some(id))?;
-    described(history, entry)
+    message_view(history, entry)
 }
 
 /// The view of the message in a trace entry for a send or a delivery.
-pub fn described(history: &History, entry: &Entry) -> Option<MessageView> {
+pub fn message_view(history: &History, entry: &Entry) -> Option<MessageView> {
     let (id, to) = match entry.kind {
         Kind::Sent { id, to, .. } => (id, to),
         Kind::Delivered { id, .. } => (id, entry.node?),
         _ => return None,
     };
-    let fate = match (history.handler(id), history.replay.fates.get(&id)) {
+    let fate = match (history.handler(id), history.replay.deliveries.get(&id)) {
         (Some(call), _) => {
             let text = format!("handled at {}", words::time_of(history, call));
             Link::to(text, call, None)
         }
-        (_, Some(Fate::Delivered(at))) => {
+        (_, Some(Delivery::Delivered(at))) => {
             Link::plain(format!("arrived at {}", words::time(at.as_nanos())))
         }
-        (_, Some(Fate::Dropped(why))) => Link::plain(format!("never arrived ({why})")),
+        (_, Some(Delivery::Dropped(why))) => Link::plain(format!("never arrived ({why})")),
         (_, None) => Link::plain("still in flight when the run ends"),
     };
     Some(MessageView {

@@ -1,4 +1,5 @@
-//! One variable on every node, part by part.
+//! The table that compares one variable across nodes, with a row for each of its items or
+//! attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,7 +7,7 @@ use faultline_runtime::text::grouped;
 use faultline_script::trace::{Shape, Value};
 use serde::Serialize;
 
-use super::state::PAGE;
+use super::state::PARTS_PER_PAGE;
 use super::{Link, words};
 use crate::{Action, Debugger, values};
 
@@ -42,51 +43,57 @@ pub struct ComparedRow {
 impl Debugger {
     pub(super) fn comparison(&self) -> Option<Comparison> {
         let path = self.compared.as_ref()?;
-        let (nodes, wholes): (Vec<_>, Vec<_>) = self.holders(path).into_iter().unzip();
-        let known = || wholes.iter().flatten().copied();
-        let is_set = known().all(|value| value.shape == Shape::Set);
-        let parts: Vec<BTreeMap<_, _>> = wholes
+        let (nodes, node_values): (Vec<_>, Vec<_>) = self.values_by_node(path).into_iter().unzip();
+        let present = || node_values.iter().flatten().copied();
+        let is_set = present().all(|value| value.shape == Shape::Set);
+        let parts: Vec<BTreeMap<_, _>> = node_values
             .iter()
-            .map(|whole| whole.iter().copied().flat_map(values::parts).collect())
+            .map(|node_value| node_value.iter().copied().flat_map(values::parts).collect())
             .collect();
         let mut seen = BTreeSet::new();
-        let mut names: Vec<_> = known().flat_map(values::parts).map(|part| part.0).collect();
+        let mut names: Vec<_> = present()
+            .flat_map(values::parts)
+            .map(|part| part.0)
+            .collect();
         names.retain(|name| seen.insert(name.clone()));
         // Compare part by part only if all the values have the same shape, so that `None` is not
         // taken for an empty list.
-        if !known()
-            .zip(known().skip(1))
+        if !present()
+            .zip(present().skip(1))
             .all(|(left, right)| left.shape == right.shape)
         {
             names.clear();
         }
 
-        let shown = self
+        let row_limit = self
             .expanded
             .get(path)
-            .map_or(PAGE, |count| PAGE.max(*count));
+            .map_or(PARTS_PER_PAGE, |count| PARTS_PER_PAGE.max(*count));
         let mut rows: Vec<_> = names
             .iter()
-            .take(shown)
+            .take(row_limit)
             .map(|name| {
                 let cells: Vec<_> = parts.iter().map(|parts| parts.get(name).copied()).collect();
                 let has_parts = cells.iter().flatten().any(|cell| !cell.items.is_empty());
-                let inside = [path, std::slice::from_ref(name)].concat();
+                let part_path = [path, std::slice::from_ref(name)].concat();
                 let name = Link {
                     text: if is_set { String::new() } else { name.clone() },
-                    action: (has_parts && !is_set).then_some(Action::Compare(Some(inside))),
+                    action: (has_parts && !is_set).then_some(Action::Compare(Some(part_path))),
                 };
-                row(name, &cells, known().count())
+                row(name, &cells, present().count())
             })
             .collect();
         if rows.is_empty() {
-            rows.push(row(Link::default(), &wholes, known().count()));
+            rows.push(row(Link::default(), &node_values, present().count()));
         }
-        let more = if names.len() > shown {
-            let text = format!("{} more", grouped((names.len() - shown) as u64));
-            Some(Link::new(text, Action::Expand(path.clone(), shown + PAGE)))
+        let more = if names.len() > row_limit {
+            let text = format!("{} more", grouped((names.len() - row_limit) as u64));
+            Some(Link::new(
+                text,
+                Action::Expand(path.clone(), row_limit + PARTS_PER_PAGE),
+            ))
         } else {
-            let is_cut_short = known().any(|value| value.omitted > 0);
+            let is_cut_short = present().any(|value| value.omitted > 0);
             is_cut_short.then(|| Link::plain("The rest is left out: too large"))
         };
         let parent = path.split_last().map(|(_, parent)| parent);
@@ -101,18 +108,18 @@ impl Debugger {
         })
     }
 
-    /// Each node that has or had the variable of a path, with the value there.
-    fn holders(&self, path: &[String]) -> Vec<(String, Option<&Value>)> {
-        let holder = |node: &str| {
+    /// Each node that has or had the variable with which `path` begins, and its value at `path`.
+    fn values_by_node(&self, path: &[String]) -> Vec<(String, Option<&Value>)> {
+        let column = |node: &str| {
             let snapshot = self.snapshot(node);
             let variable = path.get(..1)?;
-            let has_it = self
+            let has_variable = self
                 .history
                 .calls_of(node, self.history.indices().len())
                 .any(|index| {
                     let state = self.history.call(index).state.iter();
-                    let mut kept = state.flat_map(|state| [&state.disk, &state.memory]);
-                    kept.any(|variables| values::at(variables, variable).is_some())
+                    let mut stores = state.flat_map(|state| [&state.disk, &state.memory]);
+                    stores.any(|variables| values::at(variables, variable).is_some())
                 });
             let name = if snapshot.is_down() {
                 format!("{node} (down)")
@@ -122,27 +129,23 @@ impl Debugger {
                 node.to_owned()
             };
             let value = values::at(snapshot.disk(), path);
-            has_it.then(|| (name, value.or_else(|| values::at(snapshot.memory(), path))))
+            has_variable.then(|| (name, value.or_else(|| values::at(snapshot.memory(), path))))
         };
         self.history
             .nodes()
             .into_iter()
-            .filter_map(holder)
+            .filter_map(column)
             .collect()
     }
 }
 
-/// A row of which `expected` cells should have a value.
+/// Builds a row. The nodes count as disagreeing if fewer than `expected` cells have a value.
 fn row(name: Link, cells: &[Option<&Value>], expected: usize) -> ComparedRow {
     let present: Vec<_> = cells.iter().flatten().collect();
     let mut pairs = present.windows(2);
     let cell = |value: &Value| {
         let changed = value.changed;
-        Link::to(
-            values::written(value, CELL_CHARS),
-            changed.call,
-            changed.place,
-        )
+        Link::to(values::repr(value, CELL_CHARS), changed.call, changed.place)
     };
     ComparedRow {
         name,

@@ -56,8 +56,9 @@ impl Debugger {
             } else if is_header(pass) {
                 round_label = Some(loop_variables(pass, rounds.len()));
             }
-            let is_own = |write: &&Write| write.pass == index && write.target == variable;
-            let Some(write) = writes.iter().rfind(is_own) else {
+            let is_accumulator_write =
+                |write: &&Write| write.pass == index && write.target == variable;
+            let Some(write) = writes.iter().rfind(is_accumulator_write) else {
                 continue;
             };
             let label = if !body.contains(&line) {
@@ -206,16 +207,17 @@ fn characters<'a>(
     headers: impl Iterator<Item = &'a Pass<'a>>,
     rounds: usize,
 ) -> Vec<String> {
-    let taken: Vec<_> = headers
+    let loop_values: Vec<_> = headers
         .filter_map(|pass| assignments(pass).last().map(|(_, value)| value.to_owned()))
         .collect();
     let quoted = |character: char| format!("{:?}", character.to_string());
-    let is_each = |values: &mut dyn Iterator<Item = String>| values.eq(taken.iter().cloned());
-    if taken.len() != rounds {
+    let matches_loop =
+        |values: &mut dyn Iterator<Item = String>| values.eq(loop_values.iter().cloned());
+    if loop_values.len() != rounds {
         Vec::new()
-    } else if is_each(&mut key.chars().map(quoted)) {
+    } else if matches_loop(&mut key.chars().map(quoted)) {
         key.chars().map(quoted).collect()
-    } else if is_each(&mut key.bytes().map(|byte| byte.to_string())) {
+    } else if matches_loop(&mut key.bytes().map(|byte| byte.to_string())) {
         let bytes = |character: char| std::iter::repeat_n(quoted(character), character.len_utf8());
         key.chars().flat_map(bytes).collect()
     } else {

@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::{Link, words};
 use crate::history::History;
 use crate::passes::{self, Pass};
-use crate::replay::Fate;
+use crate::replay::Delivery;
 use crate::{Action, Line};
 
 /// The most notes on one pass, since a comprehension can evaluate a condition for each of its
@@ -82,7 +82,8 @@ impl Note {
     }
 }
 
-/// The lines of these passes, which are the whole call or its beginning.
+/// The views of the lines that `passes` ran. The passes are the whole call if `is_whole`, and
+/// otherwise its beginning.
 pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> Vec<LineView> {
     let mut lines = BTreeMap::<Place, Vec<PassView>>::new();
     let mut add = |call: usize, pass: &Pass, action: Action| {
@@ -104,12 +105,12 @@ pub fn of(history: &History, index: usize, passes: &[Pass], is_whole: bool) -> V
     };
     let earlier: Vec<_> = history.earlier_parts(index).take(EARLIER_MAX).collect();
     for call in earlier.into_iter().rev() {
-        for (_, pass) in by_end(&passes::of(history.call(call), None)) {
+        for (_, pass) in sorted_by_end(&passes::of(history.call(call), None)) {
             let line = Some(pass.place.into());
             add(call, pass, Action::Select { call, line });
         }
     }
-    for (position, pass) in by_end(passes) {
+    for (position, pass) in sorted_by_end(passes) {
         add(index, pass, Action::Pass(Some(position)));
     }
     if is_whole {
@@ -144,7 +145,7 @@ fn keep_latest(notes: &mut Vec<Note>) {
 
 /// Passes with their positions, in the order in which they ended, so that a line's own result
 /// follows those of its lambdas and recursive calls.
-fn by_end<'a, 'b>(passes: &'a [Pass<'b>]) -> Vec<(usize, &'a Pass<'b>)> {
+fn sorted_by_end<'a, 'b>(passes: &'a [Pass<'b>]) -> Vec<(usize, &'a Pass<'b>)> {
     let mut sorted: Vec<_> = passes.iter().enumerate().collect();
     sorted.sort_by_key(|(_, pass)| pass.end);
     sorted
@@ -162,19 +163,19 @@ pub fn fatal_place(history: &History, index: usize) -> Option<Place> {
 }
 
 /// Whether the lines shown for a call reach back to the start of the function that it resumes.
-pub fn has_whole_past(history: &History, index: usize) -> bool {
+pub fn reaches_function_start(history: &History, index: usize) -> bool {
     let first = history.earlier_parts(index).take(EARLIER_MAX).last();
     history.call(first.unwrap_or(index)).resumes.is_none()
 }
 
 /// The first and the last line of each function in these passes, as far as it is known which ran.
-pub fn functions(passes: &[Pass], has_whole_past: bool) -> Vec<(Line, u32)> {
+pub fn functions(passes: &[Pass], reaches_function_start: bool) -> Vec<(Line, u32)> {
     let spans = passes.iter().filter_map(|pass| match *pass.events[0] {
         EventKind::Resume {
             first_line: line,
             last_line,
             ..
-        } if has_whole_past => Some((Place { line, ..pass.place }, last_line)),
+        } if reaches_function_start => Some((Place { line, ..pass.place }, last_line)),
         EventKind::Enter { last_line, .. } | EventKind::Resume { last_line, .. } => {
             Some((pass.place, last_line))
         }
@@ -260,7 +261,7 @@ fn note(history: &History, index: usize, event: &EventKind) -> Option<Note> {
 
 fn effect_parts(history: &History, index: usize, effect: usize) -> Option<Vec<Link>> {
     let text = match &history.call(index).effects.get(effect)?.kind {
-        EffectKind::Send { kind, .. } => return Some(sending(history, index, effect, kind)),
+        EffectKind::Send { kind, .. } => return Some(send_parts(history, index, effect, kind)),
         EffectKind::SetTimer { name, seconds } => {
             let seconds = (seconds * 1e3).round() / 1e3;
             format!("set timer {name} for {seconds}\u{a0}s")
@@ -273,7 +274,7 @@ fn effect_parts(history: &History, index: usize, effect: usize) -> Option<Vec<Li
 
 /// The note on a sent message, such as "sent counts to n1, n2 (lost): total=4", in which each
 /// receiver links to its handler.
-fn sending(history: &History, index: usize, effect: usize, kind: &str) -> Vec<Link> {
+fn send_parts(history: &History, index: usize, effect: usize, kind: &str) -> Vec<Link> {
     let mut sent = history.sent(index);
     sent.retain(|(position, _)| *position == effect);
     let Some((_, first)) = sent.first() else {
@@ -288,11 +289,13 @@ fn sending(history: &History, index: usize, effect: usize, kind: &str) -> Vec<Li
             parts.push(Link::plain(", "));
         }
         let to = history.names().of(to);
-        parts.push(match (history.handler(id), history.replay.fates.get(&id)) {
-            (Some(handler), _) => Link::to(to, handler, None),
-            (_, Some(Fate::Dropped(why))) => Link::plain(format!("{to} ({why})")),
-            _ => Link::plain(to),
-        });
+        parts.push(
+            match (history.handler(id), history.replay.deliveries.get(&id)) {
+                (Some(handler), _) => Link::to(to, handler, None),
+                (_, Some(Delivery::Dropped(why))) => Link::plain(format!("{to} ({why})")),
+                _ => Link::plain(to),
+            },
+        );
     }
     let fields = words::fields(first);
     if !fields.is_empty() {

@@ -8,8 +8,8 @@ use serde::Serialize;
 use super::{Link, call, lines, words};
 use crate::{Debugger, passes};
 
-/// The calls that are listed on each side of the selected one.
-const REACH: usize = 40;
+/// The number of calls that are listed on each side of the selected one.
+const CONTEXT_CALLS: usize = 40;
 const DETAIL_CHARS: usize = 200;
 
 /// A part of a long list.
@@ -18,7 +18,7 @@ pub struct Page {
     /// A link to the previous part of the list.
     pub earlier: Option<Link>,
     /// Its items.
-    pub items: Vec<Listed>,
+    pub items: Vec<ListItem>,
     /// A link to the next part of the list.
     pub later: Option<Link>,
 }
@@ -26,7 +26,7 @@ pub struct Page {
 /// A call, or a line that it printed.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Listed {
+pub struct ListItem {
     /// The call's time; empty for none.
     pub time: String,
     /// Its node; empty for none.
@@ -48,7 +48,7 @@ impl Page {
         count: usize,
         range: Range<usize>,
         noun: &str,
-        item: &dyn Fn(usize) -> Listed,
+        item: &dyn Fn(usize) -> ListItem,
     ) -> Self {
         let more = |others: usize, side: &str, neighbour: usize| {
             (others > 0).then(|| Link {
@@ -75,21 +75,21 @@ impl Debugger {
             .matches
             .partition_point(|index| Some(*index) < self.selected);
         // The range moves in strides, so that most steps leave every row in its place.
-        let stride = middle - middle % REACH;
-        let range = stride.saturating_sub(REACH)..stride + 2 * REACH;
+        let stride = middle - middle % CONTEXT_CALLS;
+        let range = stride.saturating_sub(CONTEXT_CALLS)..stride + 2 * CONTEXT_CALLS;
         Page::new(self.matches.len(), range, "call", &|position| {
             let index = self.matches[position];
             let trigger = words::trigger(&self.history, index);
             let link = Link::to(trigger, index, self.filter.line.map(Into::into));
-            Listed {
+            ListItem {
                 detail: shortened(&self.detail(index), DETAIL_CHARS),
-                ..self.listed(index, link)
+                ..self.list_item(index, link)
             }
         })
     }
 
-    pub(super) fn listed(&self, index: usize, link: Link) -> Listed {
-        Listed {
+    pub(super) fn list_item(&self, index: usize, link: Link) -> ListItem {
+        ListItem {
             time: words::time_of(&self.history, index),
             node: self.history.node(index).to_owned(),
             link,

@@ -6,8 +6,8 @@ use faultline_script::trace::Print;
 use super::{Link, Page};
 use crate::Debugger;
 
-/// The lines that are shown on each side of the selected call's own.
-const REACH: usize = 100;
+/// The number of printed lines that are shown before and after the selected call's own.
+const CONTEXT_LINES: usize = 100;
 
 enum Printed<'a> {
     Line(&'a Print),
@@ -36,7 +36,7 @@ impl Debugger {
         }
         let first = all.partition_point(|(index, _)| index + 1 < self.elapsed);
         let last = all.partition_point(|(index, _)| *index < self.elapsed);
-        let range = first.saturating_sub(REACH)..last + REACH;
+        let range = first.saturating_sub(CONTEXT_LINES)..last + CONTEXT_LINES;
         Page::new(all.len(), range, "line", &|position| {
             let (index, printed) = &all[position];
             let link = match printed {
@@ -46,7 +46,7 @@ impl Debugger {
                     Link::to(format!("\u{2026} {lines} left out"), *index, None)
                 }
             };
-            self.listed(*index, link)
+            self.list_item(*index, link)
         })
     }
 }

@@ -13,7 +13,7 @@ use super::{Link, call, words};
 use crate::{Action, Debugger, values};
 
 /// How many more parts of a value each click reveals.
-pub const PAGE: usize = 200;
+pub const PARTS_PER_PAGE: usize = 200;
 /// The length at which a closed container is cut short.
 const PREVIEW_CHARS: usize = 60;
 const CHANGES_MAX: usize = 3;
@@ -172,10 +172,10 @@ impl Debugger {
     fn timer(&self, node: &str, timer: &TimerReport) -> Option<Row> {
         let (_, name) = timer.fields.iter().find(|(field, _)| &**field == "name")?;
         let origin = self.history.timer_origin(node, name, self.elapsed);
-        let left = timer.due.as_nanos().saturating_sub(self.cursor.at);
+        let remaining_ns = timer.due.as_nanos().saturating_sub(self.cursor.at);
         Some(Row {
             name: Link::plain(&**name),
-            value: format!("in {}", words::time(left)),
+            value: format!("in {}", words::time(remaining_ns)),
             is_changed: origin.is_some_and(|(call, _)| Some(call) == self.selected),
             origin: origin.map(|(call, place)| {
                 let place = Some(place);
@@ -241,15 +241,15 @@ impl Tree<'_> {
         old: Option<&Value>,
         rows: &mut Vec<Row>,
     ) {
-        let shown = self.debugger.expanded.get(path).copied().unwrap_or(0);
-        let is_open = (values::size(value) > 0).then_some(shown > 0);
+        let shown_count = self.debugger.expanded.get(path).copied().unwrap_or(0);
+        let is_open = (values::size(value) > 0).then_some(shown_count > 0);
         let expand = |count| Action::Expand(path.to_vec(), count);
         let is_changed = Some(value.changed.call) == self.current;
         rows.push(Row {
             depth,
             name: Link {
                 text: path.last().cloned().unwrap_or_default(),
-                action: is_open.map(|is_open| expand(if is_open { 0 } else { PAGE })),
+                action: is_open.map(|is_open| expand(if is_open { 0 } else { PARTS_PER_PAGE })),
             },
             is_open,
             value: preview(value, is_open == Some(true)),
@@ -263,17 +263,17 @@ impl Tree<'_> {
                 .can_compare
                 .then(|| Action::Compare(Some(path.to_vec()))),
         });
-        if shown == 0 {
+        if shown_count == 0 {
             return;
         }
         let old_parts: BTreeMap<_, _> = old.into_iter().flat_map(values::parts).collect();
-        for (name, part) in values::parts(value).take(shown) {
+        for (name, part) in values::parts(value).take(shown_count) {
             let old = old_parts.get(&name).copied();
             self.add(&[path, &[name]].concat(), depth + 1, part, old, rows);
         }
-        let name = if value.items.len() > shown {
-            let rest = grouped((values::size(value) - shown) as u64);
-            Link::new(format!("{rest} more"), expand(shown + PAGE))
+        let name = if value.items.len() > shown_count {
+            let rest = grouped((values::size(value) - shown_count) as u64);
+            Link::new(format!("{rest} more"), expand(shown_count + PARTS_PER_PAGE))
         } else if value.omitted > 0 {
             let rest = grouped(value.omitted as u64);
             Link::plain(format!("{rest} more left out: too large"))
@@ -293,7 +293,7 @@ fn preview(value: &Value, is_open: bool) -> String {
         return value.text.to_string();
     }
     let size = counted(values::size(value) as u64, "item", "items");
-    let text = values::written(value, PREVIEW_CHARS);
+    let text = values::repr(value, PREVIEW_CHARS);
     if is_open {
         format!("{}, {size}", value.text)
     } else if text.contains('\u{2026}') {
@@ -308,12 +308,16 @@ fn difference(old: &Value, new: &Value) -> Link {
         new.shape,
         Shape::List | Shape::Dict | Shape::Set | Shape::Object
     );
-    let was = values::written(old, PREVIEW_CHARS);
-    if has_parts && old.shape == new.shape && was.contains('\u{2026}') {
+    let old_text = values::repr(old, PREVIEW_CHARS);
+    if has_parts && old.shape == new.shape && old_text.contains('\u{2026}') {
         let mut changes = Vec::new();
         values::describe_changes("", Some(old), Some(new), &mut changes);
         let text = call::abridged(changes, CHANGES_MAX).join("; ");
         return Link::to(text, old.changed.call, old.changed.place);
     }
-    Link::to(format!("was {was}"), old.changed.call, old.changed.place)
+    Link::to(
+        format!("was {old_text}"),
+        old.changed.call,
+        old.changed.place,
+    )
 }

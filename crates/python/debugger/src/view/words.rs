@@ -1,4 +1,4 @@
-//! Calls, lines and messages in words.
+//! Formats times, calls, lines and messages as text for the views.
 
 use faultline_runtime::text::shortened;
 use faultline_script::trace::{Change, File, Origin, Place};

@@ -39,7 +39,7 @@ fn run<R>(
 }
 
 #[test]
-fn no_wrong_program_is_lucky_with_other_seeds() {
+fn every_wrong_program_fails_with_other_seeds_too() {
     let course = course();
     for slug in ["07-capstone", "13-hash", "14-policy", "15-limiter"] {
         let lesson = course.lesson(slug).unwrap();
@@ -79,8 +79,8 @@ fn the_search_restarts_a_program_that_drives_its_run() {
         testing.finish(&engine()).verdict
     };
     assert_eq!(verdict(QUORUMS), Verdict::Passed);
-    let trusting = QUORUMS.replace("acks >= w", "True");
-    assert_eq!(verdict(&trusting), Verdict::Failed);
+    let ignores_quorum = QUORUMS.replace("acks >= w", "True");
+    assert_eq!(verdict(&ignores_quorum), Verdict::Failed);
 }
 
 #[test]

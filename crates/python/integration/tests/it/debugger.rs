@@ -108,7 +108,7 @@ impl Learner {
         self.call()
             .lines
             .iter()
-            .map(|ran| ran.line.number)
+            .map(|line_view| line_view.line.number)
             .collect()
     }
 
@@ -118,9 +118,9 @@ impl Learner {
             .call()
             .lines
             .iter()
-            .filter(|ran| ran.line == line(number));
+            .filter(|line_view| line_view.line == line(number));
         let notes = lines
-            .flat_map(|ran| &ran.passes)
+            .flat_map(|line_view| &line_view.passes)
             .flat_map(|pass| &pass.notes);
         notes
             .map(|note| note.text().replace('\u{a0}', " "))

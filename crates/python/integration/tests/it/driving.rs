@@ -19,7 +19,7 @@ def main():
     print(\"y is\", read(\"y\"))
 ";
 
-/// A run of a program, with two nodes that crash after a while.
+/// A session in which `code` drives the quorum system, with commands at times in milliseconds.
 fn session(code: &str, commands: &[(u64, &str)]) -> Session {
     let run = Run {
         params: vec![("scenario".into(), "none".into())],
@@ -45,7 +45,7 @@ fn record(session: &Session, limits: Limits) -> Result<Recorded, ProgramError> {
 }
 
 /// Records the session and plays it, and checks that every pane replays exactly.
-fn settle(session: &mut Session) {
+fn record_and_play(session: &mut Session) {
     let recorded = record(session, Limits::default()).unwrap();
     let fingerprints: Vec<_> = recorded.panes.iter().map(|pane| pane.fingerprint).collect();
     session.play(recorded).unwrap();
@@ -58,7 +58,7 @@ fn settle(session: &mut Session) {
 #[test]
 fn a_program_writes_reads_prints_and_branches() {
     let mut session = session(DRIVER, &[(200, "crash 1"), (400, "crash 2")]);
-    settle(&mut session);
+    record_and_play(&mut session);
     let printed = session.printed(0);
     assert_eq!(printed[..3], ["read 0", "read 1", "read 2"]);
     assert!(
@@ -67,9 +67,9 @@ fn a_program_writes_reads_prints_and_branches() {
     );
     assert_eq!(printed.last().unwrap(), "y is None");
     // The program's commands are on the timeline, separate from the user's.
-    let did = session.lab(0).program_commands();
-    assert_eq!(did[0].text, "write x=0");
-    assert_eq!(did[1].text, "read");
+    let issued = session.lab(0).program_commands();
+    assert_eq!(issued[0].text, "write x=0");
+    assert_eq!(issued[1].text, "read");
     assert_eq!(session.commands().len(), 2);
     assert!(
         session
@@ -78,16 +78,16 @@ fn a_program_writes_reads_prints_and_branches() {
             .iter()
             .all(|user| user.text.starts_with("crash"))
     );
-    let id = did[0].id;
+    let id = issued[0].id;
     let mut lab = session.lab(0).clone();
     assert!(!lab.remove(id));
     assert!(lab.edit(id, Time::ZERO, "read").is_err());
 }
 
 #[test]
-fn the_run_goes_back_forks_and_is_shared_like_any() {
+fn a_driven_run_can_be_rewound_forked_and_shared() {
     let mut session = session(DRIVER, &[(2_000, "crash 1")]);
-    settle(&mut session);
+    record_and_play(&mut session);
     let fingerprint_at = |session: &mut Session, millis| {
         assert!(session.seek(Time::from_millis(millis), u64::MAX).reached);
         session.fingerprint()
@@ -97,7 +97,7 @@ fn the_run_goes_back_forks_and_is_shared_like_any() {
     assert_eq!(first, [again[1], again[0]]);
     // A link holds only the program, and recording it again gives the same run.
     let mut opened = Session::open(&Course::default(), session.run()).unwrap();
-    settle(&mut opened);
+    record_and_play(&mut opened);
     assert_eq!(fingerprint_at(&mut opened, 500), first[0]);
     // Taking a change back needs no new recording.
     let id = session.insert(Time::from_millis(500), "crash 3").unwrap();
@@ -115,7 +115,7 @@ fn the_run_goes_back_forks_and_is_shared_like_any() {
             "crash 2",
         )
         .unwrap();
-    settle(&mut session);
+    record_and_play(&mut session);
     assert_eq!(session.pane_count(), 2);
     assert_ne!(session.printed(0), session.printed(1));
 }
@@ -123,7 +123,7 @@ fn the_run_goes_back_forks_and_is_shared_like_any() {
 #[test]
 fn top_level_code_drives_the_run_too() {
     let mut session = session("write(\"x\", \"a b\")\nprint(read(\"x\"))\n", &[]);
-    settle(&mut session);
+    record_and_play(&mut session);
     assert_eq!(session.printed(0), ["a b"]);
 }
 
@@ -131,37 +131,42 @@ fn top_level_code_drives_the_run_too() {
 fn a_driver_that_waits_for_a_node_that_is_down_goes_on_after_the_time_out() {
     let code = "def main():\n    print(write(\"x\", 1), read(\"x\"))\n";
     let mut session = session(code, &[(0, "crash client")]);
-    settle(&mut session);
+    record_and_play(&mut session);
     assert_eq!(session.printed(0), ["False None"]);
 }
 
 #[test]
 fn a_driver_ends_at_its_limits() {
-    let fault = |code: &str, limits| record(&session(code, &[]), limits).unwrap_err();
-    // It never lets time pass.
+    let error_of = |code: &str, limits| record(&session(code, &[]), limits).unwrap_err();
+    // The program never lets virtual time pass.
     let endless = "def main():\n    for i in range(10000000):\n        pass\n";
-    let never = fault(endless, Limits::default());
-    assert_eq!(never.line, 2, "{never}");
-    assert!(never.message.contains("too many steps"), "{never}");
-    // It issues commands without end, until the run is over or there are too many.
+    let step_error = error_of(endless, Limits::default());
+    assert_eq!(step_error.line, 2, "{step_error}");
+    assert!(
+        step_error.message.contains("too many steps"),
+        "{step_error}"
+    );
+    // The program issues commands until the run is over or there are too many.
     let for_ever = "def main():\n    for i in range(10000000):\n        read(\"x\")\n";
     let recorded = record(&session(for_ever, &[]), Limits::default());
     match recorded {
         Ok(recorded) => assert!(recorded.panes[0].tape.commands.len() > 100),
-        Err(fault) => assert!(fault.message.contains("5000 commands"), "{fault}"),
+        Err(error) => assert!(error.message.contains("5000 commands"), "{error}"),
     }
-    // Its time is up while it waits.
-    let asked = Rc::new(Cell::new(0));
+    // The wall-clock limit expires while the program waits.
+    let clock_reads = Rc::new(Cell::new(0));
     let limits = Limits {
-        clock: Some(Rc::new(move || asked.replace(asked.get() + 1) > 3)),
+        clock: Some(Rc::new(move || {
+            clock_reads.replace(clock_reads.get() + 1) > 3
+        })),
         ..Limits::default()
     };
-    let late = fault(for_ever, limits);
-    assert_eq!(late.line, 3, "{late}");
+    let timeout_error = error_of(for_ever, limits);
+    assert_eq!(timeout_error.line, 3, "{timeout_error}");
     // A built-in refuses an invalid argument.
-    let used = fault("def main():\n    write(1, 2)\n", Limits::default());
+    let argument_error = error_of("def main():\n    write(1, 2)\n", Limits::default());
     assert_eq!(
-        used.message,
+        argument_error.message,
         "ValueError: a key must be a string without =, not 1"
     );
 }
@@ -184,7 +189,7 @@ Simulation(LoadBalancer(workers)).run()
         ..Run::of_system("datacenter", 7)
     };
     let mut session = Session::open(&Course::default(), run).unwrap();
-    settle(&mut session);
+    record_and_play(&mut session);
     let lab = session.lab(0);
     let lines = ["DB1", "W1", "W2", "W3", "LB1", "users", "W4"].map(|name| lab.line_of(name));
     let [database, team, more, balancer] = [4, 2, 6, 8].map(Some);
@@ -221,7 +226,7 @@ fn message_lines(system: &str, code: &str) -> Vec<(String, String, Option<u32>)>
         ..Run::of_system(system, 7)
     };
     let mut session = Session::open(&Course::default(), run).unwrap();
-    settle(&mut session);
+    record_and_play(&mut session);
     let lab = session.lab(0);
     let names = session.lab(0).node_names();
     let ids = lab.entries(0, usize::MAX);

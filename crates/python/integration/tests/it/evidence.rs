@@ -1,4 +1,5 @@
-//! Where *Show me* opens a failure, and judging its case again.
+//! A failed test's evidence: the moment, node and message at which the *Show me* button opens the
+//! run, and retesting the failing case.
 
 mod causes;
 mod retest;
@@ -79,7 +80,8 @@ impl Failed {
             .unwrap()
     }
 
-    /// Whether the evidence's node exists at its moment, and its message as it is then.
+    /// Replays the run to the evidence's moment. Returns whether the evidence's node exists, and
+    /// the report on its message at that moment.
     fn replayed(&self) -> (bool, Option<MessageReport>) {
         let Evidence {
             at, node, message, ..

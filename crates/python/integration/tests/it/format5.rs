@@ -45,9 +45,9 @@ fn files(edits: &[Edit]) -> Files {
     files
 }
 
-fn faults(edits: &[Edit]) -> String {
-    let faults = lint(&files(edits), Some(&engine()));
-    Vec::from_iter(faults.iter().map(ToString::to_string)).join("\n")
+fn lint_messages(edits: &[Edit]) -> String {
+    let diagnostics = lint(&files(edits), Some(&engine()));
+    Vec::from_iter(diagnostics.iter().map(ToString::to_string)).join("\n")
 }
 
 #[test]
@@ -66,10 +66,10 @@ fn the_mechanism_is_the_default_and_the_optional_part_is_found() {
 
 #[test]
 fn each_rule_has_a_lesson_that_breaks_it() {
-    assert_eq!(faults(&[]), "");
+    assert_eq!(lint_messages(&[]), "");
     let figure = "\"nodes\"\nfigures = [{ says = \"16 cells\", metric = \"cell_count\" }]";
     let question = "options = [\"Yes\", \"No\"]\nanswer = \"No\"";
-    for (file, from, to, wanted) in [
+    for (file, from, to, expected) in [
         (
             MD,
             "**Charging**",
@@ -132,8 +132,8 @@ fn each_rule_has_a_lesson_that_breaks_it() {
         ),
         (TOML, "button = \"Go on\"", question, "a plain button"),
     ] {
-        let found = faults(&[(file, from, to)]);
-        assert!(found.contains(wanted), "{from} -> {to}: {found}");
+        let found = lint_messages(&[(file, from, to)]);
+        assert!(found.contains(expected), "{from} -> {to}: {found}");
     }
 }
 
@@ -146,7 +146,7 @@ fn format_3_accepts_what_any_view_shows() {
         (TOML, "\"results\"", "\"results\"\ndo.play = \"100ms\""),
         (MD, "**62.5%**", "node B **Charging** at 63%"),
     ];
-    assert_eq!(faults(&edits), "");
+    assert_eq!(lint_messages(&edits), "");
     let course = compile(&files(&edits)).unwrap();
     assert_eq!(course.lessons[0].steps[0].staging.view, Shown::Both);
 }
@@ -154,7 +154,7 @@ fn format_3_accepts_what_any_view_shows() {
 #[test]
 fn goals_and_questions_agree_with_the_optional_part() {
     let unmarked = (TOML, "deeper = true", "");
-    let found = faults(&[unmarked, (TOML, "\"sweep\"", "\"sweep\"\ndeeper = true")]);
+    let found = lint_messages(&[unmarked, (TOML, "\"sweep\"", "\"sweep\"\ndeeper = true")]);
     assert!(found.contains("cannot be a goal"), "{found}");
 
     let mut files = files(&[unmarked]);

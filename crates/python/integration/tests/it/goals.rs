@@ -19,7 +19,7 @@ macro_rules! fixtures {
     };
 }
 
-/// The files of the lessons whose slugs begin like this.
+/// The files of the lessons whose slugs begin with `slug`.
 fn files(slug: &str) -> Files {
     let all = fixtures![
         "course.toml",

@@ -196,9 +196,9 @@ fn a_response_that_is_recorded_in_parts_ends_like_one_that_is_recorded_whole() {
     }
     assert!(parts > 4);
     session.seek(goal.until, u64::MAX);
-    let whole = shop.respond(&[REMEDY]);
-    let expected = shop.incident.observe(whole.session());
-    assert_eq!(play.board(&session), whole.board());
+    let unstreamed = shop.respond(&[REMEDY]);
+    let expected = shop.incident.observe(unstreamed.session());
+    assert_eq!(play.board(&session), unstreamed.board());
     assert_eq!(shift.report(true), expected.report(true));
     assert_eq!(shift.chart(1, goal.until), expected.chart(1, goal.until));
 }

@@ -7,7 +7,7 @@ use faultline_systems::registry;
 
 const STORE: &str = include_str!("../../../../../lessons/40-own-store/solution.py");
 const COUNTER: &str = include_str!("../../../../../lessons/36-counter/solution.py");
-const NEWS: &str = include_str!("../../../../../lessons/34-cut-cable/solution.py");
+const BROADCAST: &str = include_str!("../../../../../lessons/34-cut-cable/solution.py");
 const IDS: &str = include_str!("../../../../../lessons/32-unique-ids/solution.py");
 
 fn engine() -> Python<'static> {
@@ -19,22 +19,22 @@ fn engine() -> Python<'static> {
     }
 }
 
-/// A run of the lab: `set` are parameters such as "workload=echo trouble=crashes".
-fn session(code: &str, set: &str, seed: u64) -> Session {
+/// A run of the lab: `params_text` are parameters such as "workload=echo trouble=crashes".
+fn session(code: &str, params_text: &str, seed: u64) -> Session {
     let pair = |pair: &str| {
         let (name, value) = pair.split_once('=').unwrap();
         (name.to_owned(), value.to_owned())
     };
     let run = Run {
-        params: set.split(' ').map(pair).collect(),
+        params: params_text.split(' ').map(pair).collect(),
         code: code.to_owned(),
         ..Run::of_system("lab", seed)
     };
     Session::open(&Course::default(), run).unwrap()
 }
 
-fn passes(code: &str, set: &str, seed: u64) -> bool {
-    let session = session(code, set, seed);
+fn passes(code: &str, params_text: &str, seed: u64) -> bool {
+    let session = session(code, params_text, seed);
     let recording = session.recording_of_seeds(Time::from_secs(20)).unwrap();
     let outcome = engine().outcome(&recording).unwrap();
     outcome.number(0, "passed").unwrap().value() == 1.0
@@ -42,7 +42,7 @@ fn passes(code: &str, set: &str, seed: u64) -> bool {
 
 #[test]
 fn solutions_pass_under_crashes_and_partitions() {
-    for (name, code, set) in [
+    for (name, code, params_text) in [
         (
             "40-own-store",
             STORE,
@@ -57,18 +57,18 @@ fn solutions_pass_under_crashes_and_partitions() {
         ),
         (
             "34-cut-cable",
-            NEWS,
+            BROADCAST,
             "workload=broadcast cables=line trouble=partition",
         ),
         ("32-unique-ids", IDS, "workload=unique-ids trouble=crashes"),
     ] {
         for seed in faultline_testing::seeds(2, 20) {
-            let set = format!("{set} lasts=8s");
+            let params_text = format!("{params_text} lasts=8s");
             let replay = format!(
                 "faultline run lab --code lessons/{name}/solution.py --seed {seed} --set {}",
-                set.replace(' ', " --set ")
+                params_text.replace(' ', " --set ")
             );
-            assert!(passes(code, &set, seed), "{replay}");
+            assert!(passes(code, &params_text, seed), "{replay}");
         }
     }
 }
@@ -85,8 +85,8 @@ fn a_store_without_replication_fails() {
 /// seeking back in time.
 #[test]
 fn a_recorded_run_can_be_played_back_and_forth() {
-    let set = "workload=unique-ids trouble=crashes";
-    let mut played = session(IDS, set, 1);
+    let params_text = "workload=unique-ids trouble=crashes";
+    let mut played = session(IDS, params_text, 1);
     let until = Time::from_secs(12);
     let recorded = engine().record(&played.recording(until).unwrap()).unwrap();
     let fingerprint = recorded.panes[0].fingerprint;

@@ -15,14 +15,14 @@ pub use faultline_tapes::engine;
 pub use crate::shipped::{course, lessons};
 
 /// The engine behind xtask's cache of tapes, so that no run of a lesson is recorded twice.
-struct Taped(Cache, Python<'static>);
+struct CachedEngine(Cache, Python<'static>);
 
-fn taped() -> Taped {
+fn cached_engine() -> CachedEngine {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("assembled");
-    Taped(Cache::new(&FileSystem, Some(folder)), engine())
+    CachedEngine(Cache::new(&FileSystem, Some(folder)), engine())
 }
 
-impl Engine for Taped {
+impl Engine for CachedEngine {
     fn record(&self, request: &RecordingRequest) -> Result<Recorded, ProgramError> {
         let engine = &SharedEngine;
         let cache = &self.0;
@@ -40,12 +40,12 @@ impl Engine for Taped {
 #[test]
 fn the_lessons_have_no_fault() {
     let share = std::env::var("FAULTLINE_LESSONS").ok();
-    let is_wanted = |slug: &str| {
+    let is_selected = |slug: &str| {
         share
             .as_ref()
             .is_none_or(|share| share.split(',').any(|listed| listed == slug))
     };
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let mut steps = 0;
     let mut watch = |session: &Session| {
         let mut found = screens::faults(session);
@@ -60,46 +60,46 @@ fn the_lessons_have_no_fault() {
             session.run().lesson,
             session.step_index() + 1
         );
-        faults.extend(found.iter().map(|fault| format!("{step}: {fault}")));
+        problems.extend(found.iter().map(|problem| format!("{step}: {problem}")));
         steps += 1;
     };
     let linted = Selection::new(lessons(), Files::new()).lint_watching(
-        &is_wanted,
-        Some(&taped()),
+        &is_selected,
+        Some(&cached_engine()),
         &mut watch,
     );
-    faults.extend(linted.iter().map(ToString::to_string));
+    problems.extend(linted.iter().map(ToString::to_string));
     // The lint has just recorded the goals' solutions, so playing them again costs little.
-    faults.extend(illegible_goals(is_wanted));
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    let all = course()
+    problems.extend(illegible_goals(is_selected));
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    let expected_steps = course()
         .lessons
         .iter()
-        .filter(|lesson| is_wanted(&lesson.slug))
+        .filter(|lesson| is_selected(&lesson.slug))
         .map(|lesson| lesson.steps.len())
         .sum::<usize>();
-    assert_eq!(steps, all);
+    assert_eq!(steps, expected_steps);
 }
 
 /// The text that is illegible on some screen while the solutions to these lessons' goals are
 /// played.
-fn illegible_goals(is_wanted: impl Fn(&str) -> bool) -> Vec<String> {
+fn illegible_goals(is_selected: impl Fn(&str) -> bool) -> Vec<String> {
     let files = lessons();
     let course = course();
-    let engine = taped();
-    let mut faults = Vec::new();
+    let engine = cached_engine();
+    let mut problems = Vec::new();
     for lesson in course
         .lessons
         .iter()
-        .filter(|lesson| is_wanted(&lesson.slug))
+        .filter(|lesson| is_selected(&lesson.slug))
     {
         for goal in goals_of(&files, lesson) {
-            for fault in screens::goal_faults(&course, &goal, Some(&engine)) {
-                faults.push(format!("{}, {}: {fault}", lesson.slug, goal.id));
+            for problem in screens::goal_faults(&course, &goal, Some(&engine)) {
+                problems.push(format!("{}, {}: {problem}", lesson.slug, goal.id));
             }
         }
     }
-    faults
+    problems
 }
 
 /// Tests the lint itself: it must report a "wrong" program that in fact solves the step.
@@ -115,38 +115,39 @@ fn lint_reports_a_wrong_program_that_solves_the_step() {
     }
     let solution = files["15-limiter/solution.py"].clone();
     files.insert("15-limiter/wrong-canary.py".into(), solution);
-    let mut faults = lint(&files, Some(&engine()));
-    faults.retain(|fault| fault.file.starts_with("15-limiter"));
-    let [fault] = &faults[..] else {
-        panic!("{faults:?}")
+    let mut problems = lint(&files, Some(&engine()));
+    problems.retain(|problem| problem.file.starts_with("15-limiter"));
+    let [problem] = &problems[..] else {
+        panic!("{problems:?}")
     };
-    assert_eq!(fault.file, "15-limiter/tests.toml");
-    assert!(fault.to_string().contains("wrong-canary"), "{fault}");
+    assert_eq!(problem.file, "15-limiter/tests.toml");
+    assert!(problem.to_string().contains("wrong-canary"), "{problem}");
 }
 
 /// Records and plays a run's program, if it has one, as the command line does.
 pub fn settle(session: &mut Session) {
     if let Some(recording) = session.recording(session.end().max(session.opens_at())) {
-        let recorded = taped().record(&recording);
-        let recorded = recorded.unwrap_or_else(|fault| panic!("{}: {fault}", recording.code));
+        let recorded = cached_engine().record(&recording);
+        let recorded = recorded.unwrap_or_else(|error| panic!("{}: {error}", recording.code));
         session.play(recorded).expect("its own recording");
     }
 }
 
-/// Links hold all that their run needs, so that no change of a lesson changes them.
+/// A link holds everything that its run needs, so editing a lesson does not change what old links
+/// replay.
 #[test]
 fn a_lesson_runs_the_same_without_its_lesson() {
     let course = course();
     for lesson in &course.lessons {
-        let mut whole = Session::open(&course, lesson.opening.clone()).expect("it opens");
-        let link = whole.run().to_link().expect("it fits");
+        let mut with_lesson = Session::open(&course, lesson.opening.clone()).expect("it opens");
+        let link = with_lesson.run().to_link().expect("it fits");
         let run = faultline_course::Run::from_link(&link).expect("our own link");
-        let mut alone = Session::open(&Course::default(), run).expect("it opens alone");
-        settle(&mut whole);
-        settle(&mut alone);
+        let mut standalone = Session::open(&Course::default(), run).expect("it opens alone");
+        settle(&mut with_lesson);
+        settle(&mut standalone);
         assert_eq!(
-            whole.fingerprints(),
-            alone.fingerprints(),
+            with_lesson.fingerprints(),
+            standalone.fingerprints(),
             "{}",
             lesson.slug
         );

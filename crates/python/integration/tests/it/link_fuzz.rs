@@ -18,14 +18,14 @@ fn any_text_is_a_run_or_a_clear_error() {
     let valid = valid_codes();
     let mut tried = 0;
     let mut decoded = 0;
-    let mut most = 0;
+    let mut peak_bytes = 0;
     for seed in seeds(2_000, 120_000) {
         let input = input(seed, &mut Random::new(seed), &valid);
         let before = memory::taken();
         memory::reset_peak();
         let outcome = Run::from_link(&input);
-        let taken = usize::try_from(memory::peak() - before).unwrap_or(0);
-        assert!(taken <= MAX_DECODE_BYTES, "took {taken} bytes");
+        let used_bytes = usize::try_from(memory::peak() - before).unwrap_or(0);
+        assert!(used_bytes <= MAX_DECODE_BYTES, "took {used_bytes} bytes");
         match outcome {
             Ok(run) => {
                 decoded += 1;
@@ -43,14 +43,14 @@ fn any_text_is_a_run_or_a_clear_error() {
             assert_eq!(Address::parse(&address.to_string()), Ok(address));
         }
         tried += 1;
-        most = taken.max(most);
+        peak_bytes = used_bytes.max(peak_bytes);
     }
-    println!("{tried} inputs, {decoded} of them runs, at most {most} bytes taken");
+    println!("{tried} inputs, {decoded} of them runs, at most {peak_bytes} bytes taken");
     if tried > 1 {
         // The inputs must cover both extremes: accepted runs, and decompression bombs that reach
         // the limit.
         assert!(decoded > tried / 100, "only {decoded} inputs were runs");
-        assert!(most > MAX_RUN_BYTES, "no input unpacked to the limit");
+        assert!(peak_bytes > MAX_RUN_BYTES, "no input unpacked to the limit");
     }
 }
 
@@ -75,8 +75,11 @@ fn a_huge_list_anywhere_in_any_layout_stays_within_the_memory_bound() {
                 let before = memory::taken();
                 memory::reset_peak();
                 assert!(Run::from_link(&code).is_err() && Story::from_link(&code).is_err());
-                let taken = usize::try_from(memory::peak() - before).unwrap();
-                assert!(taken <= MAX_DECODE_BYTES, "{prefix:?} {zeros}: {taken}");
+                let used_bytes = usize::try_from(memory::peak() - before).unwrap();
+                assert!(
+                    used_bytes <= MAX_DECODE_BYTES,
+                    "{prefix:?} {zeros}: {used_bytes}"
+                );
             }
         }
     }
@@ -101,7 +104,7 @@ fn pack(bytes: &[u8]) -> String {
 
 fn input(seed: u64, random: &mut Random, valid: &[String]) -> String {
     match seed % 8 {
-        // Bombs are slow: one in two thousand.
+        // Decompression bombs are slow, so only one input in two thousand is one.
         0 if seed.is_multiple_of(2_000) => bomb(random),
         0 | 1 => {
             let bytes: Vec<u8> = (0..random.below(200))
@@ -129,14 +132,14 @@ fn input(seed: u64, random: &mut Random, valid: &[String]) -> String {
             mutate(random, &mut bytes);
             pack(&bytes).replacen('1', &code[..1], 1)
         }
-        // The zlib stream itself changed.
+        // A link whose zlib stream is corrupted.
         6 => {
             let code: &String = random.pick(valid);
             let mut bytes = URL_SAFE_NO_PAD.decode(&code[2..]).expect("our own code");
             mutate(random, &mut bytes);
             format!("{}{}", &code[..2], URL_SAFE_NO_PAD.encode(bytes))
         }
-        _ => pack(&soup(random)),
+        _ => pack(&possibly_invalid_run(random)),
     }
 }
 
@@ -194,7 +197,7 @@ fn mutate_text(random: &mut Random, valid: &[String]) -> String {
 }
 
 /// An encoded run, some of whose fields may be invalid.
-fn soup(random: &mut Random) -> Vec<u8> {
+fn possibly_invalid_run(random: &mut Random) -> Vec<u8> {
     let mut run = any_run(random);
     let texts = ["", "\0", "<b>", "a b", "x"].map(str::to_owned);
     for text in [

@@ -1,4 +1,5 @@
-//! The course and the page's logic, where a run has a program or its protocol is in Python.
+//! Tests of the course and of the page's logic that need the Python engine, because the run has a
+//! learner's program or a protocol written in Python.
 
 mod algorithms;
 mod debugger;

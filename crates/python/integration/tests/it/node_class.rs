@@ -30,7 +30,7 @@ fn run(methods: &str, commands: &[(u64, &str)]) -> Result<Session, String> {
     };
     let mut session = Session::open(&Course::default(), run).unwrap();
     let recorded = engine.record(&session.recording(END).unwrap());
-    let recorded = recorded.map_err(|fault| fault.to_string())?;
+    let recorded = recorded.map_err(|error| error.to_string())?;
     session.play(recorded).unwrap();
     assert!(session.seek(END, 100_000).reached);
     Ok(session)
@@ -39,11 +39,11 @@ fn run(methods: &str, commands: &[(u64, &str)]) -> Result<Session, String> {
 /// Node 1's attributes at the end, as `name=number`. A collection's number is its length.
 fn attributes(methods: &str, commands: &[(u64, &str)]) -> String {
     let metrics = run(methods, commands).unwrap().lab(0).metrics();
-    let own = metrics.iter().filter_map(|(name, value)| {
+    let pairs = metrics.iter().filter_map(|(name, value)| {
         let number = serde_json::to_value(value).unwrap().as_f64()?;
         Some(format!("{}={number}", name.strip_prefix("state.n1:")?))
     });
-    own.collect::<Vec<_>>().join(" ")
+    pairs.collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -315,9 +315,9 @@ fn a_stored_message_is_inspected_by_its_fields() {
     def on_start(self): self.broadcast('ping', round=7)
     def on_ping(self, msg): self.waiting = {msg.src: [msg]}";
     let report = run(methods, &[]).unwrap().lab(0).inspect("n1").unwrap();
-    let shown = format!("{report:?}").replace(['\\', '"'], "");
+    let report_text = format!("{report:?}").replace(['\\', '"'], "");
     assert!(
-        shown.contains("{n2: [{type: ping, round: 7, src: n2, dest: n1}]}"),
-        "{shown}"
+        report_text.contains("{n2: [{type: ping, round: 7, src: n2, dest: n1}]}"),
+        "{report_text}"
     );
 }

@@ -10,36 +10,36 @@ const PAGES: &str = "92-blank-pages";
 #[test]
 fn nothing_fails_without_the_trigger() {
     for slug in [TABLES, PAGES] {
-        let mut shift = Response::of(slug);
-        shift.goal.start.commands.clear();
+        let mut response = Response::of(slug);
+        response.goal.start.commands.clear();
         for seed in seeds(1, 4) {
-            shift.expect(seed, "", true, "failed == 0");
+            response.expect(seed, "", true, "failed == 0");
         }
     }
 }
 
 #[test]
 fn capacity_cannot_be_added_until_the_retries_are_stopped() {
-    let shift = Response::of(TABLES);
+    let response = Response::of(TABLES);
     for seed in seeds(1, 4) {
-        shift.expect(
+        response.expect(
             seed,
             "",
             false,
             "rate(answers, 5) > 50 and rate(confirmed, 5) == 0",
         );
-        shift.expect(seed, "45 grow Ops, 55 grow Ops", false, "capacity == 60");
+        response.expect(seed, "45 grow Ops, 55 grow Ops", false, "capacity == 60");
         let remedy = "45 suspend Ops, 55 grow Ops, 65 allow Ops";
-        shift.expect(seed, remedy, true, "in_service == 900");
+        response.expect(seed, remedy, true, "in_service == 900");
     }
 }
 
 #[test]
 fn the_link_fault_is_harmless_while_memberships_are_small() {
-    let mut shift = Response::of(TABLES);
-    shift.goal.start.params.push(("size".into(), "1".into()));
+    let mut response = Response::of(TABLES);
+    response.goal.start.params.push(("size".into(), "1".into()));
     for seed in seeds(1, 4) {
-        shift.expect(seed, "", true, "failed < 15000");
+        response.expect(seed, "", true, "failed < 15000");
     }
 }
 
@@ -58,26 +58,26 @@ fn the_table_stores_actions_combine() {
 
 #[test]
 fn the_cache_loop_outlives_the_bad_value_until_visitors_are_readmitted_gradually() {
-    let shift = Response::of(PAGES);
+    let response = Response::of(PAGES);
     let is_looping = "rate(invalid_reads, 5) == 0 and rate(query_errors, 5) > capacity";
     for seed in seeds(1, 4) {
-        shift.expect(seed, "", false, is_looping);
-        shift.expect(seed, "45 revert DB, 55 flush Cache", false, is_looping);
+        response.expect(seed, "", false, is_looping);
+        response.expect(seed, "45 revert DB, 55 flush Cache", false, is_looping);
         let remedy = "45 admit Web 0, 55 widen Web, 65 widen Web, 75 widen Web, 85 widen Web";
-        shift.expect(seed, remedy, true, "cached == 100");
+        response.expect(seed, remedy, true, "cached == 100");
     }
 }
 
 #[test]
 fn the_rollback_is_enough_if_errors_delete_nothing() {
-    let mut shift = Response::of(PAGES);
-    shift
+    let mut response = Response::of(PAGES);
+    response
         .goal
         .start
         .params
         .push(("on_error".into(), "keep".into()));
     for seed in seeds(1, 4) {
-        shift.expect(seed, "", true, "failed == at(35, failed)");
+        response.expect(seed, "", true, "failed == at(35, failed)");
     }
 }
 

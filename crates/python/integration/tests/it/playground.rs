@@ -42,7 +42,7 @@ fn every_scenario_runs_legibly_and_without_a_refused_command() {
                 }
             }
             let found = screens::faults(&session).into_iter();
-            illegible.extend(found.map(|fault| format!("{name}: {fault}")));
+            illegible.extend(found.map(|problem| format!("{name}: {problem}")));
         }
     }
     assert!(illegible.is_empty(), "{}", illegible.join("\n"));
@@ -77,9 +77,9 @@ fn faults_are_marked_on_charts_for_as_long_as_they_last() {
     }
     let mut marks_at = |millis| {
         session.seek(Time::from_millis(millis), u64::MAX);
-        let mut words = session.view(0).stage.charts()[0].describe();
-        words.retain(|sentence| sentence.contains(" from ") && !sentence.contains(':'));
-        words
+        let mut sentences = session.view(0).stage.charts()[0].describe();
+        sentences.retain(|sentence| sentence.contains(" from ") && !sentence.contains(':'));
+        sentences
     };
     let all = [
         "2 nodes down from 1 s to 2 s.",
@@ -166,7 +166,7 @@ fn the_playgrounds_with_a_program_are_legible_at_every_main_setting() {
 fn nothing_is_ticked_until_some_work_has_been_done() {
     let systems = course().systems();
     let leases = systems.iter().find(|system| system.name == "leases");
-    let standings = |params: &[(&str, &str)]| -> Vec<Standing> {
+    let statuses = |params: &[(&str, &str)]| -> Vec<Standing> {
         let run = playground::opening(leases.unwrap());
         let mut session = Session::open(&Course::default(), run).unwrap();
         for (name, value) in params {
@@ -179,10 +179,10 @@ fn nothing_is_ticked_until_some_work_has_been_done() {
         items.map(|item| item.standing).collect()
     };
     // Every lease expires before its job is done, so the file is never written.
-    let idle = standings(&[("lease", "1s"), ("work", "5s")]);
+    let idle = statuses(&[("lease", "1s"), ("work", "5s")]);
     assert!(idle.contains(&Standing::Pending), "{idle:?}");
     assert!(idle.iter().all(|state| state.sign() != "✓"), "{idle:?}");
-    let working = standings(&[]);
+    let working = statuses(&[]);
     assert!(
         working.iter().all(|state| state.sign() == "✓"),
         "{working:?}"

@@ -104,8 +104,11 @@ fn a_chart_remembers_the_values_that_a_protocol_gave_it() {
         (1, "B: ding at 1 s."),
         (1, "Node A down from 2.6 s to 5 s."),
     ] {
-        let said = stage.charts()[chart].describe();
-        assert!(said.iter().any(|text| text == sentence), "{said:?}");
+        let description = stage.charts()[chart].describe();
+        assert!(
+            description.iter().any(|text| text == sentence),
+            "{description:?}"
+        );
     }
 }
 
@@ -117,7 +120,7 @@ fn a_timeline_rests_on_its_last_activity() {
 
 #[test]
 fn results_name_what_went_wrong() {
-    for (system, broken, until, words) in [
+    for (system, broken, until, text_shown) in [
         ("clock-skew", 1, "11s", "x = 4 lost to the older x = 3"),
         ("vector-clocks", 1, "11s", "reply without its cause"),
         ("leases", 1, "11s", "Client A down"),
@@ -130,9 +133,9 @@ fn results_name_what_went_wrong() {
         ("paxos", 2, "7s", "No value"),
         ("isolation", 1, "11s", "both read 0 and wrote 1"),
     ] {
-        let says = |index| picture::says(&scenario(system, index, until).view(), words);
-        assert!(says(broken), "{system} does not say {words:?}");
-        assert!(!says(0), "a healthy {system} says {words:?}");
+        let says = |index| picture::says(&scenario(system, index, until).view(), text_shown);
+        assert!(says(broken), "{system} does not say {text_shown:?}");
+        assert!(!says(0), "a healthy {system} says {text_shown:?}");
     }
 }
 
@@ -149,8 +152,8 @@ fn paxos_shows_why_coffee_gets_no_votes() {
 
 #[test]
 fn a_rate_stays_exact_as_the_chart_scrolls() {
-    let wanted: Vec<_> = (4..=9).map(|second| (f64::from(second), 8.0)).collect();
-    assert_eq!(line(&ticker(&[], "9900ms"), "Sent"), wanted);
+    let expected: Vec<_> = (4..=9).map(|second| (f64::from(second), 8.0)).collect();
+    assert_eq!(line(&ticker(&[], "9900ms"), "Sent"), expected);
 }
 
 #[test]
@@ -188,13 +191,13 @@ fn scenarios_report_their_key_events() {
         ("lab", 3, "Node n1 sends “ping” to n2."),
         ("maelstrom", 3, "Node n1 is cut off from the other nodes."),
     ] {
-        let shown = events(&scenario(system, index, "14s"));
+        let reported = events(&scenario(system, index, "14s"));
         assert!(
-            shown.iter().all(|event| event.chars().count() <= 70),
-            "{shown:#?}"
+            reported.iter().all(|event| event.chars().count() <= 70),
+            "{reported:#?}"
         );
-        if !shown.iter().any(|event| event == sentence) {
-            missing.push(format!("no {sentence:?} in {shown:#?}"));
+        if !reported.iter().any(|event| event == sentence) {
+            missing.push(format!("no {sentence:?} in {reported:#?}"));
         }
     }
     assert!(missing.is_empty(), "{}", missing.join("\n"));
@@ -227,11 +230,11 @@ fn the_charts_of_workloads_agree_with_the_metrics() {
 
 #[test]
 fn numbers_in_a_tuple_key_are_not_taken_for_broadcast_values() {
-    let unheard = |kept: &str| {
+    let unheard = |key: &str| {
         let code = format!(
             "from faultline import Node
 class Silent(Node):
-    def on_start(self): self.kept = {{{kept}: 'sent' for number in range(1000)}}
+    def on_start(self): self.kept = {{{key}: 'sent' for number in range(1000)}}
     def on_broadcast(self, msg): self.reply(msg)
     def on_read(self, msg): self.reply(msg, messages=[])"
         );

@@ -1,4 +1,6 @@
-//! A protocol's run that is ten times as long takes about ten times the steps, pictures included.
+//! Checks that a protocol's cost is linear: a run that is ten times as long takes about ten times
+//! the interpreter steps. That includes its observers, the functions that compute its metrics,
+//! properties and pictures.
 
 use std::path::Path;
 use std::{env, fs};
@@ -11,12 +13,11 @@ use faultline_systems::protocol::{FILE, Protocol, Scenario};
 use crate::lessons::engine;
 
 /// Seconds that do not count, because the program is loading and the pictures are filling up.
-const WARM_UP: u64 = 30;
-/// The seconds of the shorter run.
-const SHORT: u64 = 20;
+const WARM_UP_SECONDS: u64 = 30;
+const SHORT_RUN_SECONDS: u64 = 20;
 /// The factor by which the observers' work may grow faster than the run's length.
 const TOLERANCE: f64 = 1.3;
-/// Appended to a protocol, this leaves only its nodes.
+/// Python that, appended to a protocol, disables its observers and leaves only its nodes.
 const WITHOUT_OBSERVERS: &str = "
 for _one in list(globals().values()):
     if hasattr(_one, 'faultline_role'):
@@ -58,8 +59,8 @@ fn steps(protocol: &Protocol, scenario: &Scenario, code: &str) -> [f64; 2] {
     let python = engine();
     let [before, short, long] = exclusively(|| {
         let mut live = Live::start(&python, &request).unwrap();
-        [0, SHORT, 10 * SHORT].map(|seconds| {
-            request.until = (WARM_UP + seconds) * 1_000_000_000;
+        [0, SHORT_RUN_SECONDS, 10 * SHORT_RUN_SECONDS].map(|seconds| {
+            request.until = (WARM_UP_SECONDS + seconds) * 1_000_000_000;
             while !live.advance(&python, &request, 256).unwrap() {}
             live.recorded().panes[0].steps as f64
         })
@@ -68,7 +69,7 @@ fn steps(protocol: &Protocol, scenario: &Scenario, code: &str) -> [f64; 2] {
 }
 
 /// A report, if the work of a scenario's observers grows faster than the run.
-fn excess(protocol: &Protocol, scenario: &Scenario) -> Option<String> {
+fn superlinear_growth(protocol: &Protocol, scenario: &Scenario) -> Option<String> {
     hosted::install(protocol.clone());
     let [short, long] = steps(protocol, scenario, &protocol.source);
     let mut growth = long / short.max(1.0);
@@ -94,19 +95,19 @@ fn excess(protocol: &Protocol, scenario: &Scenario) -> Option<String> {
 fn the_work_of_every_protocol_is_in_proportion_to_its_run() {
     let protocols = protocols();
     assert!(!protocols.is_empty());
-    let mut faults = Vec::new();
+    let mut failures = Vec::new();
     for protocol in &protocols {
         assert!(!protocol.scenarios.is_empty(), "{}", protocol.name);
         for number in faultline_testing::seeds(1, protocol.scenarios.len() as u64) {
             let scenario = protocol.scenarios.get(number as usize - 1);
-            faults.extend(scenario.and_then(|scenario| excess(protocol, scenario)));
+            failures.extend(scenario.and_then(|scenario| superlinear_growth(protocol, scenario)));
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// A lesson, its parameters, and the commands that somebody types every five seconds.
-const TYPED: [(&str, &str, &[&str]); 6] = [
+const REPEATED_COMMANDS: [(&str, &str, &[&str]); 6] = [
     ("52-total-order", "", &["deposit A", "interest B"]),
     ("57-outbox", "", &["place Orders lamp"]),
     // Reads soon miss their own posts, so this one carries on after an anomaly.
@@ -128,12 +129,12 @@ const TYPED: [(&str, &str, &[&str]); 6] = [
     ("45-leases", "fencing=false", &["free Lock"]),
 ];
 
-fn typing(params: &str, commands: &[&str]) -> Scenario {
+fn repeating_scenario(params: &str, commands: &[&str]) -> Scenario {
     let params = params.split_whitespace().map(|setting| {
         let (name, value) = setting.split_once('=').unwrap();
         (name.to_owned(), value.to_owned())
     });
-    let seconds = (1..WARM_UP + 10 * SHORT).step_by(5);
+    let seconds = (1..WARM_UP_SECONDS + 10 * SHORT_RUN_SECONDS).step_by(5);
     let round = |second: u64| {
         commands
             .iter()
@@ -151,25 +152,28 @@ fn typing(params: &str, commands: &[&str]) -> Scenario {
 #[test]
 fn the_work_stays_in_proportion_while_commands_keep_coming() {
     let protocols = protocols();
-    let mut faults = Vec::new();
-    let count = faultline_testing::seeds(3, TYPED.len() as u64).count();
-    for (slug, params, commands) in TYPED.into_iter().take(count) {
+    let mut failures = Vec::new();
+    let count = faultline_testing::seeds(3, REPEATED_COMMANDS.len() as u64).count();
+    for (slug, params, commands) in REPEATED_COMMANDS.into_iter().take(count) {
         match protocols
             .iter()
             .find(|protocol| protocol.name.ends_with(slug))
         {
-            Some(protocol) => faults.extend(excess(protocol, &typing(params, commands))),
+            Some(protocol) => failures.extend(superlinear_growth(
+                protocol,
+                &repeating_scenario(params, commands),
+            )),
             None => assert!(env::var("FAULTLINE_LESSONS").is_ok(), "no lesson {slug}"),
         }
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 /// Bob's check sees his own write but not Alice's, although she must come before both. No two
 /// writers clash, so only the search of the whole history can name this anomaly.
 #[test]
 fn isolation_searches_no_further_after_a_read_only_anomaly() {
-    let mut scenario = typing("level=si busy=false", &["transact Bob check"]);
+    let mut scenario = repeating_scenario("level=si busy=false", &["transact Bob check"]);
     let anomaly = [
         (0, "transact Alice leave"),
         (2_000, "pause Alice"),
@@ -183,7 +187,7 @@ fn isolation_searches_no_further_after_a_read_only_anomaly() {
         .iter()
         .find(|protocol| protocol.name.ends_with("48-isolation"))
     {
-        Some(protocol) => assert_eq!(excess(protocol, &scenario), None),
+        Some(protocol) => assert_eq!(superlinear_growth(protocol, &scenario), None),
         None => assert!(env::var("FAULTLINE_LESSONS").is_ok(), "no lesson 48"),
     }
 }
@@ -214,11 +218,11 @@ def total(cluster):
 
 #[test]
 fn a_metric_that_rereads_the_history_is_detected() {
-    let excess_of = |source: &str| {
+    let growth_of = |source: &str| {
         let protocol = faultline_declarations::read("ticker", source).unwrap();
-        excess(&protocol, &protocol.scenarios[0])
+        superlinear_growth(&protocol, &protocol.scenarios[0])
     };
-    assert_eq!(excess_of(TICKER), None);
+    assert_eq!(growth_of(TICKER), None);
     let rereading = "sum(e.time for e in cluster.events())";
-    assert!(excess_of(&TICKER.replace("running_total(cluster)", rereading)).is_some());
+    assert!(growth_of(&TICKER.replace("running_total(cluster)", rereading)).is_some());
 }

@@ -13,7 +13,8 @@ const GUIDE: &str = include_str!("../../../../../docs/protocol-reference.md");
 const SERVER_LOOK: &str = "Look(queue=Tray(self.jobs, size=4))";
 const BOARD: &str = r#"Grid(tiles, columns=5, title="Jobs", key={"done": "green"})"#;
 const STYLE: &str = r#"Style(f"job {msg.number}", "orange")"#;
-/// A goal on a laptop, a phone and a projector, and a whole stage.
+/// The size of a goal's picture on a laptop, a phone and a projector, and then of a full-width
+/// stage.
 const SIZES: [Size; 4] = [
     Size::new(785.0, 390.0),
     Size::new(358.0, 340.0),
@@ -66,26 +67,29 @@ fn painted(view: &View, size: Size, hidden: &[&str]) -> DisplayList {
     list
 }
 
-fn has_text(list: &DisplayList, words: &str) -> bool {
+fn has_text(list: &DisplayList, expected: &str) -> bool {
     let mut shapes = list.shapes().iter();
     shapes.any(
-        |shape| matches!(&shape.geometry, Geometry::Text(text) if list.str(text.content) == words),
+        |shape| matches!(&shape.geometry, Geometry::Text(text) if list.str(text.content) == expected),
     )
 }
 
 #[track_caller]
-fn assert_says(view: &View, words: &str) {
-    let said = view.mechanism.describe().join(" ");
-    assert!(said.contains(words), "{words:?} is not in: {said}");
+fn assert_says(view: &View, expected: &str) {
+    let description = view.mechanism.describe().join(" ");
+    assert!(
+        description.contains(expected),
+        "{expected:?} is not in: {description}"
+    );
 }
 
 #[track_caller]
 fn assert_legible(view: &View) {
     for size in SIZES {
-        let faults = legibility::faults(&painted(view, size, &[]), size);
+        let problems = legibility::faults(&painted(view, size, &[]), size);
         assert!(
-            faults.is_empty(),
-            "{size:?}: {faults:?} in {:?}",
+            problems.is_empty(),
+            "{size:?}: {problems:?} in {:?}",
             view.mechanism
         );
     }
@@ -144,7 +148,7 @@ fn a_slow_message_keeps_its_style_while_many_others_pass() {
 
 #[test]
 fn every_item_is_legible_and_described_at_a_node_and_on_a_board() {
-    for (item, words) in [
+    for (item, expected) in [
         (
             "Slots([1, 2, None, Chip(4, solid=False)], 3)",
             "1 earlier, 2, a gap, 4 (dashed)",
@@ -161,8 +165,8 @@ fn every_item_is_legible_and_described_at_a_node_and_on_a_board() {
         let code = edited(SERVER_LOOK, &format!("Look(holds={item})"))
             .replace(BOARD, &format!("Table(['', 'has'], [['Row', {item}]])"));
         let view = played(&code, &[]).view(0);
-        assert_says(&view, &format!("S: {words}."));
-        assert_says(&view, &format!("Row: has {words}."));
+        assert_says(&view, &format!("S: {expected}."));
+        assert_says(&view, &format!("Row: has {expected}."));
         assert_legible(&view);
     }
 }
@@ -186,14 +190,14 @@ fn a_queue_has_dots_of_each_colour_in_proportion() {
 
 #[test]
 fn a_crash_leaves_only_what_is_durable() {
-    for (durable, words) in [
+    for (durable, expected) in [
         ("False", "S: queue empty; log empty."),
         ("True", "S: v2; queue empty; log 7."),
     ] {
         let look = format!("Look(value='v2', queue=Tray([1]), log=Slots([7]), durable={durable})");
         assert_says(
             &played(&edited(SERVER_LOOK, &look), &["3s crash S"]).view(0),
-            words,
+            expected,
         );
     }
 }
@@ -237,7 +241,7 @@ fn a_lesson_can_hide_parts() {
 }
 
 #[test]
-fn nodes_stand_still_while_their_words_come_and_go() {
+fn nodes_do_not_move_when_their_captions_change() {
     let look = "Look('Working on a long job' if len(self.jobs) % 2 else '')";
     let mut session = played(&edited(SERVER_LOOK, look), &[]);
     let [busy, idle] = ["4050ms", "4900ms"].map(|at| {
@@ -287,7 +291,7 @@ def load(cluster):
         assert!(
             ["Base: 10", "Jobs: 3", "43%"]
                 .iter()
-                .all(|words| has_text(&list, words))
+                .all(|expected| has_text(&list, expected))
         );
     }
 }
@@ -306,7 +310,7 @@ class Server(protocol.Server):
 
 #[test]
 fn a_misused_widget_is_explained() {
-    for (old, new, words) in [
+    for (old, new, expected) in [
         (SERVER_LOOK, "Look(queue=3)", "queue takes a Tray"),
         (SERVER_LOOK, "Look(side='up')", "side must be one of"),
         (SERVER_LOOK, "Look(a=Slots([], 99))", "from 1 to 16"),
@@ -328,9 +332,9 @@ fn a_misused_widget_is_explained() {
         let recorded = engine().record(&session.recording(session.end()).unwrap());
         let error = recorded
             .err()
-            .map(|fault| fault.to_string())
+            .map(|problem| problem.to_string())
             .unwrap_or_default();
-        assert!(error.contains(words), "{new}: {error}");
+        assert!(error.contains(expected), "{new}: {error}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! Playing an incident's second act with any seed.
+//! A helper that plays an incident's `respond` goal with any seed.
 
 use faultline_course::author::goals_of;
 use faultline_course::goal::{Board, Goal, Headless};
@@ -7,7 +7,7 @@ use faultline_testing::seeds;
 
 use crate::lessons::{course, engine, lessons};
 
-/// The act in which the learner responds.
+/// An incident's second goal, in which the learner acts to end the outage.
 pub struct Response {
     course: Course,
     pub goal: Goal,

@@ -93,22 +93,29 @@ fn a_fingerprint_does_not_depend_on_how_far_the_program_was_recorded() {
             code,
             ..lesson.opening.clone()
         };
-        let whole = open(run);
+        let fully_recorded = open(run);
         for until in [0, 700, 4_000].map(Time::from_millis) {
             let run = Run {
                 at: until.as_nanos(),
-                ..whole.run()
+                ..fully_recorded.run()
             };
-            let mut short = Session::open(&course, run.clone()).unwrap();
-            short
-                .play(engine().record(&short.recording(until).unwrap()).unwrap())
+            let mut partly_recorded = Session::open(&course, run.clone()).unwrap();
+            partly_recorded
+                .play(
+                    engine()
+                        .record(&partly_recorded.recording(until).unwrap())
+                        .unwrap(),
+                )
                 .unwrap();
             assert_eq!(
-                whole.fingerprint_of(&run),
-                Some(short.fingerprint()),
+                fully_recorded.fingerprint_of(&run),
+                Some(partly_recorded.fingerprint()),
                 "{slug} {until}"
             );
-            assert_eq!(short.saved().fingerprint, Some(short.fingerprint()));
+            assert_eq!(
+                partly_recorded.saved().fingerprint,
+                Some(partly_recorded.fingerprint())
+            );
         }
     }
 }
@@ -130,7 +137,7 @@ fn spelling_out_defaults_does_not_defeat_presets() {
                 ));
                 sets.push(set);
                 for set in sets {
-                    let wanted = Values::parse(system.params, &set).unwrap();
+                    let expected = Values::parse(system.params, &set).unwrap();
                     let mut run = Run::of_system(system.name, 1);
                     run.panes.push(faultline_course::Pane {
                         id: "a".into(),
@@ -138,9 +145,9 @@ fn spelling_out_defaults_does_not_defeat_presets() {
                         ..Default::default()
                     });
                     let mut session = open(run.with_all_params(system));
-                    assert_eq!(session.lab(0).values(), &wanted);
+                    assert_eq!(session.lab(0).values(), &expected);
                     session.set_seed(2).unwrap();
-                    assert_eq!(session.lab(0).values(), &wanted);
+                    assert_eq!(session.lab(0).values(), &expected);
                 }
             }
         }

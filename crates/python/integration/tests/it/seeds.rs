@@ -32,12 +32,12 @@ fn session(system: &str, params: &[(&str, &str)], code: &str, command: &str, see
 }
 
 /// Checks that both methods give the same outcome, seed by seed.
-fn compare(of: &str, params: &[(&str, &str)], code: &str, command: &str) {
+fn compare(system: &str, params: &[(&str, &str)], code: &str, command: &str) {
     // The request's own seed does not matter, since it is replaced below.
-    let recording = session(of, params, code, command, 77).recording_of_seeds(UNTIL);
+    let recording = session(system, params, code, command, 77).recording_of_seeds(UNTIL);
     let recording = recording.unwrap();
     for seed in 1..=4 {
-        let mut played = session(of, params, code, command, seed);
+        let mut played = session(system, params, code, command, seed);
         let recorded = engine().record(&played.recording(UNTIL).unwrap()).unwrap();
         played.play(recorded).unwrap();
         while !played.settle(1_000_000).reached {}
@@ -46,7 +46,7 @@ fn compare(of: &str, params: &[(&str, &str)], code: &str, command: &str) {
             ..recording.clone()
         };
         let outcome = engine().outcome(&recording).unwrap();
-        assert_eq!(outcome, SeedResult::of(&played), "{of}, seed {seed}");
+        assert_eq!(outcome, SeedResult::of(&played), "{system}, seed {seed}");
         assert_eq!(outcome.seed, seed);
     }
 }
@@ -122,8 +122,8 @@ fn a_run_without_a_program_is_not_for_the_engine() {
 #[test]
 fn policies_are_ranked_by_their_scores_under_the_same_seeds() {
     let code = "def pick(request, workers): return min(workers, key=lambda one: one.active)";
-    let own = session("service", &[("policy", "custom")], code, "slow 1 4", 1);
-    let ranking = SeedRanking::new(&own, 0).unwrap().unwrap();
+    let custom = session("service", &[("policy", "custom")], code, "slow 1 4", 1);
+    let ranking = SeedRanking::new(&custom, 0).unwrap().unwrap();
     let seeds = 1..=3;
     let outcomes: Vec<_> = seeds
         .clone()
@@ -143,24 +143,24 @@ fn policies_are_ranked_by_their_scores_under_the_same_seeds() {
         .collect();
     assert!(scores.is_sorted(), "{ranked:?}");
     // The score of a built-in policy when it is run without the engine.
-    let by_itself = |seed| {
+    let native_score = |seed| {
         let run = Run {
             params: vec![("policy".to_owned(), "round-robin".to_owned())],
             commands: vec![TimedCommand::new(Time::from_secs(3).as_nanos(), "slow 1 4")],
-            at: own.end().as_nanos(),
+            at: custom.end().as_nanos(),
             ..Run::of_system("service", seed)
         };
         let session = Session::open(&Course::default(), run).unwrap();
         let number = SeedResult::of(&session).number(0, ranking.metric());
         number.unwrap().value()
     };
-    let mean = seeds.clone().map(by_itself).sum::<f64>() / seeds.count() as f64;
-    let turn = ranked
+    let mean = seeds.clone().map(native_score).sum::<f64>() / seeds.count() as f64;
+    let round_robin = ranked
         .iter()
         .find(|policy| policy.value == "round-robin")
         .unwrap();
     assert!(
-        (turn.score.unwrap().value() - mean).abs() < 1e-9,
+        (round_robin.score.unwrap().value() - mean).abs() < 1e-9,
         "{ranked:?}, not {mean}"
     );
 }

@@ -1,4 +1,5 @@
-//! The advice that a beginner gets for a slip in one of the first exercises.
+//! The advice that a beginner gets for a slip (a common coding mistake) in one of the first
+//! exercises. A look-alike resembles a slip but has another cause, so it must not get that advice.
 
 use std::fs;
 
@@ -11,7 +12,7 @@ use faultline_tapes::engine;
 
 use crate::shipped::course;
 
-/// The table begins with the slips that are always tried.
+/// The number of rows at the start of `slips.txt` that are tried even without a full sweep.
 const QUICK_SLIPS: u64 = 48;
 const LOOK_ALIKES: &str = include_str!("look_alikes.txt");
 
@@ -70,7 +71,7 @@ fn in_playground(text: &str) -> String {
     let name = "hash.py";
     match runner.run(Source { name, text }, &keys) {
         Ok(hashed) => hashed.advice.unwrap_or_default(),
-        Err(fault) => fault.message,
+        Err(error) => error.message,
     }
 }
 
@@ -106,12 +107,12 @@ fn a_look_alike_does_not_get_the_advice_for_the_slip() {
         let [_, slug, edits @ .., wrong] = &cells[..] else {
             panic!("{row}")
         };
-        let said = match slug.as_str() {
+        let advice = match slug.as_str() {
             "playground" => Some(in_playground(&edits[0])),
             _ => failure(&course, slug, edits),
         };
-        if said.as_ref().is_none_or(|said| said.contains(wrong)) {
-            misses.push(format!("{row}\n    {said:?}"));
+        if advice.as_ref().is_none_or(|advice| advice.contains(wrong)) {
+            misses.push(format!("{row}\n    {advice:?}"));
         }
     }
     assert!(misses.is_empty(), "{}", misses.join("\n"));
@@ -145,7 +146,8 @@ fn a_flood_of_retries_is_named_and_ends_the_suite() {
     assert!(failure.found.contains("flood of messages"), "{failure:?}");
 }
 
-/// Such advice would reach anyone who made a different mistake in one of these programs.
+/// Advice without a repair to try cannot be verified, so it would reach anyone who made a different
+/// mistake in one of these programs.
 #[test]
 fn no_right_program_gets_advice_that_cannot_be_tried() {
     let course = course();

@@ -1,4 +1,4 @@
-//! Finding a call, and its view.
+//! Navigating between calls in the debugger, and what it shows for the selected call.
 
 use faultline_debugger::{Action, Moment, Step};
 
@@ -140,7 +140,7 @@ fn an_exception_opens_on_its_call_with_the_local_variables() {
 }
 
 #[test]
-fn a_resumed_handler_never_shows_the_values_of_its_twin() {
+fn a_resumed_handler_never_shows_the_values_of_a_concurrent_one() {
     let twins = PING.replace(
         "self.every(1, self.tick)",
         "self.spawn(self.tick()); self.spawn(self.tick())",

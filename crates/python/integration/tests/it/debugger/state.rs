@@ -1,4 +1,4 @@
-//! The State tab.
+//! The debugger's State tab, which shows a node's variables and timers.
 
 use faultline_debugger::{Action, Moment};
 
@@ -28,7 +28,7 @@ fn a_value_is_marked_when_it_changes_and_leads_to_its_last_change() {
 }
 
 #[test]
-fn it_follows_the_cursor_through_a_crash() {
+fn the_state_follows_the_cursor_through_a_crash() {
     let mut learner = Learner::in_lab(PING, &[(2_500, "crash n1"), (3_500, "restart n1")]);
     learner.act(Action::Inspect("n1".to_owned()));
     let titles_at = |learner: &mut Learner, at| {

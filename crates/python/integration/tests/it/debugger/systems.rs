@@ -32,7 +32,7 @@ fn every_exercises_solution_can_be_stepped_through_in_the_order_of_time() {
     }
 }
 
-fn built(body: &str, key: &str) -> Vec<String> {
+fn hash_rows(body: &str, key: &str) -> Vec<String> {
     let code = format!("def hash(key):\n{body}");
     let key = key.to_owned();
     let rows = Learner::new(Subject::Hash { code, key }, 0)
@@ -47,7 +47,7 @@ fn built(body: &str, key: &str) -> Vec<String> {
 fn one_key_shows_the_hash_after_each_character() {
     let by_character = " h = 1\n for c in key:\n  h *= 2\n  h += ord(c)\n h ^= 1\n return h % 100";
     assert_eq!(
-        built(by_character, "ab"),
+        hash_rows(by_character, "ab"),
         [
             "line 2 1",
             "\"a\" 99",
@@ -58,14 +58,17 @@ fn one_key_shows_the_hash_after_each_character() {
     );
     let by_bit =
         " h = 0\n for b in key.encode():\n  h += b\n  for _ in range(2):\n   h *= 2\n return h";
-    assert_eq!(built(by_bit, "é")[1..3], ["\"é\" 780", "\"é\" 3796"]);
+    assert_eq!(hash_rows(by_bit, "é")[1..3], ["\"é\" 780", "\"é\" 3796"]);
     let by_index = " i = h = 0\n while i < len(key):\n  h += ord(key[i])\n  i += 1\n return h";
-    assert_eq!(built(by_index, "ab")[1..3], ["pass 1 97", "pass 2 195"]);
+    assert_eq!(hash_rows(by_index, "ab")[1..3], ["pass 1 97", "pass 2 195"]);
     let on_one_line = " h = 1\n for c in key: h = 2 * h + ord(c)\n return h";
-    assert_eq!(built(on_one_line, "ab")[1..3], ["\"a\" 99", "\"b\" 296"]);
+    assert_eq!(
+        hash_rows(on_one_line, "ab")[1..3],
+        ["\"a\" 99", "\"b\" 296"]
+    );
     let wide = " h = 1 << 200\n for c in key:\n  h = ord(c) + h % 2\n return h";
-    assert_eq!(built(wide, "a")[1], "\"a\" 97");
-    assert!(built(" return sum(key.encode())", "ab").is_empty());
+    assert_eq!(hash_rows(wide, "a")[1], "\"a\" 97");
+    assert!(hash_rows(" return sum(key.encode())", "ab").is_empty());
 }
 
 #[test]
@@ -76,13 +79,16 @@ fn one_key_does_not_mistake_a_temporary_for_the_hash() {
         " codes = []\n n = 0\n for c in key:\n  n = ord(c)\n  codes.append(n)\n",
         " codes = []\n for c in key:\n  n = 0\n  for _ in range(1):\n   n += ord(c)\n  codes.append(n)\n",
     ] {
-        let rows = built(&format!("{first_loop}{second_loop}"), "ab");
+        let rows = hash_rows(&format!("{first_loop}{second_loop}"), "ab");
         assert_eq!(rows[1..], ["\"a\" 97", "\"b\" 3105", "result 3105"]);
     }
     let after_an_index = " i = h = 0\n while i < len(key):\n  i += 1\n for c in key:\n  h += ord(c)\n \
                           result = h * i\n return result";
-    assert_eq!(built(after_an_index, "ab")[1..3], ["\"a\" 97", "\"b\" 195"]);
+    assert_eq!(
+        hash_rows(after_an_index, "ab")[1..3],
+        ["\"a\" 97", "\"b\" 195"]
+    );
     let no_accumulator =
         " codes = []\n for c in key:\n  n = ord(c)\n  codes.append(n)\n return sum(codes)";
-    assert!(built(no_accumulator, "ab").is_empty());
+    assert!(hash_rows(no_accumulator, "ab").is_empty());
 }

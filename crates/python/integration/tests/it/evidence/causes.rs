@@ -8,7 +8,7 @@ use crate::support::assert_says;
 
 impl Failed {
     /// The debugger after *Show me*.
-    fn shown(&self) -> View {
+    fn debugger_view(&self) -> View {
         let evidence = self.evidence.clone();
         let cursor = Moment {
             at: evidence.at,
@@ -27,7 +27,7 @@ impl Failed {
     }
 
     /// The line of the program that the debugger highlights.
-    fn pointed_line(&self, view: &View) -> String {
+    fn highlighted_line(&self, view: &View) -> String {
         let call = view.call.as_ref().unwrap();
         assert!(call.is_pointed, "{}", self.failure.found);
         let code = self.request().code;
@@ -48,11 +48,11 @@ fn a_late_expiry_opens_on_the_first_renewal_that_set_it() {
     // In the scenario `isolated`, the client goes on to write without a lease.
     for scenario in ["calm", "isolated"] {
         let failed = Failed::after_edit("45-leases", scenario, edit);
-        let view = failed.shown();
+        let view = failed.debugger_view();
         assert!(failed.evidence.at < 2_000_000_000, "{:?}", failed.evidence);
         assert_says(&failed.failure.found, "A set self.expiry to 8.000 s");
         assert_eq!(
-            failed.pointed_line(&view),
+            failed.highlighted_line(&view),
             "self.expiry = self.expiry + LEASE"
         );
         assert_eq!(suspect(&view), "self.expiry");
@@ -65,7 +65,7 @@ fn votes_from_an_earlier_term_are_quoted_and_shown() {
     let failed = Failed::after_edit("40-own-store", "recovery", edit);
     assert_says(&failed.failure.found, "variable votes held n");
     assert_says(&failed.failure.found, "cleared for each election");
-    let view = failed.shown();
+    let view = failed.debugger_view();
     assert_eq!(suspect(&view), "self.votes");
     assert!(view.comparison.is_none());
     let passes = view
@@ -84,9 +84,9 @@ fn a_wrong_count_opens_on_the_merge_that_spoiled_it() {
         let edit = ["max(count, counts.get(name, 0))", merge];
         let failed = Failed::after_edit("36-counter", "calm", edit);
         assert_says(&failed.failure.found, "variable counts went from");
-        let view = failed.shown();
+        let view = failed.debugger_view();
         assert_eq!(
-            failed.pointed_line(&view),
+            failed.highlighted_line(&view),
             format!("counts[name] = {merge}")
         );
         assert_eq!(suspect(&view), r#"self.disk["counts"]"#);
@@ -103,7 +103,7 @@ fn a_missing_value_opens_on_the_call_that_removed_it() {
         ["self.seen.add(msg.message)", forgets],
     );
     assert_says(&failed.failure.found, "from its variable seen");
-    let view = failed.shown();
+    let view = failed.debugger_view();
     assert_eq!((&*view.state.node, suspect(&view)), ("n2", "self.seen"));
 }
 
@@ -111,7 +111,10 @@ fn a_missing_value_opens_on_the_call_that_removed_it() {
 fn a_chat_opens_on_the_call_that_first_dropped_a_post() {
     let trims = "def advertise(self):\n        del self.chat[1:]";
     let failed = Failed::after_edit("43-vector-clocks", "calm", ["def advertise(self):", trims]);
-    assert_eq!(failed.pointed_line(&failed.shown()), "del self.chat[1:]");
+    assert_eq!(
+        failed.highlighted_line(&failed.debugger_view()),
+        "del self.chat[1:]"
+    );
 }
 
 #[test]
@@ -122,7 +125,7 @@ fn an_order_that_ends_badly_opens_on_its_cancellation() {
         ("early", "self.mark_cancelled(order)"),
     ] {
         let failed = Failed::after_edit("57-outbox", scenario, [old, "pass"]);
-        assert_says(&failed.shown().call.unwrap().heading, "cancel");
+        assert_says(&failed.debugger_view().call.unwrap().heading, "cancel");
     }
 }
 
@@ -144,7 +147,10 @@ fn a_poll_is_quoted_with_the_offsets_that_it_gave() {
 fn a_lost_commit_opens_on_the_lower_commit() {
     let overwrites = ["max(offset, committed.get(key, 0))", "offset"];
     let failed = Failed::after_edit("49-kafka-log", "slow", overwrites);
-    assert_says(&failed.shown().call.unwrap().heading, "commit_offsets");
+    assert_says(
+        &failed.debugger_view().call.unwrap().heading,
+        "commit_offsets",
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Judging a shrunk case again.
+//! Retesting the shrunk run of a failed test, as the page does after the program is edited.
 
 use faultline_course::recording::RecordingRequest;
 use faultline_sim::{Kind, Time};

@@ -119,7 +119,7 @@ fn a_failure_opens_on_what_its_text_names() {
         programs.extend(wrong.enumerate());
     }
     programs.sort_by_key(|(index, (suite, _))| (*index, !SAMPLE.contains(&&*suite.lesson)));
-    let mut all = Vec::new();
+    let mut failures = Vec::new();
     for number in faultline_testing::seeds(SAMPLE.len() as u64, programs.len() as u64) {
         let (_, (suite, specimen)) = &programs[number as usize - 1];
         let failed = Failed::new(suite, &specimen.code, &specimen.options());
@@ -138,7 +138,7 @@ fn a_failure_opens_on_what_its_text_names() {
             "{lesson}\t{number}\t{name}\t{found}\t{at}\t{node:?}\t{message:?}\t{view:?}\t{problems:?}"
         );
         println!("{row}");
-        all.extend((!problems.is_empty()).then_some(row));
+        failures.extend((!problems.is_empty()).then_some(row));
     }
-    assert!(all.is_empty(), "{}", all.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }

@@ -6,7 +6,7 @@ use super::{Fixture, edited, files, rows};
 use crate::lessons::engine;
 
 #[test]
-fn the_fixtures_are_proved() {
+fn the_fixtures_pass_the_lint() {
     assert_eq!(lint(&files(""), Some(&engine())), []);
 }
 
@@ -25,7 +25,7 @@ fn every_mistake_is_named() {
 }
 
 #[test]
-fn a_mistake_is_reported_where_it_stands() {
+fn a_mistake_is_reported_at_its_line_and_column() {
     let found = lint(&edited("01-leader", "\"9s\"", "\"soon\""), None);
     assert_eq!((found.len(), found[0].line, found[0].column), (1, 4, 9));
 }

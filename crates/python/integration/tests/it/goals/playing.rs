@@ -1,4 +1,4 @@
-//! Attempts, as a learner makes them.
+//! Playing goals move by move, as a learner does: offers, undo and verdicts.
 
 use std::rc::Rc;
 
@@ -17,7 +17,7 @@ fn marks(board: &Board) -> String {
     marks.join(" ")
 }
 
-fn offered(board: &Board) -> Vec<&str> {
+fn offered_commands(board: &Board) -> Vec<&str> {
     board
         .offers
         .iter()
@@ -25,7 +25,7 @@ fn offered(board: &Board) -> Vec<&str> {
         .collect()
 }
 
-fn make(attempt: &mut Headless, command: &str) -> Board {
+fn make_move(attempt: &mut Headless, command: &str) -> Board {
     attempt.act(&Input::Move(command.to_owned())).unwrap()
 }
 
@@ -67,15 +67,15 @@ fn the_board_shows_the_present_and_the_moves_that_are_left() {
     let board = attempt.act(&Input::Onward).unwrap();
     assert_eq!(attempt.session().now(), Time::from_secs(2));
     assert_eq!(board.button.as_deref(), Some("Finish"));
-    let board = make(&mut attempt, "crash 1");
-    assert_eq!(offered(&board), ["partition 1", "partition 3"]);
-    let board = make(&mut attempt, "partition 3");
+    let board = make_move(&mut attempt, "crash 1");
+    assert_eq!(offered_commands(&board), ["partition 1", "partition 3"]);
+    let board = make_move(&mut attempt, "partition 3");
     // The judge already knows that this wins.
     assert_eq!(marks(&board), "open");
     assert_eq!(board.checklist[0].shows, "1 now");
     assert!(board.offers.is_empty() && board.verdict.is_none());
 
-    let board = make(&mut fixture.start("order"), "crash 1");
+    let board = make_move(&mut fixture.start("order"), "crash 1");
     assert_eq!(marks(&board), "met open holding open");
 }
 
@@ -85,12 +85,12 @@ fn time_stops_for_a_message_which_can_then_be_held() {
     let mut attempt = fixture.start("reorder");
     let board = attempt.act(&Input::Onward).unwrap();
     assert_eq!(board.offers[0].subject, Subject::Message("A.1".to_owned()));
-    let board = make(&mut attempt, "hold A.1");
+    let board = make_move(&mut attempt, "hold A.1");
     assert_eq!(
-        offered(&board),
+        offered_commands(&board),
         ["deliver A.1", "drop A.1", "duplicate A.1"]
     );
-    make(&mut attempt, "deliver A.1");
+    make_move(&mut attempt, "deliver A.1");
     assert_eq!(attempt.evaluate("state('B', 'heard')").unwrap(), "1");
 }
 
@@ -110,7 +110,7 @@ fn undo_retraces_every_move_and_wait() {
             before.push((attempt.board(), attempt.session().fingerprint()));
             match line {
                 "wait" => attempt.act(&Input::Onward).unwrap(),
-                command => make(&mut attempt, command),
+                command => make_move(&mut attempt, command),
             };
             // A move that is refused leaves nothing to undo.
             assert!(attempt.act(&Input::Move("loss 1".to_owned())).is_err());
@@ -131,7 +131,7 @@ fn a_decision_sees_the_run_just_before_it() {
         attempt.board().question.unwrap(),
         "What is 2, sent by a Timer?"
     );
-    let feedback = make(&mut attempt, "answer 1").feedback.unwrap();
+    let feedback = make_move(&mut attempt, "answer 1").feedback.unwrap();
     assert_eq!(
         (feedback.is_won, &*feedback.reason),
         (false, "It leaves 0; you said 1.")
@@ -167,16 +167,16 @@ fn a_move_on_which_the_program_fails_is_taken_back() {
 }
 
 /// A goal and its session, as the page holds them.
-fn driven(fixture: &Fixture, id: &str) -> (Play, Session) {
+fn play_and_session(fixture: &Fixture, id: &str) -> (Play, Session) {
     let goal = fixture.goal(id).clone();
     let mut session = Session::open(&fixture.course, goal.start.clone()).unwrap();
     (Play::new(Rc::new(goal), &mut session).unwrap(), session)
 }
 
 #[test]
-fn a_goal_that_refuses_its_own_start_comes_to_rest() {
+fn a_goal_that_rejects_its_own_start_does_not_stay_busy() {
     let fixture = Fixture::of(&edited("03-route", "'Put'", "'Nothing'"));
-    let (mut play, mut session) = driven(&fixture, "route");
+    let (mut play, mut session) = play_and_session(&fixture, "route");
     assert_eq!(
         play.update(&mut session).unwrap_err(),
         "the run has fewer than 4 decisions"
@@ -186,7 +186,7 @@ fn a_goal_that_refuses_its_own_start_comes_to_rest() {
 
 #[test]
 fn a_verdict_on_settings_does_not_outlive_a_change_to_the_run() {
-    let (mut play, mut session) = driven(&Fixture::new(), "patience");
+    let (mut play, mut session) = play_and_session(&Fixture::new(), "patience");
     for input in [Input::Move("timeout=500ms".to_owned()), Input::Onward] {
         play.act(&mut session, &input).unwrap();
         while play.is_busy(&session) {

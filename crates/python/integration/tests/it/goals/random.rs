@@ -1,4 +1,4 @@
-//! Random play, expressions and files.
+//! Randomised tests of goals: random moves, random expressions and damaged `goals.toml` files.
 
 use faultline_course::goal::Input;
 use faultline_course::{SavedRun, lint};
@@ -77,7 +77,7 @@ fn every_expression_has_a_value_that_equals_itself() {
 
 #[test]
 fn a_damaged_file_is_read_or_refused_at_one_of_its_lines() {
-    const ODD: [&str; 8] = [
+    const EDGE_VALUES: [&str; 8] = [
         "",
         "0",
         "-1",
@@ -99,7 +99,7 @@ fn a_damaged_file_is_read_or_refused_at_one_of_its_lines() {
         let other = *random.pick(&parts);
         parts[place] = match random.below(2) {
             0 => other,
-            _ => ODD[random.below(ODD.len())],
+            _ => EDGE_VALUES[random.below(EDGE_VALUES.len())],
         };
         *text = parts.join(separator);
         let lines = 1..=text.lines().count() + 1;

@@ -1,4 +1,4 @@
-//! Attempts that arrive as runs, which anybody can have edited.
+//! Grading attempts that are submitted as runs, which anybody may have edited.
 
 use faultline_course::goal::{Input, PlayError};
 use faultline_course::{MAX_TIME_NS, Panes, Run, Session, TimedCommand};
@@ -6,8 +6,8 @@ use faultline_course::{MAX_TIME_NS, Panes, Run, Session, TimedCommand};
 use super::Fixture;
 use crate::tiny::pairs;
 
-/// A goal's start with moves at milliseconds.
-fn with(fixture: &Fixture, id: &str, moves: &[(u64, &str)]) -> Run {
+/// A goal's starting run plus these moves, whose times are in milliseconds.
+fn run_with_moves(fixture: &Fixture, id: &str, moves: &[(u64, &str)]) -> Run {
     let mut run = fixture.goal(id).start.clone();
     for (ms, command) in moves {
         run.place(TimedCommand::new(ms * 1_000_000, *command));
@@ -19,7 +19,7 @@ fn with(fixture: &Fixture, id: &str, moves: &[(u64, &str)]) -> Run {
 fn a_changed_start_is_named() {
     let fixture = Fixture::new();
     let check = |what: &str, change: fn(&mut Run)| {
-        let mut run = with(&fixture, "split", &[(1_000, "partition 3")]);
+        let mut run = run_with_moves(&fixture, "split", &[(1_000, "partition 3")]);
         change(&mut run);
         let expected = format!("its {what} differs from the goal's");
         assert_eq!(fixture.grade("split", &run), Err(PlayError::Foul(expected)));
@@ -38,7 +38,7 @@ fn a_changed_start_is_named() {
 fn a_move_against_the_rules_is_named() {
     let fixture = Fixture::new();
     let check = |id: &str, moves: &[(u64, &str)], cause: &str| {
-        let found = fixture.grade(id, &with(&fixture, id, moves));
+        let found = fixture.grade(id, &run_with_moves(&fixture, id, moves));
         assert!(
             matches!(&found, Err(PlayError::Foul(why)) if why.contains(cause)),
             "{id}: {found:?}"
@@ -67,7 +67,7 @@ fn a_move_against_the_rules_is_named() {
     check("reorder", &[(750, "explode A")], "not allow \"explode A\"");
     check("parity", &[(750, "explode A")], "not one of the choices");
 
-    let allowed = with(&fixture, "reorder", &[(750, "explode B")]);
+    let allowed = run_with_moves(&fixture, "reorder", &[(750, "explode B")]);
     assert!(matches!(
         fixture.grade("reorder", &allowed),
         Err(PlayError::Program(_))
@@ -80,7 +80,7 @@ fn a_runs_own_program_and_cursor_are_ignored() {
     let run = Run {
         code: "raise ValueError()".to_owned(),
         at: MAX_TIME_NS,
-        ..with(
+        ..run_with_moves(
             &fixture,
             "reorder",
             &[(1_010, "hold A.1"), (2_900, "deliver A.1")],
@@ -93,7 +93,7 @@ fn a_runs_own_program_and_cursor_are_ignored() {
 fn a_puzzle_accepts_faults_that_no_menu_offers_and_those_after_its_end() {
     let fixture = Fixture::new();
     let id = "puzzle-one-leader";
-    let run = with(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
+    let run = run_with_moves(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
     assert!(fixture.grade(id, &run).unwrap().is_won());
 }
 
@@ -102,11 +102,11 @@ fn a_puzzle_and_its_goal_agree_on_every_attempt() {
     let fixture = Fixture::new();
     let id = "puzzle-one-leader";
     let puzzle = &fixture.course.lesson("01-leader").unwrap().puzzles[0];
-    let solved = with(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
+    let solved = run_with_moves(&fixture, id, &[(0, "cut 3>2"), (9_000, "heal")]);
     for (run, expected) in [
         (solved.clone(), Some(true)),
-        (with(&fixture, id, &[]), Some(false)),
-        (with(&fixture, id, &[(0, "pause 1")]), None),
+        (run_with_moves(&fixture, id, &[]), Some(false)),
+        (run_with_moves(&fixture, id, &[(0, "pause 1")]), None),
         (Run { seed: 9, ..solved }, None),
     ] {
         let by_goal = fixture.grade(id, &run).ok().map(|board| board.is_won());
@@ -124,7 +124,7 @@ fn a_puzzle_and_its_goal_agree_on_every_attempt() {
 #[test]
 fn undo_follows_the_timeline_of_a_link() {
     let fixture = Fixture::new();
-    let run = with(
+    let run = run_with_moves(
         &fixture,
         "split",
         &[(1_000, "crash 1"), (2_000, "partition 3")],

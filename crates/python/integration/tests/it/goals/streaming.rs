@@ -145,9 +145,9 @@ fn a_streamed_attempt_is_judged_like_a_whole_one() {
             assert_eq!(session.recorded_until(), Time::from_millis(1_700));
         }
         assert_eq!(session.wanted_recording().unwrap().until, 2_500_000_000);
-        while let Some(wanted) = session.wanted_recording() {
+        while let Some(pending) = session.wanted_recording() {
             session.seek(session.recorded_until(), u64::MAX);
-            assert_eq!(session.wanted_recording(), Some(wanted));
+            assert_eq!(session.wanted_recording(), Some(pending));
             assert_eq!(play.board(&session).verdict, None);
             if skips_ahead {
                 session.seek(session.end(), u64::MAX);
@@ -159,10 +159,10 @@ fn a_streamed_attempt_is_judged_like_a_whole_one() {
         assert!(play.is_busy(&session));
         play.update(&mut session).unwrap();
 
-        let mut whole = fixture.open("reorder", &session.run()).unwrap();
-        let board = whole.finish(&[], &mut |_| {}).unwrap();
+        let mut unstreamed = fixture.open("reorder", &session.run()).unwrap();
+        let board = unstreamed.finish(&[], &mut |_| {}).unwrap();
         assert!(board.is_won());
         assert_eq!(play.board(&session), board);
-        assert_eq!(session.fingerprint(), whole.session().fingerprint());
+        assert_eq!(session.fingerprint(), unstreamed.session().fingerprint());
     }
 }

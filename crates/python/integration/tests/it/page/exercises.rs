@@ -13,7 +13,7 @@ fn run(code: &str) -> Intent {
     Intent::Code(code.to_owned())
 }
 
-fn tested(tab: &Tab, passed: Option<&str>, summary: &str) -> Intent {
+fn test_result(tab: &Tab, passed: Option<&str>, summary: &str) -> Intent {
     Intent::Tested(Box::new(Tested {
         step: tab.session().step_index(),
         passed: passed.map(str::to_owned),
@@ -21,7 +21,7 @@ fn tested(tab: &Tab, passed: Option<&str>, summary: &str) -> Intent {
     }))
 }
 
-fn standing(tab: &Tab) -> Standing {
+fn exercise_status(tab: &Tab) -> Standing {
     tab.device.progress.borrow().of("31-echo").standing("empty")
 }
 
@@ -50,23 +50,29 @@ fn an_examples_outcome_is_not_claimed_for_the_learners_program() {
 }
 
 #[test]
-fn only_passing_the_tests_solves_it_and_the_learner_decides_when_to_go_on() {
+fn only_passing_the_tests_solves_an_exercise_and_the_learner_decides_when_to_go_on() {
     let mut tab = Tab::open(EXERCISE);
     assert!(tab.state.shows_workspace());
     assert!(tab.press("Enter").effects.contains(&Effect::RunEditor));
     let step = tab.step();
-    let own = format!("{}# mine", tab.session().solution());
-    tab.send(run(&own)).rest();
-    tab.send(tested(&tab, None, "1 of 3 runs passed."));
-    assert_eq!((tab.step(), standing(&tab)), (step, Standing::Open));
+    let learners_code = format!("{}# mine", tab.session().solution());
+    tab.send(run(&learners_code)).rest();
+    tab.send(test_result(&tab, None, "1 of 3 runs passed."));
+    assert_eq!((tab.step(), exercise_status(&tab)), (step, Standing::Open));
     assert_eq!(tab.narration().test_summary, Some("1 of 3 runs passed."));
 
-    tab.send(tested(&tab, Some(&own), "All runs passed."))
+    tab.send(test_result(&tab, Some(&learners_code), "All runs passed."))
         .rest();
-    assert_eq!((tab.step(), standing(&tab)), (step, Standing::Solved));
+    assert_eq!(
+        (tab.step(), exercise_status(&tab)),
+        (step, Standing::Solved)
+    );
     assert_eq!(tab.button(), "Continue");
     tab.press("Enter").rest();
-    assert_eq!((tab.step(), tab.session().code()), (step + 1, &*own));
+    assert_eq!(
+        (tab.step(), tab.session().code()),
+        (step + 1, &*learners_code)
+    );
     assert_eq!(tab.preface(), "");
 }
 
@@ -75,8 +81,8 @@ fn a_viewed_solution_is_not_solving() {
     let mut tab = Tab::open(EXERCISE);
     let solution = tab.session().solution().to_owned();
     tab.send(Intent::Saw(solution.clone()));
-    tab.send(tested(&tab, Some(&solution), "All runs passed."));
-    assert_eq!(standing(&tab), Standing::Viewed);
+    tab.send(test_result(&tab, Some(&solution), "All runs passed."));
+    assert_eq!(exercise_status(&tab), Standing::Viewed);
 }
 
 #[test]

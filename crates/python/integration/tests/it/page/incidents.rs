@@ -58,9 +58,9 @@ fn the_steps_hide_the_cause_until_it_is_found() {
 
 #[test]
 fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
-    let mut theirs = Tab::open(&at("respond"));
-    theirs.press("End").rest();
-    let mut tab = Tab::open(&address_of(theirs.session()).unwrap());
+    let mut other_tab = Tab::open(&at("respond"));
+    other_tab.press("End").rest();
+    let mut tab = Tab::open(&address_of(other_tab.session()).unwrap());
     assert_eq!(tab.goal().author(), Author::Link);
     assert_eq!(tab.goal().author().name(), "From the link");
     assert!(tab.goal().board().verdict.is_some());
@@ -87,12 +87,12 @@ fn a_linked_response_becomes_the_learners_only_when_they_play_it() {
 fn an_action_that_fails_says_so_each_time() {
     let mut tab = Tab::open(&at("respond"));
     assert!(tab.console().action_outcome(&tab.state).is_none());
-    for words in ["times out", "nothing changed"] {
+    for expected in ["times out", "nothing changed"] {
         tab.choose("grow Ops").rest();
         let outcome = tab.console().action_outcome(&tab.state).unwrap();
         assert_eq!(outcome.action, "Add metadata servers");
         assert!(outcome.is_bad);
-        assert_says(outcome.news, words);
+        assert_says(outcome.news, expected);
         let (_, banner) = tab.console().shift().unwrap().health(tab.session().now());
         assert_says(outcome.change, banner.split_once(' ').unwrap().0);
     }
@@ -122,12 +122,12 @@ fn charts_and_nodes_agree_when_time_stops_between_two_samples() {
 fn the_events_behind_the_alert_are_not_announced_to_a_screen_reader() {
     let mut tab = Tab::open(INCIDENT);
     tab.press("Enter");
-    let heard: String = (0..100)
+    let announced: String = (0..100)
         .map(|_| tab.wait(100).announcement().to_owned())
         .collect();
     let events = tab.session().lab(0).latest_events(100);
     assert!(!events.is_empty());
     for (_, event) in events {
-        assert!(!heard.contains(&event), "{event}");
+        assert!(!announced.contains(&event), "{event}");
     }
 }

@@ -1,4 +1,5 @@
-//! Labels that a picture could drop for lack of room, but that its step relies on.
+//! Checks that a picture keeps the labels that its lesson step relies on, even where space is
+//! short.
 
 use faultline_page::playback::HasPlayback as _;
 use faultline_view::display::{DisplayList, Size};
@@ -17,7 +18,7 @@ fn a_phones_low_timeline_names_the_cut_and_both_payments() {
         playback.focus(),
         &mut list,
     );
-    for words in ["cut", "10", "20"] {
-        assert!(list.texts().contains(&words), "no {words}");
+    for label in ["cut", "10", "20"] {
+        assert!(list.texts().contains(&label), "no {label}");
     }
 }

@@ -161,8 +161,8 @@ fn a_link_that_was_handed_in_still_wins() {
 }
 
 #[test]
-fn lessons_are_as_far_along_as_they_were() {
-    // A lesson without a number of steps is finished.
+fn saved_lesson_progress_is_preserved() {
+    // The last column is the number of steps done, or `None` for a finished lesson.
     for (release, slug, done) in [
         ("1386b63", "34-cut-cable", None),
         ("84052046", "31-echo", None),
@@ -181,8 +181,8 @@ fn lessons_are_as_far_along_as_they_were() {
             bookmarks: String::new(),
             choice: String::new(),
         };
-        let (found, all) = journey.steps_done(COURSE.lesson(slug).unwrap());
-        assert_eq!((found < all).then_some(found), done, "{release} {slug}");
+        let (found, total) = journey.steps_done(COURSE.lesson(slug).unwrap());
+        assert_eq!((found < total).then_some(found), done, "{release} {slug}");
     }
 }
 

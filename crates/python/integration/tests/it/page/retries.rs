@@ -15,7 +15,7 @@ use crate::support::{COURSE, ROUTING, Tab, assert_says};
 
 const OWNER: &str = "#/05-sharding?step=owner";
 const BREAKER: &str = "#/10-breaker?step=reopened";
-/// It has no variants, and allows one mistake.
+/// A goal that has no variants, and allows one mistake.
 const REMAINDER: &str = "#/24-same-place?step=remainder";
 
 /// Makes the decision that is due, and returns its command.
@@ -47,7 +47,7 @@ fn solution(tab: &Tab) -> Option<String> {
 
 fn notice(tab: &Tab) -> String {
     let hint = tab.goal().hint();
-    hint.map(|(label, words)| label + words).unwrap_or_default()
+    hint.map(|(label, text)| label + text).unwrap_or_default()
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! In runs with Python, faults follow roles and rates change in mid-run.
+//! Changing settings in runs that use Python: scripted faults still hit the node with the intended
+//! role, such as the leader, and rates can change in mid-run.
 
 use faultline_course::Panes;
 use faultline_page::intent::Intent;
@@ -120,7 +121,7 @@ fn only_storage_that_fences_shows_a_fence() {
     let mut tab = Tab::paused("#/leases");
     for (fencing, is_shown) in [("false", false), ("true", true)] {
         metric_at(tab.adjust("fencing", fencing), "updates", 3);
-        let said = sentences::mechanism(&tab.session().lab(0).view()).join(" ");
-        assert_eq!(said.contains("fence"), is_shown, "{said}");
+        let description = sentences::mechanism(&tab.session().lab(0).view()).join(" ");
+        assert_eq!(description.contains("fence"), is_shown, "{description}");
     }
 }

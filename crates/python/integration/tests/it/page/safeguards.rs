@@ -31,7 +31,7 @@ fn presenting(address: &str, keys: &str) -> Tab {
 }
 
 /// The state that an accidental key press could change, apart from the time.
-fn standing(tab: &Tab) -> (usize, String, Vec<u32>, Option<Slide>) {
+fn snapshot(tab: &Tab) -> (usize, String, Vec<u32>, Option<Slide>) {
     (tab.step(), tab.commands(), tab.votes(), tab.state.slide())
 }
 
@@ -39,24 +39,24 @@ fn standing(tab: &Tab) -> (usize, String, Vec<u32>, Option<Slide>) {
 struct Case {
     name: &'static str,
     open: fn() -> Tab,
-    meant: &'static str,
+    intended_keys: &'static str,
     /// Whether the step asks a question, whose answer would show if the run went on.
-    asks: bool,
+    asks_question: bool,
 }
 
 #[rustfmt::skip]
 const CASES: [Case; 11] = [
-    Case { name: "a plain step", open: || Tab::present(PLAIN), meant: "Space k End j a", asks: false },
-    Case { name: "a question", open: || Tab::present(BULLY), meant: "a", asks: true },
-    Case { name: "a vote", open: || presenting(BULLY, "a 1 2 2"), meant: "1 2 3 Escape", asks: true },
-    Case { name: "a vote's result", open: || presenting(BULLY, "a 1 Shift+Enter"), meant: "a", asks: false },
-    Case { name: "a goal", open: || Tab::present(STALE_READ), meant: "a d", asks: false },
-    Case { name: "dials", open: || Tab::present(DIALS), meant: "a d", asks: false },
-    Case { name: "a decision", open: || Tab::present(ROUTING), meant: "a d", asks: true },
-    Case { name: "a decision's vote", open: || presenting(ROUTING, "a 1 2 2"), meant: "1 2 3 Escape", asks: true },
-    Case { name: "an exercise", open: || Tab::present(EXERCISE), meant: "a d j", asks: false },
-    Case { name: "a closing vote", open: || at_closing_question("a 1"), meant: "1 2 3 4 End Escape ?", asks: true },
-    Case { name: "the recap", open: || at_closing_question("End"), meant: "a Escape ?", asks: true },
+    Case { name: "a plain step", open: || Tab::present(PLAIN), intended_keys: "Space k End j a", asks_question: false },
+    Case { name: "a question", open: || Tab::present(BULLY), intended_keys: "a", asks_question: true },
+    Case { name: "a vote", open: || presenting(BULLY, "a 1 2 2"), intended_keys: "1 2 3 Escape", asks_question: true },
+    Case { name: "a vote's result", open: || presenting(BULLY, "a 1 Shift+Enter"), intended_keys: "a", asks_question: false },
+    Case { name: "a goal", open: || Tab::present(STALE_READ), intended_keys: "a d", asks_question: false },
+    Case { name: "dials", open: || Tab::present(DIALS), intended_keys: "a d", asks_question: false },
+    Case { name: "a decision", open: || Tab::present(ROUTING), intended_keys: "a d", asks_question: true },
+    Case { name: "a decision's vote", open: || presenting(ROUTING, "a 1 2 2"), intended_keys: "1 2 3 Escape", asks_question: true },
+    Case { name: "an exercise", open: || Tab::present(EXERCISE), intended_keys: "a d j", asks_question: false },
+    Case { name: "a closing vote", open: || at_closing_question("a 1"), intended_keys: "1 2 3 4 End Escape ?", asks_question: true },
+    Case { name: "the recap", open: || at_closing_question("End"), intended_keys: "a Escape ?", asks_question: true },
 ];
 
 #[test]
@@ -64,12 +64,15 @@ fn no_key_has_an_unintended_effect_at_any_kind_of_step() {
     let mut accidents = Vec::new();
     for case in CASES {
         let before = (case.open)();
-        let stood = standing(&before);
+        let initial = snapshot(&before);
         for key in every_key() {
-            let is_meant = key == "f"
+            let is_intended = key == "f"
                 || ONWARD.contains(&key)
                 || BACKWARD.contains(&key)
-                || case.meant.split(' ').any(|meant| meant == key);
+                || case
+                    .intended_keys
+                    .split(' ')
+                    .any(|intended| intended == key);
             let mut tab = (case.open)();
             tab.press(key).wait(1_000);
             let has_left = tab
@@ -77,9 +80,9 @@ fn no_key_has_an_unintended_effect_at_any_kind_of_step() {
                 .iter()
                 .any(|effect| matches!(effect, Effect::Navigate(_)))
                 || tab.session().is_compared();
-            let has_run_on = case.asks && tab.session().now() > before.session().now();
-            if has_left || !is_meant && (has_run_on || standing(&tab) != stood) {
-                accidents.push(format!("{key} at {}: {:?}", case.name, standing(&tab)));
+            let has_run_on = case.asks_question && tab.session().now() > before.session().now();
+            if has_left || !is_intended && (has_run_on || snapshot(&tab) != initial) {
+                accidents.push(format!("{key} at {}: {:?}", case.name, snapshot(&tab)));
             }
         }
     }
@@ -153,10 +156,10 @@ fn playing_stops_at_the_next_question() {
 fn a_blank_screen_comes_back_as_it_was() {
     for (blank, back) in [("b", "b"), (".", "PageDown"), ("B", "Escape"), (".", "2")] {
         let mut tab = presenting(BULLY, "a 1");
-        let before = (standing(&tab), tab.moment());
+        let before = (snapshot(&tab), tab.moment());
         assert!(tab.press(blank).state.cue(true).is_blank);
         assert!(!tab.press(back).rest().state.presenter().is_blank());
-        assert_eq!((standing(&tab), tab.moment()), before);
+        assert_eq!((snapshot(&tab), tab.moment()), before);
     }
 }
 
@@ -202,8 +205,8 @@ fn a_remote_shows_a_goals_solution_without_losing_it_first() {
 #[test]
 fn a_remote_waits_at_every_decision() {
     let mut tab = Tab::present(ROUTING);
-    for made in 0..tab.goal().board().checklist.len() {
-        assert_eq!(tab.wait(10_000).goal().board().moves, made);
+    for decisions_made in 0..tab.goal().board().checklist.len() {
+        assert_eq!(tab.wait(10_000).goal().board().moves, decisions_made);
         assert_eq!(tab.verdict(), "");
         assert_eq!(tab.button(), "Show the answer");
         assert_eq!(

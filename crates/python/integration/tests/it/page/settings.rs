@@ -8,7 +8,7 @@ use crate::support::{SHARDING, Tab, assert_says};
 const HASH: &str = "def hash(key):\n    return len(key) * 7\n";
 
 #[test]
-fn the_screen_stays_true_whatever_is_changed() {
+fn the_page_stays_accurate_under_random_changes_of_settings() {
     let starts = starts(true);
     let seeds = faultline_testing::seeds(4, starts.len() as u64);
     let accepted = seeds.map(|seed| experiment(&starts[seed as usize - 1], seed));

@@ -34,9 +34,10 @@ fn every_lesson_leads_to_its_end_under_a_new_heading_at_each_step() {
             tab.go_on();
         }
         let repeats = headings.windows(2).any(|pair| pair[0] == pair[1]);
-        let disowns = |heading: &String| heading.starts_with("Your program in the lesson");
+        let blames_learners_program =
+            |heading: &String| heading.starts_with("Your program in the lesson");
         assert!(
-            !repeats && !headings.iter().any(disowns),
+            !repeats && !headings.iter().any(blames_learners_program),
             "{slug}: {headings:?}"
         );
         assert_eq!(headings.len() + 1, last, "{slug}: {headings:?}");

@@ -21,16 +21,16 @@ use rustpython_compiler::core::frozen::FrozenCodeObject;
 use rustpython_compiler::{CompileOpts, Mode, parser};
 
 /// The modules taken from CPython's library, with those that they import.
-const STANDARD: &str = "__future__ _collections_abc _py_abc _weakrefset abc annotationlib base64 \
+const STANDARD_MODULES: &str = "__future__ _collections_abc _py_abc _weakrefset abc annotationlib base64 \
     bisect collections collections._defaultdict contextlib copy copyreg dataclasses enum functools \
     heapq json json.decoder json.encoder json.scanner keyword numbers operator pprint random re \
     re._casefix re._compiler re._constants re._parser reprlib string textwrap types typing uuid \
     weakref";
 
-const OWN: &str = "python/library";
+const REPLACEMENTS_FOLDER: &str = "python/library";
 
 fn main() -> Result<(), Box<dyn Error>> {
-    println!("cargo::rerun-if-changed={OWN}");
+    println!("cargo::rerun-if-changed={REPLACEMENTS_FOLDER}");
     let standard = |name: &str| {
         let path = Path::new(rustpython_pylib::LIB_PATH).join(name.replace('.', "/"));
         let file = if path.is_dir() {
@@ -40,8 +40,8 @@ fn main() -> Result<(), Box<dyn Error>> {
         };
         (name.to_owned(), file)
     };
-    let mut modules: Vec<_> = STANDARD.split_whitespace().map(standard).collect();
-    for entry in fs::read_dir(OWN)? {
+    let mut modules: Vec<_> = STANDARD_MODULES.split_whitespace().map(standard).collect();
+    for entry in fs::read_dir(REPLACEMENTS_FOLDER)? {
         let file = entry?.path();
         if let Some(name) = file
             .file_name()

@@ -1,5 +1,5 @@
-//! The last defence against a single operation that the meter cannot interrupt, such as a regular
-//! expression that backtracks for hours or `bytes(9999999999)`.
+//! The last defence against a single operation that the meter (the counter of steps and memory)
+//! cannot interrupt, such as a regular expression that backtracks for hours or `bytes(9999999999)`.
 //!
 //! Nothing can unwind out of such an operation, so the host must end the process or the worker. It
 //! registers a handler for memory, and watches [`heartbeat`] from another thread for time.
@@ -12,7 +12,7 @@ use crate::{memory, meter, stack};
 /// Reports a program's line and a message, and ends the process.
 pub type Handler = fn(line: u32, message: &str) -> !;
 
-static HANDLER: OnceLock<Handler> = OnceLock::new();
+static MEMORY_HANDLER: OnceLock<Handler> = OnceLock::new();
 static PANIC_HANDLER: OnceLock<Handler> = OnceLock::new();
 // One thread runs Python at a time (`vm::with`), so these have a single writer.
 static IS_RUNNING: AtomicBool = AtomicBool::new(false);
@@ -21,15 +21,15 @@ static BEATS: AtomicU32 = AtomicU32::new(0);
 /// Sets what happens when one operation allocates several times the memory limit. It needs the
 /// [`Counting`](memory::Counting) allocator.
 pub fn on_memory_exhausted(handler: Handler) {
-    // The first handler stays.
-    let _ = HANDLER.set(handler);
+    // Only the first handler to be set is kept.
+    let _ = MEMORY_HANDLER.set(handler);
 }
 
 /// Sets what happens when the engine panics, for a host whose panics cannot unwind. The line is 0 if
 /// it is unknown. Other hosts get an error for which
 /// [`is_engine_fault`](faultline_run::ProgramError::is_engine_fault) holds.
 pub fn on_panic(handler: Handler) {
-    // The first handler stays.
+    // Only the first handler to be set is kept.
     let _ = PANIC_HANDLER.set(handler);
 }
 
@@ -64,7 +64,7 @@ pub(crate) fn watch(ceiling: Option<isize>) {
 /// handler can allocate.
 #[cold]
 pub(crate) fn memory_exhausted() {
-    if let Some(handler) = HANDLER.get() {
+    if let Some(handler) = MEMORY_HANDLER.get() {
         let line = rustpython_vm::vm::thread::with_current_vm(stack::line);
         handler(line.max(1), &meter::memory_message());
     }

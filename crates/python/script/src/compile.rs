@@ -1,4 +1,4 @@
-//! From a learner's text to bytecode.
+//! Compiles a learner's program to bytecode, rewriting its syntax tree on the way.
 
 mod demo;
 mod imports;
@@ -44,7 +44,7 @@ pub struct Code {
 thread_local! {
     /// The last compiled program, cached because a sweep or a fault search runs the same one
     /// hundreds of times.
-    static LAST: RefCell<Option<Rc<Code>>> = const { RefCell::new(None) };
+    static LAST_PROGRAM: RefCell<Option<Rc<Code>>> = const { RefCell::new(None) };
     static LAST_PROTOCOL: RefCell<Option<(String, Rc<CodeObject>)>> = const { RefCell::new(None) };
 }
 
@@ -53,16 +53,16 @@ impl Code {
     pub fn read(source: Source<'_>) -> Result<Rc<Self>, CodeError> {
         let is_same =
             |code: &Rc<Self>| code.text.as_str() == source.text && code.text.name() == source.name;
-        if let Some(code) = LAST.take().filter(is_same) {
-            LAST.set(Some(code.clone()));
+        if let Some(code) = LAST_PROGRAM.take().filter(is_same) {
+            LAST_PROGRAM.set(Some(code.clone()));
             return Ok(code);
         }
         let code = Rc::new(Self::compile(source, None)?);
-        LAST.set(Some(code.clone()));
+        LAST_PROGRAM.set(Some(code.clone()));
         Ok(code)
     }
 
-    /// Compiles a program afresh.
+    /// Compiles a program without using the cache.
     pub fn compile(source: Source<'_>, tracing: Option<Tracing<'_>>) -> Result<Self, CodeError> {
         let text = Text::new(source);
         let mut tree = parse(&text, Mode::Exec)?;
@@ -92,7 +92,7 @@ impl Code {
 
     /// Clears the cache, so that the next program is compiled even if it is the same as the last.
     pub fn forget_last() {
-        LAST.set(None);
+        LAST_PROGRAM.set(None);
     }
 
     /// Whether the program binds this name outside its functions.
@@ -116,7 +116,7 @@ impl Code {
 
 /// Compiles the text given to `eval`, `exec` or `compile`, under the same rules as a program.
 pub fn dynamic(text: &str, mode: Mode) -> Result<CodeObject, CodeError> {
-    apart("<string>", text, mode, None)
+    compile_auxiliary("<string>", text, mode, None)
 }
 
 /// Compiles a lesson's `protocol.py`, whose lines are not the program's.
@@ -124,7 +124,7 @@ pub fn protocol(text: &str) -> Result<Rc<CodeObject>, CodeError> {
     LAST_PROTOCOL.with_borrow_mut(|last| match last {
         Some((known, code)) if known == text => Ok(code.clone()),
         _ => {
-            let code = Rc::new(apart(PROTOCOL_FILE, text, Mode::Exec, None)?);
+            let code = Rc::new(compile_auxiliary(PROTOCOL_FILE, text, Mode::Exec, None)?);
             *last = Some((text.to_owned(), code.clone()));
             Ok(code)
         }
@@ -133,10 +133,10 @@ pub fn protocol(text: &str) -> Result<Rc<CodeObject>, CodeError> {
 
 /// Compiles a lesson's `protocol.py` with the tracer's probes.
 pub fn probed_protocol(text: &str, tracing: Tracing<'_>) -> Result<CodeObject, CodeError> {
-    apart(PROTOCOL_FILE, text, Mode::Exec, Some(tracing))
+    compile_auxiliary(PROTOCOL_FILE, text, Mode::Exec, Some(tracing))
 }
 
-fn apart(
+fn compile_auxiliary(
     name: &str,
     text: &str,
     mode: Mode,

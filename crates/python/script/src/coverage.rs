@@ -1,4 +1,4 @@
-//! Which lines of a program have not run.
+//! Line coverage: finds the lines of a program that have not run.
 //!
 //! While a [`Coverage`] exists, programs are compiled with a probe before each statement; see
 //! `compile/probes.rs`. A probe costs no step, so a run is the same with them and without.

@@ -1,4 +1,5 @@
-//! Plain data to Python's values and back. Converting never runs the program's code.
+//! Converts between plain data ([`Datum`]) and Python values. Converting never runs the program's
+//! code.
 
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -47,8 +48,8 @@ pub fn value(datum: &Datum, realm: &Realm, vm: &VirtualMachine) -> PyResult {
         }
         .into_pyobject(vm),
         Datum::Dict(entries) => dict(entries, realm, vm)?.into(),
-        Datum::Kept(name, first) => kept(name, first, realm, vm)?,
-        Datum::Shown(name) => kept(name, &Entries::new(), realm, vm)?,
+        Datum::Kept(name, first) => persistent_dict(name, first, realm, vm)?,
+        Datum::Shown(name) => persistent_dict(name, &Entries::new(), realm, vm)?,
         Datum::Builtin(name) => vm.unwrap_or_none(realm.builtins.get_item_opt(*name, vm)?),
         Datum::Object(object) => SystemObject(Rc::clone(&object.0)).into_pyobject(vm),
         Datum::Function(function) => vm.unwrap_or_none(system::held(function, realm)),
@@ -57,12 +58,12 @@ pub fn value(datum: &Datum, realm: &Realm, vm: &VirtualMachine) -> PyResult {
 
 fn dict(entries: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult<PyDictRef> {
     let dict = vm.ctx.new_dict();
-    for (key, held) in entries {
+    for (key, entry_value) in entries {
         let key = match key {
             Datum::List(parts) => vm.new_pyobj(joined(parts)),
             other => value(other, realm, vm)?,
         };
-        dict.set_item(&*key, value(held, realm, vm)?, vm)?;
+        dict.set_item(&*key, value(entry_value, realm, vm)?, vm)?;
     }
     Ok(dict)
 }
@@ -76,7 +77,13 @@ fn joined(parts: &[Datum]) -> String {
     parts.collect::<Vec<_>>().join(", ")
 }
 
-fn kept(name: &'static str, first: &Entries, realm: &Realm, vm: &VirtualMachine) -> PyResult {
+/// The dictionary of this name that persists between calls, created from `first` if it is new.
+fn persistent_dict(
+    name: &'static str,
+    first: &Entries,
+    realm: &Realm,
+    vm: &VirtualMachine,
+) -> PyResult {
     if let Some(kept) = realm.kept.borrow().get(name) {
         return Ok(kept.dict.clone().into());
     }
@@ -99,7 +106,7 @@ pub fn size(datum: &Datum) -> usize {
             Datum::Record(fields) => fields.iter().map(|(_, field)| parts(field)).sum(),
             Datum::Dict(entries) => entries
                 .iter()
-                .map(|(key, held)| parts(key) + parts(held))
+                .map(|(key, entry_value)| parts(key) + parts(entry_value))
                 .sum(),
             _ => 0,
         }
@@ -158,7 +165,7 @@ impl Conversion<'_> {
             return Datum::Bool(value.is(&vm.ctx.true_value));
         }
         if let Some(int) = value.downcast_ref::<PyInt>() {
-            return whole(int.as_bigint());
+            return integer_datum(int.as_bigint());
         }
         if let Some(float) = value.downcast_ref::<PyFloat>() {
             return Datum::Float(float.to_f64());
@@ -216,9 +223,11 @@ impl Conversion<'_> {
         }
         let is_display = matches!(self.reader, Reader::Display);
         let mut entries = Vec::with_capacity(items.len());
-        for (key, held) in items {
+        for (key, entry_value) in items {
             // Callbacks and timers are a node's machinery, and not part of its displayed state.
-            if is_display && depth == 0 && (held.is_callable() || &*held.class().name() == "Timer")
+            if is_display
+                && depth == 0
+                && (entry_value.is_callable() || &*entry_value.class().name() == "Timer")
             {
                 continue;
             }
@@ -233,7 +242,7 @@ impl Conversion<'_> {
                 }
                 key => key,
             };
-            entries.push((key, self.convert(&held, depth + 1)));
+            entries.push((key, self.convert(&entry_value, depth + 1)));
         }
         Datum::Dict(entries)
     }
@@ -278,9 +287,9 @@ impl Conversion<'_> {
         }
         attributes.retain(|(key, _)| name(key).is_some_and(|name| !name.starts_with('_')));
         self.objects.push(value.get_id());
-        let shown = self.dict(attributes, depth);
+        let converted = self.dict(attributes, depth);
         self.objects.pop();
-        Some(shown)
+        Some(converted)
     }
 }
 
@@ -296,7 +305,7 @@ fn display_order(left: &Datum, right: &Datum) -> Ordering {
     key(left).cmp(&key(right))
 }
 
-fn whole(int: &BigInt) -> Datum {
+fn integer_datum(int: &BigInt) -> Datum {
     if let Ok(int) = i64::try_from(int) {
         return Datum::Int(int);
     }

@@ -1,4 +1,5 @@
-//! A run that a program drives: it places commands there, and waits in virtual time.
+//! A run that a program drives: the program places commands on its timeline, and waits in virtual
+//! time.
 
 use faultline_run::ErrorCause;
 use faultline_runtime::Lab;
@@ -50,14 +51,14 @@ impl DrivenRun {
         Ok(())
     }
 
-    /// Advances the run until `poll` returns a value, or for at most `most`.
+    /// Advances the run until `poll` returns a value, or for at most `timeout`.
     pub fn wait(
         &mut self,
-        most: Span,
+        timeout: Span,
         poll: &mut dyn FnMut(&Lab) -> Option<Datum>,
         vm: &VirtualMachine,
     ) -> Result<Option<Datum>, Halt> {
-        let end = self.lab.now() + most;
+        let end = self.lab.now() + timeout;
         let mut events = 0;
         loop {
             if let Some(found) = poll(&self.lab) {

@@ -22,10 +22,10 @@ use crate::trace::{Origin, hooks};
 use crate::{CodeError, Kind, Limits, Source, Stats, slips, vm};
 
 /// The number of events between two checks of whether the program has failed.
-const EVENTS_AT_ONCE: u64 = 256;
+const EVENTS_PER_BATCH: u64 = 256;
 /// How long a repaired program runs beyond the time at which the original failed.
 const TRIAL_MARGIN: Span = Span::from_secs(2);
-/// How the error begins if a program has nothing for the system to call.
+/// The start of the error message for a program that has nothing for the system to call.
 pub(crate) const NO_FUNCTIONS: &str =
     "this program defines none of the functions that the system calls";
 
@@ -81,13 +81,13 @@ impl Pace {
     /// Runs some events, and says whether it has reached `stop`.
     fn advance(self, lab: &mut Lab, stop: Time, program: &dyn Program) -> bool {
         if let Self::Quick = self {
-            return lab.seek(stop, EVENTS_AT_ONCE).reached;
+            return lab.seek(stop, EVENTS_PER_BATCH).reached;
         }
-        let enough = lab.events() + EVENTS_AT_ONCE;
-        while lab.events() < enough && !program.ended() {
+        let batch_end = lab.events() + EVENTS_PER_BATCH;
+        while lab.events() < batch_end && !program.ended() {
             let next = lab.next_time().map_or(stop, |next| next.min(stop));
             hooks::advance(next);
-            if lab.seek(next, EVENTS_AT_ONCE).reached && next == stop {
+            if lab.seek(next, EVENTS_PER_BATCH).reached && next == stop {
                 return true;
             }
         }
@@ -133,7 +133,7 @@ impl Runner for Python<'_> {
     }
 
     fn slip_behind(&self, recording: &RecordingRequest, steps: u64) -> Option<Slip> {
-        let python = self.counted(steps);
+        let python = self.with_step_limit(steps);
         let audience = Audience::Suite;
         let attempt = python.attempt(recording, 0, audience, end(recording), Pace::Quick, |_| ());
         let mut error = attempt.diagnosis?.error;
@@ -157,7 +157,7 @@ impl Runner for Python<'_> {
         work: &mut dyn FnMut(&mut Lab),
     ) -> Result<(), (ProgramError, ErrorCause)> {
         // Even an empty program is loaded: without one, a system would use its built-in behaviour.
-        self.counted(steps)
+        self.with_step_limit(steps)
             .pane(recording, 0, Audience::Suite, None, work)
             .map_err(|diagnosis| (diagnosis.error, diagnosis.cause))?;
         Ok(())
@@ -230,12 +230,12 @@ impl Python<'_> {
             return Ok(self.pane(recording, 0, Audience::Search, None, work)?.0);
         }
         let lab = recording.start(self.systems, 0, None);
-        let mut lab = lab.map_err(|error| self.fault_of_all(error.to_string()))?;
+        let mut lab = lab.map_err(|error| self.program_wide_error(error.to_string()))?;
         Ok(work(&mut lab))
     }
 
     /// The engine with a limit on steps in place of the one on time.
-    fn counted(&self, steps: u64) -> Python<'_> {
+    fn with_step_limit(&self, steps: u64) -> Python<'_> {
         // The host's clock is still called, as a heartbeat, but it cannot end the run.
         let clock = self.limits.clock.clone().map(|clock| {
             Rc::new(move || {
@@ -251,8 +251,8 @@ impl Python<'_> {
         Python { limits, ..*self }
     }
 
-    /// Keeps an error's advice only if following it gets the pane past the error. Returns that
-    /// advice's slip.
+    /// Keeps an error's advice only if following it gets the pane past the error. Returns the slip
+    /// (the likely coding mistake) that the advice describes.
     pub(crate) fn try_advice(
         &self,
         recording: &RecordingRequest,
@@ -332,13 +332,13 @@ impl Python<'_> {
         let functions = spec.map_or(&[][..], |spec| spec.functions);
         let builtins = spec.map_or(&[][..], |spec| spec.builtins);
         let until = Time::from_nanos(recording.until);
-        let blame_program = |message| Fault::from(self.fault_of_all(message));
+        let blame_program = |message| Fault::from(self.program_wide_error(message));
         let work = |program: Rc<dyn Program>| {
             // A program that drives its run may do so from its top level, without `main`.
-            let asked =
+            let is_provided =
                 |spec: &FunctionSpec| *spec == FunctionSpec::MAIN || program.defines(spec.name());
-            if protocol.is_none() && !functions.iter().any(asked) {
-                return Err(blame_program(missing(spec)));
+            if protocol.is_none() && !functions.iter().any(is_provided) {
+                return Err(blame_program(no_functions_message(spec)));
             }
             let lab = recording.start(self.systems, pane, Some(program.clone()));
             let mut lab = lab.map_err(|error| blame_program(error.to_string()))?;
@@ -346,21 +346,21 @@ impl Python<'_> {
             if let Some(name) = spec.and_then(|spec| (spec.needs)(lab.values()))
                 && !program.defines(name)
             {
-                return Err(blame_program(missing_one(spec, name)));
+                return Err(blame_program(missing_function_message(spec, name)));
             }
-            let share = recording.panes.len().max(1) as f64;
+            let pane_count = recording.panes.len().max(1) as f64;
             while !program.ended()
                 && let Some(stop) = stop
                 && !pace.advance(&mut lab, stop, &*program)
             {
                 if lab.events() > EVENTS_MAX {
                     return Err(Fault {
-                        error: self.fault_of_all(too_many_events()),
+                        error: self.program_wide_error(too_many_events()),
                         cause: ErrorCause::Events,
                     });
                 }
                 let done = lab.now().as_secs_f64() / until.as_secs_f64().max(1e-9);
-                (self.progress)((pane as f64 + done.min(1.0)) / share);
+                (self.progress)((pane as f64 + done.min(1.0)) / pane_count);
             }
             if matches!(pace, Pace::Exact) && program.ended() {
                 // Finish the last instant, as a replay does.
@@ -412,7 +412,7 @@ impl Python<'_> {
 
 impl Python<'_> {
     /// An error of the program as a whole, which is reported at line 1.
-    pub(crate) fn fault_of_all(&self, message: String) -> CodeError {
+    pub(crate) fn program_wide_error(&self, message: String) -> CodeError {
         CodeError {
             file: self.name.to_owned(),
             line: 1,
@@ -440,7 +440,7 @@ fn end(recording: &RecordingRequest) -> Option<Time> {
     Some(Time::from_nanos(recording.until))
 }
 
-fn missing(spec: Option<&CodeSpec>) -> String {
+fn no_functions_message(spec: Option<&CodeSpec>) -> String {
     let usages = spec.map_or(&[][..], |spec| spec.functions);
     let usages: Vec<_> = usages
         .iter()
@@ -455,7 +455,7 @@ fn missing(spec: Option<&CodeSpec>) -> String {
     format!("{NO_FUNCTIONS}; write {class}{}", usages.join(" or "))
 }
 
-fn missing_one(spec: Option<&CodeSpec>, name: &str) -> String {
+fn missing_function_message(spec: Option<&CodeSpec>, name: &str) -> String {
     let functions = spec.map_or(&[][..], |spec| spec.functions);
     let usage = functions.iter().find(|spec| spec.name() == name);
     let usage = usage.map_or(name, |spec| spec.usage);
@@ -463,15 +463,15 @@ fn missing_one(spec: Option<&CodeSpec>, name: &str) -> String {
 }
 
 impl From<CodeError> for ProgramError {
-    fn from(fault: CodeError) -> Self {
+    fn from(error: CodeError) -> Self {
         Self {
-            traceback: fault.traceback(),
-            line: fault.line,
-            column: fault.column,
-            end_line: fault.end_line,
-            end_column: fault.end_column,
-            message: fault.message,
-            printed: fault.printed,
+            traceback: error.traceback(),
+            line: error.line,
+            column: error.column,
+            end_line: error.end_line,
+            end_column: error.end_column,
+            message: error.message,
+            printed: error.printed,
         }
     }
 }

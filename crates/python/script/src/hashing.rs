@@ -19,7 +19,7 @@ use crate::{Clock, CodeError, Kind, Limits, Source, slips, vm};
 pub(crate) const HASH: &str = "hash";
 pub(crate) const NO_HASH: &str = "this program has no function called hash";
 /// The words that follow the call in the error message for a hash that is not deterministic.
-pub(crate) const VARIES: &str = "returns a different number";
+pub(crate) const NONDETERMINISTIC_WORDING: &str = "returns a different number";
 
 /// The step limit for one call: enough to build a large table, and few enough to stop an infinite
 /// loop within about a second.
@@ -37,7 +37,7 @@ const TRIALS_MAX: usize = 4;
 /// Characters of a key that a message shows.
 const KEY_CHARS_MAX: usize = 60;
 /// Hashes that all stay below this are suspiciously narrow.
-const NARROW: Words = [0, 0, 0, 1 << 24];
+const NARROW_HASH_LIMIT: Words = [0, 0, 0, 1 << 24];
 
 /// A hash, with its most significant word first.
 type Words = [u64; 4];
@@ -55,15 +55,15 @@ pub struct HashRunner<'a> {
 /// The result of hashing a batch of keys.
 #[derive(Debug, Default)]
 pub struct Hashed {
-    /// One for each key.
+    /// One hash for each key.
     pub hashes: Vec<Words>,
-    /// The first lines that it printed.
+    /// The first lines that the program printed.
     pub printed: Vec<String>,
     /// A sentence about a slip whose repair evidently improves the hashes.
     pub advice: Option<String>,
 }
 
-/// A program's fault, before its advice has been tried.
+/// A program's error, before its advice has been verified by running a repaired program.
 pub(crate) struct Refusal {
     pub fault: CodeError,
     cause: ErrorCause,
@@ -148,7 +148,7 @@ impl HashRunner<'_> {
             None => refusal.fault,
         };
         match key {
-            Some(key) => naming(key, fault),
+            Some(key) => mention_key(key, fault),
             None => fault,
         }
     }
@@ -220,7 +220,7 @@ impl HashRunner<'_> {
                 refusal
             })?;
         for (index, pair) in sample.zip(again.hashes.chunks(2)) {
-            let when = if pair[0] != pair[1] {
+            let circumstance = if pair[0] != pair[1] {
                 "each time"
             } else if pair[0] != hashes[index] {
                 "after a restart"
@@ -228,8 +228,9 @@ impl HashRunner<'_> {
                 continue;
             };
             let key = excerpt(&keys[index]);
-            let message =
-                format!("hash({key:?}) {VARIES} {when}, so a stored key would not be found");
+            let message = format!(
+                "hash({key:?}) {NONDETERMINISTIC_WORDING} {circumstance}, so a stored key would not be found"
+            );
             let code = Code::read(source)?;
             let fault = code.fault_at(HASH, Kind::Answer, message);
             return Err(Refusal::advised(fault, &code));
@@ -245,7 +246,7 @@ impl HashRunner<'_> {
         let largest = |hashes: &[Words]| hashes.iter().copied().max().unwrap_or_default();
         let old_collisions = collisions(&hashes[..count]);
         let old_largest = largest(hashes);
-        if old_collisions == 0 && old_largest >= NARROW {
+        if old_collisions == 0 && old_largest >= NARROW_HASH_LIMIT {
             return None;
         }
         let suspects = slips::suspects(&Text::new(source)).into_iter();
@@ -257,7 +258,7 @@ impl HashRunner<'_> {
                 .ok()?;
             let new_collisions = collisions(&repaired.hashes);
             let is_wider = slip.confidence == Confidence::Certain
-                && old_largest < NARROW.min(largest(&repaired.hashes))
+                && old_largest < NARROW_HASH_LIMIT.min(largest(&repaired.hashes))
                 && new_collisions <= old_collisions;
             (is_wider || 2 * new_collisions < old_collisions).then(|| with_stop(&slip.advice))
         })
@@ -294,7 +295,7 @@ fn excerpt(key: &str) -> Cow<'_, str> {
 }
 
 /// Adds the key to an error that depends on it, unless the message has it already.
-fn naming(key: &str, mut fault: CodeError) -> CodeError {
+fn mention_key(key: &str, mut fault: CodeError) -> CodeError {
     let call = format!("hash({:?})", excerpt(key));
     let was_called = !fault.trace.is_empty() || fault.message.contains("too big");
     if was_called && !fault.message.contains(&call) {

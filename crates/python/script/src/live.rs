@@ -25,13 +25,13 @@ pub struct Live {
 
 /// Whether a recording at a [position](Live::position) can be extended to satisfy a request.
 pub fn leads_to(position: &RecordingRequest, request: &RecordingRequest) -> bool {
-    let ([done], [wanted]) = (&position.panes[..], &request.panes[..]) else {
+    let ([recorded], [requested]) = (&position.panes[..], &request.panes[..]) else {
         return false;
     };
-    let rest = wanted.commands.strip_prefix(&done.commands[..]);
+    let rest = requested.commands.strip_prefix(&recorded.commands[..]);
     position.until <= request.until
         && rest.is_some_and(|rest| rest.iter().all(|(at, _)| *at >= position.until))
-        && (position.seed, &done.params) == (request.seed, &wanted.params)
+        && (position.seed, &recorded.params) == (request.seed, &requested.params)
         && (&position.system, &position.code) == (&request.system, &request.code)
         && position.protocol == request.protocol
 }
@@ -54,7 +54,7 @@ impl Live {
         let Some((spec, protocol)) = info.and_then(|info| info.code.as_ref().zip(info.protocol))
         else {
             let why = "only a protocol in one pane can be recorded live";
-            return Err(python.fault_of_all(why.to_owned()).into());
+            return Err(python.program_wide_error(why.to_owned()).into());
         };
         let options = Options {
             limits: &python.limits,
@@ -80,7 +80,7 @@ impl Live {
                 }),
                 Err(why) => {
                     recorder.end();
-                    Err(python.fault_of_all(why.to_string()).into())
+                    Err(python.program_wide_error(why.to_string()).into())
                 }
             }
         })
@@ -119,17 +119,17 @@ impl Live {
         max_events: u64,
     ) -> Result<bool, ProgramError> {
         let reached = vm::exclusively(|| self.run(request, max_events));
-        let reached = reached.map_err(|why| python.fault_of_all(why));
+        let reached = reached.map_err(|why| python.program_wide_error(why));
         match self
             .recorder
             .fault
             .take()
-            .map_or(reached, |fault| Err(fault.error))
+            .map_or(reached, |failure| Err(failure.error))
         {
             Ok(is_complete) => Ok(is_complete),
-            Err(mut fault) => {
-                (fault.printed, _) = self.recorder.end();
-                let mut error = fault.into();
+            Err(mut failure) => {
+                (failure.printed, _) = self.recorder.end();
+                let mut error = failure.into();
                 let advised = self.recorder.take_advice();
                 python.try_advice(request, 0, Audience::Stage, advised, &mut error);
                 Err(error)

@@ -200,10 +200,10 @@ impl Loaded {
         function: &'static str,
         arguments: &[Datum],
     ) -> Result<Datum, Fault> {
-        hooks::call(origin, &self.0, || self.answer(function, arguments))
+        hooks::call(origin, &self.0, || self.call_function(function, arguments))
     }
 
-    fn answer(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, Fault> {
+    fn call_function(&self, function: &'static str, arguments: &[Datum]) -> Result<Datum, Fault> {
         let realm = &self.0;
         let shared = &self.0.shared;
         shared.questions.set(shared.questions.get() + 1);
@@ -221,10 +221,10 @@ impl Loaded {
             // The copy outlives the call, so its memory is not the program's.
             Ok(Ok(meter::aside(|| outcome.clone())))
         })?;
-        let answer = answer.map_err(|what| {
+        let answer = answer.map_err(|problem| {
             let spec = shared.functions.iter().find(|spec| spec.name() == function);
             let usage = spec.map_or(function, |spec| spec.usage);
-            let message = format!("{what}: write def {usage}:");
+            let message = format!("{problem}: write def {usage}:");
             let fault = shared.code.fault_at(function, Kind::Answer, message);
             if function == HASH {
                 return shared.advise(fault, Clues::default());

@@ -17,7 +17,7 @@ use heap::Heap as Underlying;
 use mimalloc::MiMalloc as Underlying;
 
 thread_local! {
-    static TAKEN: Cell<isize> = const { Cell::new(0) };
+    static ALLOCATED_BYTES: Cell<isize> = const { Cell::new(0) };
     static PEAK: Cell<isize> = const { Cell::new(0) };
     static ALLOCATIONS: Cell<u64> = const { Cell::new(0) };
     static CEILING: Cell<isize> = const { Cell::new(isize::MAX) };
@@ -37,7 +37,7 @@ pub struct Counting;
 /// The bytes that this thread has allocated and not freed. Stays 0 where [`Counting`] is not
 /// installed, and may be negative in a thread that frees other threads' memory.
 pub fn taken() -> isize {
-    TAKEN.get()
+    ALLOCATED_BYTES.get()
 }
 
 /// The highest value of [`taken`] since [`reset_peak`].
@@ -47,7 +47,7 @@ pub fn peak() -> isize {
 
 /// Resets the peak to the current count.
 pub fn reset_peak() {
-    PEAK.set(TAKEN.get());
+    PEAK.set(ALLOCATED_BYTES.get());
 }
 
 /// The number of this thread's allocations, including reallocations that grow.
@@ -62,20 +62,20 @@ pub(crate) fn set_ceiling(bytes: isize) {
 
 /// Leaves the memory that `work` allocates or frees out of the count, and returns that amount.
 pub(crate) fn uncounted(work: impl FnOnce()) -> isize {
-    let taken = TAKEN.get();
+    let taken = ALLOCATED_BYTES.get();
     let ceiling = CEILING.replace(isize::MAX);
     work();
     CEILING.set(ceiling);
-    TAKEN.replace(taken) - taken
+    ALLOCATED_BYTES.replace(taken) - taken
 }
 
 /// Takes memory out of the count, or puts it back before it is freed.
 pub(crate) fn adjust(bytes: isize) {
-    TAKEN.set(TAKEN.get() + bytes);
+    ALLOCATED_BYTES.set(ALLOCATED_BYTES.get() + bytes);
 }
 
-fn before_taking(bytes: usize) {
-    if TAKEN.get().saturating_add_unsigned(bytes) > CEILING.get() {
+fn check_ceiling(bytes: usize) {
+    if ALLOCATED_BYTES.get().saturating_add_unsigned(bytes) > CEILING.get() {
         CEILING.set(isize::MAX);
         crate::backstop::memory_exhausted();
     }
@@ -86,7 +86,7 @@ fn count(bytes: isize) {
         let _ = ALLOCATIONS.try_with(|all| all.set(all.get() + 1));
     }
     // A thread's last frees come after its counters are gone.
-    let _ = TAKEN.try_with(|taken| {
+    let _ = ALLOCATED_BYTES.try_with(|taken| {
         let now = taken.get() + bytes;
         taken.set(now);
         let _ = PEAK.try_with(|peak| peak.set(peak.get().max(now)));
@@ -99,7 +99,7 @@ fn count(bytes: isize) {
 #[expect(unsafe_code, reason = "an allocator is unsafe to write")]
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        before_taking(layout.size());
+        check_ceiling(layout.size());
         let pointer = unsafe { Underlying.alloc(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
@@ -108,7 +108,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
-        before_taking(layout.size());
+        check_ceiling(layout.size());
         let pointer = unsafe { Underlying.alloc_zeroed(layout) };
         if !pointer.is_null() {
             count(layout.size() as isize);
@@ -122,7 +122,7 @@ unsafe impl GlobalAlloc for Counting {
     }
 
     unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        before_taking(size.saturating_sub(layout.size()));
+        check_ceiling(size.saturating_sub(layout.size()));
         let moved = unsafe { Underlying.realloc(pointer, layout, size) };
         if !moved.is_null() {
             count(size as isize - layout.size() as isize);

@@ -75,10 +75,10 @@ struct State {
     /// The step count at which the current call ends.
     deadline: u64,
     /// The step count at which the latest call began.
-    began: u64,
+    call_start_steps: u64,
     /// While Python runs, the baseline that is subtracted from the allocator's count to give the
     /// program's memory.
-    zero: Option<isize>,
+    baseline_bytes: Option<isize>,
     /// The program's memory when it was last measured.
     used: isize,
     peak: isize,
@@ -112,8 +112,8 @@ impl State {
     }
 
     fn measure(&mut self) {
-        if let Some(zero) = self.zero {
-            self.used = (memory::taken() - zero).max(0);
+        if let Some(baseline_bytes) = self.baseline_bytes {
+            self.used = (memory::taken() - baseline_bytes).max(0);
             self.peak = self.peak.max(self.used);
         }
     }
@@ -121,23 +121,26 @@ impl State {
     /// Starts or stops counting allocations as the program's; returns whether they were counted.
     fn count_memory(&mut self, counts: bool) -> bool {
         self.measure();
-        let counted = self.zero.is_some();
-        self.zero = counts.then(|| memory::taken() - self.used);
-        self.arm();
+        let counted = self.baseline_bytes.is_some();
+        self.baseline_bytes = counts.then(|| memory::taken() - self.used);
+        self.schedule_poll();
         counted
     }
 
     /// Sets the thresholds at which the next [`poll`] is due.
-    fn arm(&self) {
+    fn schedule_poll(&self) {
         let limit = self.memory_limit();
-        backstop::watch(self.zero.map(|zero| zero + 3 * limit + (32 << 20)));
+        backstop::watch(
+            self.baseline_bytes
+                .map(|baseline_bytes| baseline_bytes + 3 * limit + (32 << 20)),
+        );
         COUNTERS.with(|counters| {
-            let (steps, bytes) = match self.zero {
+            let (steps, bytes) = match self.baseline_bytes {
                 _ if self.is_muted => (0, 0),
                 Some(_) if self.trip.is_some() => (0, 0),
-                Some(zero) => (
+                Some(baseline_bytes) => (
                     (counters.steps.get() + STEPS_PER_POLL).min(self.deadline),
-                    zero + self.collect_at.min(limit),
+                    baseline_bytes + self.collect_at.min(limit),
                 ),
                 None => (u64::MAX, isize::MAX),
             };
@@ -195,7 +198,8 @@ pub fn limit<T>(read: impl FnOnce(&Limits) -> T) -> T {
 pub fn call<R>(vm: &VirtualMachine, run: impl FnOnce() -> R) -> Result<R, Trip> {
     // Poll the clock here if it is due. Polling is also the host's heartbeat, and a short call
     // would end before any poll.
-    let is_due = STATE.with_borrow(|state| state.began / STEPS_PER_POLL < steps() / STEPS_PER_POLL);
+    let is_due = STATE
+        .with_borrow(|state| state.call_start_steps / STEPS_PER_POLL < steps() / STEPS_PER_POLL);
     if is_due && let Some(clock) = limit(|limits| limits.clock.clone()) {
         clock();
     }
@@ -205,7 +209,7 @@ pub fn call<R>(vm: &VirtualMachine, run: impl FnOnce() -> R) -> Result<R, Trip> 
             .saturating_add(limits.question_steps)
             .min(limits.steps);
         let outer = std::mem::replace(&mut state.deadline, deadline);
-        state.began = steps();
+        state.call_start_steps = steps();
         let depth = vm.frames.borrow().len() + limits.call_depth;
         vm.recursion_limit.set(depth + limits.nesting);
         (outer, state.count_memory(true), depth)
@@ -237,8 +241,8 @@ pub fn excused<R>(run: impl FnOnce() -> R) -> R {
     });
     let result = run();
     STATE.with_borrow_mut(|state| {
-        state.zero = state.zero.map(|_| memory::taken() - before);
-        state.arm();
+        state.baseline_bytes = state.baseline_bytes.map(|_| memory::taken() - before);
+        state.schedule_poll();
     });
     result
 }
@@ -345,14 +349,14 @@ pub fn enter_function(vm: &VirtualMachine) -> PyResult<()> {
 /// Checks the size of an integer, before or after it is computed.
 #[inline]
 pub fn allow_bits(bits: u64, vm: &VirtualMachine) -> PyResult<()> {
-    let most = COUNTERS.with(|counters| counters.int_bits.get());
-    if bits <= most {
+    let max = COUNTERS.with(|counters| counters.int_bits.get());
+    if bits <= max {
         return Ok(());
     }
     let message = format!(
         "this number is too large: the limit is {} bits. Keep it small with % or &, or use \
          pow(x, n, m)",
-        grouped(most)
+        grouped(max)
     );
     Err(trip(Kind::Limit, message, vm))
 }
@@ -370,7 +374,7 @@ pub fn allow_bytes(bytes: usize, vm: &VirtualMachine) -> PyResult<()> {
 pub fn check_time(vm: &VirtualMachine) -> PyResult<()> {
     backstop::beat();
     match limit(|limits| limits.clock.clone()) {
-        Some(is_up) if is_up() => Err(exceed(ErrorCause::Time, OUT_OF_TIME, vm)),
+        Some(is_time_up) if is_time_up() => Err(exceed(ErrorCause::Time, OUT_OF_TIME, vm)),
         _ => Ok(()),
     }
 }
@@ -402,7 +406,7 @@ fn poll(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
         allow_bytes(0, vm)?;
     }
     check_time(vm)?;
-    STATE.with_borrow(State::arm);
+    STATE.with_borrow(State::schedule_poll);
     Ok(())
 }
 
@@ -410,12 +414,12 @@ fn poll(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
 /// steps is reported against the run's limit, since its own loops are not to blame.
 fn exceeded_steps() -> (ErrorCause, String) {
     STATE.with_borrow(|state| {
-        let most = state.limits.steps;
-        let allowed = state.deadline.saturating_sub(state.began);
-        if state.deadline == most && allowed < most.min(state.limits.question_steps) / 2 {
+        let max = state.limits.steps;
+        let allowed = state.deadline.saturating_sub(state.call_start_steps);
+        if state.deadline == max && allowed < max.min(state.limits.question_steps) / 2 {
             (
                 ErrorCause::RunSteps,
-                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(most)),
+                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(max)),
             )
         } else {
             (ErrorCause::CallSteps, TOO_MANY_STEPS.to_owned())
@@ -472,7 +476,7 @@ pub fn trip_with(trip: Trip, vm: &VirtualMachine) -> PyBaseExceptionRef {
         if !state.is_muted {
             state.trip.get_or_insert(trip);
         }
-        state.arm();
+        state.schedule_poll();
     });
     interrupt(vm)
 }
@@ -495,8 +499,8 @@ pub fn print(text: &str) {
             }
             state.is_line_open = !piece.ends_with('\n');
             if let Some(line) = state.printed.last_mut() {
-                let room = LINE_CHARS_MAX.saturating_sub(line.chars().count());
-                line.extend(piece.trim_end_matches('\n').chars().take(room));
+                let chars_left = LINE_CHARS_MAX.saturating_sub(line.chars().count());
+                line.extend(piece.trim_end_matches('\n').chars().take(chars_left));
             }
         }
     });

@@ -25,12 +25,12 @@ thread_local! {
 pub fn contain<R>(work: impl FnOnce() -> R) -> Result<R, Trip> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
-        let other = panic::take_hook();
+        let previous_hook = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
             if IS_CONTAINED.get() {
-                note(info)
+                record_panic(info)
             } else {
-                other(info)
+                previous_hook(info)
             }
         }));
     });
@@ -44,7 +44,7 @@ pub fn contain<R>(work: impl FnOnce() -> R) -> Result<R, Trip> {
     })
 }
 
-fn note(info: &PanicHookInfo<'_>) {
+fn record_panic(info: &PanicHookInfo<'_>) {
     let trip = Trip {
         frames: with_current_vm(stack::current),
         ..trip(info.payload_as_str())

@@ -19,7 +19,7 @@ use crate::vm::import;
 /// Why a program is run.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
-    /// For the stage, which needs the cards and the results too.
+    /// For the stage, which also needs the node cards and the results to draw.
     Stage,
     /// For its invariants and metrics.
     Search,

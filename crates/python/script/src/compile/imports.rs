@@ -11,7 +11,7 @@ use super::demo;
 use crate::vm::import::{DEFERRED, DENIED, PROGRAMS_SYS, is_available};
 
 /// Modules that pasted programs tend to import for their demos and tests alone.
-const FOR_DEMOS: &str = "argparse csv datetime doctest io matplotlib os pathlib pytest statistics timeit traceback unittest";
+const DEMO_ONLY_MODULES: &str = "argparse csv datetime doctest io matplotlib os pathlib pytest statistics timeit traceback unittest";
 
 /// Returns a predicate for the modules whose import is *deferred*: it fails only when the imported
 /// name is used. These are unavailable modules, imported at the top level, that perhaps only a demo
@@ -20,7 +20,9 @@ pub fn deferred(body: &[Stmt]) -> impl Fn(&str) -> bool + use<> {
     let has_demo = !demo::places(body).is_empty();
     move |module| {
         let package = module.split('.').next();
-        let is_for_demos = FOR_DEMOS.split(' ').any(|name| Some(name) == package);
+        let is_for_demos = DEMO_ONLY_MODULES
+            .split(' ')
+            .any(|name| Some(name) == package);
         !is_available(module) && module != "simulator" && (has_demo || is_for_demos)
     }
 }

@@ -128,7 +128,7 @@ fn check_augmented_assignment(stmt: &mut Stmt) {
             ctx: ast::ExprContext::Load,
             ..target.clone()
         }));
-        wrap(&mut it.value, |text| after(current, text));
+        wrap(&mut it.value, |text| check_then(current, text));
     }
     if it.op != Operator::Mult {
         return;
@@ -139,12 +139,12 @@ fn check_augmented_assignment(stmt: &mut Stmt) {
             ctx: ast::ExprContext::Load,
             ..name.clone()
         }));
-        wrap(&mut it.value, |factor| after(current, factor));
+        wrap(&mut it.value, |factor| check_then(current, factor));
     }
 }
 
 /// An expression that evaluates `check`, and then yields `value`.
-fn after(check: Expr, value: Expr) -> Expr {
+fn check_then(check: Expr, value: Expr) -> Expr {
     let never = Expr::Compare(ast::ExprCompare {
         node_index: Default::default(),
         range: check.range(),
@@ -193,6 +193,7 @@ pub fn check(value: Expr) -> Expr {
     })
 }
 
+/// `...[value:]`, which charges for one pass over the value.
 fn pass(value: Expr) -> Expr {
     check(Expr::Slice(ast::ExprSlice {
         node_index: Default::default(),
@@ -203,10 +204,12 @@ fn pass(value: Expr) -> Expr {
     }))
 }
 
+/// `...[...]`, which counts a step.
 fn step(range: TextRange) -> Expr {
     check(ellipsis(range))
 }
 
+/// `...[None]`, which counts a function's entry.
 fn entry(range: TextRange) -> Expr {
     check(Expr::NoneLiteral(ast::ExprNoneLiteral {
         node_index: Default::default(),

@@ -27,9 +27,9 @@ pub enum Dialect {
 }
 
 /// Built-ins that only Starlark programs use without an import.
-const OLD_BUILTINS: [&str; 5] = ["choice", "fail", "randint", "random", "struct"];
+const STARLARK_BUILTINS: [&str; 5] = ["choice", "fail", "randint", "random", "struct"];
 /// Common built-ins of Python that Starlark lacked.
-const NEW_BUILTINS: &str = "bin bytearray callable divmod format frozenset hex id isinstance iter \
+const PYTHON_BUILTINS: &str = "bin bytearray callable divmod format frozenset hex id isinstance iter \
     next object oct set setattr slice vars";
 const ITERATORS: [&str; 5] = ["enumerate", "filter", "map", "reversed", "zip"];
 const VIEWS: [&str; 3] = ["items", "keys", "values"];
@@ -44,18 +44,21 @@ pub fn adapt(tree: &mut Mod, names: &Names, file_name: &str) -> Dialect {
     };
     let mut survey = Survey {
         names,
-        is_new: NEW_BUILTINS.split_whitespace().any(|name| names.uses(name)),
-        is_old: file_name.ends_with(".star") || OLD_BUILTINS.iter().any(|name| names.uses(name)),
+        has_python_feature: PYTHON_BUILTINS
+            .split_whitespace()
+            .any(|name| names.uses(name)),
+        has_starlark_feature: file_name.ends_with(".star")
+            || STARLARK_BUILTINS.iter().any(|name| names.uses(name)),
         lazy: Vec::new(),
         assigned: Vec::new(),
-        consumed: BTreeMap::new(),
-        measured: BTreeMap::new(),
+        consumer_uses: BTreeMap::new(),
+        len_uses: BTreeMap::new(),
     };
     survey.visit_body(&module.body);
-    if survey.is_new {
+    if survey.has_python_feature {
         return Dialect::Python;
     }
-    let (dialect, lazy) = if survey.is_old {
+    let (dialect, lazy) = if survey.has_starlark_feature {
         (Dialect::Starlark, Vec::new())
     } else {
         (Dialect::Either, survey.lazy())
@@ -95,26 +98,26 @@ fn builtin<'a>(expr: &'a Expr, names: &Names) -> Option<&'a str> {
 /// Looks for signs of either language, and for iterators and views that Python can use as they are.
 struct Survey<'a> {
     names: &'a Names,
-    is_new: bool,
-    is_old: bool,
+    has_python_feature: bool,
+    has_starlark_feature: bool,
     lazy: Vec<TextRange>,
     /// Iterators and views that are assigned to a variable.
     assigned: Vec<(String, Lazy, TextRange)>,
     /// How often each variable is passed to one of [`CONSUMERS`], and to `len`.
-    consumed: BTreeMap<String, usize>,
-    measured: BTreeMap<String, usize>,
+    consumer_uses: BTreeMap<String, usize>,
+    len_uses: BTreeMap<String, usize>,
 }
 
 impl Survey<'_> {
     fn lazy(mut self) -> Vec<TextRange> {
         for (name, kind, range) in &self.assigned {
             let count = |uses: &BTreeMap<String, usize>| uses.get(name).copied().unwrap_or(0);
-            let measured = if *kind == Lazy::View {
-                count(&self.measured)
+            let len_uses = if *kind == Lazy::View {
+                count(&self.len_uses)
             } else {
                 0
             };
-            if count(&self.consumed) + measured == self.names.reads(name) {
+            if count(&self.consumer_uses) + len_uses == self.names.reads(name) {
                 self.lazy.push(*range);
             }
         }
@@ -125,8 +128,8 @@ impl Survey<'_> {
         let consumes = CONSUMERS.split_whitespace().any(|name| name == function);
         for argument in arguments {
             let uses = match function {
-                "len" => &mut self.measured,
-                _ if consumes => &mut self.consumed,
+                "len" => &mut self.len_uses,
+                _ if consumes => &mut self.consumer_uses,
                 _ => return,
             };
             match argument {
@@ -139,14 +142,15 @@ impl Survey<'_> {
 
     fn compare(&mut self, compare: &ast::ExprCompare) {
         let is_identity = |op: &CmpOp| matches!(op, CmpOp::Is | CmpOp::IsNot);
-        self.is_new |= compare.ops.len() > 1 || compare.ops.iter().any(is_identity);
+        self.has_python_feature |= compare.ops.len() > 1 || compare.ops.iter().any(is_identity);
         let (left, right) = (&*compare.left, &compare.comparators[0]);
         let is_type_name = |expr: &Expr| match expr {
             Expr::List(list) => list.elts.iter().any(Expr::is_string_literal_expr),
             Expr::Tuple(tuple) => tuple.elts.iter().any(Expr::is_string_literal_expr),
             _ => expr.is_string_literal_expr(),
         };
-        self.is_old |= builtin(left, self.names) == Some("type") && is_type_name(right);
+        self.has_starlark_feature |=
+            builtin(left, self.names) == Some("type") && is_type_name(right);
         let is_view = |expr| lazy_kind(expr, self.names) == Some(Lazy::View);
         if is_view(left) && is_view(right) {
             self.lazy.extend([left.range(), right.range()]);
@@ -158,7 +162,7 @@ impl Visitor<'_> for Survey<'_> {
     fn visit_stmt(&mut self, stmt: &Stmt) {
         match stmt {
             Stmt::Assign(it) => {
-                self.is_new |= it.targets.len() > 1;
+                self.has_python_feature |= it.targets.len() > 1;
                 if let (Expr::Name(name), Some(kind)) =
                     (&it.targets[0], lazy_kind(&it.value, self.names))
                 {
@@ -168,15 +172,17 @@ impl Visitor<'_> for Survey<'_> {
             }
             // A view is copied, because Starlark programs delete keys while they loop over it.
             Stmt::For(it) => {
-                self.is_new |= !it.orelse.is_empty();
+                self.has_python_feature |= !it.orelse.is_empty();
                 if lazy_kind(&it.iter, self.names) == Some(Lazy::Iterator) {
                     self.lazy.push(it.iter.range());
                 }
             }
-            Stmt::FunctionDef(it) => self.is_new |= it.is_async || !it.decorator_list.is_empty(),
+            Stmt::FunctionDef(it) => {
+                self.has_python_feature |= it.is_async || !it.decorator_list.is_empty()
+            }
             Stmt::AnnAssign(_) | Stmt::AugAssign(_) | Stmt::Expr(_) | Stmt::If(_) => {}
             Stmt::Break(_) | Stmt::Continue(_) | Stmt::Pass(_) | Stmt::Return(_) => {}
-            _ => self.is_new |= !imports_simulator(stmt),
+            _ => self.has_python_feature |= !imports_simulator(stmt),
         }
         visitor::walk_stmt(self, stmt);
     }
@@ -185,12 +191,14 @@ impl Visitor<'_> for Survey<'_> {
 
     fn visit_expr(&mut self, expr: &Expr) {
         match expr {
-            Expr::Named(_) | Expr::Set(_) | Expr::SetComp(_) => self.is_new = true,
-            Expr::Yield(_) | Expr::YieldFrom(_) => self.is_new = true,
-            Expr::Attribute(it) => self.is_old |= matches!(&*it.attr, "elems" | "codepoints"),
+            Expr::Named(_) | Expr::Set(_) | Expr::SetComp(_) => self.has_python_feature = true,
+            Expr::Yield(_) | Expr::YieldFrom(_) => self.has_python_feature = true,
+            Expr::Attribute(it) => {
+                self.has_starlark_feature |= matches!(&*it.attr, "elems" | "codepoints")
+            }
             Expr::Compare(it) => self.compare(it),
             Expr::BinOp(it) => {
-                self.is_new |= it.op == Operator::Pow;
+                self.has_python_feature |= it.op == Operator::Pow;
                 // Views have set operations.
                 if !matches!(it.op, Operator::Add | Operator::Mult) {
                     self.lazy.extend([it.left.range(), it.right.range()]);
@@ -207,7 +215,7 @@ impl Visitor<'_> for Survey<'_> {
     }
 }
 
-/// Turns iterators and views into lists, except those listed.
+/// Turns iterators and views into lists, except those at the ranges in `lazy`.
 struct Eager<'a> {
     names: &'a Names,
     lazy: Vec<TextRange>,

@@ -12,7 +12,7 @@ const HANDLERS: [&str; 3] = ["on_message", "on_start", "on_timer"];
 /// A program's names. Scopes are not told apart, so a name bound anywhere counts as known.
 #[derive(Default)]
 pub struct Names {
-    /// Those bound outside functions and classes, each at its last binding.
+    /// The names bound outside functions and classes, each with the place of its last binding.
     pub global: Vec<(String, TextRange)>,
     pub bound: BTreeSet<String>,
     read: Vec<(String, TextRange)>,
@@ -82,7 +82,7 @@ impl Names {
         }
     }
 
-    fn bind_some(&mut self, name: Option<&Identifier>) {
+    fn bind_if_some(&mut self, name: Option<&Identifier>) {
         if let Some(name) = name {
             self.bind(name, name.range);
         }
@@ -98,9 +98,9 @@ impl Names {
 impl Visitor<'_> for Names {
     fn visit_stmt(&mut self, stmt: &Stmt) {
         match stmt {
-            Stmt::FunctionDef(it) => self.bind_some(Some(&it.name)),
+            Stmt::FunctionDef(it) => self.bind_if_some(Some(&it.name)),
             Stmt::ClassDef(it) => {
-                self.bind_some(Some(&it.name));
+                self.bind_if_some(Some(&it.name));
                 if it.bases().iter().any(is_node) {
                     self.node_class = Some(it.name.range);
                 }
@@ -119,7 +119,7 @@ impl Visitor<'_> for Names {
             Stmt::FunctionDef(_) | Stmt::ClassDef(_) => {
                 self.nested(|names| visitor::walk_stmt(names, stmt));
             }
-            // It binds nothing: see `imports.rs`.
+            // An import of `simulator` binds nothing; see `imports.rs`.
             _ if super::imports::imports_simulator(stmt) => {}
             _ => visitor::walk_stmt(self, stmt),
         }
@@ -148,16 +148,16 @@ impl Visitor<'_> for Names {
     }
 
     fn visit_parameter(&mut self, parameter: &ast::Parameter) {
-        self.bind_some(Some(&parameter.name));
+        self.bind_if_some(Some(&parameter.name));
     }
 
     fn visit_type_param(&mut self, parameter: &ast::TypeParam) {
-        self.bind_some(Some(parameter.name()));
+        self.bind_if_some(Some(parameter.name()));
     }
 
     fn visit_except_handler(&mut self, handler: &ast::ExceptHandler) {
         let ast::ExceptHandler::ExceptHandler(it) = handler;
-        self.bind_some(it.name.as_ref());
+        self.bind_if_some(it.name.as_ref());
         if let Some(Expr::Name(caught)) = it.type_.as_deref() {
             let expected = ["NameError", "ImportError", "ModuleNotFoundError"];
             self.is_dynamic |= expected.contains(&caught.id.as_str());
@@ -166,7 +166,7 @@ impl Visitor<'_> for Names {
     }
 
     fn visit_pattern(&mut self, pattern: &Pattern) {
-        self.bind_some(match pattern {
+        self.bind_if_some(match pattern {
             Pattern::MatchAs(it) => it.name.as_ref(),
             Pattern::MatchStar(it) => it.name.as_ref(),
             Pattern::MatchMapping(it) => it.rest.as_ref(),

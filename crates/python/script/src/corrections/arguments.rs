@@ -1,4 +1,4 @@
-//! Methods that refuse keyword arguments which CPython accepts.
+//! Makes `hex()` accept the keyword arguments that CPython accepts and RustPython refuses.
 
 use rustpython_vm::VirtualMachine;
 

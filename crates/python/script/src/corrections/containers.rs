@@ -1,4 +1,4 @@
-//! Deques, and which types the patterns of a `match` statement accept.
+//! Corrects `deque`, and which types the patterns of a `match` statement accept.
 
 use rustpython_vm::builtins::{PyInt, PyType, PyTypeRef};
 use rustpython_vm::function::FuncArgs;
@@ -26,8 +26,8 @@ fn correct_deque(deque: &'static Py<PyType>, vm: &VirtualMachine) {
         wrap_method(deque, name, vm, move |original, args, vm| {
             if let [items, _] = &args.args[..]
                 && items.fast_isinstance(deque)
-                && let Some(most) = items.get_attr(maxlen, vm)?.downcast_ref::<PyInt>()
-                && most.as_bigint().bits() == 0
+                && let Some(limit) = items.get_attr(maxlen, vm)?.downcast_ref::<PyInt>()
+                && limit.as_bigint().bits() == 0
             {
                 return Ok(vm.ctx.none());
             }
@@ -44,8 +44,8 @@ fn correct_deque(deque: &'static Py<PyType>, vm: &VirtualMachine) {
                 return Ok(result);
             };
             match result.get_attr("maxlen", vm)? {
-                most if vm.is_none(&most) => class.as_object().call((result,), vm),
-                most => class.as_object().call((result, most), vm),
+                limit if vm.is_none(&limit) => class.as_object().call((result,), vm),
+                limit => class.as_object().call((result, limit), vm),
             }
         });
     }

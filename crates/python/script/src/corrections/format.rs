@@ -1,4 +1,5 @@
-//! `format()` for strings, integers and floats, on which f-strings and `str.format` rest, and `%`.
+//! Reimplements `format()` for strings, integers and floats, which f-strings and `str.format` use,
+//! and the `%` operator.
 
 mod floats;
 mod percent;
@@ -31,21 +32,21 @@ pub fn install(vm: &VirtualMachine) {
 
 fn correct_float_repr(vm: &VirtualMachine) {
     /// Only a representation of at least this length can have a tie in its last digit.
-    const LONG: usize = 16;
-    fn corrected(value: &PyObject, shown: PyStrRef, vm: &VirtualMachine) -> PyResult<PyStrRef> {
+    const MIN_TIE_CHARS: usize = 16;
+    fn corrected(value: &PyObject, repr_text: PyStrRef, vm: &VirtualMachine) -> PyResult<PyStrRef> {
         match value.downcast_ref::<PyFloat>() {
-            Some(float) if shown.char_len() >= LONG => {
+            Some(float) if repr_text.char_len() >= MIN_TIE_CHARS => {
                 let spec = Spec::parse("", value, vm)?;
                 Ok(vm.ctx.new_str(floats::format(float.to_f64(), &spec)))
             }
-            _ => Ok(shown),
+            _ => Ok(repr_text),
         }
     }
     let class = vm.ctx.types.float_type;
     wrap_method(class, "__repr__", vm, |original, args, vm| {
         let value: PyObjectRef = args.bind(vm)?;
-        let shown = original.call((value.clone(),), vm)?.try_into_value(vm)?;
-        Ok(corrected(&value, shown, vm)?.into())
+        let repr_text = original.call((value.clone(),), vm)?.try_into_value(vm)?;
+        Ok(corrected(&value, repr_text, vm)?.into())
     });
     wrap_slot!(class.slots.repr, |original,
                                   value: &PyObject,
@@ -90,9 +91,9 @@ fn format(args: FuncArgs, vm: &VirtualMachine) -> PyResult {
 }
 
 /// Fails with the first of the named options that is used.
-fn refuse(options: &[(bool, &str)], place: &str, vm: &VirtualMachine) -> PyResult<()> {
+fn reject_options(options: &[(bool, &str)], context: &str, vm: &VirtualMachine) -> PyResult<()> {
     match options.iter().find(|(is_used, _)| *is_used) {
-        Some((_, option)) => Err(vm.new_value_error(format!("{option} not allowed {place}"))),
+        Some((_, option)) => Err(vm.new_value_error(format!("{option} not allowed {context}"))),
         None => Ok(()),
     }
 }
@@ -104,7 +105,7 @@ fn string(text: &Wtf8, spec: &Spec, vm: &VirtualMachine) -> PyResult<Wtf8Buf> {
         (spec.is_alternate, "Alternate form (#)"),
         (spec.align == '=', "'=' alignment"),
     ];
-    refuse(&options, "in string format specifier", vm)?;
+    reject_options(&options, "in string format specifier", vm)?;
     Ok(spec.text(text))
 }
 
@@ -113,13 +114,13 @@ fn integer(value: &BigInt, spec: &Spec, vm: &VirtualMachine) -> PyResult<Wtf8Buf
         (spec.precision.is_some(), "Precision"),
         (spec.drops_negative_zero, "Negative zero coercion (z)"),
     ];
-    refuse(&options, "in integer format specifier", vm)?;
+    reject_options(&options, "in integer format specifier", vm)?;
     if spec.kind == Some('c') {
         let options = [
             (spec.sign.is_some(), "Sign"),
             (spec.is_alternate, "Alternate form (#)"),
         ];
-        refuse(&options, "with integer format specifier 'c'", vm)?;
+        reject_options(&options, "with integer format specifier 'c'", vm)?;
         return Ok(spec.text(&character(value, vm)?));
     }
     Ok(whole_number(value, spec))
@@ -156,8 +157,8 @@ fn convert(value: &PyObject, letter: char, vm: &VirtualMachine) -> PyResult<Opti
         's' => value.str(vm)?,
         'r' => value.repr(vm)?,
         'a' => {
-            let shown = value.repr(vm)?;
-            (vm.ctx).new_str(rustpython_vm::common::str::to_ascii(shown.as_wtf8()))
+            let repr_text = value.repr(vm)?;
+            (vm.ctx).new_str(rustpython_vm::common::str::to_ascii(repr_text.as_wtf8()))
         }
         _ => return Ok(None),
     }))

@@ -1,4 +1,4 @@
-//! Empty slices of a `memoryview`.
+//! Stops RustPython from panicking on empty slices of a `memoryview`.
 
 use rustpython_vm::builtins::PySlice;
 use rustpython_vm::protocol::PyMapping;

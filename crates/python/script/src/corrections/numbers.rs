@@ -1,4 +1,4 @@
-//! Dividing floats, rounding, and converting integers.
+//! Corrections to float division, rounding and integer conversion.
 
 use malachite_bigint::{BigInt, Sign};
 use rustpython_vm::builtins::{PyFloat, PyInt, PyStr, PyTypeRef};
@@ -132,13 +132,13 @@ fn with_signed_zero(
     }
 }
 
-/// The second argument of `__round__`: whether it is negative, and its magnitude up to `most`.
-fn decimals(args: &FuncArgs, most: usize) -> Option<(bool, usize)> {
+/// The second argument of `__round__`: whether it is negative, and its magnitude up to `limit`.
+fn decimals(args: &FuncArgs, limit: usize) -> Option<(bool, usize)> {
     let [_, decimals] = &args.args[..] else {
         return None;
     };
     let decimals = decimals.downcast_ref::<PyInt>()?.as_bigint();
-    let count = usize::try_from(decimals.magnitude()).map_or(most, |count| count.min(most));
+    let count = usize::try_from(decimals.magnitude()).map_or(limit, |count| count.min(limit));
     Some((decimals.sign() == Sign::Minus, count))
 }
 

@@ -1,4 +1,4 @@
-//! Regular expressions. The corrections to their compiler are in `library.rs`.
+//! Corrections to regular expressions. Those to the pattern compiler are in `library.rs`.
 
 use std::cell::RefCell;
 use std::mem::ManuallyDrop;
@@ -27,7 +27,7 @@ thread_local! {
     /// The `pos` and `endpos` of each match that was found with them, since RustPython's matches do
     /// not store them. It is never dropped, because dropping Python objects needs thread-locals
     /// that may already be gone.
-    static BOUNDED: ManuallyDrop<RefCell<Vec<(PyObjectRef, Bounds)>>> =
+    static MATCH_BOUNDS: ManuallyDrop<RefCell<Vec<(PyObjectRef, Bounds)>>> =
         const { ManuallyDrop::new(RefCell::new(Vec::new())) };
 }
 
@@ -99,7 +99,7 @@ fn clamp_bounds(args: &mut FuncArgs, vm: &VirtualMachine) -> Bounds {
 }
 
 fn remember_bounds(found: PyObjectRef, bounds: Bounds) {
-    BOUNDED.with(|known| {
+    MATCH_BOUNDS.with(|known| {
         let known = &mut *known.borrow_mut();
         if known.len() == known.capacity() {
             meter::muted(|| known.retain(|(found, _)| found.strong_count() > 1));
@@ -112,7 +112,7 @@ fn remember_bounds(found: PyObjectRef, bounds: Bounds) {
 /// A match's `pos` or `endpos`. RustPython wrongly gives the match's own span for these.
 fn bound(found: &PyObject, index: usize, vm: &VirtualMachine) -> PyResult<usize> {
     let length = found.get_attr("string", vm)?.length(vm)?;
-    let given = BOUNDED.with(|known| {
+    let given = MATCH_BOUNDS.with(|known| {
         let known = known.borrow();
         known.iter().rfind(|(other, _)| other.is(found))?.1[index]
     });

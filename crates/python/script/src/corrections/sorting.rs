@@ -2,7 +2,7 @@
 //!
 //! Rust's sorts cannot be used, because a comparison may raise an exception, and may be
 //! inconsistent, as it is for sets or NaN. This is a natural merge sort, which treats lists shorter
-//! than [`SHORT`] as CPython does.
+//! than [`INSERTION_SORT_LIMIT`] as CPython does.
 
 use std::mem;
 
@@ -15,9 +15,9 @@ use crate::meter;
 use crate::vm::patch::wrap_method;
 
 /// Fewer items than this are sorted by insertion.
-const SHORT: usize = 64;
+const INSERTION_SORT_LIMIT: usize = 64;
 /// Comparing numbers costs no steps, so the clock is checked before merging this many items.
-const LONG: usize = 4096;
+const TIMED_MERGE_ITEMS: usize = 4096;
 
 pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     wrap_method(vm.ctx.types.list_type, "sort", vm, |_, mut args, vm| {
@@ -100,7 +100,7 @@ impl Sort<'_> {
 
     fn sort(&self, order: &mut [usize]) -> PyResult<()> {
         let sorted = self.first_run(order)?;
-        self.finish(order, sorted)
+        self.sort_after_prefix(order, sorted)
     }
 
     /// Makes the ascending or strictly descending run at the start ascend, and returns its length.
@@ -119,27 +119,27 @@ impl Sort<'_> {
         Ok(end)
     }
 
-    /// Sorts indices of which the first few are in order already.
-    fn finish(&self, order: &mut [usize], sorted: usize) -> PyResult<()> {
+    /// Sorts indices of which the first `sorted` are in order already.
+    fn sort_after_prefix(&self, order: &mut [usize], sorted: usize) -> PyResult<()> {
         if sorted == order.len() {
             return Ok(());
         }
-        if order.len() < SHORT {
+        if order.len() < INSERTION_SORT_LIMIT {
             for next in sorted..order.len() {
-                let place = self.place(order[next], &order[..next])?;
-                order[place..=next].rotate_right(1);
+                let insertion_point = self.insertion_point(order[next], &order[..next])?;
+                order[insertion_point..=next].rotate_right(1);
             }
             return Ok(());
         }
         let middle = sorted.max(order.len() / 2);
         let (left, right) = order.split_at_mut(middle);
-        self.finish(left, sorted)?;
+        self.sort_after_prefix(left, sorted)?;
         self.sort(right)?;
         self.merge(order, middle)
     }
 
     /// Where an item belongs in a sorted run: after all that are equal to it.
-    fn place(&self, item: usize, run: &[usize]) -> PyResult<usize> {
+    fn insertion_point(&self, item: usize, run: &[usize]) -> PyResult<usize> {
         let (mut low, mut high) = (0, run.len());
         while low < high {
             let middle = low.midpoint(high);
@@ -154,10 +154,10 @@ impl Sort<'_> {
 
     /// Merges the sorted runs before and after `middle`.
     fn merge(&self, order: &mut [usize], middle: usize) -> PyResult<()> {
-        if order.len() >= LONG {
+        if order.len() >= TIMED_MERGE_ITEMS {
             meter::check_time(self.vm)?;
         }
-        let mut to = self.place(order[middle], &order[..middle])?;
+        let mut to = self.insertion_point(order[middle], &order[..middle])?;
         let mut right = middle;
         let left = Vec::from(&order[to..middle]);
         for item in left {

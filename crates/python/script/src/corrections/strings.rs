@@ -18,7 +18,7 @@ use crate::vm::patch::{wrap_method, wrap_slot};
 pub fn install(vm: &VirtualMachine) {
     correct_slices(vm);
     correct_repr(vm);
-    correct_tests(vm);
+    correct_predicates(vm);
     for (name, from_end) in [("split", false), ("rsplit", true)] {
         correct(name, vm, move |call| split(call, from_end));
     }
@@ -66,7 +66,7 @@ impl<'a> Call<'a> {
         argument.is_none_or(|argument| self.vm.is_none(argument))
     }
 
-    fn answer(&self, text: &str) -> Option<PyResult> {
+    fn return_str(&self, text: &str) -> Option<PyResult> {
         Some(Ok(self.vm.ctx.new_str(text).into()))
     }
 }
@@ -138,7 +138,7 @@ fn correct_slices(vm: &VirtualMachine) {
 fn correct_repr(vm: &VirtualMachine) {
     correct("__repr__", vm, |call| {
         call.bind([])?;
-        call.answer(&repr(call.text)?)
+        call.return_str(&repr(call.text)?)
     });
     wrap_slot!(
         vm.ctx.types.str_type.slots.repr,
@@ -160,23 +160,23 @@ fn repr(text: &str) -> Option<String> {
     } else {
         '\''
     };
-    let mut shown = String::from(quote);
+    let mut escaped = String::from(quote);
     for c in text.chars() {
         let written = match (c, u32::from(c)) {
-            ('\\' | '\n' | '\r' | '\t', _) => write!(shown, "{}", c.escape_default()),
-            _ if c == quote => write!(shown, "\\{c}"),
-            _ if unicode::is_printable(c) => shown.write_char(c),
-            (_, code @ ..=0xFF) => write!(shown, "\\x{code:02x}"),
-            (_, code @ ..=0xFFFF) => write!(shown, "\\u{code:04x}"),
-            (_, code) => write!(shown, "\\U{code:08x}"),
+            ('\\' | '\n' | '\r' | '\t', _) => write!(escaped, "{}", c.escape_default()),
+            _ if c == quote => write!(escaped, "\\{c}"),
+            _ if unicode::is_printable(c) => escaped.write_char(c),
+            (_, code @ ..=0xFF) => write!(escaped, "\\x{code:02x}"),
+            (_, code @ ..=0xFFFF) => write!(escaped, "\\u{code:04x}"),
+            (_, code) => write!(escaped, "\\U{code:08x}"),
         };
         written.ok()?;
     }
-    shown.push(quote);
-    Some(shown)
+    escaped.push(quote);
+    Some(escaped)
 }
 
-fn correct_tests(vm: &VirtualMachine) {
+fn correct_predicates(vm: &VirtualMachine) {
     type Test = fn(&str) -> bool;
     let tests: [(_, Test); 7] = [
         ("isalnum", |text| text.chars().all(unicode::is_alnum)),
@@ -202,11 +202,11 @@ fn has_only_case(text: &str, is_case: fn(char) -> bool) -> bool {
 }
 
 fn split(call: &Call<'_>, from_end: bool) -> Option<PyResult> {
-    let [separator, most] = call.bind(["sep", "maxsplit"])?;
+    let [separator, limit] = call.bind(["sep", "maxsplit"])?;
     if !call.is_absent(separator) {
         return None;
     }
-    let most = as_limit(most)?;
+    let limit = as_limit(limit)?;
     let mut rest = call.text;
     let mut words = Vec::new();
     loop {
@@ -218,7 +218,7 @@ fn split(call: &Call<'_>, from_end: bool) -> Option<PyResult> {
         if rest.is_empty() {
             break;
         }
-        let halves = if words.len() == most {
+        let halves = if words.len() == limit {
             None
         } else if from_end {
             rest.rsplit_once(is_space).map(|(rest, word)| (word, rest))
@@ -250,7 +250,7 @@ fn strip(call: &Call<'_>, start: bool, end: bool) -> Option<PyResult> {
     if end {
         text = text.trim_end_matches(is_unwanted);
     }
-    call.answer(text)
+    call.return_str(text)
 }
 
 enum Case {
@@ -276,7 +276,7 @@ fn recase(call: &Call<'_>, choose: fn(Option<char>, char) -> Case) -> Option<PyR
         }
         lower.for_each(drop);
     }
-    call.answer(&result)
+    call.return_str(&result)
 }
 
 fn capitalize(previous: Option<char>, _: char) -> Case {
@@ -303,32 +303,32 @@ fn title(previous: Option<char>, _: char) -> Case {
 
 /// Corrects `count("")`: the empty string occurs between characters, not between bytes.
 fn count(call: &Call<'_>) -> Option<PyResult> {
-    let [wanted, start, end] = call.bind([""; 3])?;
-    as_text(wanted?).filter(|wanted| wanted.is_empty())?;
+    let [needle, start, end] = call.bind([""; 3])?;
+    as_text(needle?).filter(|needle| needle.is_empty())?;
     let length = call.text.chars().count() as i64;
-    let place = |given: Option<_>, default| {
-        let place = as_number(given.filter(|_| !call.is_absent(given)), default)?;
-        Some(if place < 0 {
-            (place + length).max(0)
+    let position = |given: Option<_>, default| {
+        let position = as_number(given.filter(|_| !call.is_absent(given)), default)?;
+        Some(if position < 0 {
+            (position + length).max(0)
         } else {
-            place
+            position
         })
     };
-    let count = place(end, length)?.min(length) - place(start, 0)? + 1;
+    let count = position(end, length)?.min(length) - position(start, 0)? + 1;
     Some(Ok(call.vm.new_pyobj(count.max(0))))
 }
 
 fn replace(call: &Call<'_>) -> Option<PyResult> {
-    let [old, new, most] = call.bind(["", "", "count"])?;
+    let [old, new, limit] = call.bind(["", "", "count"])?;
     as_text(old?).filter(|old| old.is_empty())?;
-    call.answer(&call.text.replacen("", as_text(new?)?, as_limit(most)?))
+    call.return_str(&call.text.replacen("", as_text(new?)?, as_limit(limit)?))
 }
 
 fn expandtabs(call: &Call<'_>) -> Option<PyResult> {
     let [size] = call.bind(["tabsize"])?;
     let size = usize::try_from(as_number(size, 8)?.max(0)).unwrap_or(usize::MAX);
-    let most = call.text.matches('\t').count().saturating_mul(size);
-    if let Err(error) = meter::allow_bytes(most, call.vm) {
+    let max_spaces = call.text.matches('\t').count().saturating_mul(size);
+    if let Err(error) = meter::allow_bytes(max_spaces, call.vm) {
         return Some(Err(error));
     }
     let mut result = String::new();
@@ -346,7 +346,7 @@ fn expandtabs(call: &Call<'_>) -> Option<PyResult> {
             column + times
         };
     }
-    call.answer(&result)
+    call.return_str(&result)
 }
 
 /// Corrects `translate` for a table that is a sequence, which must leave the characters beyond its
@@ -374,5 +374,5 @@ fn zfill(call: &Call<'_>) -> Option<PyResult> {
     let width = usize::try_from(as_number(Some(width?), 0)?).ok()?;
     let zeros = "0".repeat(width.saturating_sub(call.text.chars().count()));
     let (sign, rest) = (call.text).split_at(call.text.starts_with(['+', '-']).into());
-    call.answer(&[sign, &zeros, rest].concat())
+    call.return_str(&[sign, &zeros, rest].concat())
 }

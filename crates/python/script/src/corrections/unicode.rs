@@ -1,4 +1,4 @@
-//! Python's classes of characters.
+//! Character classes, such as `isalpha` and `isdigit`, as Python defines them.
 //!
 //! RustPython's general categories are those of Unicode 10, so Rust's own tables decide about any
 //! character that is newer.

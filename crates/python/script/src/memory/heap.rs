@@ -27,10 +27,10 @@ unsafe extern "C" {
 }
 
 fn pages_in_use() -> usize {
-    let (used, noted) = PAGES.get();
-    let all = memory_size::<0>();
+    let (used, recorded_total) = PAGES.get();
+    let total = memory_size::<0>();
     // The standard library may have added a page for itself.
-    if noted == all { used } else { all }
+    if recorded_total == total { used } else { total }
 }
 
 /// The addresses that hold all of the WebAssembly module's state while none of its functions runs.

@@ -1,4 +1,5 @@
-//! An error whose advice has yet to be tried, by running a copy of the program that follows it.
+//! An error with candidate advice. Each piece of advice is verified by running a copy of the
+//! program that follows it.
 
 use faultline_run::slip::{Slip, with_stop};
 use faultline_run::{ErrorCause, ProgramError};
@@ -51,7 +52,7 @@ impl Advised {
     pub fn new(mut fault: CodeError, clues: Clues, text: &Text) -> Self {
         let mut candidates = Vec::new();
         for cause in slips::behind(&fault, &clues.classes, text, TRIALS_MAX) {
-            let error = explained(fault.clone(), &cause, text);
+            let error = with_advice(fault.clone(), &cause, text);
             let Some(repair) = cause.repair else {
                 return Self {
                     candidates,
@@ -99,7 +100,7 @@ impl Advised {
     }
 }
 
-fn explained(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
+fn with_advice(mut fault: CodeError, cause: &Cause, text: &Text) -> CodeError {
     let general = GENERAL_ADVICE
         .iter()
         .find_map(|start| fault.message.find(start));

@@ -14,8 +14,8 @@ struct Language {
     key_loop: &'static str,
 }
 
-const CHARACTERS: &str = "for code in map(ord, key):";
-const BYTES: &str = "for byte in key.encode():";
+const CHARACTER_LOOP: &str = "for code in map(ord, key):";
+const BYTE_LOOP: &str = "for byte in key.encode():";
 
 /// The languages that are recognised. The most distinctive come first, because several have
 /// borrowed C's declarations.
@@ -23,7 +23,7 @@ const LANGUAGES: [Language; 7] = [
     Language {
         name: "Rust",
         signs: &[" fn |(", " let mut "],
-        key_loop: BYTES,
+        key_loop: BYTE_LOOP,
     },
     Language {
         name: "Go",
@@ -33,7 +33,7 @@ const LANGUAGES: [Language; 7] = [
             " func main(",
             " package main",
         ],
-        key_loop: BYTES,
+        key_loop: BYTE_LOOP,
     },
     Language {
         name: "JavaScript",
@@ -44,22 +44,22 @@ const LANGUAGES: [Language; 7] = [
             " let |=>",
             ".charCodeAt(",
         ],
-        key_loop: CHARACTERS,
+        key_loop: CHARACTER_LOOP,
     },
     Language {
         name: "C++",
         signs: &["std::", " using namespace ", "string&", "string &"],
-        key_loop: BYTES,
+        key_loop: BYTE_LOOP,
     },
     Language {
         name: "C#",
         signs: &[" using System", " foreach (", " static |(string "],
-        key_loop: CHARACTERS,
+        key_loop: CHARACTER_LOOP,
     },
     Language {
         name: "Java",
         signs: &[" public |{", "(String ", "(byte[] ", ".charAt("],
-        key_loop: CHARACTERS,
+        key_loop: CHARACTER_LOOP,
     },
     Language {
         name: "C",
@@ -72,14 +72,14 @@ const LANGUAGES: [Language; 7] = [
             "size_t ",
             " int main(",
         ],
-        key_loop: BYTES,
+        key_loop: BYTE_LOOP,
     },
 ];
 
 /// Words that show a program to be a hash function.
 const HASH_SIGNS: [&str; 6] = ["hash", "^", "<<", "0x", "charcodeat", "wrapping_"];
 
-/// The first line that gives the language away, and what to do.
+/// If the program is in another language, returns the first line that shows it, and advice.
 pub fn recognise(text: &Text) -> Option<(TextRange, String)> {
     let source = text.as_str();
     let code = |line| {

@@ -1,4 +1,4 @@
-//! Exceptions and exceeded limits, as errors at a place in the program.
+//! Turns exceptions and exceeded limits into errors with a place in the program and a hint.
 
 use ruff_text_size::TextRange;
 use rustpython_compiler::Mode;
@@ -132,7 +132,7 @@ pub fn tripped(code: &Code, function: &str, trip: Trip) -> CodeError {
     {
         return code.text.fault(trip.kind, place, trip.message);
     }
-    located(code, function, trip.kind, trip.message, &trip.frames)
+    error_with_traceback(code, function, trip.kind, trip.message, &trip.frames)
 }
 
 /// The one call of an async function that is neither awaited nor spawned, or else its definition.
@@ -196,8 +196,8 @@ pub fn exception(
     // Check whether the program raised the error itself, since we cannot know what its own message
     // means.
     let statement = place.and_then(|place| words(code.text.part(place)).next());
-    let is_own = matches!(statement, Some("raise" | "assert"));
-    let listed = HINTS
+    let is_raised_by_program = matches!(statement, Some("raise" | "assert"));
+    let listed_hint = HINTS
         .iter()
         .find(|(parts, _)| parts.split('|').all(|part| message.contains(part)));
     let tree = compile::parse(&code.text, Mode::Exec);
@@ -209,7 +209,7 @@ pub fn exception(
     };
     let variable = variable_in(&text).zip(place);
     let hint = match class.as_str() {
-        _ if is_own || text.contains(SETS_ADVICE) => None,
+        _ if is_raised_by_program || text.contains(SETS_ADVICE) => None,
         "NameError" => variable.map(|(name, place)| name_hint(name, place, code)),
         "UnboundLocalError" => variable.map(|(name, place)| unbound_hint(name, place, code)),
         "IndexError" => values.as_ref().and_then(Values::index_hint),
@@ -218,15 +218,15 @@ pub fn exception(
         "AttributeError" | "TypeError" | "ValueError" if await_hint(&text, code).is_some() => {
             await_hint(&text, code).map(str::to_owned)
         }
-        "AttributeError" if listed.is_none() && text.contains("has no attribute") => {
+        "AttributeError" if listed_hint.is_none() && text.contains("has no attribute") => {
             attribute_hint(exception, owner, vm)
         }
         "RecursionError" => Some("Is a value nested too deeply?".to_owned()),
-        _ => listed.map(|(_, hint)| (*hint).to_owned()),
+        _ => listed_hint.map(|(_, hint)| (*hint).to_owned()),
     };
     let is_limit = matches!(class.as_str(), "RecursionError" | "MemoryError");
     let kind = if is_limit { Kind::Limit } else { Kind::Runtime };
-    let mut error = located(code, function, kind, message, &frames);
+    let mut error = error_with_traceback(code, function, kind, message, &frames);
     if let Some(place) = place.filter(|_| class == "AttributeError")
         && let Some(rest) = code.text.split_at(place.end()).1.strip_prefix('.')
     {
@@ -281,8 +281,8 @@ fn without_internals(message: &str, code: &Code) -> String {
 
 /// The error for a name that the program reads but binds nowhere.
 pub fn undefined(name: &str, place: TextRange, code: &Code) -> CodeError {
-    let shown: String = name.chars().take(MESSAGE_CHARS_MAX).collect();
-    let message = format!("NameError: name '{shown}' is not defined");
+    let truncated: String = name.chars().take(MESSAGE_CHARS_MAX).collect();
+    let message = format!("NameError: name '{truncated}' is not defined");
     code.text.fault(Kind::Syntax, place, message)
 }
 
@@ -384,7 +384,7 @@ fn attribute_hint(
     }
 }
 
-fn located(
+fn error_with_traceback(
     code: &Code,
     function: &str,
     kind: Kind,

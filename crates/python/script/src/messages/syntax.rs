@@ -59,7 +59,7 @@ pub fn parse_error(text: &Text, error: &ParseError) -> CodeError {
             place = text.range(location, end_location);
             error.to_string()
         }
-        _ => advice(text, error, &mut place).unwrap_or_else(|| plain(&error.error.to_string())),
+        _ => advice(text, error, &mut place).unwrap_or_else(|| restyled(&error.error.to_string())),
     };
     text.fault(Kind::Syntax, place, format!("SyntaxError: {message}"))
 }
@@ -70,7 +70,7 @@ pub fn compile_error(text: &Text, error: &CodegenError) -> CodeError {
         .location
         .map(|at| text.range(at, at))
         .unwrap_or_default();
-    let mut message = format!("SyntaxError: {}", plain(&error.error.to_string()));
+    let mut message = format!("SyntaxError: {}", restyled(&error.error.to_string()));
     let (before, _) = text.split_at(place.start());
     let line = before.rsplit('\n').next().unwrap_or_default();
     if message.ends_with("'await' outside async function") && !line.contains("lambda") {
@@ -82,7 +82,7 @@ pub fn compile_error(text: &Text, error: &CodegenError) -> CodeError {
 }
 
 /// The parser's own message, in the style of ours.
-fn plain(message: &str) -> String {
+fn restyled(message: &str) -> String {
     let mut letters = message.chars().filter(|letter| *letter != '`').take(200);
     let first = letters.next().map(|first| first.to_ascii_lowercase());
     first.into_iter().chain(letters).collect()
@@ -109,12 +109,12 @@ fn mixed_indentation(text: &Text, error: &ParseError) -> Option<String> {
     };
     let margin = |line: &str| line.len() - line.trim_start_matches([' ', '\t']).len();
     let lines: Vec<_> = text.as_str().split('\n').collect();
-    let own = text.place(error.location.start()).0 as usize - 1;
+    let error_line = text.place(error.location.start()).0 as usize - 1;
     let latest_with = |blank| {
         let has = |line: &&str| {
             line[..margin(line)].contains(blank) && !without_strings(line).trim().is_empty()
         };
-        lines.get(..=own)?.iter().rposition(has)
+        lines.get(..=error_line)?.iter().rposition(has)
     };
     let (tabs, spaces) = (latest_with('\t')?, latest_with(' ')?);
     if !is_about_indentation {
@@ -143,7 +143,7 @@ fn mixed_indentation(text: &Text, error: &ParseError) -> Option<String> {
         Some(width) => Some(format!(
             "{problem}: replace each tab at the start of a line with {width} spaces"
         )),
-        None => (tabs.min(spaces) + 1 >= own)
+        None => (tabs.min(spaces) + 1 >= error_line)
             .then(|| format!("{problem}: use only spaces, and align this line with its block")),
     }
 }
@@ -180,8 +180,8 @@ fn advice(text: &Text, error: &ParseError, place: &mut TextRange) -> Option<Stri
             .any(|(at, _)| (at..=at + habit.len() + 1).contains(&before.len()))
     };
     if let Some((.., advice)) = habits().find(|(habit, ..)| is_at_error(habit))
-        && let repaired = habits().fold(line.clone(), |line, (habit, meant, _)| {
-            line.replace(habit, meant)
+        && let repaired = habits().fold(line.clone(), |line, (habit, replacement, _)| {
+            line.replace(habit, replacement)
         })
         && (works(repaired.clone())
             || works(repaired.trim_end().trim_end_matches('{').to_owned() + ":"))

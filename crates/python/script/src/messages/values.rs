@@ -119,9 +119,11 @@ impl<'a> Values<'a> {
             };
             let last = format!("the last is {code}[{}]", length - 1);
             let computed = (self.quote(&lookup.slice).zip(index))
-                .filter(|(written, index)| *written != index.to_string());
+                .filter(|(source_text, index)| *source_text != index.to_string());
             Some(match computed {
-                Some((written, index)) => format!("{size}, but {written} is {index}, and {last}"),
+                Some((source_text, index)) => {
+                    format!("{size}, but {source_text} is {index}, and {last}")
+                }
                 None => format!("{size}, so {last}"),
             })
         })
@@ -144,16 +146,16 @@ let key = self.value(&lookup.slice);
                 return None;
             }
 let code = self.quote(&lookup.value)?;
-let written = self.quote(&lookup.slice)?;
-            let twin = key.and_then(|key| self.twin(&table, &key));
-            Some(match twin {
-                Some(twin) => format!("{code} has that key only as {twin}"),
+let source_text = self.quote(&lookup.slice)?;
+            let lookalike_key = key.and_then(|key| self.lookalike_key(&table, &key));
+            Some(match lookalike_key {
+                Some(lookalike_key) => format!("{code} has that key only as {lookalike_key}"),
                 None if !self.is_only_read(lookup) => format!(
                     "{code} has no such key. If it is new, give it a first value with \
-                     {code}.setdefault({written}, ...)"
+                     {code}.setdefault({source_text}, ...)"
                 ),
                 None => format!(
-                    "{code} has no such key. If it may be missing, write {code}.get({written}, default)"
+                    "{code} has no such key. If it may be missing, write {code}.get({source_text}, default)"
                 ),
             })
         })
@@ -198,12 +200,12 @@ let written = self.quote(&lookup.slice)?;
 
     /// If the table has a key that looks like the missing one, as `"1"` does for `1`, describes
     /// that key's type.
-    fn twin(&self, table: &PyObject, key: &PyObject) -> Option<&'static str> {
-        let (twin, kind) = match objects::as_str(key) {
+    fn lookalike_key(&self, table: &PyObject, key: &PyObject) -> Option<&'static str> {
+        let (lookalike_key, kind) = match objects::as_str(key) {
             Some(text) => (self.vm.new_pyobj(text.parse::<i64>().ok()?), "a number"),
             None => (self.vm.new_pyobj(as_integer(key)?.to_string()), "a string"),
         };
-        self.entry(table, &twin).map(|_| kind)
+        self.entry(table, &lookalike_key).map(|_| kind)
     }
 
     fn quote(&self, expression: &Expr) -> Option<&'a str> {

@@ -10,7 +10,7 @@ use super::program::{
     lone_call, variable,
 };
 use super::{Finding, Rule};
-use crate::hashing::VARIES;
+use crate::hashing::NONDETERMINISTIC_WORDING;
 
 pub const RULES: &[Rule] = &[
     Rule::Function(source_of_float),
@@ -319,7 +319,7 @@ fn final_modulus<'a>(program: &Program<'a>, function: &StmtFunctionDef) -> Optio
 
 /// A table that is shuffled without a seed, or the time as a salt.
 fn varying_input(program: &Program, call: &ExprCall) -> Option<Finding> {
-    let name = last_name(&call.func).filter(|_| program.raised(VARIES))?;
+    let name = last_name(&call.func).filter(|_| program.raised(NONDETERMINISTIC_WORDING))?;
     let is_random = is_among(name, RANDOM_FUNCTIONS)
         && !program
             .calls()
@@ -342,7 +342,9 @@ fn varying_input(program: &Program, call: &ExprCall) -> Option<Finding> {
 
 /// `global h`, or one `hashlib` object that is updated with every key.
 fn kept_state(program: &Program, statement: &Stmt) -> Option<Finding> {
-    if !program.raised(VARIES) || !program.is_hash(program.function_around(statement)?) {
+    if !program.raised(NONDETERMINISTIC_WORDING)
+        || !program.is_hash(program.function_around(statement)?)
+    {
         return None;
     }
     let name = match statement {

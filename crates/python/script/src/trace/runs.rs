@@ -57,7 +57,7 @@ impl Python<'_> {
                 .any(|function| function.name() == HASH)
         }) else {
             return failed(
-                self.fault_of_all("no system here calls hash(key)".into())
+                self.program_wide_error("no system here calls hash(key)".into())
                     .into(),
             );
         };

@@ -46,18 +46,18 @@ impl Digits {
             (kind, _) => {
                 let decimals = precision.saturating_sub(1);
                 let digits = Self::scientific(value, decimals);
-                let left = decimals as i64 - digits.exponent.unwrap_or(0);
+                let fixed_decimals = decimals as i64 - digits.exponent.unwrap_or(0);
                 // If the format has no type letter, a whole number needs room for its ".0".
-                if digits.exponent >= Some(-4) && left >= i64::from(kind.is_none()) {
-                    Self::fixed(value, left as usize)
+                if digits.exponent >= Some(-4) && fixed_decimals >= i64::from(kind.is_none()) {
+                    Self::fixed(value, fixed_decimals as usize)
                 } else {
                     digits
                 }
             }
         };
         if !spec.is_alternate {
-            let kept = digits.fraction.trim_end_matches('0').len();
-            digits.fraction.truncate(kept);
+            let trimmed_length = digits.fraction.trim_end_matches('0').len();
+            digits.fraction.truncate(trimmed_length);
         }
         if spec.kind.is_none() && digits.exponent.is_none() && digits.fraction.is_empty() {
             digits.fraction.push('0');

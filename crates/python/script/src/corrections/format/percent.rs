@@ -153,13 +153,15 @@ fn integer(value: &PyObject, kind: char, spec: &Spec, vm: &VirtualMachine) -> Py
     let is_decimal = "diu".contains(kind);
     let truncated = || is_decimal.then(|| value.number().int(vm))?;
     let Some(number) = value.try_index_opt(vm).or_else(truncated) else {
-        let wanted = if is_decimal {
+        let expected = if is_decimal {
             "a real number"
         } else {
             "an integer"
         };
         let class = value.class().name();
-        return Err(vm.new_type_error(format!("%{kind} format: {wanted} is required, not {class}")));
+        return Err(vm.new_type_error(format!(
+            "%{kind} format: {expected} is required, not {class}"
+        )));
     };
     Ok(whole_number(number?.as_bigint(), spec))
 }

@@ -8,8 +8,8 @@ use rustpython_vm::{PyObject, PyResult, VirtualMachine};
 
 use crate::meter;
 
-/// A width or precision up to this is not worth asking the meter about.
-const SMALL: usize = 1024;
+/// A width or precision up to this size is not checked against the memory limit.
+const MAX_UNCHECKED_SIZE: usize = 1024;
 
 /// `[[fill]align][sign][z][#][0][width][grouping][.[precision][grouping]][kind]`
 #[derive(Default)]
@@ -55,7 +55,7 @@ impl Reader<'_> {
 
 /// Checks that there is memory for `size` characters.
 pub fn affordable(size: usize, vm: &VirtualMachine) -> PyResult<usize> {
-    if size > SMALL {
+    if size > MAX_UNCHECKED_SIZE {
         meter::allow_bytes(size, vm)?;
     }
     Ok(size)
@@ -121,10 +121,10 @@ impl Spec {
 
     /// Cuts a text to the precision, and pads it.
     pub fn text(&self, text: &Wtf8) -> Wtf8Buf {
-        let kept = text
+        let truncated = text
             .code_points()
             .take(self.precision.unwrap_or(usize::MAX));
-        self.pad("", &kept.collect::<Wtf8Buf>())
+        self.pad("", &truncated.collect::<Wtf8Buf>())
     }
 
     /// Lays out a number from the digits of its whole part and whatever follows them.
@@ -143,11 +143,11 @@ impl Spec {
             _ => 3,
         };
         // Leading zeros are grouped like any other digits.
-        let room = match (self.fill, self.align) {
+        let padded_width = match (self.fill, self.align) {
             ('0', '=') => self.width.saturating_sub(head.len() + rest.len()),
             _ => 0,
         };
-        let count = (room - room.saturating_sub(1) / (group + 1)).max(digits.len());
+        let count = (padded_width - padded_width.saturating_sub(1) / (group + 1)).max(digits.len());
         let mut body = String::new();
         let digits = repeat_n('0', count - digits.len()).chain(digits.chars());
         for (index, digit) in digits.enumerate() {

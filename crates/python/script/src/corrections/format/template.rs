@@ -105,13 +105,13 @@ impl Filler<'_> {
         let vm = self.vm;
         let mut reader = Reader(template);
         let mut result = Wtf8Buf::new();
-        while let Some(place) = reader.0.find(['{', '}']) {
+        while let Some(position) = reader.0.find(['{', '}']) {
             if depth > DEPTH_MAX {
                 return Err(vm.new_value_error("Max string recursion exceeded"));
             }
-            let brace = &reader.0[place..=place];
-            result.push_str(&reader.0[..place]);
-            reader.0 = &reader.0[place + 1..];
+            let brace = &reader.0[position..=position];
+            result.push_str(&reader.0[..position]);
+            reader.0 = &reader.0[position + 1..];
             if reader.one_of(brace).is_some() {
                 result.push_str(brace);
             } else if brace == "}" || reader.0.is_empty() {

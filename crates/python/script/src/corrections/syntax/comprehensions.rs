@@ -1,4 +1,4 @@
-//! Comprehensions and generator expressions.
+//! Rewrites the comprehensions and generator expressions that RustPython would miscompile.
 
 use std::cell::Cell;
 use std::mem;

@@ -1,4 +1,4 @@
-//! `finally` blocks.
+//! Rewrites the `finally` blocks that RustPython would miscompile.
 //!
 //! The compiler repeats such a block at every way out of its `try`, while it still counts the loops
 //! and `with` statements around that way out as open. So a block that has a nested scope or a jump
@@ -111,18 +111,18 @@ struct Jumps<'a> {
 }
 
 impl Jumps<'_> {
-    fn note(&self, at: At, why: u8) -> Stmt {
+    fn set_why(&self, at: At, why: u8) -> Stmt {
         at.assign(at.store(self.why), at.number(why))
     }
 
     fn leave(&self, at: At, why: u8) -> Stmt {
-        at.block(vec![self.note(at, why), at.leave()])
+        at.block(vec![self.set_why(at, why), at.leave()])
     }
 
     fn defer(&mut self, body: &mut [Stmt], is_in_loop: bool) {
         for stmt in body {
             let at = At(stmt.range());
-            let mut instead = Vec::new();
+            let mut replacement = Vec::new();
             let why = match stmt {
                 Stmt::Break(_) if is_in_loop => NO_JUMP,
                 Stmt::Break(_) => BREAK,
@@ -132,7 +132,7 @@ impl Jumps<'_> {
                     value: Some(value), ..
                 }) => {
                     let value = mem::replace(&mut **value, at.load(self.result));
-                    instead.push(at.assign(at.store(self.result), value));
+                    replacement.push(at.assign(at.store(self.result), value));
                     RETURN
                 }
                 _ => {
@@ -140,8 +140,8 @@ impl Jumps<'_> {
                     continue;
                 }
             };
-            instead.push(self.leave(at, why));
-            let jump = mem::replace(stmt, at.block(instead));
+            replacement.push(self.leave(at, why));
+            let jump = mem::replace(stmt, at.block(replacement));
             if why != NO_JUMP {
                 self.deferred.insert(why, jump);
             }
@@ -156,7 +156,7 @@ impl Jumps<'_> {
         if let [(body, true), (otherwise, _)] = &mut inside[..] {
             self.defer(body, true);
             self.defer(otherwise, is_in_loop);
-            otherwise.push(self.note(at, NO_JUMP));
+            otherwise.push(self.set_why(at, NO_JUMP));
             let inner = mem::replace(stmt, at.pass());
             *stmt = at.block(vec![inner, at.when(at.load(self.why), vec![at.leave()])]);
         } else {

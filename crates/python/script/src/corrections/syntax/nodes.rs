@@ -1,4 +1,4 @@
-//! Shorthands for building syntax.
+//! Shorthands for building nodes of a Python syntax tree.
 
 use ruff_text_size::TextRange;
 use rustpython_compiler::ast::{self, Expr, ExprContext, Stmt};

@@ -1,4 +1,4 @@
-//! Searches of a syntax tree.
+//! Searches a syntax tree for nested scopes, `await`, reflection and `:=` bindings.
 
 use rustpython_compiler::ast::visitor::{self, Visitor};
 use rustpython_compiler::ast::{Expr, Stmt};

@@ -1,4 +1,4 @@
-//! The variables of comprehensions.
+//! Renames the variables of comprehensions.
 //!
 //! The compiler merges these with the variables of the enclosing function, where they get mixed up
 //! with others of the same name. So each gets a name of its own.

@@ -349,14 +349,14 @@ pub fn enter_function(vm: &VirtualMachine) -> PyResult<()> {
 /// Checks the size of an integer, before or after it is computed.
 #[inline]
 pub fn allow_bits(bits: u64, vm: &VirtualMachine) -> PyResult<()> {
-    let max = COUNTERS.with(|counters| counters.int_bits.get());
-    if bits <= max {
+    let max_bits = COUNTERS.with(|counters| counters.int_bits.get());
+    if bits <= max_bits {
         return Ok(());
     }
     let message = format!(
         "this number is too large: the limit is {} bits. Keep it small with % or &, or use \
          pow(x, n, m)",
-        grouped(max)
+        grouped(max_bits)
     );
     Err(trip(Kind::Limit, message, vm))
 }
@@ -414,12 +414,12 @@ fn poll(spent: u64, vm: &VirtualMachine) -> PyResult<()> {
 /// steps is reported against the run's limit, since its own loops are not to blame.
 fn exceeded_steps() -> (ErrorCause, String) {
     STATE.with_borrow(|state| {
-        let max = state.limits.steps;
+        let max_steps = state.limits.steps;
         let allowed = state.deadline.saturating_sub(state.call_start_steps);
-        if state.deadline == max && allowed < max.min(state.limits.question_steps) / 2 {
+        if state.deadline == max_steps && allowed < max_steps.min(state.limits.question_steps) / 2 {
             (
                 ErrorCause::RunSteps,
-                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(max)),
+                format!("{TOO_MANY_STEPS_IN_ALL} {}", grouped(max_steps)),
             )
         } else {
             (ErrorCause::CallSteps, TOO_MANY_STEPS.to_owned())

@@ -136,17 +136,17 @@ pub(crate) struct Options<'a> {
 
 thread_local! {
     /// The recording that owns the thread's meter.
-    static LATEST: RefCell<Weak<Recorder>> = const { RefCell::new(Weak::new()) };
+    static CURRENT_RECORDER: RefCell<Weak<Recorder>> = const { RefCell::new(Weak::new()) };
 }
 
 impl Options<'_> {
     /// Begins a recording, and ends any that is still open on this thread.
     pub fn begin(&self, source: Source<'_>) -> Result<Rc<Recorder>, CodeError> {
-        if let Some(open) = LATEST.take().upgrade() {
+        if let Some(open) = CURRENT_RECORDER.take().upgrade() {
             open.end();
         }
         let recorder = Rc::new(self.recorder(Code::read(source)?)?);
-        LATEST.set(Rc::downgrade(&recorder));
+        CURRENT_RECORDER.set(Rc::downgrade(&recorder));
         meter::begin(self.limits);
         Ok(recorder)
     }
@@ -234,7 +234,8 @@ impl Options<'_> {
     }
 }
 
-/// Calls the program for any result that is not on the tape yet.
+/// The [`Program`] that a recording gives to the system. It calls the learner's code for any result
+/// that is not on the tape yet.
 pub(crate) struct Recorder {
     shared: Rc<Shared>,
     seed: u64,
@@ -287,15 +288,17 @@ impl Recorder {
     }
 
     /// The error for a return value that the system cannot use.
-    pub fn refusal(&self, function: &str, what: &str) -> Fault {
+    pub fn refusal(&self, function: &str, reason: &str) -> Fault {
         let code = &self.shared.code;
         let fault = match self.shared.bad_return.get() {
             Some(Some(place)) => {
                 // A `return` did run, so drop the advice to add one.
-                let (what, _) = what.split_once(messages::ADD_RETURN).unwrap_or((what, ""));
-                code.text.fault(Kind::Answer, *place, what)
+                let (reason, _) = reason
+                    .split_once(messages::ADD_RETURN)
+                    .unwrap_or((reason, ""));
+                code.text.fault(Kind::Answer, *place, reason)
             }
-            _ => code.fault_at(function, Kind::Answer, what),
+            _ => code.fault_at(function, Kind::Answer, reason),
         };
         self.shared.advise(fault, Clues::default()).into()
     }
@@ -325,9 +328,9 @@ impl Recorder {
         }
         // Free the old incarnation's memory before the new one is loaded.
         self.nodes.borrow_mut().remove(&turn.node);
-        let of_node =
+        let node_seed =
             Stream::derive(self.seed, Purpose::Code, 1 + u64::from(turn.node)).range(0, u64::MAX);
-        let random = Stream::derive(of_node, Purpose::Code, turn.life.0);
+        let random = Stream::derive(node_seed, Purpose::Code, turn.life.0);
         let loaded = Loaded::new(&self.shared, Some(turn), random, Names::new());
         let loaded = Rc::new(loaded?);
         let entry = (turn.life, loaded.clone());
@@ -335,12 +338,12 @@ impl Recorder {
         Ok(loaded)
     }
 
-    fn over(&self) -> bool {
+    fn has_stopped(&self) -> bool {
         self.ended.get() || self.fault.borrow().is_some()
     }
 
-    /// Keeps the first fault.
-    fn or_fault<T>(&self, answer: Result<T, Fault>) -> Option<T> {
+    /// Returns the value, or else stores the error unless an earlier one is stored already.
+    fn ok_or_store_fault<T>(&self, answer: Result<T, Fault>) -> Option<T> {
         match answer {
             Ok(answer) => Some(answer),
             Err(fault) => {
@@ -362,7 +365,7 @@ impl Program for Recorder {
         context: &[(&'static str, Vec<String>)],
         arguments: &[String],
     ) -> Option<Rc<Answers>> {
-        if self.over() {
+        if self.has_stopped() {
             return None;
         }
         self.origin.set(Origin::Batch);
@@ -373,7 +376,7 @@ impl Program for Recorder {
         let answers = self
             .load_for_batch(context.to_vec())
             .and_then(|loaded| loaded.each(function, arguments));
-        let answers = Rc::new(self.or_fault(answers)?);
+        let answers = Rc::new(self.ok_or_store_fault(answers)?);
         self.tape
             .borrow_mut()
             .each
@@ -387,7 +390,7 @@ impl Program for Recorder {
         turn: Turn,
         arguments: &dyn Fn() -> Vec<Datum>,
     ) -> Option<Datum> {
-        if self.over() {
+        if self.has_stopped() {
             return None;
         }
         if let Some(answer) = self.tape.borrow().turns.get(&turn) {
@@ -404,7 +407,7 @@ impl Program for Recorder {
             }
             Ok(answer)
         });
-        let answer = self.or_fault(answer)?;
+        let answer = self.ok_or_store_fault(answer)?;
         if self.keeps_tape {
             self.tape.borrow_mut().turns.insert(turn, answer.clone());
         }
@@ -425,26 +428,26 @@ impl Program for Recorder {
         }
     }
 
-    fn refuse(&self, function: &'static str, what: &str) {
+    fn refuse(&self, function: &'static str, reason: &str) {
         if self.fault.borrow().is_some() {
             return;
         }
-        self.or_fault::<()>(Err(self.refusal(function, what)));
+        self.ok_or_store_fault::<()>(Err(self.refusal(function, reason)));
     }
 
-    fn refuse_without(&self, parameter: &'static str, function: &'static str, what: &str) {
+    fn refuse_without(&self, parameter: &'static str, function: &'static str, reason: &str) {
         if self.fault.borrow().is_none() {
             self.missing_parameter.set(Some(parameter));
         }
-        self.refuse(function, what);
+        self.refuse(function, reason);
     }
 
     fn ended(&self) -> bool {
-        self.over()
+        self.has_stopped()
     }
 
     fn drive(&self, lab: &mut Lab, until: Time) {
-        if !self.drives || self.over() {
+        if !self.drives || self.has_stopped() {
             return;
         }
         self.shared.run.replace(Some(DrivenRun {
@@ -457,9 +460,9 @@ impl Program for Recorder {
         self.origin.set(Origin::Driver);
         let main = FunctionSpec::MAIN.name();
         let mut restarts = 0;
-        let done = loop {
+        let result = loop {
             let random = Stream::derive(self.seed, Purpose::Code, u64::MAX - restarts);
-            let done = self.load(random, Names::new()).and_then(|loaded| {
+            let result = self.load(random, Names::new()).and_then(|loaded| {
                 if self.defines(main) {
                     loaded.ask(Origin::Driver, main, &[])?;
                 }
@@ -467,19 +470,19 @@ impl Program for Recorder {
             });
             match self.shared.run.borrow_mut().as_mut() {
                 Some(run) if run.is_restarting => run.is_restarting = false,
-                _ => break done,
+                _ => break result,
             }
             restarts += 1;
         };
         if let Some(run) = self.shared.run.take() {
             if !run.is_over {
-                self.or_fault(done);
+                self.ok_or_store_fault(result);
             }
             self.tape.borrow_mut().commands = run.commands;
             *lab = run.lab;
         } else {
             // A panic has dropped the driven run, so there is only the fault to record.
-            self.or_fault(done);
+            self.ok_or_store_fault(result);
         }
     }
 }

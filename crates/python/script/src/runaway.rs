@@ -12,13 +12,13 @@ use faultline_sim::{Span, Time};
 pub const MULTIPLYING: &str = "This node's timers are multiplying";
 /// The most running timers that other timers have started, not counting those that replace
 /// themselves.
-const OFFSPRING_MAX: usize = 10_000;
+const SPAWNED_TIMERS_MAX: usize = 10_000;
 /// The most consecutive timers that may send identical messages within a second.
 const REPEATS_MAX: usize = 500;
 /// Repeated messages count only while at least this many timers are running.
 const RUNNING_MIN: usize = 100;
 /// The most zero-delay timers that other timers may set in one instant.
-const INSTANT_MAX: usize = 10_000;
+const ZERO_DELAY_TIMERS_MAX: usize = 10_000;
 
 /// One node's timers, tracked through its handlers' effects.
 #[derive(Default)]
@@ -27,7 +27,7 @@ pub struct TimerWatch {
     /// all send the same request.
     may_repeat: bool,
     running: BTreeSet<String>,
-    offspring: usize,
+    spawned_timers: usize,
     /// The messages that the latest timers all sent, the time at which the first of those timers
     /// sent them, and the number of those timers.
     repeated: (Vec<Datum>, Time, usize),
@@ -60,10 +60,10 @@ impl TimerWatch {
         let mut is_instant = false;
         for effect in effects {
             let Datum::List(parts) = effect else { continue };
-            let [Datum::Text(what), rest @ ..] = &parts[..] else {
+            let [Datum::Text(verb), rest @ ..] = &parts[..] else {
                 continue;
             };
-            match (what.as_str(), rest) {
+            match (verb.as_str(), rest) {
                 ("set_timer", [Datum::Text(name), after]) => {
                     self.running.insert(name.clone());
                     is_instant |= *after == Datum::Float(0.0);
@@ -77,7 +77,7 @@ impl TimerWatch {
         }
         let running = self.running.len();
         if fired.is_some() || running < before {
-            self.offspring = (self.offspring + running).saturating_sub(before);
+            self.spawned_timers = (self.spawned_timers + running).saturating_sub(before);
         }
         if fired.is_none() {
             return Ok(());
@@ -86,10 +86,10 @@ impl TimerWatch {
             self.instant = (now, 0);
         }
         self.instant.1 += usize::from(is_instant);
-        if self.instant.1 > INSTANT_MAX {
+        if self.instant.1 > ZERO_DELAY_TIMERS_MAX {
             return Err("A timer of 0 seconds keeps starting another, so time never passes. Give it a delay".to_owned());
         }
-        if self.count_repeats(now, sent) > REPEATS_MAX || self.offspring > OFFSPRING_MAX {
+        if self.count_repeats(now, sent) > REPEATS_MAX || self.spawned_timers > SPAWNED_TIMERS_MAX {
             let running = grouped(running as u64);
             let at = now.as_secs_f64();
             return Err(format!(

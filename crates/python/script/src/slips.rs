@@ -1,5 +1,5 @@
-//! Beginners' slips, found in the syntax tree. An exception is often far from its cause, and many
-//! slips raise none at all.
+//! Finds *slips* (common beginners' mistakes) in a program's syntax tree. An exception is often far
+//! from its cause, and many slips raise none at all.
 //!
 //! Nothing here runs until a program has failed, so it never changes a verdict. A finding is passed
 //! on only with evidence: either it [explains](Finding::explains) the very error that was raised,
@@ -106,7 +106,7 @@ impl Finding {
         Self::at(place, advice).explains(true)
     }
 
-    /// Says whether the program's error is one that this slip would cause.
+    /// Records whether the program's error is one that this slip would cause.
     fn explains(mut self, explains_error: bool) -> Self {
         self.explains_error = explains_error;
         self
@@ -124,7 +124,7 @@ impl Finding {
         self
     }
 
-    /// Says that the repair does only a part of what the advice asks for.
+    /// Marks the repair as doing only a part of what the advice asks for.
     fn partial(mut self) -> Self {
         self.is_partial = true;
         self
@@ -155,7 +155,7 @@ impl Finding {
     }
 
     /// The number that one of the program's lines has after the edits.
-    fn moved(&self, line: u32, text: &Text) -> u32 {
+    fn line_after_edits(&self, line: u32, text: &Text) -> u32 {
         let breaks = |part: &str| part.matches('\n').count() as u32;
         let start = text.lines(line, line);
         let code = text.part(start);
@@ -172,12 +172,15 @@ fn edited(text: &Text, edits: &[(TextRange, String)]) -> Option<String> {
     let mut edits: Vec<_> = edits.iter().collect();
     edits.sort_by_key(|(old, _)| old.start());
     let mut code = String::new();
-    let mut done = 0;
+    let mut copied_until = 0;
     for (old, new) in edits {
-        code.extend([text.as_str().get(done..old.start().to_usize())?, new]);
-        done = old.end().to_usize();
+        code.extend([
+            text.as_str().get(copied_until..old.start().to_usize())?,
+            new,
+        ]);
+        copied_until = old.end().to_usize();
     }
-    code.push_str(text.as_str().get(done..)?);
+    code.push_str(text.as_str().get(copied_until..)?);
     let copy = Text::new(Source {
         name: text.name(),
         text: &code,
@@ -244,17 +247,19 @@ pub fn behind(
     error: &CodeError,
     classes: &[(TextRange, String)],
     text: &Text,
-    most: usize,
+    max_causes: usize,
 ) -> Vec<Cause> {
     let findings = findings(text, Some(error), classes).into_iter();
-    let causes = findings.filter(|finding| finding.explains_error).take(most);
+    let causes = findings
+        .filter(|finding| finding.explains_error)
+        .take(max_causes);
     let cause = |finding: Finding| {
         let repair = if finding.edits.is_empty() {
             None
         } else {
             let slip = finding.slip(Confidence::Certain, text)?;
             let failing = error.recursive_call().unwrap_or(error.line);
-            let lines = [failing, slip.line].map(|line| finding.moved(line, text));
+            let lines = [failing, slip.line].map(|line| finding.line_after_edits(line, text));
             Some(Repair { slip, lines })
         };
         Some(Cause {

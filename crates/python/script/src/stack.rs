@@ -25,10 +25,10 @@ pub fn location(code: &Py<PyCode>, instruction: usize) -> Option<(SourceLocation
     let so_far = code.locations.get(..=instruction)?;
     // Many instructions inherit the range of the one before. When tracing, skip back over probes,
     // whose ranges are empty, to find the range that the instruction would have without them.
-    let written = so_far
+    let non_probe = so_far
         .iter()
         .rfind(|(start, end)| start != end || !hooks::is_tracing());
-    written.or(so_far.last()).copied()
+    non_probe.or(so_far.last()).copied()
 }
 
 fn frame(code: &Py<PyCode>, instruction: usize) -> Option<Frame> {
@@ -78,8 +78,9 @@ pub fn of_exception(exception: &PyBaseExceptionRef) -> Vec<Frame> {
 pub fn innermost(exception: &PyBaseExceptionRef) -> Option<FrameRef> {
     let entries =
         std::iter::successors(exception.__traceback__(), |entry| entry.next.lock().clone());
-    let written = entries.filter(|entry| entry.frame.code.source_path.as_str() == PROGRAM_FILE);
-    written.last().map(|entry| entry.frame.clone())
+    let user_entries =
+        entries.filter(|entry| entry.frame.code.source_path.as_str() == PROGRAM_FILE);
+    user_entries.last().map(|entry| entry.frame.clone())
 }
 
 /// The line of the lesson's protocol that raised an exception, unless the program's own code did.
@@ -87,8 +88,9 @@ pub fn protocol_line(exception: &PyBaseExceptionRef) -> Option<usize> {
     let entries =
         std::iter::successors(exception.__traceback__(), |entry| entry.next.lock().clone());
     let files = [PROGRAM_FILE, PROTOCOL_FILE];
-    let written = entries.filter(|entry| files.contains(&entry.frame.code.source_path.as_str()));
-    let innermost = written.last()?;
+    let user_entries =
+        entries.filter(|entry| files.contains(&entry.frame.code.source_path.as_str()));
+    let innermost = user_entries.last()?;
     let code = &innermost.frame.code;
     let (start, _) = location(code, innermost.lasti as usize / 2)?;
     (code.source_path.as_str() == PROTOCOL_FILE).then(|| start.line.get())

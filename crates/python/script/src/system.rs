@@ -79,9 +79,9 @@ impl SystemObject {}
 impl GetAttr for SystemObject {
     fn getattro(zelf: &Py<Self>, name: &Py<PyStr>, vm: &VirtualMachine) -> PyResult {
         let object = &zelf.0;
-        let wanted = name.to_string_lossy();
+        let attribute = name.to_string_lossy();
         let methods = object.methods();
-        if let Some(usage) = methods.iter().find(|usage| name_of(usage) == wanted) {
+        if let Some(usage) = methods.iter().find(|usage| name_of(usage) == attribute) {
             let target = Target::Method(Rc::clone(object));
             return Ok(SystemFunction { usage, target }.into_pyobject(vm));
         }
@@ -92,7 +92,7 @@ impl GetAttr for SystemObject {
                 .collect();
             vm.new_attribute_error(messages::no_field(
                 &data::describe(zelf.as_object()),
-                &wanted,
+                &attribute,
                 &names,
             ))
         })
@@ -155,7 +155,7 @@ pub fn outcome(
     }
 }
 
-/// Calls a function with this usage.
+/// Binds Python arguments to the signature in `usage`, calls the built-in, and converts its result.
 fn call(
     usage: &str,
     args: &FuncArgs,
@@ -165,7 +165,7 @@ fn call(
     let realm = &*realm::current(vm)?;
     meter::spend(1, vm)?;
     let arguments = bind(usage, args, realm, vm)?;
-    let mut caller = Calling {
+    let mut caller = CallContext {
         realm,
         vm,
         failure: None,
@@ -240,7 +240,7 @@ pub fn argument(value: &PyObject, realm: &Realm) -> Option<Datum> {
         let mut functions = realm.functions.borrow_mut();
         let free = functions
             .iter()
-            .position(|(held, _)| Rc::strong_count(&held.0) == 1);
+            .position(|(handle, _)| Rc::strong_count(&handle.0) == 1);
         let index = free.unwrap_or(functions.len());
         let function = Function(Rc::new(index));
         let entry = (function.clone(), value.to_owned());
@@ -265,14 +265,14 @@ pub fn held(function: &Function, realm: &Realm) -> Option<PyObjectRef> {
 }
 
 /// The interface through which a built-in uses the program that called it.
-struct Calling<'a> {
+struct CallContext<'a> {
     realm: &'a Realm,
     vm: &'a VirtualMachine,
     /// The exception that ended the program during this call, if any.
     failure: Option<PyBaseExceptionRef>,
 }
 
-impl Calling<'_> {
+impl CallContext<'_> {
     fn or_ended<T>(&mut self, result: PyResult<T>) -> Result<T, Refusal> {
         result.map_err(|exception| {
             self.failure = Some(exception);
@@ -293,7 +293,7 @@ impl Calling<'_> {
     }
 }
 
-impl Caller for Calling<'_> {
+impl Caller for CallContext<'_> {
     fn call(&mut self, function: &Function, arguments: &[Datum]) -> Given {
         let realm = self.realm;
         let vm = self.vm;
@@ -318,9 +318,9 @@ impl Caller for Calling<'_> {
         self.or_ended(meter::spend(steps, self.vm))
     }
 
-    fn tell(&mut self, what: Datum) {
-        hooks::report_effect(&what, self.vm);
-        self.realm.effects.borrow_mut().push(what);
+    fn tell(&mut self, effect: Datum) {
+        hooks::report_effect(&effect, self.vm);
+        self.realm.effects.borrow_mut().push(effect);
     }
 
     fn line(&self) -> u32 {
@@ -341,10 +341,10 @@ impl Caller for Calling<'_> {
 
     fn wait(
         &mut self,
-        most: Span,
+        timeout: Span,
         poll: &mut dyn FnMut(&Lab) -> Option<Datum>,
     ) -> Result<Option<Datum>, Refusal> {
-        let (found, now) = self.drive(|run| (run.wait(most, poll, self.vm), run.lab.now()))?;
+        let (found, now) = self.drive(|run| (run.wait(timeout, poll, self.vm), run.lab.now()))?;
         hooks::advance(now);
         match found {
             Ok(found) => Ok(found),

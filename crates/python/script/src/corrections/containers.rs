@@ -78,14 +78,14 @@ fn inherit_matching(vm: &VirtualMachine) {
                                                   vm: &VirtualMachine|
      -> PyResult {
         let is_definition = args.args.len() == 3;
-        let made = original(metaclass, args, vm)?;
+        let created = original(metaclass, args, vm)?;
         if is_definition
-            && let Some(class) = made.downcast_ref::<PyType>()
+            && let Some(class) = created.downcast_ref::<PyType>()
             && let Some(base) = &class.base
         {
             add_flags(class, base.slots.flags & PyTypeFlags::_MATCH_SELF);
         }
-        Ok(made)
+        Ok(created)
     });
 }
 

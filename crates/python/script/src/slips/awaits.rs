@@ -1,4 +1,4 @@
-//! Calls that return at once, because nothing awaits them.
+//! Finds a missing `await`, which makes a call return at once instead of waiting.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
 use faultline_runtime::text::noun_for;
@@ -14,11 +14,11 @@ pub const RULES: &[Rule] = &[Rule::Function(forgotten_await)];
 
 /// `self.call(...)` or `self.sleep(1)` without `await`.
 fn forgotten_await(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
-    let own = program.calls_in(function).filter(|call| {
-        (program.function_around(call)).is_some_and(|own| own.range == function.range)
+    let direct_calls = program.calls_in(function).filter(|call| {
+        (program.function_around(call)).is_some_and(|owner| owner.range == function.range)
     });
-    let calls: Vec<_> = own
-        .filter(|call| is_idle(program, call, function))
+    let calls: Vec<_> = direct_calls
+        .filter(|call| is_ignored_wait(program, call, function))
         .collect();
     let first = *calls.first()?;
     let name = function.name.as_str();
@@ -81,7 +81,7 @@ fn forgotten_await(program: &Program, function: &StmtFunctionDef) -> Option<Find
 }
 
 /// Whether a call starts a wait whose end nothing in the program can notice.
-fn is_idle(program: &Program, call: &ExprCall, function: &StmtFunctionDef) -> bool {
+fn is_ignored_wait(program: &Program, call: &ExprCall, function: &StmtFunctionDef) -> bool {
     let is_wait = (program.node_method(call)).is_some_and(|method| is_among(method, "call sleep"));
     let has_callback = ["on_reply", "on_timeout"]
         .iter()

@@ -1,4 +1,5 @@
-//! Callbacks that are passed wrongly.
+//! Finds callbacks and `key` functions that are passed wrongly, for example called instead of
+//! passed.
 
 use faultline_run::slip::Confidence::Certain;
 use rustpython_compiler::ast::{Expr, ExprCall};
@@ -34,7 +35,7 @@ fn called_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
             .as_call_expr()
             .filter(|given| gives_no_function(program, given))?;
         let function = program.quote(&*given.func);
-        let whole = program.quote(given);
+        let call_source = program.quote(given);
         let lambda = if *keyword == "on_reply" {
             "lambda reply: "
         } else {
@@ -44,8 +45,8 @@ fn called_callback(program: &Program, call: &ExprCall) -> Option<Finding> {
             "on_timeout" | "callback" if given.arguments.is_empty() => {
                 format!("Pass it without (): {function}")
             }
-            "callback" => format!("Write {lambda}{whole}"),
-            _ => format!("Write {keyword}={lambda}{whole}"),
+            "callback" => format!("Write {lambda}{call_source}"),
+            _ => format!("Write {keyword}={lambda}{call_source}"),
         };
         let advice = format!(
             "the callback {function} is called rather than passed, so it runs at once. {remedy}"

@@ -1,4 +1,4 @@
-//! Calls with the wrong brackets, the wrong `self` or the wrong function.
+//! Finds calls with the wrong brackets, the wrong `self` or the wrong function.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
 use ruff_text_size::{Ranged as _, TextRange};
@@ -69,7 +69,7 @@ fn hidden_by_function(program: &Program, call: &ExprCall) -> Option<Finding> {
     if !is_endless && !program.raised_by_exactly(call, &format!("TypeError|{name}() ")) {
         return None;
     }
-    let is_own = own_attribute(&call.func).is_some();
+    let is_on_self = own_attribute(&call.func).is_some();
     let advice = match variable(&call.func) {
         Some("hash") if is_endless => {
             "hash() calls itself, because your function hides Python's built-in hash. Work \
@@ -79,14 +79,18 @@ fn hidden_by_function(program: &Program, call: &ExprCall) -> Option<Finding> {
         Some(_) if name != "hash" && is_among(name, BUILTINS) => format!(
             "{name}() calls your own function, which hides Python's built-in {name}. Rename yours"
         ),
-        None if is_own && is_among(name, NODE_METHODS) && program.is_in_node(call) => {
+        None if is_on_self && is_among(name, NODE_METHODS) && program.is_in_node(call) => {
             format!(
                 "self.{name}() calls your own method on line {}, which hides the node's \
              built-in {name}. Rename yours",
                 program.line(&function.name)
             )
         }
-        None if is_own && is_endless && call.arguments.is_empty() && program.is_in_node(call) => {
+        None if is_on_self
+            && is_endless
+            && call.arguments.is_empty()
+            && program.is_in_node(call) =>
+        {
             let advice = format!(
                 "{name} calls itself at once. To call it later, write self.after(seconds, self.{name})"
             );
@@ -110,10 +114,10 @@ fn hidden_by_variable(program: &Program, expression: &Expr) -> Option<Finding> {
     let name = last_name(expression)?;
     let code = program.source(expression);
     let scope = |part: &Expr| program.function_around(part).map(|it| it.range);
-    let is_own = own_attribute(expression).is_some();
+    let is_on_self = own_attribute(expression).is_some();
     let target = program
         .writes(code)
-        .find(|write| is_own || scope(write).is_none() || scope(write) == scope(expression))?;
+        .find(|write| is_on_self || scope(write).is_none() || scope(write) == scope(expression))?;
     let call = program.parent(expression)?.as_call_expr()?;
     let is_culprit = if program.is_called(expression) {
         program.raised(failures[1]) || program.raised_by_exactly(call, failures[0])
@@ -132,11 +136,12 @@ fn hidden_by_variable(program: &Program, expression: &Expr) -> Option<Finding> {
     {
         return None;
     }
-    let hidden = if is_own && (program.function(name).is_some() || is_among(name, NODE_METHODS)) {
+    let hidden = if is_on_self && (program.function(name).is_some() || is_among(name, NODE_METHODS))
+    {
         "the method"
-    } else if !is_own && program.function(code).is_some() {
+    } else if !is_on_self && program.function(code).is_some() {
         "your function"
-    } else if !is_own && is_among(code, BUILTINS) {
+    } else if !is_on_self && is_among(code, BUILTINS) {
         "Python's built-in"
     } else {
         return None;
@@ -155,12 +160,12 @@ fn not_called(program: &Program, expression: &Expr) -> Option<Finding> {
     let is_builtin = expression.is_attribute_expr()
         && own_attribute(expression).is_none()
         && is_among(name, PLAIN_METHODS);
-    let is_own = own_attribute(expression).is_some()
+    let is_on_self = own_attribute(expression).is_some()
         && program
             .function(name)
             .is_some_and(|function| function.decorator_list.is_empty());
     let code = program.source(expression);
-    if !(is_class || is_builtin || is_own)
+    if !(is_class || is_builtin || is_on_self)
         || program.is_called(expression)
         || program.writes(code).next().is_some()
     {
@@ -170,7 +175,7 @@ fn not_called(program: &Program, expression: &Expr) -> Option<Finding> {
         .is_some_and(|(owner, _)| Some(program.source(owner)) == program.message_name(expression));
     let is_passed = match program.parent(expression) {
         Some(Expr::Call(call)) => !is_builtin && last_name(&call.func) != Some("reply"),
-        Some(Expr::Attribute(_)) if is_own => true,
+        Some(Expr::Attribute(_)) if is_on_self => true,
         parent => is_class && parent.is_some(),
     };
     if is_field || is_passed {
@@ -224,9 +229,9 @@ fn value_called(program: &Program, call: &ExprCall) -> Option<Finding> {
             format!("{code} is a value, not a function: remove the () after it")
         }
         [key] if program.raised("dict'") || program.raised("'list'") => {
-            let meant = format!("{code}[{}]", program.quote(key));
-            let advice = format!("looking up an item takes square brackets: write {meant}");
-            return Some(Finding::cause(call, advice).fix(call, meant));
+            let correction = format!("{code}[{}]", program.quote(key));
+            let advice = format!("looking up an item takes square brackets: write {correction}");
+            return Some(Finding::cause(call, advice).fix(call, correction));
         }
         [_] if (call.func.is_number_literal_expr() || call.func.is_bin_op_expr())
             && !program.raised("'str'") =>
@@ -278,9 +283,10 @@ fn wrong_arguments(program: &Program, call: &ExprCall) -> Option<Finding> {
 fn called_on_class(program: &Program, call: &ExprCall) -> Option<Finding> {
     let (owner, method) = attribute(&call.func)?;
     let class = variable(owner).filter(|name| *name == "Node" || program.has_class(name))?;
-    let is_own = (program.class_around(call))
-        .is_some_and(|own| program.is_node(own) && (class == "Node" || own.name.as_str() == class));
-    let (advice, meant) = if is_own {
+    let is_enclosing_node = (program.class_around(call)).is_some_and(|enclosing| {
+        program.is_node(enclosing) && (class == "Node" || enclosing.name.as_str() == class)
+    });
+    let (advice, correction) = if is_enclosing_node {
         let advice = format!("{class} is the class, not this node: write self.{method}");
         (advice, "self".to_owned())
     } else {
@@ -294,7 +300,7 @@ fn called_on_class(program: &Program, call: &ExprCall) -> Option<Finding> {
     Some(
         Finding::at(owner, advice)
             .explains(is_cause)
-            .fix(owner, meant)
+            .fix(owner, correction)
             .partial(),
     )
 }

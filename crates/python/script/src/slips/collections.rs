@@ -1,4 +1,4 @@
-//! Lists, sets and dicts that are mistaken for each other, or for their items.
+//! Finds lists, sets and dicts that are mistaken for each other, or for their items.
 
 use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;
@@ -62,7 +62,7 @@ fn wrong_literal(program: &Program, statement: &Stmt) -> Option<Finding> {
         Stmt::AugAssign(it) => &it.value,
         _ => assignment(statement)?.1,
     };
-    let (advice, class, meant) = match value {
+    let (advice, class, correction) = match value {
         Expr::Tuple(it) if !it.parenthesized && it.len() == 1 => {
             let finding = Finding::at(
                 it,
@@ -105,24 +105,24 @@ fn wrong_literal(program: &Program, statement: &Stmt) -> Option<Finding> {
         _ => return None,
     };
     // Any use that suits the literal's type shows that the type is intended.
-    let own_methods = match class {
+    let type_methods = match class {
         "dict" => "get items keys setdefault values",
         "list" => "append extend insert sort",
         _ => "",
     };
-    let is_meant =
-        program
-            .reads(program.source(assignment(statement)?.0))
-            .any(|read| match program.parent(read) {
-                Some(Expr::Subscript(_)) => class == "dict",
-                parent => (parent.and_then(attribute))
-                    .is_some_and(|(_, name)| is_among(name, own_methods)),
-            });
-    let is_cause = !is_meant && program.is_refused(value, class);
+    let is_type_intended = program
+        .reads(program.source(assignment(statement)?.0))
+        .any(|read| match program.parent(read) {
+            Some(Expr::Subscript(_)) => class == "dict",
+            parent => {
+                (parent.and_then(attribute)).is_some_and(|(_, name)| is_among(name, type_methods))
+            }
+        });
+    let is_cause = !is_type_intended && program.is_refused(value, class);
     Some(
         Finding::at(value, advice)
             .explains(is_cause)
-            .fix(value, meant),
+            .fix(value, correction),
     )
 }
 
@@ -157,10 +157,10 @@ fn wrong_default(program: &Program, call: &ExprCall) -> Option<Finding> {
                         .expressions_in(value)
                         .any(Expr::is_none_literal_expr)
             });
-            let whole = program.expressions_in(call).next()?;
+            let call_expression = program.expressions_in(call).next()?;
             let is_cause = !stores_none
                 && program.class_at(call).is_none()
-                && program.is_refused(whole, "NoneType");
+                && program.is_refused(call_expression, "NoneType");
             Some(Finding::at(call, advice).explains(is_cause))
         }
         _ => None,
@@ -178,7 +178,7 @@ fn sum_of_keys(program: &Program, call: &ExprCall) -> Option<Finding> {
         _ => return None,
     };
     let code = program.quote(table);
-    let (problem, meant) = if program.is_key(table) {
+    let (problem, correction) = if program.is_key(table) {
         (
             "cannot add characters. To add their codes",
             format!("sum(ord(char) for char in {code})"),
@@ -189,14 +189,14 @@ fn sum_of_keys(program: &Program, call: &ExprCall) -> Option<Finding> {
             format!("sum({code}.values())"),
         )
     };
-    let advice = format!("sum() {problem}, write {meant}");
+    let advice = format!("sum() {problem}, write {correction}");
     let is_cause = ["'int' and 'str'", "'int' and 'tuple'"]
         .iter()
         .any(|symptom| program.raised_by_exactly(call, symptom));
     Some(
         Finding::at(call, advice)
             .explains(is_cause)
-            .fix(call, meant),
+            .fix(call, correction),
     )
 }
 
@@ -287,10 +287,10 @@ fn wrong_access(program: &Program, expression: &Expr) -> Option<Finding> {
             format!("{code} is a dict. To store a value, write {code}[key] = value")
         }
         _ if lacks("dict") && !program.is_called(expression) => {
-            let meant = format!("{code}[\"{name}\"]");
+            let correction = format!("{code}[\"{name}\"]");
             let advice =
-                format!("{code} is a dict, whose entries take square brackets: write {meant}");
-            return Some(Finding::cause(expression, advice).fix(expression, meant));
+                format!("{code} is a dict, whose entries take square brackets: write {correction}");
+            return Some(Finding::cause(expression, advice).fix(expression, correction));
         }
         _ if lacks("list") && is_server_field => format!(
             "{code} is the whole list. Read .{name} of one server in it, such as the \
@@ -327,7 +327,7 @@ fn wrong_index(program: &Program, expression: &Expr) -> Option<Finding> {
 
 /// "count" in one place and "counts" in another.
 fn misspelt_key(program: &Program, expression: &Expr) -> Option<Finding> {
-    let key = looked_up(expression)?;
+    let key = lookup_key(expression)?;
     let name = string(key)?;
     let literals = program
         .expressions()
@@ -335,7 +335,7 @@ fn misspelt_key(program: &Program, expression: &Expr) -> Option<Finding> {
         .flat_map(|it| it.iter_keys().flatten());
     let keys: Vec<_> = program
         .expressions()
-        .filter_map(looked_up)
+        .filter_map(lookup_key)
         .chain(literals)
         .collect();
     let near = nearest(name, keys.iter().filter_map(|used| string(used)))?;
@@ -346,10 +346,10 @@ fn misspelt_key(program: &Program, expression: &Expr) -> Option<Finding> {
     );
     // It is not a misspelling if the keys belong to different tables, or if both are stored.
     let table = program.source(lookup(expression)?.0);
-    let uses = |wanted| {
+    let uses = |key_name| {
         program.expressions().filter(move |part| {
             lookup(part).is_some_and(|(other, key)| {
-                program.source(other) == table && string(key) == Some(wanted)
+                program.source(other) == table && string(key) == Some(key_name)
             })
         })
     };
@@ -359,6 +359,6 @@ fn misspelt_key(program: &Program, expression: &Expr) -> Option<Finding> {
     Some(finding.repair(Likely, key, program.source(other)))
 }
 
-fn looked_up(expression: &Expr) -> Option<&Expr> {
+fn lookup_key(expression: &Expr) -> Option<&Expr> {
     Some(lookup(expression)?.1)
 }

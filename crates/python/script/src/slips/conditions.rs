@@ -1,4 +1,4 @@
-//! Conditions whose outcome is fixed in advance, because a line comes too soon or is missing.
+//! Finds conditions whose outcome is fixed in advance, because a line comes too soon or is missing.
 
 use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;

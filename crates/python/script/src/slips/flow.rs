@@ -1,4 +1,4 @@
-//! Statements that do nothing, or that run at the wrong time.
+//! Finds statements that do nothing, or that run at the wrong time.
 
 use faultline_run::slip::Confidence::{Certain, Likely, Possible};
 use ruff_text_size::Ranged as _;
@@ -28,9 +28,10 @@ pub const RULES: &[Rule] = &[
 fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let name = function.name.as_str();
     let last = function.body.last()?;
-    let is_asked = is_among(name, ASKED_FUNCTIONS) && program.class_of(function).is_none();
+    let is_called_by_system =
+        is_among(name, ASKED_FUNCTIONS) && program.class_of(function).is_none();
     let is_bare = last.as_return_stmt().is_some_and(|it| it.value.is_none());
-    if function.is_async || always_leaves(&function.body) && !is_bare {
+    if function.is_async || always_exits(&function.body) && !is_bare {
         return None;
     }
     // The `None` may have come from a different `return`.
@@ -66,7 +67,7 @@ fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Findi
         })
     };
     let mut uses = (program.expressions()).filter(|mention| last_name(mention) == Some(name));
-    let is_cause = is_asked && is_refused
+    let is_cause = is_called_by_system && is_refused
         || uses.any(|mention| match program.parent(mention) {
             Some(call) if program.is_discarded(call) => false,
             Some(call) if program.is_called(mention) => {
@@ -80,7 +81,7 @@ fn missing_return(program: &Program, function: &StmtFunctionDef) -> Option<Findi
             None => false,
         });
     let finding = Finding::at(after(last), advice).explains(is_cause);
-    if is_cause || !is_asked {
+    if is_cause || !is_called_by_system {
         return Some(finding);
     }
     // If the function returns a result elsewhere, `None` may be deliberate, to reject something.
@@ -113,17 +114,17 @@ fn likely_result<'a>(program: &Program<'a>, function: &StmtFunctionDef) -> Optio
 /// Whether a value, or one that is assigned to it, could be `None`.
 fn holds_none(program: &Program, value: &Expr) -> bool {
     program.may_be_none(value)
-        || program.assignments().any(|(target, held)| {
-            program.source(target) == program.source(value) && program.may_be_none(held)
+        || program.assignments().any(|(target, assigned_value)| {
+            program.source(target) == program.source(value) && program.may_be_none(assigned_value)
         })
 }
 
-fn always_leaves(block: &[Stmt]) -> bool {
+fn always_exits(block: &[Stmt]) -> bool {
     match block.last() {
         Some(Stmt::If(it)) => {
             let others = &it.elif_else_clauses;
-            always_leaves(&it.body)
-                && others.iter().all(|clause| always_leaves(&clause.body))
+            always_exits(&it.body)
+                && others.iter().all(|clause| always_exits(&clause.body))
                 && others.iter().any(|clause| clause.test.is_none())
         }
         Some(Stmt::While(repeated)) => repeated.test.is_literal_expr(),
@@ -155,10 +156,10 @@ fn no_effect(program: &Program, statement: &Stmt) -> Option<Finding> {
     }
     let mut subject = match value {
         Expr::UnaryOp(_) => {
-            let meant = format!("{} += 1", program.quote(value).strip_prefix("++")?);
+            let correction = format!("{} += 1", program.quote(value).strip_prefix("++")?);
             return Some(
-                Finding::at(value, format!("Python has no ++: write {meant}"))
-                    .repair(Certain, value, meant),
+                Finding::at(value, format!("Python has no ++: write {correction}"))
+                    .repair(Certain, value, correction),
             );
         }
         Expr::BinOp(_) => value,
@@ -185,15 +186,15 @@ fn reversed_operator(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (target, _) = assignment(statement)?;
     let rest = between(target, after(statement));
     let source = program.source(rest).trim_start();
-    let (written, meant) = [("=+", "+="), ("= +", "+="), ("=-", "-=")]
+    let (written, correction) = [("=+", "+="), ("= +", "+="), ("=-", "-=")]
         .into_iter()
         .find(|(written, _)| source.starts_with(written))?;
-    let advice = format!("{written} replaces the value instead of changing it: write {meant}");
-    let confidence = if meant == "+=" { Certain } else { Likely };
+    let advice = format!("{written} replaces the value instead of changing it: write {correction}");
+    let confidence = if correction == "+=" { Certain } else { Likely };
     Some(Finding::at(statement, advice).repair(
         confidence,
         rest,
-        source.replacen(written, meant, 1),
+        source.replacen(written, correction, 1),
     ))
 }
 
@@ -308,7 +309,7 @@ fn indented_too_little(program: &Program, statement: &Stmt) -> Option<Finding> {
         .filter(|_| !statement.is_return_stmt() && !program.source(statement).contains('\n'))?;
     let (body, keyword) = match block {
         Stmt::For(it) => (&it.body, "for"),
-        Stmt::If(it) if it.elif_else_clauses.is_empty() && !always_leaves(&it.body) => {
+        Stmt::If(it) if it.elif_else_clauses.is_empty() && !always_exits(&it.body) => {
             (&it.body, "if")
         }
         _ => return None,
@@ -330,7 +331,7 @@ fn missing_else(program: &Program, statement: &Stmt) -> Option<Finding> {
     let first = program
         .previous(statement)?
         .as_if_stmt()
-        .filter(|it| it.elif_else_clauses.is_empty() && !always_leaves(&it.body))?;
+        .filter(|it| it.elif_else_clauses.is_empty() && !always_exits(&it.body))?;
     let line = program.line(first);
     let (advice, inserted) = match statement {
         Stmt::If(_) => (

@@ -1,4 +1,4 @@
-//! Classes and methods that the system cannot find or call.
+//! Finds classes and methods that the system cannot find or call.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
 use ruff_text_size::{Ranged as _, TextRange};
@@ -44,7 +44,7 @@ fn not_a_node(program: &Program, statement: &Stmt) -> Option<Finding> {
 }
 
 /// Whether the error is about something that a function would have set up, had it run.
-fn is_missed(program: &Program, function: &StmtFunctionDef) -> bool {
+fn explains_missing_state(program: &Program, function: &StmtFunctionDef) -> bool {
     let name = program.quoted_after("has no attribute");
     let key = program.quoted_after("KeyError:");
     program.expressions_in(function).any(|part| {
@@ -79,7 +79,7 @@ fn misplaced_method(program: &Program, function: &StmtFunctionDef) -> Option<Fin
         ),
     };
     // An unindented method contains the methods below it.
-    let is_wanted = program
+    let is_reported_missing = program
         .functions()
         .filter(|inner| contains(function, inner))
         .any(|inner| {
@@ -88,17 +88,20 @@ fn misplaced_method(program: &Program, function: &StmtFunctionDef) -> Option<Fin
         });
     let is_start = is_among(name, "on_start __init__");
     let margin = |part: TextRange| program.new_line(before(part));
-    let own = margin(function.range);
+    let current_margin = margin(function.range);
     let source = program.source(function);
     let moved = match outer {
-        Some(outer) => source.replace(&own, &margin(outer.range)),
+        Some(outer) => source.replace(&current_margin, &margin(outer.range)),
         // If the body is already indented as a method's, only the `def` line needs indenting.
         None if margin(function.body.first()?.range()).len() > "\n    ".len() => source.to_owned(),
         None => source.replace('\n', "\n    "),
     };
     let lead = outer.map_or("\n    ".to_owned(), |outer| margin(outer.range));
     let finding = Finding::at(&function.name, advice).repair(Likely, function, lead + &moved);
-    Some(finding.explains(is_wanted || is_start && is_missed(program, function)))
+    Some(
+        finding
+            .explains(is_reported_missing || is_start && explains_missing_state(program, function)),
+    )
 }
 
 /// `on_strat`, `onStart` or `_init_`.
@@ -108,7 +111,7 @@ fn misspelt_start(program: &Program, function: &StmtFunctionDef) -> Option<Findi
     let plain = name.to_lowercase().replace('_', "");
     let is_init = is_among(&plain, "init int innit inti");
     let is_node = program.is_node(class);
-    let meant = if is_init && (name.contains('_') || !is_node) {
+    let correction = if is_init && (name.contains('_') || !is_node) {
         "__init__"
     } else if is_node
         && function.parameters.len() <= 1
@@ -121,24 +124,24 @@ fn misspelt_start(program: &Program, function: &StmtFunctionDef) -> Option<Findi
     if program.is_used(name)
         || program
             .functions()
-            .any(|method| method.name.as_str() == meant && contains(class, method))
+            .any(|method| method.name.as_str() == correction && contains(class, method))
     {
         return None;
     }
-    let spelling = if meant == "__init__" {
+    let spelling = if correction == "__init__" {
         ", with two underscores on each side"
     } else {
         ""
     };
     let advice =
-        format!("{name} is never called. To run it at the start, name it {meant}{spelling}");
+        format!("{name} is never called. To run it at the start, name it {correction}{spelling}");
     let is_refused = program.calls().any(|call| {
         variable(&call.func) == Some(class.name.as_str())
             && program.raised_at(call, "TypeError|argument")
     });
-    let finding =
-        Finding::at(&function.name, advice).explains(is_refused || is_missed(program, function));
-    Some(finding.repair(Likely, &function.name, meant))
+    let finding = Finding::at(&function.name, advice)
+        .explains(is_refused || explains_missing_state(program, function));
+    Some(finding.repair(Likely, &function.name, correction))
 }
 
 /// `on_ehco`, `handle_echo`, or `on_gossip` for messages that are sent as "news".
@@ -146,48 +149,49 @@ fn misnamed_handler(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     let name = function.name.as_str();
     let kind = program.quoted_after("a message of type")?;
     program.class_of(function)?;
-    let wanted = format!("on_{}", kind.replace('-', "_"));
+    let expected = format!("on_{}", kind.replace('-', "_"));
     let sent = |kind: &str| {
         program
             .calls()
             .filter_map(sent_type)
             .find(|written| string(written) == Some(kind))
     };
-    let own_kind = name.strip_prefix("on_");
+    let handled_kind = name.strip_prefix("on_");
     if name == kind
-        && let Some(meant) = own_kind
+        && let Some(correction) = handled_kind
         && let Some(written) = sent(kind)
     {
-        let advice =
-            format!("only the handler's name begins with on_. For the type, write \"{meant}\"");
+        let advice = format!(
+            "only the handler's name begins with on_. For the type, write \"{correction}\""
+        );
         return Some(Finding::cause(written, advice));
     }
-    let is_taken = own_kind.is_some_and(|own| {
-        is_among(own, REQUESTS)
-            || is_among(own, "message start")
-            || own.ends_with("_ok")
-            || sent(own).is_some()
+    let is_taken = handled_kind.is_some_and(|handled| {
+        is_among(handled, REQUESTS)
+            || is_among(handled, "message start")
+            || handled.ends_with("_ok")
+            || sent(handled).is_some()
     });
-    let is_similar = nearest(&wanted, [name]).is_some();
+    let is_similar = nearest(&expected, [name]).is_some();
     if let Some(sent) = sent(kind)
-        && own_kind.is_some()
-        && (name.eq_ignore_ascii_case(&wanted) || !is_taken && !program.is_used(name))
+        && handled_kind.is_some()
+        && (name.eq_ignore_ascii_case(&expected) || !is_taken && !program.is_used(name))
     {
         let line = program.line(&function.name);
         let advice = format!(
             "the type \"{kind}\" does not match the handler {name} on line {line}. Give \
-             them the same name, or add def {wanted}(self, msg):"
+             them the same name, or add def {expected}(self, msg):"
         );
         return Some(Finding::cause(sent, advice));
     }
-    let is_meant =
+    let is_likely_handler =
         is_similar || name.to_lowercase().contains(kind) && function.parameters.len() == 2;
-    let is_spare = !is_taken && !program.is_used(name) && name != wanted;
-    let advice = format!("the method is called {name}: rename it {wanted}");
+    let is_unused = !is_taken && !program.is_used(name) && name != expected;
+    let advice = format!("the method is called {name}: rename it {expected}");
     Some(
         Finding::at(&function.name, advice)
-            .explains(is_meant && is_spare)
-            .fix(&function.name, wanted),
+            .explains(is_likely_handler && is_unused)
+            .fix(&function.name, expected),
     )
 }
 
@@ -207,13 +211,13 @@ fn wrong_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     let miscalled = format!("TypeError| {}.{name}() |positional argument", class.name);
     let is_start = program.is_node(class) && is_among(name, "on_start __init__");
     let is_handler = program.is_node(class) && name.starts_with("on_") && !program.is_used(name);
-    let wanted = match others[..] {
+    let expected = match others[..] {
         _ if is_start => "self".to_owned(),
         [] | [_, _, ..] if is_handler => "self, msg".to_owned(),
         _ => [&["self"], &others[..]].concat().join(", "),
     };
     let (problem, is_cause) = match given.iter().position(|parameter| *parameter == "self") {
-        _ if wanted == given.join(", ") => return None,
+        _ if expected == given.join(", ") => return None,
         Some(0) if is_start => ("is given nothing but self", program.raised(&miscalled)),
         Some(0) => ("is given self and one message", program.raised(&miscalled)),
         Some(_) => (
@@ -225,7 +229,7 @@ fn wrong_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
             program.raised(&miscalled) || program.raised_at(function, "name 'self'"),
         ),
     };
-    let advice = format!("{name} {problem}: write def {name}({wanted}):");
+    let advice = format!("{name} {problem}: write def {name}({expected}):");
     Some(Finding::at(&function.name, advice).explains(is_cause))
 }
 
@@ -245,8 +249,8 @@ fn defined_twice(program: &Program, function: &StmtFunctionDef) -> Option<Findin
         program.line(&earlier.name)
     );
     let is_cause = is_among(name, "on_start __init__")
-        && is_missed(program, earlier)
-        && !is_missed(program, function);
+        && explains_missing_state(program, earlier)
+        && !explains_missing_state(program, function);
     Some(
         Finding::at(&function.name, advice)
             .explains(is_cause)
@@ -258,12 +262,12 @@ fn defined_twice(program: &Program, function: &StmtFunctionDef) -> Option<Findin
 /// `def allow(now, client):`.
 fn swapped_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let name = function.name.as_str();
-    let (meant, symptom) = match (name, &parameters(function)[..]) {
+    let (correction, symptom) = match (name, &parameters(function)[..]) {
         ("allow", ["now", "client"]) => ("(client, now)", "TypeError|'str'|'float'"),
         ("pick", ["workers", "request"]) => ("(request, workers)", "TypeError|'struct'"),
         _ => return None,
     };
-    let advice = format!("the parameters are in the wrong order: write def {name}{meant}:");
+    let advice = format!("the parameters are in the wrong order: write def {name}{correction}:");
     let finding = Finding::at(&function.name, advice).explains(program.raised(symptom));
-    Some(finding.repair(Certain, &*function.parameters, meant))
+    Some(finding.repair(Certain, &*function.parameters, correction))
 }

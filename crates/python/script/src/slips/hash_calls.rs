@@ -1,5 +1,5 @@
-//! A hash function that expects to be called differently: by another name, with more arguments, or
-//! with bytes.
+//! Finds a hash function that expects to be called differently: by another name, with more
+//! arguments, or with bytes.
 
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::{Expr, Operator, ParameterWithDefault, Stmt, StmtFunctionDef};
@@ -52,7 +52,7 @@ fn method(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let class = program.class_of(function)?;
     let mut methods = class.body.iter().filter_map(Stmt::as_function_def_stmt);
     let constructor = methods.find(|method| method.name.as_str() == "__init__");
-    let arguments = (constructor.into_iter().flat_map(own_parameters))
+    let arguments = (constructor.into_iter().flat_map(explicit_parameters))
         .filter(|parameter| parameter.default.is_none())
         .map(|parameter| usual_value(program, parameter.name()));
     let arguments = arguments.collect::<Option<Vec<_>>>()?;
@@ -70,11 +70,21 @@ fn method(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
         arguments.join(", "),
         call(program, function)
     );
-    Some(wrapped(program, function, "is inside a class", &call))
+    Some(suggest_wrapper(
+        program,
+        function,
+        "is inside a class",
+        &call,
+    ))
 }
 
 /// The advice to add a `hash` that makes this call of a function.
-fn wrapped(program: &Program, function: &StmtFunctionDef, remark: &str, call: &str) -> Finding {
+fn suggest_wrapper(
+    program: &Program,
+    function: &StmtFunctionDef,
+    remark: &str,
+    call: &str,
+) -> Finding {
     let wrapper = format!("def hash(key): return {call}");
     let advice = format!(
         "{} {remark}. To use it, add this at the end: {wrapper}",
@@ -84,14 +94,14 @@ fn wrapped(program: &Program, function: &StmtFunctionDef, remark: &str, call: &s
 }
 
 /// The advice to give a function another first line.
-fn with_header(function: &StmtFunctionDef, remark: &str, header: &str) -> Finding {
+fn suggest_header(function: &StmtFunctionDef, remark: &str, header: &str) -> Finding {
     let old = function.name.range().cover(function.parameters.range);
     let new = header.trim_start_matches("def ").trim_end_matches(':');
     Finding::cause(&function.name, format!("{remark}: write {header}")).fix(old, new)
 }
 
 /// The advice to convert the key, because the function needs something else.
-fn converted(
+fn suggest_conversion(
     program: &Program,
     function: &StmtFunctionDef,
     needed: &str,
@@ -134,7 +144,7 @@ fn key_as_number(program: &Program, expression: &Expr) -> Option<Finding> {
     let function = program
         .function_around(operation)
         .filter(|function| parameters(function).first() == Some(&key))?;
-    converted(
+    suggest_conversion(
         program,
         function,
         "a number",
@@ -142,7 +152,7 @@ fn key_as_number(program: &Program, expression: &Expr) -> Option<Finding> {
     )
 }
 
-fn own_parameters(function: &StmtFunctionDef) -> impl Iterator<Item = &ParameterWithDefault> {
+fn explicit_parameters(function: &StmtFunctionDef) -> impl Iterator<Item = &ParameterWithDefault> {
     let all = function.parameters.iter_non_variadic_params();
     all.filter(|parameter| !is_among(parameter.name(), "cls self"))
 }
@@ -163,8 +173,8 @@ fn other_name(program: &Program, function: &StmtFunctionDef) -> Option<Finding> 
     let header = header(program, function, "hash")
         .filter(|_| !program.is_used(name) && !is_for_bytes(program, function));
     Some(match header {
-        Some(header) => with_header(function, &format!("rename {name} to hash"), &header),
-        None => wrapped(
+        Some(header) => suggest_header(function, &format!("rename {name} to hash"), &header),
+        None => suggest_wrapper(
             program,
             function,
             "looks like your hash",
@@ -196,7 +206,11 @@ fn extra_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
     let names = parameters(function);
     let key = names.iter().find(|name| **name != "self")?;
     if let Some(header) = header(program, function, &function.name) {
-        return Some(with_header(function, "hash is given only the key", &header));
+        return Some(suggest_header(
+            function,
+            "hash is given only the key",
+            &header,
+        ));
     }
     let length = names.iter().find(|name| is_among(name, LENGTH_NAMES))?;
     let advice =
@@ -206,11 +220,11 @@ fn extra_parameters(program: &Program, function: &StmtFunctionDef) -> Option<Fin
 
 /// The function's first line, with a default for all but the key; none if it needs the key's length.
 fn header(program: &Program, function: &StmtFunctionDef, name: &str) -> Option<String> {
-    let mut own: Vec<_> = own_parameters(function).collect();
-    own.sort_by_key(|parameter| parameter.name() != "key");
-    let mut own = own.into_iter();
-    let mut written = vec![own.next()?.name().to_string()];
-    for parameter in own {
+    let mut remaining: Vec<_> = explicit_parameters(function).collect();
+    remaining.sort_by_key(|parameter| parameter.name() != "key");
+    let mut remaining = remaining.into_iter();
+    let mut written = vec![remaining.next()?.name().to_string()];
+    for parameter in remaining {
         let name = parameter.name();
         let value = match parameter.default() {
             Some(default) => program.source(default),
@@ -229,7 +243,7 @@ fn call(program: &Program, function: &StmtFunctionDef) -> String {
         "key"
     };
     let length = format!("len({key})");
-    let others = own_parameters(function)
+    let others = explicit_parameters(function)
         .skip(1)
         .filter(|parameter| parameter.default.is_none())
         .map(|parameter| usual_value(program, parameter.name()).unwrap_or(&length));
@@ -259,7 +273,7 @@ fn usual_value(program: &Program, name: &str) -> Option<&'static str> {
 
 /// Whether its annotation or its names say that a function takes bytes.
 fn is_for_bytes(program: &Program, function: &StmtFunctionDef) -> bool {
-    let Some(key) = own_parameters(function).next() else {
+    let Some(key) = explicit_parameters(function).next() else {
         return false;
     };
     if let Some(annotation) = key.annotation() {
@@ -313,7 +327,7 @@ fn needs_bytes(program: &Program, function: &StmtFunctionDef) -> Option<Finding>
     let is_read = program
         .reads(key)
         .any(|read| contains(function.range(), read));
-    converted(program, function, "its bytes", &format!("{key}.encode()"))
+    suggest_conversion(program, function, "its bytes", &format!("{key}.encode()"))
         .filter(|_| is_read && !has_other_text)
 }
 

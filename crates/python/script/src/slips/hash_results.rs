@@ -1,4 +1,4 @@
-//! A hash function whose result is of the wrong kind, too narrow, or not always the same.
+//! Finds a hash function whose result is of the wrong type, too narrow, or not deterministic.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
 use faultline_runtime::text::grouped;
@@ -41,7 +41,7 @@ fn refused_result(program: &Program, statement: &Stmt) -> Option<Finding> {
         Expr::Name(_) | Expr::Call(_) | Expr::Attribute(_) | Expr::Subscript(_) => code.to_owned(),
         _ => format!("({code})"),
     };
-    let (remedy, meant) = if program.raised("your number is too big") {
+    let (remedy, correction) = if program.raised("your number is too big") {
         (
             "keep only the last 32 bits",
             format!("{operand} & 0xFFFFFFFF"),
@@ -100,8 +100,8 @@ fn refused_result(program: &Program, statement: &Stmt) -> Option<Finding> {
         return None;
     };
     // Long code is quoted as an ellipsis, which the learner fills in.
-    let repaired = meant.replacen(code, program.source(value), usize::from(code == "..."));
-    Some(Finding::cause(value, format!("{remedy}: write return {meant}")).fix(value, repaired))
+    let repaired = correction.replacen(code, program.source(value), usize::from(code == "..."));
+    Some(Finding::cause(value, format!("{remedy}: write return {correction}")).fix(value, repaired))
 }
 
 fn is_hexadecimal(program: &Program, code: &str) -> bool {
@@ -118,13 +118,14 @@ fn source_of_float(program: &Program, function: &StmtFunctionDef) -> Option<Find
     if !program.raised_outside("; convert it with int()") || !program.is_hash(function) {
         return None;
     }
-    let doubled = |whole: TextRange, operator: TextRange, advice| {
-        Finding::cause(whole, advice).fix(operator, program.source(operator).replacen('/', "//", 1))
+    let suggest_floor_division = |operation_range: TextRange, operator: TextRange, advice| {
+        Finding::cause(operation_range, advice)
+            .fix(operator, program.source(operator).replacen('/', "//", 1))
     };
     let in_place = program.statements().filter_map(Stmt::as_aug_assign_stmt);
     let in_place = in_place.filter(|update| update.op.is_div()).map(|update| {
         let operator = between(&*update.target, &*update.value);
-        Some(doubled(
+        Some(suggest_floor_division(
             update.range,
             operator,
             "/= gives a float: write //=",
@@ -132,14 +133,14 @@ fn source_of_float(program: &Program, function: &StmtFunctionDef) -> Option<Find
     });
     let others = program.expressions().filter_map(|expression| {
         let code = program.source(expression);
-        let replaced = |problem: &str, meant: String| {
-            Finding::cause(expression, format!("{problem} a float: write {meant}"))
-                .fix(expression, meant)
+        let replaced = |problem: &str, correction: String| {
+            Finding::cause(expression, format!("{problem} a float: write {correction}"))
+                .fix(expression, correction)
         };
         Some(match expression {
             Expr::BinOp(operation) if operation.op.is_div() => {
                 let operator = between(&*operation.left, &*operation.right);
-                Some(doubled(
+                Some(suggest_floor_division(
                     operation.range,
                     operator,
                     "/ gives a float: write //",

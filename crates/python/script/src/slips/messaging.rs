@@ -1,4 +1,4 @@
-//! Slips in sending messages and replying to them.
+//! Finds mistakes in sending messages and replying to them.
 
 use faultline_run::slip::Confidence::{Certain, Likely, Possible};
 use ruff_text_size::Ranged;
@@ -46,7 +46,7 @@ fn request_of(function: &StmtFunctionDef) -> Option<&str> {
         .filter(|kind| is_among(kind, REQUESTS))
 }
 
-/// How to reply from the handler around a part.
+/// The `self.reply(...)` call to suggest for the handler that contains `part`.
 fn reply_usage(program: &Program, part: impl Ranged) -> String {
     let fields = match program.function_around(&part).and_then(request_of) {
         Some("echo") => ", echo=...",
@@ -178,7 +178,7 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
             _ => return None,
         };
         // A field with a name such as `messages` is meant to hold a collection.
-        let (remedy, meant) = match &items[..] {
+        let (remedy, correction) = match &items[..] {
             [item]
                 if !name.ends_with('s') && !item.is_literal_expr() && !item.is_starred_expr() =>
             {
@@ -190,16 +190,16 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
             }
             _ => return None,
         };
-        let mut advice = format!("the {brackets}. {remedy}: write {meant}");
+        let mut advice = format!("the {brackets}. {remedy}: write {correction}");
         // Outside a suite no run confirms the advice, so allow that a one-item collection was
         // meant.
         if is_refused && value.is_set_expr() && items.len() == 1 {
-            advice += &format!(", or [{meant}] if you meant a collection");
+            advice += &format!(", or [{correction}] if you meant a collection");
         }
         Some(
             Finding::at(value, advice)
                 .explains(is_refused && value.is_set_expr())
-                .repair(Likely, value, meant),
+                .repair(Likely, value, correction),
         )
     };
     call.arguments.keywords.iter().filter_map(finding).collect()
@@ -207,13 +207,13 @@ fn bracketed_fields(program: &Program, call: &ExprCall) -> Vec<Finding> {
 
 /// The value of a variable that is set once and read once; otherwise the expression itself.
 fn written_value<'e>(program: &Program<'e>, expression: &'e Expr) -> &'e Expr {
-    let held = variable(expression)
+    let assigned_value = variable(expression)
         .filter(|name| program.writes(name).count() == 1 && program.reads(name).count() == 1)
         .and_then(|name| {
             let mut assignments = program.assignments();
             assignments.find(|(target, _)| variable(target) == Some(name))
         });
-    held.map_or(expression, |(_, value)| value)
+    assigned_value.map_or(expression, |(_, value)| value)
 }
 
 /// `msg.reply(...)`, or `msg["text"]` for a field that is not there.
@@ -286,12 +286,12 @@ fn whole_message(program: &Program, expression: &Expr) -> Option<Finding> {
     ))
 }
 
-/// The fields that we know the message of the handler around a part to have.
+/// The known fields of the message that the handler containing `part` receives.
 pub fn fields<'a>(program: &Program<'a>, part: &Expr) -> Vec<&'a str> {
     let kind = program
         .function_around(part)
         .and_then(|handler| handler.name.strip_prefix("on_"));
-    let of_client = match kind {
+    let client_field = match kind {
         Some("add") => Some("delta"),
         Some("broadcast") => Some("message"),
         Some("echo") => Some("echo"),
@@ -303,7 +303,7 @@ pub fn fields<'a>(program: &Program<'a>, part: &Expr) -> Vec<&'a str> {
     let sent = sends
         .flat_map(|call| &call.arguments.keywords)
         .filter_map(|keyword| Some(keyword.arg.as_ref()?.as_str()));
-    of_client
+    client_field
         .into_iter()
         .chain(sent)
         .chain(["src", "msg_id"])
@@ -316,7 +316,7 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     let (first, last) = (function.body.first()?, function.body.last()?);
     let message = program.message_name(last)?;
     // Any code that is given the message, or its sender, may reply later.
-    let is_kept = |read: &Expr| {
+    let allows_later_reply = |read: &Expr| {
         program
             .parent(read)
             .and_then(attribute)
@@ -328,7 +328,7 @@ fn no_reply(program: &Program, function: &StmtFunctionDef) -> Option<Finding> {
     if builds_response
         || program
             .reads(message)
-            .any(|read| contains(function, read) && is_kept(read))
+            .any(|read| contains(function, read) && allows_later_reply(read))
     {
         return None;
     }

@@ -1,4 +1,4 @@
-//! Names that lack `self.`, `msg.` or quotes, or that have not been given a value.
+//! Finds names that lack `self.`, `msg.` or quotes, or that have not been given a value.
 
 use faultline_run::slip::Confidence::Likely;
 use ruff_text_size::Ranged as _;
@@ -33,7 +33,7 @@ fn is_member(program: &Program, part: &Expr, name: &str) -> bool {
         || program
             .function(name)
             .and_then(|method| program.class_of(method))
-            .is_some_and(|own| own.range == class.range)
+            .is_some_and(|owner_class| owner_class.range == class.range)
         || program
             .writes(&format!("self.{name}"))
             .any(|write| contains(class, write))
@@ -102,11 +102,11 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
         .any(|part| disk_key(part).and_then(string) == Some(name));
     let is_attribute = is_method && is_member(program, expression, name);
     // Repair every use on the line, or the next one would raise the same error.
-    let replaced = |advice: String, meant: &str| {
+    let replaced = |advice: String, correction: &str| {
         let uses = (program.expressions())
             .filter(|other| variable(other) == Some(name) && program.raised_at(other, ""));
         let finding = Finding::cause(expression, advice);
-        Some(uses.fold(finding, |finding, other| finding.fix(other, meant)))
+        Some(uses.fold(finding, |finding, other| finding.fix(other, correction)))
     };
     let advice = match message {
         _ if name == "self" && program.class_around(expression).is_none() => {
@@ -149,10 +149,10 @@ fn unknown_name(program: &Program, expression: &Expr) -> Option<Finding> {
             return replaced(advice, message);
         }
         Some(message) if is_field => {
-            let meant = format!("{message}.{name}");
+            let correction = format!("{message}.{name}");
             return replaced(
-                format!("{name} is a field of the message: write {meant}"),
-                &meant,
+                format!("{name} is a field of the message: write {correction}"),
+                &correction,
             );
         }
         None if name == "msg" && is_method => format!(
@@ -234,11 +234,11 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
     program
         .raised_by_access(expression, &format!("'{}' object", class.name))
         .then_some(())?;
-    let replaced = |advice: String, meant: &str| {
+    let replaced = |advice: String, correction: &str| {
         let uses = (program.expressions())
             .filter(|other| own_attribute(other) == Some(name) && program.raised_at(other, ""));
         let finding = Finding::cause(expression, advice);
-        Some(uses.fold(finding, |finding, other| finding.fix(other, meant)))
+        Some(uses.fold(finding, |finding, other| finding.fix(other, correction)))
     };
     let start = if program.is_node(class) {
         "on_start"
@@ -340,23 +340,26 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
             .expressions()
             .any(|part| disk_key(part).and_then(string) == Some(name)) =>
         {
-            let meant = format!("self.disk[\"{name}\"]");
-            return replaced(format!("{name} is on the disk: write {meant}"), &meant);
+            let correction = format!("self.disk[\"{name}\"]");
+            return replaced(
+                format!("{name} is on the disk: write {correction}"),
+                &correction,
+            );
         }
         (_, Some(message))
             if is_among(name, "delta echo message msg_id src")
                 && fields(program, expression).contains(&name) =>
         {
-            let meant = format!("{message}.{name}");
+            let correction = format!("{message}.{name}");
             return replaced(
-                format!("{name} belongs to the message: write {meant}"),
-                &meant,
+                format!("{name} belongs to the message: write {correction}"),
+                &correction,
             );
         }
-        _ if program.is_node(class) && our_name(name).is_some() => {
+        _ if program.is_node(class) && node_equivalent(name).is_some() => {
             format!(
                 "a node has no {name}. Unless it is meant to be your own, use {}",
-                our_name(name)?
+                node_equivalent(name)?
             )
         }
         _ if nearest(name, known).is_some() => return None,
@@ -382,7 +385,7 @@ fn unknown_attribute(program: &Program, expression: &Expr) -> Option<Finding> {
 }
 
 /// The `Node` equivalent of a name from other frameworks.
-fn our_name(name: &str) -> Option<&'static str> {
+fn node_equivalent(name: &str) -> Option<&'static str> {
     Some(match name {
         "name" | "node_id" => "self.id",
         "nodes" | "node_ids" | "others" => "self.peers",
@@ -424,9 +427,9 @@ fn lost_assignment(program: &Program, statement: &Stmt) -> Option<Finding> {
     if let Some(name) = own_attribute(target) {
         program.reads(code).next().is_none().then_some(())?;
         let read = program.expressions().filter(|part| !is_target(part));
-        let meant = format!("self.{}", nearest(name, read.filter_map(own_attribute))?);
-        let advice = format!("{code} is set but never read. Did you mean {meant}?");
-        return Some(Finding::at(target, advice).repair(Likely, target, meant));
+        let correction = format!("self.{}", nearest(name, read.filter_map(own_attribute))?);
+        let advice = format!("{code} is set but never read. Did you mean {correction}?");
+        return Some(Finding::at(target, advice).repair(Likely, target, correction));
     }
     let name = variable(target)?;
     if is_member(program, target, name) {
@@ -449,7 +452,7 @@ fn lost_assignment(program: &Program, statement: &Stmt) -> Option<Finding> {
         ));
     }
     program.reads(name).next().is_none().then_some(())?;
-    let meant = nearest(name, program.expressions_in(function).filter_map(variable))?;
-    let advice = format!("{name} is set but never read. Did you mean {meant}?");
-    Some(Finding::at(target, advice).repair(Likely, target, meant))
+    let correction = nearest(name, program.expressions_in(function).filter_map(variable))?;
+    let advice = format!("{name} is set but never read. Did you mean {correction}?");
+    Some(Finding::at(target, advice).repair(Likely, target, correction))
 }

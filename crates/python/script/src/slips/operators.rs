@@ -1,5 +1,5 @@
-//! One wrong operator or word. The program's structure says nothing about these, so they are only
-//! mentioned if the change makes every test pass, and switching the code off does not.
+//! Finds a single wrong operator or word. The program's structure says nothing about these, so they
+//! are only mentioned if the change makes every test pass, and switching the code off does not.
 
 use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::{Ranged, TextRange};
@@ -19,15 +19,15 @@ pub const RULES: &[Rule] = &[
     Rule::Expression(reversed_difference),
 ];
 
-fn exchange(
+fn suggest_swap(
     program: &Program,
-    whole: impl Ranged,
+    context: impl Ranged,
     part: TextRange,
     pairs: &[(&str, &str)],
 ) -> Option<Finding> {
     let source = program.source(part);
     let written = source.trim_matches([' ', '(', ')']);
-    let (_, meant) = pairs.iter().find(|(old, _)| *old == written)?;
+    let (_, correction) = pairs.iter().find(|(old, _)| *old == written)?;
     // Leave `while` loops alone: a changed one may never end, which would take long to find out.
     if program
         .statements()
@@ -42,12 +42,12 @@ fn exchange(
         ""
     };
     let advice = format!(
-        "look again at {}: the runs that failed pass with {mark}{meant}{mark} in place of \
+        "look again at {}: the runs that failed pass with {mark}{correction}{mark} in place of \
          {mark}{written}{mark}",
-        program.quote(whole)
+        program.quote(context)
     );
     let finding =
-        Finding::at(part, advice).repair(Possible, part, source.replacen(written, meant, 1));
+        Finding::at(part, advice).repair(Possible, part, source.replacen(written, correction, 1));
     Some(with_controls(program, finding, part))
 }
 
@@ -98,13 +98,13 @@ fn opposite(program: &Program, expression: &Expr) -> Option<Finding> {
         ("-1", "0"),
         ("msg.src", "self.id"),
     ];
-    exchange(program, expression, part, &pairs)
+    suggest_swap(program, expression, part, &pairs)
 }
 
 fn off_by_one(program: &Program, expression: &Expr) -> Option<Finding> {
     let comparison = expression.as_compare_expr()?;
     let part = between(&*comparison.left, comparison.comparators.first()?);
-    exchange(
+    suggest_swap(
         program,
         expression,
         part,
@@ -122,12 +122,12 @@ fn wrong_update(program: &Program, statement: &Stmt) -> Option<Finding> {
     if value.is_literal_expr() && program.is_in_node(statement) {
         return None;
     }
-    let meant = if value.is_literal_expr() { "-=" } else { "=" };
-    exchange(
+    let correction = if value.is_literal_expr() { "-=" } else { "=" };
+    suggest_swap(
         program,
         statement,
         between(target, value),
-        &[("=", "+="), ("+=", meant), ("-=", "+=")],
+        &[("=", "+="), ("+=", correction), ("-=", "+=")],
     )
 }
 
@@ -136,13 +136,13 @@ fn reversed_difference(program: &Program, expression: &Expr) -> Option<Finding> 
     let difference = expression
         .as_bin_op_expr()
         .filter(|it| it.op.is_sub() && last_name(&it.right) == Some("now"))?;
-    let meant = format!(
+    let correction = format!(
         "{} - {}",
         program.quote(&*difference.right),
         program.quote(&*difference.left)
     );
-    let advice = format!("the time that has passed comes out negative: write {meant}");
-    Some(Finding::at(expression, advice).repair(Likely, expression, meant))
+    let advice = format!("the time that has passed comes out negative: write {correction}");
+    Some(Finding::at(expression, advice).repair(Likely, expression, correction))
 }
 
 /// `return worker` after the loop that has found `best`.
@@ -152,9 +152,11 @@ fn wrong_variable(program: &Program, statement: &Stmt) -> Option<Finding> {
     let (target, _) = program
         .assignments()
         .filter(|(target, _)| contains(repeated, target))
-        .max_by_key(|(_, held)| program.source(held) == program.source(&*repeated.target))?;
+        .max_by_key(|(_, assigned_value)| {
+            program.source(assigned_value) == program.source(&*repeated.target)
+        })?;
     let pair = (program.quote(value), program.quote(target));
-    exchange(program, statement, value.range(), &[pair]).filter(|_| pair.0 != pair.1)
+    suggest_swap(program, statement, value.range(), &[pair]).filter(|_| pair.0 != pair.1)
 }
 
 /// `counts`, in a handler that never reads `msg.counts`.
@@ -167,12 +169,12 @@ fn own_for_received(program: &Program, expression: &Expr) -> Option<Finding> {
     {
         return None;
     }
-    let meant = format!("{message}.{name}");
-    exchange(
+    let correction = format!("{message}.{name}");
+    suggest_swap(
         program,
         program.parent(expression)?,
         expression.range(),
-        &[(program.source(expression), &meant)],
+        &[(program.source(expression), &correction)],
     )
 }
 

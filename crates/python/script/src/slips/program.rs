@@ -1,4 +1,5 @@
-//! Queries about a program and its error, for use by the rules.
+//! Queries about a program's syntax tree and its error, for use by the rules that find slips. A
+//! *part* is any node of the tree.
 
 use std::cell::Cell;
 
@@ -159,7 +160,7 @@ impl<'a> Program<'a> {
             contains(function.range, value)
                 && self
                     .function_around(value)
-                    .is_some_and(|own| own.range == function.range)
+                    .is_some_and(|owner| owner.range == function.range)
         })
     }
 
@@ -380,7 +381,7 @@ impl<'a> Program<'a> {
         }
         let holder = self
             .assignments()
-            .find(|(_, held)| held.range() == value.range());
+            .find(|(_, assigned_value)| assigned_value.range() == value.range());
         let uses = |(target, _): (&Expr, _)| {
             (self.expressions())
                 .any(|part| self.source(part) == self.source(target) && self.raised_at(part, parts))
@@ -422,7 +423,8 @@ impl<'a> Program<'a> {
         if !self.raised(class) {
             return false;
         }
-        let holder = (self.assignments()).find(|(_, held)| held.range() == value.range());
+        let holder = (self.assignments())
+            .find(|(_, assigned_value)| assigned_value.range() == value.range());
         let Some((target, _)) = holder else {
             return is_operand(value);
         };
@@ -433,11 +435,11 @@ impl<'a> Program<'a> {
                     || scope(target).is_none()
                     || scope(target) == scope(other))
         };
-        let has_rival = self.assignments().any(|(other, held)| {
+        let has_rival = self.assignments().any(|(other, assigned_value)| {
             other.range() != target.range()
                 && is_same(other)
                 && class == "NoneType"
-                && self.may_be_none(held)
+                && self.may_be_none(assigned_value)
         });
         let mut uses = (self.expressions())
             .filter(|other| self.class_at(other) == Some(class) && is_same(other));

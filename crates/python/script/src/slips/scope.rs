@@ -55,7 +55,7 @@ pub fn locals<'a>(
 ) -> impl Iterator<Item = &'a str> {
     let targets = program.expressions_in(function).filter(move |part| {
         is_target(part)
-            && (program.function_around(part)).is_some_and(|own| own.range == function.range)
+            && (program.function_around(part)).is_some_and(|owner| owner.range == function.range)
     });
     let names = parameters(function).into_iter();
     names.chain(targets.filter_map(variable))

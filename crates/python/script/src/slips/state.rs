@@ -1,4 +1,4 @@
-//! State that is forgotten between calls, or in a crash.
+//! Finds state that a program loses between calls, or in a crash.
 
 use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::Ranged as _;
@@ -88,7 +88,7 @@ fn reset(program: &Program, statement: &Stmt) -> Option<Finding> {
     let source = program.source(statement);
     let is_start = is_among(name, "__init__ begin on_start");
     if let Some((table, key)) = lookup(target) {
-        let meant = format!(
+        let correction = format!(
             "{}.setdefault({}, {})",
             program.quote(table),
             program.quote(key),
@@ -101,8 +101,8 @@ fn reset(program: &Program, statement: &Stmt) -> Option<Finding> {
         } else {
             format!("{code} starts afresh at every call")
         };
-        let advice = format!("{problem}. To set it only the first time, write {meant}");
-        return Some(Finding::at(statement, advice).repair(Likely, statement, meant));
+        let advice = format!("{problem}. To set it only the first time, write {correction}");
+        return Some(Finding::at(statement, advice).repair(Likely, statement, correction));
     }
     if let Some(member) = own_attribute(target) {
         if !is_start {
@@ -120,16 +120,16 @@ fn reset(program: &Program, statement: &Stmt) -> Option<Finding> {
             .assignments()
             .filter(|(_, saved)| program.source(saved) == code)
             .find_map(|(place, _)| disk_key(place))?;
-        let meant = format!(
+        let correction = format!(
             "self.disk.get({}, {})",
             program.quote(key),
             program.quote(value)
         );
         let advice = format!(
             "{code} starts afresh after a crash, although it was saved. Read it back: \
-             {code} = {meant}"
+             {code} = {correction}"
         );
-        return Some(Finding::at(statement, advice).repair(Likely, value, meant));
+        return Some(Finding::at(statement, advice).repair(Likely, value, correction));
     }
     let is_constant = value.is_literal_expr() && program.writes(code).count() == 1;
     variable(target).filter(|_| is_among(name, "allow pick") && !is_constant)?;
@@ -226,9 +226,9 @@ fn unquoted_key(program: &Program, expression: &Expr) -> Option<Finding> {
         .expressions()
         .filter_map(lookup)
         .find(|(_, other)| string(other) == Some(name))?;
-    let meant = format!("\"{name}\"");
-    let advice = format!("without quotes, the key is the value of {name}: write {meant}");
-    Some(Finding::at(key, advice).repair(Likely, key, meant))
+    let correction = format!("\"{name}\"");
+    let advice = format!("without quotes, the key is the value of {name}: write {correction}");
+    Some(Finding::at(key, advice).repair(Likely, key, correction))
 }
 
 /// `self.disk["counts"]` before anything has been saved.

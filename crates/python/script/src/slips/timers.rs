@@ -1,4 +1,4 @@
-//! Timers that never fire, fire too late or multiply.
+//! Finds timers that never fire, fire too late or multiply.
 
 use faultline_run::slip::Confidence::{Likely, Possible};
 use ruff_text_size::Ranged;
@@ -25,7 +25,7 @@ pub const RULES: &[Rule] = &[
 /// A number of seconds this large was probably meant as milliseconds.
 const MILLISECONDS_MIN: f64 = 100.0;
 /// A usual round trip, in seconds. A shorter timeout is suspicious.
-const ROUND_TRIP: f64 = 0.2;
+const ROUND_TRIP_SECONDS: f64 = 0.2;
 
 /// "after" or "every", if a call starts a timer.
 pub fn timer_kind(call: &ExprCall) -> Option<&str> {
@@ -94,13 +94,13 @@ fn number(program: &Program, expression: &Expr) -> Option<f64> {
 
 /// `timeout=1500`, or a timeout that is shorter than a round trip.
 fn wrong_time(program: &Program, call: &ExprCall) -> Vec<Finding> {
-    let own = times(program, call);
-    let Some(&(time, seconds)) = own.first() else {
+    let call_times = times(program, call);
+    let Some(&(time, seconds)) = call_times.first() else {
         return Vec::new();
     };
     let is_milliseconds = |(_, seconds): &(&Expr, f64)| *seconds >= MILLISECONDS_MIN;
     let mut findings = Vec::new();
-    if own.iter().all(is_milliseconds) {
+    if call_times.iter().all(is_milliseconds) {
         let mut all: Vec<_> = (program.calls().flat_map(|other| times(program, other)))
             .filter(is_milliseconds)
             .collect();
@@ -118,12 +118,15 @@ fn wrong_time(program: &Program, call: &ExprCall) -> Vec<Finding> {
             })
         };
         let likewise = ", and convert your other times likewise";
-        findings.push(converted(&own, if own.len() > 1 { likewise } else { "" }));
-        if all.len() > own.len() && all[0].0.range() == time.range() {
+        findings.push(converted(
+            &call_times,
+            if call_times.len() > 1 { likewise } else { "" },
+        ));
+        if all.len() > call_times.len() && all[0].0.range() == time.range() {
             findings.push(converted(&all, likewise));
         }
     }
-    if own.len() == 1 && !(1.0..=2.0).contains(&seconds) {
+    if call_times.len() == 1 && !(1.0..=2.0).contains(&seconds) {
         let kind = if own_attribute(&call.func) == Some("call") {
             "timeout"
         } else {
@@ -134,7 +137,7 @@ fn wrong_time(program: &Program, call: &ExprCall) -> Vec<Finding> {
             .calls()
             .any(|other| timer_kind(other).is_some() && other.range != call.range);
         let (problem, confidence) = match seconds {
-            ..ROUND_TRIP if !has_other_timers => ("too soon", Likely),
+            ..ROUND_TRIP_SECONDS if !has_other_timers => ("too soon", Likely),
             ..1.0 => ("too soon", Possible),
             ..MILLISECONDS_MIN => ("too late", Possible),
             _ => ("too late: the time is in seconds, not milliseconds", Likely),
@@ -241,9 +244,9 @@ fn sent_without_timer(program: &Program, call: &ExprCall) -> Option<Finding> {
     if !sends_it || contains(guarded, call) || guarded.name.starts_with("on_") {
         return None;
     }
-    let meant = format!("self.{}()", guarded.name);
-    let advice = format!("the {kind} is sent without starting a timer. Call {meant} instead");
-    Some(Finding::at(call, advice).repair(Possible, call, meant))
+    let correction = format!("self.{}()", guarded.name);
+    let advice = format!("the {kind} is sent without starting a timer. Call {correction} instead");
+    Some(Finding::at(call, advice).repair(Possible, call, correction))
 }
 
 /// A timer's callback that neither retries nor starts the next timer.
@@ -255,19 +258,19 @@ fn not_restarted(program: &Program, call: &ExprCall) -> Option<Finding> {
     if calls_method(program, callback, "after") || calls_method(program, callback, &starter.name) {
         return None;
     }
-    let meant = if starter.name.starts_with("on_") {
+    let correction = if starter.name.starts_with("on_") {
         format!("self.timer = {}", program.quote(call))
     } else {
         format!("self.{}()", starter.name)
     };
     let advice = format!(
-        "nothing follows {}, because a timer fires only once. End it with {meant}",
+        "nothing follows {}, because a timer fires only once. End it with {correction}",
         callback.name
     );
     Some(Finding::at(&callback.name, advice).repair(
         Possible,
         after(last),
-        program.new_line(last) + &meant,
+        program.new_line(last) + &correction,
     ))
 }
 
@@ -279,9 +282,10 @@ fn wrong_callback(program: &Program, call: &ExprCall) -> Vec<Finding> {
     let given = program.quote(callback);
     let finding = |unused: &StmtFunctionDef| {
         let name = &unused.name;
-        let meant = format!("self.{}", unused.name);
-        let advice = format!("the timer calls {given}, so {name} never runs. Pass {meant} instead");
-        Finding::at(callback, advice).repair(Possible, callback, meant)
+        let correction = format!("self.{}", unused.name);
+        let advice =
+            format!("the timer calls {given}, so {name} never runs. Pass {correction} instead");
+        Finding::at(callback, advice).repair(Possible, callback, correction)
     };
     program
         .functions()

@@ -1,4 +1,4 @@
-//! Strings, numbers and comparisons that do not say what was meant.
+//! Finds strings, numbers and comparisons that do not mean what the learner intended.
 
 use faultline_run::slip::Confidence::{Certain, Likely};
 use ruff_text_size::Ranged as _;
@@ -111,11 +111,15 @@ fn never_equal(program: &Program, expression: &Expr) -> Option<Finding> {
     if matches!(operator, CmpOp::Is | CmpOp::IsNot)
         && (string(right).is_some() || right.is_number_literal_expr())
     {
-        let meant = if *operator == CmpOp::Is { "==" } else { "!=" };
+        let correction = if *operator == CmpOp::Is { "==" } else { "!=" };
         let advice = format!(
-            "is asks whether two things are the same object. To compare values, write {meant}"
+            "is asks whether two things are the same object. To compare values, write {correction}"
         );
-        return Some(Finding::at(expression, advice).repair(Certain, between(left, right), meant));
+        return Some(Finding::at(expression, advice).repair(
+            Certain,
+            between(left, right),
+            correction,
+        ));
     }
     if variable(left) == Some("self") && string(right).is_some() {
         return Some(
@@ -134,9 +138,9 @@ fn never_equal(program: &Program, expression: &Expr) -> Option<Finding> {
     if !is_miswritten || number > 0 && string(right).is_some_and(is_node_name) {
         return None;
     }
-    let meant = format!("\"n{}\"", number.max(1));
-    let advice = format!("no node is called {code}: write {meant}");
-    Some(Finding::at(right, advice).repair(Likely, right, meant))
+    let correction = format!("\"n{}\"", number.max(1));
+    let advice = format!("no node is called {code}: write {correction}");
+    Some(Finding::at(right, advice).repair(Likely, right, correction))
 }
 
 /// `self.id == "n2" or "n3"`, or `h and 0xFFFFFFFF`.
@@ -159,14 +163,14 @@ fn constant_operand(program: &Program, expression: &Expr) -> Option<Finding> {
     let comparison = first
         .as_compare_expr()
         .filter(|_| string(second).is_some())?;
-    let meant = format!(
+    let correction = format!(
         "{} {} {constant}",
         program.quote(&*comparison.left),
         comparison.ops.first()?
     );
     let advice =
-        format!("{constant} by itself always counts as true. Repeat the comparison: {meant}");
-    Some(Finding::at(second, advice).repair(Likely, second, meant))
+        format!("{constant} by itself always counts as true. Repeat the comparison: {correction}");
+    Some(Finding::at(second, advice).repair(Likely, second, correction))
 }
 
 /// `h * 31 + char`, `int(char)` or `ord(key)`.

@@ -12,8 +12,8 @@ use crate::meter;
 /// The number of lines after which a call is probably an infinite loop. Formatting values would
 /// make it several times slower, so repeated lines are then traced without values until the call's
 /// last steps.
-const HURRY_AFTER_LINES: u64 = 100_000;
-const LAST_STEPS: u64 = 5_000;
+const SKIP_VALUES_AFTER_LINES: u64 = 100_000;
+const FINAL_TRACED_STEPS: u64 = 5_000;
 
 /// A value that a probe leaves for a later probe in the same statement.
 pub struct Pending {
@@ -152,7 +152,7 @@ impl Tracer {
                         place,
                     );
                 }
-                self.assigned(place, name.clone(), value, vm);
+                self.record_assignment(place, name.clone(), value, vm);
             }
             ProbeKind::Owner(_) | ProbeKind::Container if is_temporary(value) => {}
             ProbeKind::Owner(name) => {
@@ -193,7 +193,7 @@ impl Tracer {
                         .writes
                         .note_mutation(&object, &before, *resizes, place, vm)
                     {
-                        self.assigned(place, target.into(), &object, vm);
+                        self.record_assignment(place, target.into(), &object, vm);
                     } else if matches!(&*object.class().name(), "set" | "list" | "dict") {
                         // Only these classes are reported as unchanged. Others may change in ways
                         // that their contents do not show.
@@ -241,8 +241,8 @@ impl Tracer {
 
     fn line(&mut self, place: Place, depth: usize) {
         self.discard_pending(depth);
-        self.is_hurried = self.call.omitted_lines > HURRY_AFTER_LINES
-            && meter::steps_left() > LAST_STEPS
+        self.is_hurried = self.call.omitted_lines > SKIP_VALUES_AFTER_LINES
+            && meter::steps_left() > FINAL_TRACED_STEPS
             && self.call.has_run(place);
         if self.is_hurried && !self.writes.is_empty() {
             // Writes are not tracked while hurried, so forget the recorded ones, which may be
@@ -252,7 +252,13 @@ impl Tracer {
         self.call.push(place, EventKind::Line);
     }
 
-    fn assigned(&mut self, place: Place, target: Text, value: &PyObject, vm: &VirtualMachine) {
+    fn record_assignment(
+        &mut self,
+        place: Place,
+        target: Text,
+        value: &PyObject,
+        vm: &VirtualMachine,
+    ) {
         let value = repr::short(value, vm);
         self.call.push(place, EventKind::Assign { target, value });
     }
@@ -281,7 +287,7 @@ impl Tracer {
                     Part::Attribute(name) => target.extend([".", name]),
                     Part::Item(key) => target.extend(["[", &repr::short(key, vm), "]"]),
                 }
-                self.assigned(place, target.into(), &new, vm);
+                self.record_assignment(place, target.into(), &new, vm);
             } else if old.is_some() {
                 self.writes
                     .note(writes::address(owner), Slot::Layout, place);

@@ -1,4 +1,4 @@
-//! The places and the variables of the VM's frames.
+//! Reads the source lines and the variables of the VM's stack frames.
 
 use faultline_runtime::protocol::FILE as PROTOCOL_FILE;
 use rustpython_vm::bytecode::CodeFlags;
@@ -10,7 +10,7 @@ use super::{File, Place, Text, objects, repr};
 use crate::stack;
 use crate::text::PROGRAM_FILE;
 
-/// The room for one argument, which is often a whole message, and for all of them.
+/// The byte limits on the text of one argument, which is often a whole message, and of all of them.
 const ARGUMENT_BYTES: usize = 300;
 const ARGUMENTS_BYTES: usize = 600;
 

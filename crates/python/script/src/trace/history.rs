@@ -19,7 +19,7 @@ const BYTES_PER_EFFECT: usize = 90;
 const PRINT_BYTES_MAX: usize = 4 << 20;
 const BYTES_PER_PRINT: usize = 60;
 /// This many calls count as near the focus, or near the end, where a failure would be.
-const NEAR: usize = 200;
+const NEAR_CALLS: usize = 200;
 
 pub struct History {
     pub calls: Vec<Call>,
@@ -59,7 +59,7 @@ impl History {
     pub fn is_near_focus(&self, now: Time) -> bool {
         match self.focus {
             Focus::Time(time) => now + Span::from_millis(100) >= time,
-            Focus::Call(index) => index.abs_diff(self.next_index()) <= NEAR,
+            Focus::Call(index) => index.abs_diff(self.next_index()) <= NEAR_CALLS,
         }
     }
 
@@ -158,7 +158,7 @@ impl Window {
 
     /// Removes the call that matters least. The last one and the one nearest the focus stay.
     fn pop_furthest(&mut self, focus: usize) -> Option<usize> {
-        while self.latest.len() > self.earlier.len().clamp(1, NEAR) {
+        while self.latest.len() > self.earlier.len().clamp(1, NEAR_CALLS) {
             self.earlier.extend(self.latest.pop_front());
         }
         let (first, last) = (*self.earlier.front()?, *self.earlier.back()?);

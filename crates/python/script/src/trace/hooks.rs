@@ -87,10 +87,10 @@ pub fn code(file: File, plain: &CodeObject, realm: &Realm, vm: &VirtualMachine) 
         return code;
     };
     // Charge the program only for the code without probes.
-    let due = memory::taken();
+    let without_probes = memory::taken();
     drop(code);
     let code = vm.ctx.new_code(probed.clone());
-    let excess = memory::taken() - due;
+    let excess = memory::taken() - without_probes;
     memory::adjust(-excess);
     realm.probe_bytes.update(|bytes| bytes + excess);
     code
@@ -180,8 +180,8 @@ pub fn forget_prints() {
 }
 
 /// A built-in has reported one of the node's effects to the system.
-pub fn report_effect(what: &Datum, vm: &VirtualMachine) {
-    with(|tracer| add_effect(tracer, effect(what), vm));
+pub fn report_effect(reported: &Datum, vm: &VirtualMachine) {
+    with(|tracer| add_effect(tracer, effect(reported), vm));
 }
 
 pub fn command(text: &str, vm: &VirtualMachine) {
@@ -199,7 +199,7 @@ fn add_effect(tracer: &mut Tracer, kind: Option<EffectKind>, vm: &VirtualMachine
 
 fn name(text: &str) -> Text {
     match text.split_at(text.floor_char_boundary(NAME_BYTES)) {
-        (whole, "") => whole.into(),
+        (short, "") => short.into(),
         (start, _) => format!("{start}…").into(),
     }
 }

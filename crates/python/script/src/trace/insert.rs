@@ -1,6 +1,7 @@
 //! Compiles a program with the tracer's probes.
 //!
-//! They go in after the step checks, which therefore are the same as without them.
+//! The probes are inserted after the step checks, so a traced run counts the same steps as an
+//! untraced one.
 
 mod expressions;
 mod statements;

@@ -151,7 +151,7 @@ fn ordered_entries<'a>(
     vm: &'a VirtualMachine,
 ) -> Option<impl Iterator<Item = (PyObjectRef, PyObjectRef)> + 'a> {
     /// A preview reads no more entries than this, and should not pay for an index of them all.
-    const PREVIEWED: usize = 32;
+    const PREVIEW_ENTRIES: usize = 32;
 
     let dict = value
         .downcast_ref::<PyDict>()
@@ -161,7 +161,7 @@ fn ordered_entries<'a>(
     let next = move |position| {
         link = attribute(&link, "next", vm)?;
         let key = attribute(&link, "key", vm)?;
-        if position < PREVIEWED
+        if position < PREVIEW_ENTRIES
             && let Some(item) = entry(dict, &key, &|known| known.is(&key), vm)
         {
             return Some((key, item));
@@ -179,7 +179,7 @@ fn ordered_entries<'a>(
 /// The items of a dictionary's `keys()`, `values()` or `items()`, unless there are too many.
 pub fn viewed_items(
     value: &PyObject,
-    most: usize,
+    max_items: usize,
     vm: &VirtualMachine,
 ) -> Option<Vec<PyObjectRef>> {
     let is_view = is_native(value.class())
@@ -187,7 +187,7 @@ pub fn viewed_items(
             &*value.class().name(),
             "dict_keys" | "dict_values" | "dict_items"
         );
-    if !is_view || length(value, vm) > most {
+    if !is_view || length(value, vm) > max_items {
         return None;
     }
     meter::natively(|| vm.extract_elements_with(value, Ok).ok())
@@ -207,7 +207,7 @@ pub fn attributes(
         // A message's body repeats its other fields, and its destination is the node itself.
         let first = ["type", "src"]
             .into_iter()
-            .filter_map(|wanted| fields().find(|(name, _)| *name == wanted));
+            .filter_map(|target_name| fields().find(|(name, _)| *name == target_name));
         let others =
             fields().filter(|(name, _)| !matches!(name.as_str(), "type" | "src" | "body" | "dest"));
         return first.chain(others).all(|(name, field)| visit(name, field));
@@ -240,10 +240,10 @@ pub fn attributes(
     })
 }
 
-pub fn attribute(value: &PyObject, wanted: &str, vm: &VirtualMachine) -> Option<PyObjectRef> {
+pub fn attribute(value: &PyObject, target_name: &str, vm: &VirtualMachine) -> Option<PyObjectRef> {
     let mut found = None;
     attributes(value, vm, &mut |name, part| {
-        found = (name == wanted).then(|| part.to_owned());
+        found = (name == target_name).then(|| part.to_owned());
         found.is_none()
     });
     found

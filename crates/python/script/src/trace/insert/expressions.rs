@@ -1,4 +1,4 @@
-//! The probes of conditions, lambdas, `await` and `yield`.
+//! Inserts the tracer's probes into conditions, lambdas, `await` and `yield`.
 
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::visitor::transformer::{self, Transformer};

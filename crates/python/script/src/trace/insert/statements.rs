@@ -1,4 +1,4 @@
-//! The probes of statements and their clauses.
+//! Inserts the tracer's probes into statements and their clauses.
 
 use std::mem;
 

@@ -1,4 +1,4 @@
-//! The probes of whatever is assigned, deleted or changed in place.
+//! Inserts the tracer's probes around whatever is assigned, deleted or changed in place.
 
 use ruff_text_size::Ranged as _;
 use rustpython_compiler::ast::visitor::transformer::Transformer as _;
@@ -14,10 +14,10 @@ const RESIZING_METHODS: &str = "add clear difference_update discard insert inter
     pop popitem popleft remove setdefault";
 /// The other methods that change a container, even if its length stays the same, as when appending
 /// to a full deque. The last three belong to a protocol's queues.
-const OTHER_METHODS: &str = "append appendleft extend extendleft reverse rotate sort subtract \
+const OTHER_MUTATING_METHODS: &str = "append appendleft extend extendleft reverse rotate sort subtract \
     move_to_end symmetric_difference_update update answer expire resize";
 /// Functions that change their first argument.
-const FUNCTIONS: &str = "heapify heappop heappush heappushpop heapreplace insort \
+const MUTATING_FUNCTIONS: &str = "heapify heappop heappush heappushpop heapreplace insort \
     insort_left insort_right shuffle";
 
 impl Inserter<'_> {
@@ -149,7 +149,7 @@ impl Inserter<'_> {
             return Some(ProbeKind::Stored { owner, target });
         }
         let is_among = |names: &str| names.split(' ').any(|known| known == name);
-        if is_among(FUNCTIONS) {
+        if is_among(MUTATING_FUNCTIONS) {
             let (first, others) = call.arguments.args.split_first_mut()?;
             return (!first.is_starred_expr()).then(|| {
                 others.iter_mut().for_each(|other| self.visit_expr(other));
@@ -160,7 +160,7 @@ impl Inserter<'_> {
         // The compiler treats `super().method` as one expression.
         let receiver = receiver.filter(|it| !self.text.part(it.range()).starts_with("super("))?;
         let resizes = is_among(RESIZING_METHODS);
-        (resizes || is_among(OTHER_METHODS)).then(|| {
+        (resizes || is_among(OTHER_MUTATING_METHODS)).then(|| {
             self.visit_arguments(&mut call.arguments);
             self.mutation(receiver, resizes)
         })

@@ -1,4 +1,4 @@
-//! How the worker's program is linked.
+//! Passes the worker's memory limit and stack size to the linker.
 
 /// The most memory that the engine can take, in bytes. A program's own limit is lower
 /// (`faultline_script::Limits`), but its run also has state and a trace. Beyond this the worker

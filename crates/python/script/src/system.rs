@@ -170,11 +170,11 @@ fn call(
         vm,
         failure: None,
     };
-    let given = function(&mut caller, &arguments);
-    if !matches!(given, Err(Refusal::Ended)) {
+    let returned = function(&mut caller, &arguments);
+    if !matches!(returned, Err(Refusal::Ended)) {
         hooks::returned(vm);
     }
-    match given {
+    match returned {
         Ok(datum) => data::value(&datum, realm, vm),
         Err(Refusal::Misused(why)) => Err(vm.new_value_error(why)),
         Err(Refusal::Ended) => Err(caller

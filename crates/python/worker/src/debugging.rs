@@ -1,4 +1,5 @@
-//! The debugger for `static/debugger`, which speaks JSON, and a failed run for the stage.
+//! Entry points for the debugger in `static/debugger`, which exchanges JSON with them, and for
+//! recording a failed run so that the stage can show it.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -24,7 +25,7 @@ thread_local! {
 #[wasm_bindgen]
 pub fn record_failed(request: &[u8], heartbeat: Function) -> Vec<u8> {
     live::end();
-    let recorded = read(request)
+    let recorded = decode_request(request)
         .ok()
         .and_then(|request| python(heartbeat).record_until_error(&request));
     let reply = EngineReply::Recorded(recorded.ok_or_else(ProgramError::default));
@@ -42,7 +43,7 @@ pub fn debug_run(
     cursor: &str,
     heartbeat: Function,
 ) -> Result<String, JsError> {
-    let subject = Subject::Run(read(request)?, pane);
+    let subject = Subject::Run(decode_request(request)?, pane);
     open(subject, serde_json::from_str(cursor)?, heartbeat)
 }
 
@@ -55,7 +56,7 @@ pub fn debug_hash(code: String, key: String, heartbeat: Function) -> Result<Stri
     open(Subject::Hash { code, key }, Moment::default(), heartbeat)
 }
 
-/// Does an action, and returns the debugger's view.
+/// Applies a user's action, given as JSON, and returns the debugger's new view.
 ///
 /// # Errors
 /// An action that this version cannot read, or one before the first trace.
@@ -64,7 +65,7 @@ pub fn debug_act(action: &str, heartbeat: Function) -> Result<String, JsError> {
     let action = serde_json::from_str(action)?;
     DEBUGGER.with_borrow_mut(|debugger| {
         let debugger = debugger.as_mut().ok_or_else(|| JsError::new("no trace"))?;
-        json(&debugger.update(&python(heartbeat), action))
+        view_to_json(&debugger.update(&python(heartbeat), action))
     })
 }
 
@@ -72,14 +73,14 @@ fn open(subject: Subject, cursor: Moment, heartbeat: Function) -> Result<String,
     let debugger = Debugger::open(&python(heartbeat), subject, cursor, DEBUGGER.take());
     let view = debugger.view();
     DEBUGGER.set(Some(debugger));
-    json(&view)
+    view_to_json(&view)
 }
 
-fn json(view: &View) -> Result<String, JsError> {
+fn view_to_json(view: &View) -> Result<String, JsError> {
     Ok(serde_json::to_string(view)?)
 }
 
-fn read(request: &[u8]) -> postcard::Result<RecordingRequest> {
+fn decode_request(request: &[u8]) -> postcard::Result<RecordingRequest> {
     let request: RecordingRequest = postcard::from_bytes(request)?;
     install(&request.system, &request.protocol);
     Ok(request)

@@ -31,7 +31,7 @@ const TIME_MAX_MS: f64 = 15_000.0;
 /// to blame.
 const LESSON_TIME_MAX_MS: f64 = 180_000.0;
 /// A worker with this name has no time limit, so that browser tests pass on a machine of any speed.
-const UNHURRIED: &str = "unhurried";
+const NO_TIME_LIMIT_NAME: &str = "unhurried";
 /// The shortest interval between two progress reports.
 const PROGRESS_EVERY_MS: f64 = 100.0;
 /// The interval between two heartbeats during a long run.
@@ -67,12 +67,12 @@ fn abandon(name: &str, line: u32, message: &str) -> ! {
 pub fn answer(encoded: &[u8], progress: &js_sys::Function) -> Vec<u8> {
     live::end();
     let last_report = Cell::new(js_sys::Date::now());
-    let report_progress = |done: f64| {
+    let report_progress = |fraction_done: f64| {
         let now = js_sys::Date::now();
         if now - last_report.get() >= PROGRESS_EVERY_MS {
             last_report.set(now);
             // The call fails only if the page is no longer listening.
-            let _ = progress.call1(&JsValue::NULL, &done.into());
+            let _ = progress.call1(&JsValue::NULL, &fraction_done.into());
         }
     };
     let request = postcard::from_bytes(encoded);
@@ -84,7 +84,7 @@ pub fn answer(encoded: &[u8], progress: &js_sys::Function) -> Vec<u8> {
     {
         install(&run.system, &run.protocol);
     }
-    let report = match request {
+    let reply = match request {
         Ok(EngineRequest::Record(recording)) => {
             EngineReply::Recorded(engine(&recording, &report_progress).record(&recording))
         }
@@ -103,7 +103,7 @@ pub fn answer(encoded: &[u8], progress: &js_sys::Function) -> Vec<u8> {
         }
         Err(_) => EngineReply::Unknown,
     };
-    postcard::to_allocvec(&report).unwrap_or_default()
+    postcard::to_allocvec(&reply).unwrap_or_default()
 }
 
 /// Registers the protocol that came with a request. The lesson's build has checked it.
@@ -119,7 +119,7 @@ fn install(name: &str, source: &str) {
 /// The deadline of a recording that began at `began_ms`.
 fn deadline(request: &RecordingRequest, began_ms: f64) -> f64 {
     let name = js_sys::Reflect::get(&js_sys::global(), &"name".into());
-    if name.is_ok_and(|name| name == UNHURRIED) {
+    if name.is_ok_and(|name| name == NO_TIME_LIMIT_NAME) {
         f64::INFINITY
     } else if !request.protocol.is_empty() && request.code == request.protocol {
         began_ms + LESSON_TIME_MAX_MS
@@ -156,16 +156,16 @@ fn engine<'a>(request: &RecordingRequest, progress: &'a dyn Fn(f64)) -> Python<'
 }
 
 /// Runs one seed after another, at least one, until it is time to report.
-fn outcomes(mut recording: RecordingRequest, to: u64) -> EngineReply {
+fn outcomes(mut recording: RecordingRequest, last_seed: u64) -> EngineReply {
     let report_at = js_sys::Date::now() + OUTCOMES_EVERY_MS;
     let mut outcomes = Vec::new();
-    let mut fault = None;
-    for seed in recording.seed..=to {
+    let mut error = None;
+    for seed in recording.seed..=last_seed {
         recording.seed = seed;
         match engine(&recording, &|_| {}).outcome(&recording) {
             Ok(outcome) => outcomes.push(outcome),
             Err(found) => {
-                fault = Some(found);
+                error = Some(found);
                 break;
             }
         }
@@ -173,18 +173,21 @@ fn outcomes(mut recording: RecordingRequest, to: u64) -> EngineReply {
             break;
         }
     }
-    EngineReply::Outcomes { outcomes, fault }
+    EngineReply::Outcomes {
+        outcomes,
+        fault: error,
+    }
 }
 
 thread_local! {
-    /// The last search.
+    /// The last fault search with its request, kept so that a repeat of that request continues it.
     static SEARCH: RefCell<Option<(ExploreRequest, Exploration)>> = const { RefCell::new(None) };
 }
 
 /// Continues a search until it is time to report.
 fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, String> {
     let report_at = js_sys::Date::now() + OUTCOMES_EVERY_MS;
-    let failed = |diagnosis: Diagnosis| {
+    let describe_failure = |diagnosis: Diagnosis| {
         let ProgramError { line, message, .. } = diagnosis.error;
         match diagnosis.cause {
             ErrorCause::Engine => message,
@@ -196,10 +199,10 @@ fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, 
         Some(last) => last,
         None => {
             let begin = |lab: &mut Lab| Exploration::new(request.clone(), lab);
-            let begun = engine(&request.run, &|_| {})
+            let started = engine(&request.run, &|_| {})
                 .start_or_diagnose(&request.run, begin)
-                .map_err(failed)?;
-            (request, begun.map_err(|why| why.to_string())?)
+                .map_err(describe_failure)?;
+            (request, started.map_err(|why| why.to_string())?)
         }
     };
     while js_sys::Date::now() < report_at {
@@ -212,7 +215,7 @@ fn explore(request: ExploreRequest, progress: &dyn Fn(f64)) -> Result<Explored, 
             engine(&trial.run, &|_| {}).start_or_diagnose(&trial.run, |lab| trial.outcome(lab))
         };
         let outcomes: Result<_, _> = trials.iter().map(run_trial).collect();
-        search.take(outcomes.map_err(failed)?);
+        search.take(outcomes.map_err(describe_failure)?);
     }
     let explored = search.explored();
     SEARCH.set(Some((request, search)));

@@ -19,7 +19,7 @@ use wasm_bindgen::prelude::*;
 use crate::{deadline, engine, install};
 
 /// The number of events between two checks of the wall clock.
-const EVENTS_AT_ONCE: u64 = 4;
+const EVENTS_PER_CLOCK_CHECK: u64 = 4;
 
 thread_local! {
     static LIVE: RefCell<Option<Live>> = const { RefCell::new(None) };
@@ -27,7 +27,7 @@ thread_local! {
     static DEADLINE_MS: Cell<f64> = const { Cell::new(0.0) };
 }
 
-fn read(encoded: &[u8]) -> Option<RecordingRequest> {
+fn decode_request(encoded: &[u8]) -> Option<RecordingRequest> {
     match postcard::from_bytes(encoded) {
         Ok(EngineRequest::Record(request)) => Some(request).filter(Live::suits),
         _ => None,
@@ -41,7 +41,7 @@ pub(crate) fn end() {
 /// The end time of an encoded request or [`position`]; none unless it can be recorded live.
 #[wasm_bindgen]
 pub fn live_until(encoded: &[u8]) -> Option<f64> {
-    read(encoded).map(|request| request.until as f64)
+    decode_request(encoded).map(|request| request.until as f64)
 }
 
 /// The request that the live recording has completed so far, if there is one.
@@ -54,8 +54,8 @@ pub fn position() -> Option<Vec<u8>> {
 /// Whether a request's run passes through a position, or would if it went on for longer.
 #[wasm_bindgen]
 pub fn passes_through(encoded: &[u8], position: &[u8]) -> bool {
-    read(encoded)
-        .zip(read(position))
+    decode_request(encoded)
+        .zip(decode_request(position))
         .is_some_and(|(mut request, position)| {
             request.until = u64::MAX;
             leads_to(&position, &request)
@@ -65,11 +65,11 @@ pub fn passes_through(encoded: &[u8], position: &[u8]) -> bool {
 /// Works for about `slice_ms` on a request that has taken `spent_ms`, and replies once it is done.
 #[wasm_bindgen]
 pub fn advance(encoded: &[u8], spent_ms: f64, slice_ms: f64) -> Option<Vec<u8>> {
-    let reply = match read(encoded) {
+    let reply = match decode_request(encoded) {
         Some(request) => EngineReply::Recorded(match slice(&request, spent_ms, slice_ms) {
             Ok(false) => return None,
             Ok(true) => Ok(LIVE.with_borrow(|live| live.as_ref().map(Live::recorded))?),
-            Err(fault) => Err(fault),
+            Err(error) => Err(error),
         }),
         None => EngineReply::Unknown,
     };
@@ -80,7 +80,7 @@ pub fn advance(encoded: &[u8], spent_ms: f64, slice_ms: f64) -> Option<Vec<u8>> 
 /// do.
 #[wasm_bindgen]
 pub fn approach(encoded: &[u8], until: f64, slice_ms: f64) -> bool {
-    read(encoded).is_none_or(|mut request| {
+    decode_request(encoded).is_none_or(|mut request| {
         request.until = until as u64;
         slice(&request, 0.0, slice_ms) != Ok(false)
     })
@@ -91,8 +91,8 @@ fn slice(request: &RecordingRequest, spent_ms: f64, slice_ms: f64) -> Result<boo
     DEADLINE_MS.set(deadline(request, now - spent_ms));
     let mut python = engine(request, &|_| {});
     python.limits.clock = Some(Rc::new(|| Date::now() > DEADLINE_MS.get()));
-    let goes_on = |live: &Live| live.position().is_some_and(|here| leads_to(here, request));
-    let Some(mut live) = LIVE.take().filter(goes_on) else {
+    let can_continue = |live: &Live| live.position().is_some_and(|here| leads_to(here, request));
+    let Some(mut live) = LIVE.take().filter(can_continue) else {
         install(&request.system, &request.protocol);
         // Return straight after loading so that a checkpoint can be taken, since loading is most of
         // what a short run costs.
@@ -100,7 +100,7 @@ fn slice(request: &RecordingRequest, spent_ms: f64, slice_ms: f64) -> Result<boo
         return Ok(false);
     };
     loop {
-        let is_complete = live.advance(&python, request, EVENTS_AT_ONCE)?;
+        let is_complete = live.advance(&python, request, EVENTS_PER_CLOCK_CHECK)?;
         if is_complete || Date::now() >= now + slice_ms {
             LIVE.set(Some(live));
             return Ok(is_complete);
@@ -108,24 +108,25 @@ fn slice(request: &RecordingRequest, spent_ms: f64, slice_ms: f64) -> Result<boo
     }
 }
 
-/// The first address that a copy of the memory must hold.
+/// The first address that a snapshot of the engine's memory must hold.
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen]
 pub fn state_start() -> usize {
     heap::extent().start
 }
 
-/// The address after the last one that a copy must hold.
+/// The address after the last one that a snapshot of the engine's memory must hold.
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen]
 pub fn state_end() -> usize {
     heap::extent().end
 }
 
-/// Must be the first call after a copy has been put back.
+/// Tells the allocator that a memory snapshot has been restored. It must be the first call after
+/// that.
 ///
 /// # Safety
-/// `end` is that copy's [`state_end`].
+/// `end` is that snapshot's [`state_end`].
 #[cfg(target_arch = "wasm32")]
 #[expect(unsafe_code, reason = "only the host knows what it has put back")]
 #[wasm_bindgen]

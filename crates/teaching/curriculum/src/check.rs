@@ -1,4 +1,5 @@
-//! Checks: whether a condition holds over a pane at its cursor.
+//! A step's checks: conditions on a metric, property or parameter of one pane, evaluated at the
+//! time of the cursor.
 
 use faultline_systems::{Lab, MetricValue, Metrics, PropertyReport, Values, number};
 use serde::{Deserialize, Serialize};
@@ -145,10 +146,14 @@ mod tests {
 
     #[test]
     fn comparisons_handle_numbers_rounding_and_text() {
-        let check = |found: &str, is: Comparison, value: &str, wanted: bool| {
+        let check = |found: &str, is: Comparison, value: &str, expected: bool| {
             let left = Found::from_text(found);
             let right = Found::from_text(value);
-            assert_eq!(compare(&left, is, &right), wanted, "{found} {is:?} {value}");
+            assert_eq!(
+                compare(&left, is, &right),
+                expected,
+                "{found} {is:?} {value}"
+            );
         };
         use Comparison::*;
         for (is, less, equal, more) in [

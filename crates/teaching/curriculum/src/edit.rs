@@ -6,14 +6,16 @@ use crate::prose::{Block, Inline};
 impl Lesson {
     /// Calls back with every list of blocks, nested ones included.
     pub fn edit_blocks(&mut self, edit: &mut dyn FnMut(&mut Vec<Block>)) {
-        let whys = self.steps.iter_mut().map(|step| &mut step.why);
+        let explanations = self.steps.iter_mut().map(|step| &mut step.why);
         let parts = [
             &mut self.intro,
             &mut self.remember,
             &mut self.reading,
             &mut self.notes,
         ];
-        whys.chain(parts).for_each(|part| blocks(part, edit));
+        explanations
+            .chain(parts)
+            .for_each(|part| blocks(part, edit));
     }
 
     /// Calls back with every run of text, nested ones included.

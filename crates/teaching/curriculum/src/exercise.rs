@@ -1,4 +1,5 @@
-//! The suite of an exercise whose lesson has no `tests.toml`: the step's own run and checks.
+//! Finds an exercise's test suite. If its lesson has no `tests.toml`, builds one from the step's
+//! own run and checks.
 
 use faultline_run::{Pane, Panes, Run};
 use faultline_sim::{Span, Time};
@@ -14,8 +15,12 @@ impl Lesson {
     pub fn suite(&self, step: &str) -> Option<Suite> {
         let mut steps = self.steps.iter();
         let index = steps.position(|candidate| candidate.id == step && candidate.by_code)?;
-        let own = self.suites.iter().find(|suite| suite.step == step);
-        Some(own.cloned().unwrap_or_else(|| from_checks(self, index)))
+        let explicit_suite = self.suites.iter().find(|suite| suite.step == step);
+        Some(
+            explicit_suite
+                .cloned()
+                .unwrap_or_else(|| suite_from_checks(self, index)),
+        )
     }
 
     /// The text of its system's `protocol.py`; empty for a system written in Rust.
@@ -35,7 +40,7 @@ impl Lesson {
     }
 }
 
-fn from_checks(lesson: &Lesson, index: usize) -> Suite {
+fn suite_from_checks(lesson: &Lesson, index: usize) -> Suite {
     let step = &lesson.steps[index];
     let run = lesson.run_of_step(index);
     let played = step.action.play.parse().map_or(0, Span::as_nanos);

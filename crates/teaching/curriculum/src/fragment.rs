@@ -2,12 +2,12 @@
 
 use faultline_run::{LinkError, Run, SavedRun};
 
-/// A lesson or a playground as it opens.
+/// The fragment that opens a lesson or a playground in its initial state.
 pub fn of_lesson(slug: &str) -> String {
     format!("#/{slug}")
 }
 
-/// The glossary, at the term of this id if it is not empty.
+/// The fragment that opens the glossary, at the term with this id if the id is not empty.
 pub fn of_term(id: &str) -> String {
     match id {
         "" => "#/glossary".to_owned(),
@@ -15,7 +15,8 @@ pub fn of_term(id: &str) -> String {
     }
 }
 
-/// A lesson or a playground with the code of a run or of a story, or as the stage alone.
+/// The fragment that opens a lesson or a playground with an encoded run or story. With `embed`, the
+/// page shows only the stage.
 pub fn of_codes(slug: &str, run: Option<&str>, story: Option<&str>, embed: bool) -> String {
     let parts = [
         run.map(|code| format!("run={code}")),
@@ -30,7 +31,7 @@ pub fn of_codes(slug: &str, run: Option<&str>, story: Option<&str>, embed: bool)
     fragment
 }
 
-/// A run in its lesson or playground.
+/// The fragment that opens a run in its lesson or playground.
 ///
 /// # Errors
 /// A run that does not fit in a link.

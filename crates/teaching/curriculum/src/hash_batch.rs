@@ -19,7 +19,7 @@ pub struct HashedBatch {
     pub hashes: Vec<[u64; 4]>,
     /// The first lines that the program printed.
     pub printed: Vec<String>,
-    /// A sentence about an evident slip in a program that nevertheless runs.
+    /// A sentence about an evident mistake in a program that nevertheless runs.
     pub advice: Option<String>,
     /// Why the program could not hash all the keys.
     pub error: Option<ProgramError>,

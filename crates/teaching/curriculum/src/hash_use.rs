@@ -1,4 +1,5 @@
-//! Which lessons need the part of the system `sharding` that the page loads on demand.
+//! Decides whether a lesson needs the well-known hash functions of the `sharding` system, which the
+//! page loads on demand.
 
 use faultline_systems::sharding::on_demand::PARAMS;
 

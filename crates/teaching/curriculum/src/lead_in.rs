@@ -1,4 +1,5 @@
-//! The text that a lesson shows while it plays into its first step.
+//! The text that a lesson shows during its lead-in: the part of the opening run that plays before
+//! the first step.
 
 use crate::{Inline, Lesson, sentences};
 

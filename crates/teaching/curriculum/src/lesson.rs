@@ -93,7 +93,7 @@ pub struct Lesson {
     /// because an idle system violates nothing.
     #[serde(default)]
     pub workload: Vec<String>,
-    /// Its panes stand one beneath the other, on a common scale, rather than side by side.
+    /// Whether its panes are stacked vertically, on a common scale, rather than side by side.
     pub stacked: bool,
     /// How long the timeline is, e.g. "10s"; text, a `Span`.
     pub duration: String,
@@ -122,7 +122,8 @@ pub struct Lesson {
     pub reading: Vec<Block>,
     /// For the presenter only.
     pub notes: Vec<Block>,
-    /// Its system is written in Python, and its opening's program is that `protocol.py`.
+    /// Whether its system is written in Python, in which case the opening run's program is that
+    /// system's `protocol.py`.
     #[serde(default)]
     pub has_protocol: bool,
     /// The encoded story from which the lesson was built; none for a lesson of the course.
@@ -229,7 +230,7 @@ impl Course {
         self.lessons.iter().find(|lesson| lesson.slug == slug)
     }
 
-    /// The run of a name: a lesson's reference run, or a system with its defaults.
+    /// The run that a name refers to: a lesson's reference run, or a system with its defaults.
     ///
     /// # Errors
     /// A name that is neither.

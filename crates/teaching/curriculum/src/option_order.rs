@@ -1,7 +1,7 @@
 //! The order in which a question's options are shown.
 //!
-//! It depends on the options' words and never on which one is right, so a position tells the
-//! reader nothing. Saved answers count options in the order in which they were written.
+//! The order depends on the options' text and never on which one is right, so a position tells the
+//! reader nothing. Saved answers index the options in the order in which the author wrote them.
 
 mod natural;
 
@@ -29,7 +29,7 @@ impl OptionOrder {
             let order = shown_order(&step.id, &step.options, shuffle(&step.id));
             let options = order.iter().map(|index| step.options[*index].clone());
             step.options = options.collect();
-            step.answer = place_of(&order, step.answer);
+            step.answer = position_in(&order, step.answer);
             order
         };
         Self(lesson.steps.iter_mut().map(arrange).collect())
@@ -47,11 +47,11 @@ impl OptionOrder {
     pub fn shown(&self, step: usize, index: usize) -> usize {
         self.0
             .get(step)
-            .map_or(index, |order| place_of(order, index))
+            .map_or(index, |order| position_in(order, index))
     }
 }
 
-fn place_of(order: &[usize], index: usize) -> usize {
+fn position_in(order: &[usize], index: usize) -> usize {
     order
         .iter()
         .position(|written| *written == index)

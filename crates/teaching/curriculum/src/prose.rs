@@ -133,13 +133,13 @@ pub fn plain(inlines: &[Inline]) -> String {
 }
 
 /// Why a text is not a valid title or label; none if it is valid.
-pub fn text_problem(text: &str, most: usize) -> Option<String> {
+pub fn text_problem(text: &str, max_chars: usize) -> Option<String> {
     let length = text.chars().count();
     if text.trim().is_empty() {
         Some("is empty".to_owned())
-    } else if length > most {
+    } else if length > max_chars {
         Some(format!(
-            "has {length} characters; at most {most} are allowed"
+            "has {length} characters; at most {max_chars} are allowed"
         ))
     } else if text.chars().any(char::is_control) {
         Some("contains a line break or control character".to_owned())

@@ -29,7 +29,7 @@ pub struct Attempt {
 }
 
 impl Puzzle {
-    /// The run with which it begins.
+    /// The run with which the puzzle begins: the `par` run, rewound and without its faults.
     pub fn start(&self) -> Run {
         let mut run = Run {
             at: 0,
@@ -50,8 +50,8 @@ impl Puzzle {
     }
 }
 
-/// A `Session`, or any pointer to one. A session holds a lesson, and a lesson its puzzles, so this
-/// crate cannot name that type.
+/// A `Session`, or any pointer to one. This is a trait because this crate cannot name that type: a
+/// session holds a lesson, so its crate depends on this one.
 pub trait PuzzleSession {
     /// Evaluates the run as an attempt at a puzzle, using the goal checker.
     fn attempt_at(&self, puzzle: &Puzzle) -> Option<Attempt>;

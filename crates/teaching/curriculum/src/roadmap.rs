@@ -9,7 +9,7 @@ use crate::lesson::Lesson;
 /// The id that stands for the whole course, which no path may have.
 pub const WHOLE_COURSE: &str = "all";
 
-/// See the [module](self).
+/// A course's paths and teaching plans, and where each lesson's main part ends.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct Roadmap {
     /// The paths. A new learner starts on the first.

@@ -10,7 +10,7 @@ use crate::{Inline, direction, plain};
 pub const PART_BREAK: char = '\n';
 
 const QUESTION_MARKS: [char; 4] = ['?', '？', '؟', '\u{37e}'];
-const CLOSERS: [char; 10] = ['”', '’', '"', '\'', ')', '»', '）', '」', '』', '》'];
+const CLOSING_MARKS: [char; 10] = ['”', '’', '"', '\'', ')', '»', '）', '」', '』', '》'];
 const BRACKETS: [(char, char); 7] = [
     ('(', ')'),
     ('（', '）'),
@@ -26,27 +26,27 @@ const ABBREVIATIONS: &str = "Abb Alg Ch Def Dr Dra Eq Kap Mr Mrs Ms Nr Prof Sec 
     allg approx aprox avg ca cf ej env esp evtl ex exkl fig gem incl inkl insb max máx min mín pág \
     resp sog viz vs";
 /// An unlisted word of up to this many letters may be an abbreviation too.
-const SHORT_WORD: usize = 5;
+const ABBREVIATION_LETTERS_MAX: usize = 5;
 /// After one of these, a number with a full stop is a German ordinal.
-const ARTICLES: &str = "am beim das dem den der des die im vom zum zur";
+const GERMAN_ARTICLES: &str = "am beim das dem den der des die im vom zum zur";
 /// A single capital letter after one of these words is a name ("node A.") rather than a person's
 /// initial. So is a letter that recurs in the text.
-const NAMED: &str = "client gateway knoten mod node nodo nœud replica server worker";
+const NOUNS_BEFORE_NAMES: &str = "client gateway knoten mod node nodo nœud replica server worker";
 /// Words that begin sentences and are not surnames. A single capital letter before one of them is a
 /// name rather than a person's initial.
-const OPENERS: &str = "a after all any are can click cut did do does each from here how if in is it \
+const SENTENCE_OPENERS: &str = "a after all any are can click cut did do does each from here how if in is it \
     make node now reads so step that the then there these they this those to two what when where \
     which while who why will with without work writes you";
 
 /// Splits a narration into sentences. Each keeps its markup, and the space that follows it.
 pub fn split(narration: &[Inline]) -> Vec<Vec<Inline>> {
-    let words = prose(narration);
+    let full_text = text_without_code(narration);
     let mut sentences = Vec::new();
     let mut sentence = Vec::new();
     let mut start = 0;
     let mut at = 0;
     let mut end_if_due = |sentence: &mut Vec<Inline>, length: usize| {
-        if is_boundary(&words[start..at], &words[at..]) {
+        if is_boundary(&full_text[start..at], &full_text[at..]) {
             sentences.push(std::mem::take(sentence));
             start = at;
         }
@@ -54,7 +54,10 @@ pub fn split(narration: &[Inline]) -> Vec<Vec<Inline>> {
     };
     for inline in narration {
         let Inline::Text(text) = inline else {
-            end_if_due(&mut sentence, prose(std::slice::from_ref(inline)).len());
+            end_if_due(
+                &mut sentence,
+                text_without_code(std::slice::from_ref(inline)).len(),
+            );
             sentence.push(inline.clone());
             continue;
         };
@@ -72,56 +75,56 @@ pub fn split(narration: &[Inline]) -> Vec<Vec<Inline>> {
 
 /// Whether a sentence ends in a question mark.
 pub fn is_question(sentence: &[Inline]) -> bool {
-    let words = prose(sentence);
-    let words = words.trim_end().trim_end_matches(['!', '！']);
-    words.ends_with(QUESTION_MARKS)
+    let text = text_without_code(sentence);
+    let text = text.trim_end().trim_end_matches(['!', '！']);
+    text.ends_with(QUESTION_MARKS)
 }
 
 /// A narration's question: its sentences that end in a question mark or, if none does, the last one.
 /// The others describe the stage before the answer, so they are untrue beside a vote's result.
 /// In a narration with [parts](PART_BREAK), each of those counts as one sentence.
 pub fn question(narration: &[Inline]) -> Vec<Inline> {
-    let has_parts = prose(narration).contains(PART_BREAK);
-    let mut asked = Vec::new();
+    let has_parts = text_without_code(narration).contains(PART_BREAK);
+    let mut question_text = Vec::new();
     let mut part = Vec::new();
-    let mut asks = false;
+    let mut part_has_question = false;
     let mut sentences = split(narration).into_iter().peekable();
     while let Some(sentence) = sentences.next() {
         let is_last = sentences.peek().is_none();
-        let ends_part = is_last || !has_parts || prose(&sentence).ends_with(PART_BREAK);
-        asks |= is_question(&sentence);
+        let ends_part = is_last || !has_parts || text_without_code(&sentence).ends_with(PART_BREAK);
+        part_has_question |= is_question(&sentence);
         part.extend(sentence);
         if ends_part {
-            if std::mem::take(&mut asks) || is_last && asked.is_empty() {
-                asked.append(&mut part);
+            if std::mem::take(&mut part_has_question) || is_last && question_text.is_empty() {
+                question_text.append(&mut part);
             }
             part.clear();
         }
     }
-    direction::mark_inlines(&mut asked);
-    asked
+    direction::mark_inlines(&mut question_text);
+    question_text
 }
 
 /// Like [`question`], as one line without markup.
 pub fn plain_question(narration: &[Inline]) -> String {
-    let words = plain(&question(narration));
-    words.trim().replace(PART_BREAK, " ")
+    let text = plain(&question(narration));
+    text.trim().replace(PART_BREAK, " ")
 }
 
 /// The plain text, with each code span replaced by `_` so that its punctuation cannot end a
 /// sentence.
-fn prose(inlines: &[Inline]) -> String {
-    let mut words = String::new();
+fn text_without_code(inlines: &[Inline]) -> String {
+    let mut output = String::new();
     for inline in inlines {
         match inline {
-            Inline::Text(text) => words += text,
-            Inline::Code(_) => words.push('_'),
+            Inline::Text(text) => output += text,
+            Inline::Code(_) => output.push('_'),
             Inline::Emphasis(text) | Inline::Strong(text) | Inline::Link { text, .. } => {
-                words += &prose(text);
+                output += &text_without_code(text);
             }
         }
     }
-    words
+    output
 }
 
 fn is_boundary(before: &str, after: &str) -> bool {
@@ -132,7 +135,7 @@ fn is_boundary(before: &str, after: &str) -> bool {
         return true;
     }
     let text = before.trim_end_matches([' ', '\u{3000}']);
-    let body = text.trim_end_matches(CLOSERS);
+    let body = text.trim_end_matches(CLOSING_MARKS);
     let is_spaced = text.len() < before.len();
     let is_quoted = body.len() < text.len();
     let mut letters = body.chars();
@@ -151,7 +154,10 @@ fn is_boundary(before: &str, after: &str) -> bool {
                 // A sentence may begin with a name such as "n1" or "gRPC".
                 let is_name = word.contains(|c: char| c.is_numeric() || c.is_uppercase());
                 let letters = body.chars().rev().take_while(|c| c.is_alphabetic());
-                !next.is_lowercase() || is_name || mark == '?' || letters.count() > SHORT_WORD
+                !next.is_lowercase()
+                    || is_name
+                    || mark == '?'
+                    || letters.count() > ABBREVIATION_LETTERS_MAX
             };
             may_begin && (mark != '.' || !is_abbreviated(body, after))
         }
@@ -161,7 +167,7 @@ fn is_boundary(before: &str, after: &str) -> bool {
         before.rfind(open) > before.rfind(close) && after.contains(close)
     };
     let is_trailing =
-        ".,;:?!=+×*/。，、；：？！".contains(next) || !is_spaced && CLOSERS.contains(&next);
+        ".,;:?!=+×*/。，、；：？！".contains(next) || !is_spaced && CLOSING_MARKS.contains(&next);
     ends && !is_trailing && !BRACKETS.iter().any(is_open)
 }
 
@@ -188,9 +194,9 @@ fn is_abbreviated(text: &str, after: &str) -> bool {
     {
         true
     } else if word.starts_with(char::is_numeric) {
-        word.len() == text.len() || is_listed(ARTICLES, previous)
+        word.len() == text.len() || is_listed(GERMAN_ARTICLES, previous)
     } else if is_before_number {
-        is_word && (1..=SHORT_WORD).contains(&word.chars().count())
+        is_word && (1..=ABBREVIATION_LETTERS_MAX).contains(&word.chars().count())
     } else if !is_letter(word) {
         false
     } else if is_initial(previous) || is_initial(next) {
@@ -204,8 +210,8 @@ fn is_abbreviated(text: &str, after: &str) -> bool {
                 .skip(1)
                 .chain(after.split(' '))
                 .any(|other| other == word)
-            && !is_listed(NAMED, previous)
-            && !is_listed(OPENERS, next)
+            && !is_listed(NOUNS_BEFORE_NAMES, previous)
+            && !is_listed(SENTENCE_OPENERS, next)
     } else {
         // Such as "د." for a doctor, but not the unit in "5 s."
         word.starts_with(is_caseless) && !previous.ends_with(char::is_numeric)

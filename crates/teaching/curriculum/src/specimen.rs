@@ -53,11 +53,14 @@ impl Suite {
             ),
             specimen(opening, &lesson.opening.code, Role::Start),
         ];
-        let given = lesson.moment(before.len()).code;
+        let initial_code = lesson.moment(before.len()).code;
         let earlier = before.iter().rfind(|step| step.by_code);
         let earlier = earlier.map_or("", |step| lesson.solution(Some(step)));
         for (name, code) in [
-            ("the program that the step begins with", given.as_str()),
+            (
+                "the program that the step begins with",
+                initial_code.as_str(),
+            ),
             ("the previous exercise's solution", earlier),
         ] {
             // Two exercises may share a solution, with an example loaded between them.
@@ -76,7 +79,8 @@ impl Suite {
 }
 
 impl Specimen {
-    /// The runs that tell whether the suite judges it correctly.
+    /// The options that select just the runs needed to tell whether the suite judges this program
+    /// correctly.
     pub fn options(&self) -> Options {
         Options {
             only: self.scenario.clone(),
@@ -99,14 +103,14 @@ impl Specimen {
         };
         let is_caught = failure.verdict == Verdict::Failed
             && (self.role == Role::Start || failure.kind != Kind::Error);
-        let what = match (must_pass, is_caught) {
+        let problem_text = match (must_pass, is_caught) {
             (true, _) => "does not pass",
             (false, false) => "does not violate a requirement in",
             (false, true) => return None,
         };
         let line = failure.line.map(|line| format!(" (line {line})"));
         Some(format!(
-            "{name} {what} {:?} with seed {}: {}{}",
+            "{name} {problem_text} {:?} with seed {}: {}{}",
             row.id,
             failure.seed,
             failure.found,

@@ -56,7 +56,7 @@ mod tests {
                 ..Staging::default()
             };
             let cases = [(true, false), (true, true), (false, false), (false, true)];
-            let shown = cases.map(|(room, playing)| staging.shown(room, playing));
+            let shown = cases.map(|(is_large, playing)| staging.shown(is_large, playing));
             assert_eq!(shown, expected, "{staging:?}");
         }
     }

@@ -15,6 +15,6 @@ pub const FILE: &str = "thumbnail.svg";
 pub enum Thumbnail {
     /// The text of the lesson's [`FILE`].
     Svg(String),
-    /// Without that file, the mechanism of its reference run.
+    /// The drawing of the mechanism in the lesson's reference run, for a lesson without that file.
     Shapes(DisplayList),
 }

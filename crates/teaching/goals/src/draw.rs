@@ -74,7 +74,7 @@ impl Draw {
     /// # Errors
     /// The conditions never hold, or an expression has no sensible value.
     pub fn sample(&self, base: &Run, lab: &Lab, rng: Stream) -> Result<Drawn, DrawError> {
-        let memory = Memory::new(lab).with_dice(rng);
+        let memory = Memory::new(lab).with_rng(rng);
         for _ in 0..MAX_ATTEMPTS {
             let mut scope = memory.scope(lab, &[]);
             let mut values = Bindings::new();

@@ -71,7 +71,7 @@ impl Memory {
     }
 
     /// Lets expressions draw at random.
-    pub fn with_dice(mut self, rng: Stream) -> Self {
+    pub fn with_rng(mut self, rng: Stream) -> Self {
         self.rng = Some(RefCell::new(rng));
         self
     }

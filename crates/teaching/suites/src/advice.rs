@@ -24,10 +24,10 @@ const EXTRA_RUNS: usize = 40;
 /// has too many operators to try.
 const GUESSING_LINES_MAX: usize = 80;
 /// The sentence appended to advice whose repair broke no passing run, but left a run failing.
-const INSUFFICIENT: &str = "That alone does not make the tests pass.";
+const INSUFFICIENT_NOTE: &str = "That alone does not make the tests pass.";
 
 /// One of the suite's runs.
-struct Planned {
+struct PlannedRun {
     row: usize,
     /// Its index among the runs of its row.
     column: usize,
@@ -41,12 +41,12 @@ struct Trial {
     done: usize,
     is_sufficient: bool,
     /// Whether the repair has passed every run, and its last control is now being tried.
-    is_controlling: bool,
+    is_trying_control: bool,
 }
 
 /// The search for a slip, one run at a time.
 pub(crate) struct Adviser {
-    plan: Vec<Planned>,
+    plan: Vec<PlannedRun>,
     is_whole_suite: bool,
     /// The first of the most serious failures, until the search is over.
     failed: Option<(usize, Case, Failure)>,
@@ -54,15 +54,15 @@ pub(crate) struct Adviser {
     trial: Option<Trial>,
     runs: usize,
     /// The best repair so far.
-    culprit: Option<Trial>,
+    best_repair: Option<Trial>,
 }
 
 impl Adviser {
     pub fn new(plan: Vec<(usize, Case)>, options: &Options) -> Self {
-        let mut planned: Vec<Planned> = Vec::new();
+        let mut planned: Vec<PlannedRun> = Vec::new();
         for (row, case) in plan {
             let column = planned.iter().filter(|earlier| earlier.row == row).count();
-            planned.push(Planned { row, column, case });
+            planned.push(PlannedRun { row, column, case });
         }
         Self {
             plan: planned,
@@ -71,12 +71,12 @@ impl Adviser {
             suspects: None,
             trial: None,
             runs: 0,
-            culprit: None,
+            best_repair: None,
         }
     }
 
     /// Records a run that did not pass.
-    pub fn note(&mut self, row: usize, case: &Case, failure: &Failure) {
+    pub fn record_failure(&mut self, row: usize, case: &Case, failure: &Failure) {
         let is_worst =
             (self.failed.as_ref()).is_none_or(|(.., known)| failure.rank() < known.rank());
         if is_worst && failure.verdict == Verdict::Failed {
@@ -99,9 +99,9 @@ impl Adviser {
             return false;
         };
         let progress = if has_advice(failure) {
-            self.try_given(runner, subject, rows)
+            self.try_engine_advice(runner, subject, rows)
         } else {
-            self.try_next(runner, subject, rows)
+            self.try_next_suspect(runner, subject, rows)
         };
         if progress.is_none() {
             self.conclude(rows);
@@ -110,7 +110,8 @@ impl Adviser {
     }
 
     fn conclude(&mut self, rows: &mut [Row]) {
-        let (Some((.., failed)), Some(trial)) = (self.failed.take(), self.culprit.take()) else {
+        let (Some((.., failed)), Some(trial)) = (self.failed.take(), self.best_repair.take())
+        else {
             return;
         };
         let failures = rows.iter_mut().filter_map(|row| row.failure.as_mut());
@@ -121,7 +122,7 @@ impl Adviser {
             // A partial repair is not called insufficient, since the full repair might have been
             // enough.
             if !trial.is_sufficient && !trial.slip.is_partial {
-                failure.found.extend([" ", INSUFFICIENT]);
+                failure.found.extend([" ", INSUFFICIENT_NOTE]);
             }
             if failure.traceback.is_empty() {
                 failure.line = Some(trial.slip.line);
@@ -131,7 +132,7 @@ impl Adviser {
 
     /// Tries the advice that came with an error on the next run. The engine has already checked
     /// that the advice removes the error itself. Returns `None` when nothing is left to try.
-    fn try_given(
+    fn try_engine_advice(
         &mut self,
         runner: &dyn Runner,
         subject: &mut Subject,
@@ -145,18 +146,18 @@ impl Adviser {
             (!slip.is_partial && failure.found.contains(&slip.advice)).then(|| Trial::new(slip))
         })?;
         let advice = format!(" {}", with_stop(&trial.slip.advice));
-        let has_passed = |run: &Planned| run.verdict(rows) == Some(Verdict::Passed);
-        let (planned, outcome) = self.make(&trial, runner, subject, rows)?;
+        let has_passed = |run: &PlannedRun| run.verdict(rows) == Some(Verdict::Passed);
+        let (planned, outcome) = self.run_trial(&trial, runner, subject, rows)?;
         let has_failed = !outcome.findings.is_empty();
         let replacement = if has_failed && planned.is_some_and(has_passed) {
             String::new()
         } else {
             trial.is_sufficient &= !has_failed;
-            if self.step(&mut trial, |run| !has_passed(run)) {
+            if self.advance_trial(&mut trial, |run| !has_passed(run)) {
                 self.trial = Some(trial);
                 return Some(());
             }
-            (!trial.is_sufficient).then(|| format!("{advice} {INSUFFICIENT}"))?
+            (!trial.is_sufficient).then(|| format!("{advice} {INSUFFICIENT_NOTE}"))?
         };
         for failure in rows.iter_mut().filter_map(|row| row.failure.as_mut()) {
             failure.found = failure.found.replace(&advice, &replacement);
@@ -166,28 +167,36 @@ impl Adviser {
 
     /// Makes a trial's next run. Also returns its entry in the plan, or `None` for the run that
     /// originally failed.
-    fn make(
+    fn run_trial(
         &self,
         trial: &Trial,
         runner: &dyn Runner,
         subject: &mut Subject,
         rows: &[Row],
-    ) -> Option<(Option<&Planned>, Outcome)> {
+    ) -> Option<(Option<&PlannedRun>, Outcome)> {
         let (row, case, _) = self.failed.as_ref()?;
-        let control = trial.slip.controls.last().filter(|_| trial.is_controlling);
+        let control = trial
+            .slip
+            .controls
+            .last()
+            .filter(|_| trial.is_trying_control);
         let code = control.or(trial.slip.repaired.as_ref())?;
         let planned = trial.done.checked_sub(1).map(|index| &self.plan[index]);
         let outcome = match planned {
-            Some(run) => run.make(runner, subject, rows, code),
+            Some(run) => run.execute(runner, subject, rows, code),
             // The case that failed already includes its random faults, so none are added.
-            None => run_copy(runner, subject, code, &rows[*row].id, case, None),
+            None => run_with_code(runner, subject, code, &rows[*row].id, case, None),
         };
         Some((planned, outcome))
     }
 
     /// Moves a trial on to its next run; false if there is none. Once a repair is known to be
     /// insufficient, runs whose failure would be no evidence against it are skipped.
-    fn step(&self, trial: &mut Trial, is_uninformative: impl Fn(&Planned) -> bool) -> bool {
+    fn advance_trial(
+        &self,
+        trial: &mut Trial,
+        is_uninformative: impl Fn(&PlannedRun) -> bool,
+    ) -> bool {
         let ahead = self.plan[trial.done..].iter();
         let skipped = ahead.take_while(|run| !trial.is_sufficient && is_uninformative(run));
         trial.done += 1 + skipped.count();
@@ -195,19 +204,24 @@ impl Adviser {
     }
 
     /// Makes the next run with a suspected slip repaired. Returns `None` when the search is over.
-    fn try_next(&mut self, runner: &dyn Runner, subject: &mut Subject, rows: &[Row]) -> Option<()> {
+    fn try_next_suspect(
+        &mut self,
+        runner: &dyn Runner,
+        subject: &mut Subject,
+        rows: &[Row],
+    ) -> Option<()> {
         if self.runs == 3 * self.plan.len() + EXTRA_RUNS {
             return None;
         }
         self.runs += 1;
         let mut trial = (self.trial.take()).or_else(|| self.next_suspect(runner, subject))?;
         let (.., failure) = self.failed.as_ref()?;
-        let (planned, outcome) = self.make(&trial, runner, subject, rows)?;
+        let (planned, outcome) = self.run_trial(&trial, runner, subject, rows)?;
         if let Some(other) = outcome.findings.first().map(|finding| &finding.failure) {
-            if trial.is_controlling {
+            if trial.is_trying_control {
                 // The control has failed, as it should.
                 trial.slip.controls.pop();
-                return self.go_on_to_controls(trial);
+                return self.start_next_control(trial);
             }
             let is_no_worse = trial.slip.confidence == Confidence::Certain
                 && (other.kind != Kind::Error || trial.slip.is_partial)
@@ -229,13 +243,13 @@ impl Adviser {
         // A partial repair may fail any run because of the part that it leaves out.
         let is_partial = trial.slip.is_partial;
         let is_uninformative =
-            |run: &Planned| is_partial || run.verdict(rows) == Some(Verdict::Failed);
-        if self.step(&mut trial, is_uninformative) {
+            |run: &PlannedRun| is_partial || run.verdict(rows) == Some(Verdict::Failed);
+        if self.advance_trial(&mut trial, is_uninformative) {
             self.trial = Some(trial);
         } else if !trial.is_sufficient {
-            self.culprit.get_or_insert(trial);
-        } else if !trial.is_controlling {
-            return self.go_on_to_controls(trial);
+            self.best_repair.get_or_insert(trial);
+        } else if !trial.is_trying_control {
+            return self.start_next_control(trial);
         }
         // A control that has no runs left has passed them all. The tests then cannot tell it from
         // the repair, so the trial is dropped.
@@ -244,14 +258,14 @@ impl Adviser {
 
     /// Begins the next control of a repair that passes every run. If no control is left, accepts
     /// the repair and returns `None`.
-    fn go_on_to_controls(&mut self, trial: Trial) -> Option<()> {
+    fn start_next_control(&mut self, trial: Trial) -> Option<()> {
         if trial.slip.controls.is_empty() {
-            self.culprit = Some(trial);
+            self.best_repair = Some(trial);
             return None;
         }
         self.trial = Some(Trial {
             done: 0,
-            is_controlling: true,
+            is_trying_control: true,
             ..trial
         });
         Some(())
@@ -260,7 +274,7 @@ impl Adviser {
     fn next_suspect(&mut self, runner: &dyn Runner, subject: &Subject) -> Option<Trial> {
         let suspects = (self.suspects).get_or_insert_with(|| runner.slips(&subject.code).into());
         let may_guess = self.is_whole_suite
-            && self.culprit.is_none()
+            && self.best_repair.is_none()
             && subject.suite.protocol.is_empty()
             && subject.code.lines().count() <= GUESSING_LINES_MAX;
         let slip = suspects.pop_front()?;
@@ -274,12 +288,12 @@ impl Trial {
             slip,
             done: 0,
             is_sufficient: true,
-            is_controlling: false,
+            is_trying_control: false,
         }
     }
 }
 
-impl Planned {
+impl PlannedRun {
     /// The verdict on the learner's own program, unless the suite ended before this run.
     fn verdict(&self, rows: &[Row]) -> Option<Verdict> {
         rows[self.row].runs.get(self.column).copied()
@@ -290,13 +304,16 @@ impl Planned {
         match self.verdict(rows) {
             Some(verdict) => verdict != Verdict::Passed,
             None => {
-                let own = subject.code.clone();
-                !self.make(runner, subject, rows, &own).findings.is_empty()
+                let learner_code = subject.code.clone();
+                !self
+                    .execute(runner, subject, rows, &learner_code)
+                    .findings
+                    .is_empty()
             }
         }
     }
 
-    fn make(
+    fn execute(
         &self,
         runner: &dyn Runner,
         subject: &mut Subject,
@@ -305,12 +322,12 @@ impl Planned {
     ) -> Outcome {
         let scenario = &rows[self.row].id;
         let attempt = (scenario == SEARCH).then_some(self.case.seed);
-        run_copy(runner, subject, code, scenario, &self.case, attempt)
+        run_with_code(runner, subject, code, scenario, &self.case, attempt)
     }
 }
 
 /// Makes a run with another program in place of the learner's.
-fn run_copy(
+fn run_with_code(
     runner: &dyn Runner,
     subject: &mut Subject,
     code: &str,
@@ -318,9 +335,9 @@ fn run_copy(
     case: &Case,
     attempt: Option<u64>,
 ) -> Outcome {
-    let own = mem::replace(&mut subject.code, code.to_owned());
+    let learner_code = mem::replace(&mut subject.code, code.to_owned());
     let outcome = subject.run(runner, scenario, &mut case.clone(), attempt);
-    subject.code = own;
+    subject.code = learner_code;
     outcome
 }
 

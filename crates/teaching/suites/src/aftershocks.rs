@@ -17,7 +17,7 @@ use faultline_systems::commands::Names;
 mod tests;
 
 /// Times are multiples of this, so that they read well on a timeline.
-const STEP_NS: u64 = 1_000_000;
+const TIME_STEP_NS: u64 = 1_000_000;
 /// The longest wait for news is the chain's duration divided by this.
 const WAIT_DIVISOR: u64 = 8;
 const FAULTS_MAX: usize = 24;
@@ -61,7 +61,7 @@ impl Aftershocks {
     pub fn inject(&self, lab: &mut Lab, seed: u64, events_max: u64) -> Vec<Vec<TimedCommand>> {
         let (start, end) = (self.window.start.as_nanos(), self.window.end.as_nanos());
         // Whatever is scheduled for the end of the window must find the cluster repaired.
-        let last = end.saturating_sub(STEP_NS);
+        let last = end.saturating_sub(TIME_STEP_NS);
         let mut chain = Chain::new(self, lab, seed, events_max);
         if start >= last || chain.targets.is_empty() {
             return Vec::new();
@@ -69,8 +69,8 @@ impl Aftershocks {
         let mut victim = chain.let_settle(start);
         let mut now = start;
         while now < last && chain.episodes.len() < FAULTS_MAX && chain.lab.events() < events_max {
-            chain.act(now, victim);
-            let deadline = last.min(now + chain.patience);
+            chain.repair_or_inject(now, victim);
+            let deadline = last.min(now + chain.max_wait_ns);
             // Some mistakes show only if the cluster gets work done between two faults.
             (now, victim) = if chain.random.chance(0.3) {
                 (deadline, chain.let_settle(deadline))
@@ -102,7 +102,7 @@ struct Chain<'a> {
     random: Stream,
     events_max: u64,
     /// The longest wait for news, and how long a message must have been absent to be news.
-    patience: u64,
+    max_wait_ns: u64,
     /// When each node last sent each type of message.
     last_sent: BTreeMap<(NodeId, String), u64>,
     /// How many messages each node has sent since the last fault or repair.
@@ -125,7 +125,7 @@ impl<'a> Chain<'a> {
             },
             random: Stream::derive(seed, Purpose::Chaos, plan.window.end.as_nanos()),
             events_max,
-            patience: (length.as_nanos() / WAIT_DIVISOR + 1).next_multiple_of(STEP_NS),
+            max_wait_ns: (length.as_nanos() / WAIT_DIVISOR + 1).next_multiple_of(TIME_STEP_NS),
             last_sent: BTreeMap::new(),
             traffic: BTreeMap::new(),
             outages: Vec::new(),
@@ -135,7 +135,7 @@ impl<'a> Chain<'a> {
     }
 
     /// Repairs a fault, adds one, or does both at once.
-    fn act(&mut self, now: u64, victim: Option<NodeId>) {
+    fn repair_or_inject(&mut self, now: u64, victim: Option<NodeId>) {
         let open = self.outages.len();
         // If there are several targets, at least one stays healthy, so that it can react.
         let is_full = open >= OVERLAP_MAX.min(self.targets.len() - 1).max(1);
@@ -147,12 +147,12 @@ impl<'a> Chain<'a> {
         if !repairs || self.random.chance(0.3) {
             let random_target = self.targets[self.random.index(self.targets.len())];
             let victim = victim.filter(|_| self.random.chance(0.8));
-            self.strike(victim.unwrap_or(random_target), now);
+            self.inject_fault(victim.unwrap_or(random_target), now);
         }
         self.traffic.clear();
     }
 
-    fn strike(&mut self, node: NodeId, now: u64) {
+    fn inject_fault(&mut self, node: NodeId, now: u64) {
         // There is one partition at a time, and a node that has stopped cannot stop again.
         let is_possible = |kind: &FaultKind| {
             self.outages.iter().all(|outage| match outage.kind {
@@ -218,7 +218,7 @@ impl<'a> Chain<'a> {
     /// Runs until just after some news, or up to a deadline. Returns that time and the sender of
     /// the latest news, or else the busiest node.
     fn await_news(&mut self, deadline: u64) -> (u64, Option<NodeId>) {
-        let mut wanted = self.random.range(1, NEWS_MAX) as usize;
+        let mut news_left = self.random.range(1, NEWS_MAX) as usize;
         let mut sender = None;
         while let Some(next) = self.lab.next_time().map(Time::as_nanos)
             && next < deadline
@@ -226,13 +226,13 @@ impl<'a> Chain<'a> {
         {
             let news = self.run_to(next);
             sender = news.last().copied().or(sender);
-            wanted = wanted.saturating_sub(news.len());
-            if wanted == 0 {
+            news_left = news_left.saturating_sub(news.len());
+            if news_left == 0 {
                 // The length of the vulnerable period is unknown, so delays of all scales are
                 // tried.
-                let longest = Span::from_nanos(self.patience >> self.random.range(1, 7));
+                let longest = Span::from_nanos(self.max_wait_ns >> self.random.range(1, 7));
                 let delay = self.random.span(Span::ZERO, longest).as_nanos();
-                let then = deadline.min((next + delay + 1).next_multiple_of(STEP_NS));
+                let then = deadline.min((next + delay + 1).next_multiple_of(TIME_STEP_NS));
                 self.run_to(then);
                 return (then, sender);
             }
@@ -262,7 +262,7 @@ impl<'a> Chain<'a> {
             let at = entry.time.as_nanos();
             let kind = label.split(' ').next().unwrap_or_default().to_owned();
             let before = self.last_sent.insert((node, kind), at);
-            if before.is_none_or(|before| at - before > self.patience) {
+            if before.is_none_or(|before| at - before > self.max_wait_ns) {
                 news.push(node);
             }
         }

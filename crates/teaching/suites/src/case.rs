@@ -32,22 +32,22 @@ impl Case {
     /// # Errors
     /// A time or a placeholder that cannot be read.
     pub fn new(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
-        let drawn = exploration::draw(scenario, seed).map_err(|error| error.to_string())?;
-        let Some(drawn) = drawn else {
-            return Self::written(suite, scenario, seed);
+        let explored = exploration::draw(scenario, seed).map_err(|error| error.to_string())?;
+        let Some(explored) = explored else {
+            return Self::from_timeline(suite, scenario, seed);
         };
-        let case = Self::written(suite, &drawn.scenario, seed)?;
+        let case = Self::from_timeline(suite, &explored.scenario, seed)?;
         if case.nemesis.is_some() {
             return Err("exploration injects its own faults, so it cannot have a nemesis".into());
         }
         Ok(Self {
-            nemesis: Some(Nemesis::Outages(drawn.outages)),
+            nemesis: Some(Nemesis::Outages(explored.outages)),
             is_explored: true,
             ..case
         })
     }
 
-    fn written(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
+    fn from_timeline(suite: &Suite, scenario: &Scenario, seed: u64) -> Result<Self, String> {
         let mut timeline = Timeline::new(scenario, seed);
         for event in &scenario.timeline {
             timeline.add(event)?;

@@ -49,7 +49,7 @@ struct Plan {
 }
 
 /// One run of an exploration.
-pub(crate) struct Drawn {
+pub(crate) struct ExploredRun {
     /// An ordinary scenario, with the requests that were drawn.
     pub scenario: Scenario,
     /// The faults. Their target nodes are chosen later, once the run has started and has nodes.
@@ -57,7 +57,10 @@ pub(crate) struct Drawn {
 }
 
 /// Makes an exploration's choices for a seed; none for any other scenario.
-pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, ExplorationError> {
+pub(crate) fn draw(
+    scenario: &Scenario,
+    seed: u64,
+) -> Result<Option<ExploredRun>, ExplorationError> {
     let Some(Plan { method, position }) = Plan::of(scenario)? else {
         return Ok(None);
     };
@@ -68,9 +71,9 @@ pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, Expl
         }
         Method::Short(limits) => {
             // The explorer adds the faults, once it has seen the run without any.
-            let spells = Vec::new();
+            let intervals = Vec::new();
             let on = limits.on.clone();
-            (Vec::new(), Outages { spells, on }, limits.end_ms())
+            (Vec::new(), Outages { intervals, on }, limits.end_ms())
         }
     };
     let end_ms = end_ms.max(END_MIN_MS);
@@ -82,7 +85,7 @@ pub(crate) fn draw(scenario: &Scenario, seed: u64) -> Result<Option<Drawn>, Expl
     scenario.pick.retain(|name, _| !lists::is_limit(name));
     let end = Value(format!("{end_ms}ms"));
     scenario.pick.insert(END.to_owned(), vec![end]);
-    Ok(Some(Drawn { scenario, outages }))
+    Ok(Some(ExploredRun { scenario, outages }))
 }
 
 fn event(at_ms: u64, commands: &[String]) -> Event {
@@ -104,7 +107,7 @@ fn targets(lab: &Lab, named: &[String]) -> Vec<NodeId> {
 }
 
 /// A sentence that names the faults' target nodes, with a leading space; empty if all are targets.
-fn aim(named: &[String]) -> String {
+fn describe_targets(named: &[String]) -> String {
     if named.is_empty() {
         String::new()
     } else {

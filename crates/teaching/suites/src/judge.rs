@@ -69,7 +69,7 @@ impl Subject {
         let mut runaway = None;
         let mut is_cut_short = false;
         let mut names = Vec::new();
-        let done = runner.run_or_diagnose(&request, self.suite.steps, &mut |lab| {
+        let result = runner.run_or_diagnose(&request, self.suite.steps, &mut |lab| {
             has_started = true;
             if let Some((search, attempt)) = self.suite.search.as_ref().zip(attempt) {
                 inject_random_faults(lab, &search.faults, attempt, until, EVENTS_MAX);
@@ -116,20 +116,20 @@ impl Subject {
         }
         // If the run was cut short by a violation, report that violation rather than the limit that
         // the program went on to reach.
-        let done = if is_cut_short { Ok(()) } else { done };
-        let done = done.and_then(|()| {
+        let result = if is_cut_short { Ok(()) } else { result };
+        let result = result.and_then(|()| {
             if is_finished {
                 Ok(())
             } else {
                 Err((too_many_events(), ErrorCause::Events))
             }
         });
-        let is_exhausted = done.as_ref().is_err_and(|(_, cause)| {
+        let is_exhausted = result.as_ref().is_err_and(|(_, cause)| {
             use ErrorCause::{CallSteps, Events, Memory, RunSteps, Runaway};
             matches!(cause, CallSteps | RunSteps | Memory | Events | Runaway)
         });
         let names = Names(&names);
-        let mut findings: Vec<_> = match done {
+        let mut findings: Vec<_> = match result {
             Err((error, cause)) => {
                 let mut breach = Breach::new(with_stop(&error.message))
                     .on_line(Some(error.line).filter(|line| *line > 0));
@@ -146,8 +146,8 @@ impl Subject {
                 vec![finding]
             }
             Ok(()) => (violations.into_iter())
-                .map(|(broken, breach)| {
-                    self.finding(case, broken.kind, &broken.text, breach, names)
+                .map(|(violated, breach)| {
+                    self.finding(case, violated.kind, &violated.text, breach, names)
                 })
                 .collect(),
         };

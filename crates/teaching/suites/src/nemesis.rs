@@ -1,4 +1,4 @@
-//! The random faults that a timeline can ask for.
+//! A nemesis: a source of random faults that a scenario's timeline can start.
 
 use std::ops::Range;
 

@@ -40,7 +40,7 @@ pub(crate) fn check(
     if readings.holds(&comparison) {
         return Ok(());
     }
-    let mut violation = Breach::new(described(requirement, readings.find(metric)));
+    let mut violation = Breach::new(describe_value(requirement, readings.find(metric)));
     violation.is_undecided = requirement.kind != Kind::Efficiency
         && !metric.starts_with("property.")
         && readings.find("undecided") == Some(Found::Number(1.0));
@@ -86,7 +86,7 @@ fn violated_at(lab: &Lab, property: &str) -> Option<Time> {
 }
 
 /// Describes a metric's value, using the requirement's template if it has one.
-fn described(requirement: &Requirement, found: Option<Found>) -> String {
+fn describe_value(requirement: &Requirement, found: Option<Found>) -> String {
     let rounded = |number: f64| ((number * 100.0).round() / 100.0).to_string();
     let (plain, percent) = match found {
         Some(Found::Number(number)) => (rounded(number), format!("{:.1}%", number * 100.0)),

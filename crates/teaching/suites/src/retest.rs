@@ -58,10 +58,10 @@ pub fn retest(
     }
     let finding = outcome.findings.into_iter().next();
     if finding.is_some() && planned.nemesis.is_some() && !outcome.is_exhausted {
-        let written = planned.commands();
+        let scripted = planned.commands();
         let mut stray = None;
         let mut random = case.commands();
-        random.retain(|command| !written.contains(command));
+        random.retain(|command| !scripted.contains(command));
         // Any error of the program is among the findings already.
         let _ = runner.run(&request, subject.suite.steps, &mut |lab| {
             stray = random
@@ -92,11 +92,11 @@ fn plan(suite: &Suite, name: &str, request: &RecordingRequest) -> Option<(String
     };
     named.filter_map(planned).min_by_key(|(_, case)| {
         let commands = case.commands();
-        let given = &request.panes[0].commands;
-        let kept = commands
+        let run_commands = &request.panes[0].commands;
+        let shared = commands
             .iter()
-            .filter(|command| given.iter().any(|(at, _)| *at == command.at));
-        (Reverse(kept.count()), commands.len())
+            .filter(|command| run_commands.iter().any(|(at, _)| *at == command.at));
+        (Reverse(shared.count()), commands.len())
     })
 }
 

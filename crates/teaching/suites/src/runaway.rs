@@ -78,10 +78,10 @@ pub(crate) fn watch(lab: &mut Lab, until: Time, events_max: u64) -> Option<Runaw
 /// Examines the busiest node's activity in the last second in which anything was sent.
 fn diagnose(lab: &Lab) -> Option<Runaway> {
     let entries = || lab.entries(0, usize::MAX);
-    let sendings = || entries().filter(|entry| matches!(entry.kind, Kind::Sent { .. }));
-    let end = sendings().last()?.time;
+    let sends = || entries().filter(|entry| matches!(entry.kind, Kind::Sent { .. }));
+    let end = sends().last()?.time;
     let mut by_node = BTreeMap::<_, Vec<&Entry>>::new();
-    for entry in sendings().filter(|entry| entry.time + Span::from_secs(1) >= end) {
+    for entry in sends().filter(|entry| entry.time + Span::from_secs(1) >= end) {
         by_node.entry(entry.node?).or_default().push(entry);
     }
     let (node, sent) = by_node.into_iter().max_by_key(|(_, sent)| sent.len())?;

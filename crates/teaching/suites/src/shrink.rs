@@ -106,7 +106,7 @@ impl Shrinking {
 
     /// Records the result of trying the case from [`next`](Self::next): `still_failing` is that
     /// case if it failed in the same way, and it then replaces the current one.
-    pub fn take(&mut self, still_failing: Option<Case>) {
+    pub fn record_result(&mut self, still_failing: Option<Case>) {
         let was_trimming = self.failed_at.take().is_some();
         match still_failing {
             Some(smaller) => self.case = smaller,

@@ -44,8 +44,8 @@ impl Testing {
         let mut scenarios = suite.scenarios.clone();
         scenarios.extend(suite.search_scenario().filter(|_| !options.skip_search));
         scenarios.retain(|scenario| options.only.is_empty() || scenario.id == options.only);
-        let mut firsts = vec![1, u64::from(options.round) * SEEDS_PER_ROUND + 1];
-        firsts.dedup();
+        let mut first_seeds = vec![1, u64::from(options.round) * SEEDS_PER_ROUND + 1];
+        first_seeds.dedup();
         let mut rows = Vec::new();
         let mut queue = Vec::new();
         let mut explorers = VecDeque::new();
@@ -55,14 +55,14 @@ impl Testing {
             let is_search = scenario.id == SEARCH;
             let count = options.seeds.filter(|_| !is_search).or(scenario.seeds);
             let count = count.unwrap_or(suite.seeds) as usize;
-            if let Some(explorer) = Explorer::new(&suite, &scenario, &firsts, count)? {
+            if let Some(explorer) = Explorer::new(&suite, &scenario, &first_seeds, count)? {
                 explorers.push_back(explorer);
                 exploration_ids.push(scenario.id);
                 continue;
             }
             let seeds: Vec<u64> = match scenario.seed {
                 Some(seed) => vec![seed],
-                None => (firsts.iter())
+                None => (first_seeds.iter())
                     .flat_map(|first| (*first..).take(count))
                     .collect(),
             };
@@ -132,7 +132,7 @@ impl Testing {
 
     /// The results so far.
     pub fn report(&self) -> Report {
-        let is_judged = |row: &Row| {
+        let is_decided = |row: &Row| {
             let error = row
                 .failure
                 .as_ref()
@@ -146,7 +146,7 @@ impl Testing {
                 .peekable();
             let awaits_exploration = rows.peek().is_none()
                 && (self.exploration_ids.iter()).any(|id| requirement.applies_to(id));
-            if awaits_exploration || !rows.all(is_judged) {
+            if awaits_exploration || !rows.all(is_decided) {
                 worsen(&mut kinds, requirement.kind, Verdict::Undecided);
             }
         }
@@ -225,7 +225,7 @@ impl Testing {
         // Explored failures get no advice. Their faults are aimed at one moment, so almost any edit
         // can dodge them without repairing anything.
         if !case.is_explored {
-            self.adviser.note(index, &case, failure);
+            self.adviser.record_failure(index, &case, failure);
         }
         let kind = failure.kind;
         let has_failed = failure.verdict == Verdict::Failed;
@@ -234,7 +234,7 @@ impl Testing {
             if has_failed && !is_last {
                 self.shrinking = Some((index, Shrinking::new(case, &finding)));
             }
-            self.keep(index, finding);
+            self.set_failure(index, finding);
         }
         // Drop the runs that are now pointless: more seeds would only repeat an error, and the
         // fault search has nothing to add to a safety violation.
@@ -255,23 +255,23 @@ impl Testing {
         };
         let row = &self.rows[index];
         let outcome = self.subject.run(runner, &row.id, &mut smaller, None);
-        let is_alike = |Finding { failure, .. }: &Finding| {
+        let is_same_failure = |Finding { failure, .. }: &Finding| {
             (row.failure.as_ref()).is_some_and(|known| {
                 known.rank() == failure.rank() && known.expected == failure.expected
             })
         };
         // The failure must still be the run's most serious one, or judging the shrunk case again
         // would report a different failure.
-        let finding = outcome.findings.into_iter().next().filter(is_alike);
-        shrinking.take(finding.is_some().then_some(smaller));
+        let finding = outcome.findings.into_iter().next().filter(is_same_failure);
+        shrinking.record_result(finding.is_some().then_some(smaller));
         if let Some(finding) = finding {
-            self.keep(index, finding);
+            self.set_failure(index, finding);
         }
         self.shrinking = Some((index, shrinking));
         true
     }
 
-    fn keep(&mut self, row: usize, finding: Finding) {
+    fn set_failure(&mut self, row: usize, finding: Finding) {
         self.rows[row].failure = Some(finding.failure);
         self.evidence.insert(row, finding.evidence);
     }

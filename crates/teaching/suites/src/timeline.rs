@@ -40,7 +40,7 @@ pub(crate) struct Timeline {
     random: Stream,
     picks: BTreeMap<String, Vec<Value>>,
     /// The index that `{name.any}` stands for in the current occurrence, by name.
-    drawn: BTreeMap<String, usize>,
+    any_indices: BTreeMap<String, usize>,
     /// When the previous event ends.
     end: u64,
 }
@@ -60,7 +60,7 @@ impl Timeline {
             nemesis: None,
             random,
             picks,
-            drawn: BTreeMap::new(),
+            any_indices: BTreeMap::new(),
             end: 0,
         }
     }
@@ -77,18 +77,20 @@ impl Timeline {
             None => (when.as_str(), 1),
         };
         for occurrence in 0..count {
-            self.drawn.clear();
+            self.any_indices.clear();
             let start = self.draw(when)? + if is_relative { self.end } else { 0 };
-            let end = self.occur(event, start)?;
+            let end = self.add_occurrence(event, start)?;
             self.end = if occurrence == 0 {
                 end
             } else {
                 end.max(self.end)
             };
         }
-        let room = MAX_COMMANDS - self.nemesis.as_ref().map_or(0, |_| NEMESIS_COMMANDS);
-        if self.commands().count().max(self.events.len()) > room {
-            return Err(format!("the timeline has more than {room} commands"));
+        let max_commands = MAX_COMMANDS - self.nemesis.as_ref().map_or(0, |_| NEMESIS_COMMANDS);
+        if self.commands().count().max(self.events.len()) > max_commands {
+            return Err(format!(
+                "the timeline has more than {max_commands} commands"
+            ));
         }
         Ok(())
     }
@@ -102,8 +104,8 @@ impl Timeline {
             .unwrap_or_default();
         let until = self.fill(until)?;
         let until = match until.trim().strip_prefix('+') {
-            Some(more) => MAX_TIME_NS.min(last + time(more)?),
-            None => time(&until)?,
+            Some(more) => MAX_TIME_NS.min(last + parse_nanos(more)?),
+            None => parse_nanos(&until)?,
         };
         if last > until {
             let [last, until] = [last, until].map(Span::from_nanos);
@@ -137,8 +139,8 @@ impl Timeline {
         let (name, place) = placeholder.split_once('.').unwrap_or((placeholder, "1"));
         let list = self.picks.get(name).filter(|list| !list.is_empty())?;
         let index = if place == "any" {
-            let drawn = self.drawn.entry(name.to_owned());
-            *drawn.or_insert_with(|| self.random.index(list.len()))
+            let entry = self.any_indices.entry(name.to_owned());
+            *entry.or_insert_with(|| self.random.index(list.len()))
         } else {
             place.parse::<usize>().ok()?.checked_sub(1)?
         };
@@ -150,7 +152,7 @@ impl Timeline {
     }
 
     /// Adds one occurrence, and returns when it ends.
-    fn occur(&mut self, event: &Event, start: u64) -> Result<u64, String> {
+    fn add_occurrence(&mut self, event: &Event, start: u64) -> Result<u64, String> {
         if event
             .command
             .0
@@ -213,16 +215,16 @@ impl Timeline {
     fn draw(&mut self, text: &str) -> Result<u64, String> {
         let text = self.fill(text)?;
         let Some((low, high)) = text.split_once("..") else {
-            return time(&text);
+            return parse_nanos(&text);
         };
-        let (low, high) = (time(low)?, time(high)?);
+        let (low, high) = (parse_nanos(low)?, parse_nanos(high)?);
         let width = high.checked_sub(low);
         let width = width.ok_or_else(|| format!("the range {text} ends before it begins"))?;
         Ok(low + self.random.range(0, width / TIME_STEP_NS) * TIME_STEP_NS)
     }
 }
 
-fn time(text: &str) -> Result<u64, String> {
+fn parse_nanos(text: &str) -> Result<u64, String> {
     let span = text.trim().parse::<Span>().map_err(|why| why.to_string())?;
     match span.as_nanos() {
         nanos if nanos <= MAX_TIME_NS => Ok(nanos),

@@ -12,16 +12,16 @@ use super::objects::{self, Key};
 use super::{Shape, Text};
 use crate::system::SystemObject;
 
-/// The room for a value beside a line.
+/// The byte budget for a value that is shown beside a line.
 pub const SHORT: usize = 100;
-/// A string keeps this much, however little room is left.
+/// A string keeps this many bytes, however little of the budget is left.
 const STRING_MIN: usize = 24;
 /// Larger integers are only described. A 256-bit hash must fit even before it is masked.
 const BITS_MAX: u64 = 1_024;
 /// The largest set that is written out. A set can only be read whole, which takes too long for a
 /// larger one.
 const SET_MAX: usize = 2_000;
-/// The room that each level of nesting uses up, so that a cycle soon ends.
+/// The bytes of the budget that each level of nesting uses up, so that a cycle soon ends.
 const NESTING_COST: usize = 8;
 
 pub fn short(value: &PyObject, vm: &VirtualMachine) -> Text {
@@ -30,11 +30,11 @@ pub fn short(value: &PyObject, vm: &VirtualMachine) -> Text {
     out.into()
 }
 
-/// Appends a value in about `room` bytes.
-pub fn write(out: &mut String, value: &PyObject, room: usize, vm: &VirtualMachine) {
+/// Appends a value in about `budget` bytes.
+pub fn write(out: &mut String, value: &PyObject, budget: usize, vm: &VirtualMachine) {
     let shape = objects::shape(value, vm);
     let (open, close) = match shape {
-        Shape::Scalar | Shape::Cycle => return scalar(out, value, room, vm),
+        Shape::Scalar | Shape::Cycle => return scalar(out, value, budget, vm),
         Shape::List => ('[', ']'),
         Shape::Tuple | Shape::Object => ('(', ')'),
         Shape::Set | Shape::Dict => ('{', '}'),
@@ -46,14 +46,14 @@ pub fn write(out: &mut String, value: &PyObject, room: usize, vm: &VirtualMachin
         _ => {}
     }
     out.push(open);
-    let room = room.saturating_sub(NESTING_COST);
-    if length > 0 && room == 0 || shape == Shape::Set && length > SET_MAX {
+    let budget = budget.saturating_sub(NESTING_COST);
+    if length > 0 && budget == 0 || shape == Shape::Set && length > SET_MAX {
         out.push('…');
     } else if matches!(shape, Shape::List | Shape::Tuple) {
-        both_ends(out, value, length, room, vm);
+        write_both_ends(out, value, length, budget, vm);
         out.extend((shape == Shape::Tuple && length == 1).then_some(','));
     } else {
-        first_parts(out, value, shape, room, vm);
+        write_first_parts(out, value, shape, budget, vm);
     }
     out.push(close);
 }
@@ -66,8 +66,14 @@ pub fn type_name(out: &mut String, value: &PyObject) {
     }
 }
 
-fn first_parts(out: &mut String, value: &PyObject, shape: Shape, room: usize, vm: &VirtualMachine) {
-    let (start, end) = (out.len(), out.len() + room);
+fn write_first_parts(
+    out: &mut String,
+    value: &PyObject,
+    shape: Shape,
+    budget: usize,
+    vm: &VirtualMachine,
+) {
+    let (start, end) = (out.len(), out.len() + budget);
     objects::all_parts(value, shape, vm, &mut |key, part| {
         if out.len() > start {
             out.push_str(", ");
@@ -77,23 +83,29 @@ fn first_parts(out: &mut String, value: &PyObject, shape: Shape, room: usize, vm
             return false;
         }
         // One long part must leave room for those after it.
-        let room = (end - out.len()).min(SHORT);
+        let budget = (end - out.len()).min(SHORT);
         match key {
             Key::None => {}
             Key::Attribute(name) => out.extend([name, "="]),
             Key::Item(key) => {
-                write(out, key, room / 2, vm);
+                write(out, key, budget / 2, vm);
                 out.push_str(": ");
             }
         }
-        write(out, part, room, vm);
+        write(out, part, budget, vm);
         true
     });
 }
 
 /// Takes items from the end and the start in turn, because a log's newest entries matter most.
-fn both_ends(out: &mut String, items: &PyObject, length: usize, room: usize, vm: &VirtualMachine) {
-    let end = out.len() + room;
+fn write_both_ends(
+    out: &mut String,
+    items: &PyObject,
+    length: usize,
+    budget: usize,
+    vm: &VirtualMachine,
+) {
+    let end = out.len() + budget;
     let mut gap = out.len();
     let mut text = String::new();
     for count in 0..length {
@@ -121,9 +133,9 @@ fn both_ends(out: &mut String, items: &PyObject, length: usize, room: usize, vm:
 }
 
 /// Appends a value whose shape is [`Shape::Scalar`].
-pub fn scalar(out: &mut String, value: &PyObject, room: usize, vm: &VirtualMachine) {
+pub fn scalar(out: &mut String, value: &PyObject, budget: usize, vm: &VirtualMachine) {
     let class = value.class();
-    let room = room.max(STRING_MIN);
+    let budget = budget.max(STRING_MIN);
     if !objects::is_native(class)
         && let Some(member) = objects::attribute(value, "_name_", vm)
         && let Some(member) = objects::as_str(&member)
@@ -131,8 +143,8 @@ pub fn scalar(out: &mut String, value: &PyObject, room: usize, vm: &VirtualMachi
         out.extend([&class.name(), ".", member]);
     } else if let Some(text) = value.downcast_ref::<PyStr>() {
         match text.to_str() {
-            Some(text) => string(out, text, room),
-            None => string(out, &text.to_string_lossy(), room),
+            Some(text) => string(out, text, budget),
+            None => string(out, &text.to_string_lossy(), budget),
         }
     } else if vm.is_none(value) {
         out.push_str("None");
@@ -156,7 +168,7 @@ pub fn scalar(out: &mut String, value: &PyObject, room: usize, vm: &VirtualMachi
             out.push_str(&literal::float::to_string(float));
         }
     } else {
-        out.push_str(&other(value, room, vm));
+        out.push_str(&describe_other(value, budget, vm));
     }
 }
 
@@ -166,13 +178,13 @@ pub fn is_plain(text: &[u8]) -> bool {
         .all(|byte| matches!(byte, b' '..=b'~') && !matches!(byte, b'"' | b'\\'))
 }
 
-fn string(out: &mut String, text: &str, room: usize) {
-    let kept = &text[..text.floor_char_boundary(room)];
+fn string(out: &mut String, text: &str, budget: usize) {
+    let prefix = &text[..text.floor_char_boundary(budget)];
     out.push('"');
-    if is_plain(kept.as_bytes()) {
-        out.push_str(kept);
+    if is_plain(prefix.as_bytes()) {
+        out.push_str(prefix);
     } else {
-        for letter in kept.chars() {
+        for letter in prefix.chars() {
             match letter {
                 '"' | '\\' | '\n' | '\r' | '\t' => out.extend(letter.escape_default()),
                 _ if letter.is_control() => out.push_str(&format!("\\x{:02x}", letter as u32)),
@@ -180,37 +192,41 @@ fn string(out: &mut String, text: &str, room: usize) {
             }
         }
     }
-    out.push(if kept.len() < text.len() { '…' } else { '"' });
+    out.push(if prefix.len() < text.len() {
+        '…'
+    } else {
+        '"'
+    });
 }
 
-fn bytes(bytes: &[u8], room: usize) -> String {
-    let end = if bytes.len() > room / 2 { '…' } else { '"' };
+fn bytes(bytes: &[u8], budget: usize) -> String {
+    let end = if bytes.len() > budget / 2 { '…' } else { '"' };
     format!(
         "b\"{}{end}",
-        bytes[..bytes.len().min(room / 2)].escape_ascii()
+        bytes[..bytes.len().min(budget / 2)].escape_ascii()
     )
 }
 
-fn other(value: &PyObject, room: usize, vm: &VirtualMachine) -> String {
+fn describe_other(value: &PyObject, budget: usize, vm: &VirtualMachine) -> String {
     let class = value.class().name();
     if let Some(data) = value.downcast_ref::<PyBytes>() {
-        bytes(data.as_bytes(), room)
+        bytes(data.as_bytes(), budget)
     } else if let Some(data) = value.downcast_ref::<PyByteArray>() {
-        format!("bytearray({})", bytes(&data.borrow_buf(), room))
+        format!("bytearray({})", bytes(&data.borrow_buf(), budget))
     } else if let Some(range) = value.downcast_ref::<PyRange>() {
         let parts =
             [&range.start, &range.stop, &range.step].map(|part| short(part.as_object(), vm));
-        let shown = if &*parts[2] == "1" { 2 } else { 3 };
-        format!("range({})", parts[..shown].join(", "))
+        let part_count = if &*parts[2] == "1" { 2 } else { 3 };
+        format!("range({})", parts[..part_count].join(", "))
     } else if let Some(items) =
-        objects::viewed_items(value, SET_MAX, vm).filter(|_| room > STRING_MIN)
+        objects::viewed_items(value, SET_MAX, vm).filter(|_| budget > STRING_MIN)
     {
-        // Less room at each level ends the recursion of a dictionary that holds its own view.
+        // A smaller budget at each level ends the recursion of a dictionary that holds its own view.
         let mut text = format!("{class}(");
         write(
             &mut text,
             vm.ctx.new_list(items).as_object(),
-            room.min(SHORT) - NESTING_COST,
+            budget.min(SHORT) - NESTING_COST,
             vm,
         );
         text + ")"

@@ -1,4 +1,4 @@
-//! The runs that the debugger asks the engine for.
+//! Runs a program with a tracer installed, to produce the traces that the debugger requests.
 
 use std::cell::Cell;
 
@@ -24,12 +24,12 @@ impl Python<'_> {
         };
         let protocol = request.system(self.systems).and_then(|info| info.protocol);
         let advised = Cell::new(None);
-        let mut trace = traced(
+        let mut trace = with_tracer(
             source,
             protocol.map(|protocol| &*protocol.source),
             focus,
             &|| {
-                let attempt = self.stage(request, pane);
+                let attempt = self.run_as_on_stage(request, pane);
                 advised.set(attempt.advised);
                 let trace = RunTrace {
                     tape: attempt.tape,
@@ -56,7 +56,7 @@ impl Python<'_> {
                 .iter()
                 .any(|function| function.name() == HASH)
         }) else {
-            return failed(
+            return failed_trace(
                 self.program_wide_error("no system here calls hash(key)".into())
                     .into(),
             );
@@ -72,7 +72,7 @@ impl Python<'_> {
         };
         let keys = [key.to_owned()];
         let refusal = Cell::new(None);
-        let mut trace = traced(source, None, Focus::Call(0), &|| {
+        let mut trace = with_tracer(source, None, Focus::Call(0), &|| {
             let refused = runner.load_and_hash(source, &keys, Time::ZERO).err();
             let failure = (refused.as_ref()).map(|refused| failure(refused.fault.clone().into()));
             refusal.set(refused);
@@ -100,7 +100,7 @@ impl Python<'_> {
             let mut attempts = Vec::new();
             let mut has_failed = false;
             for pane in 0..request.panes.len() {
-                let attempt = self.stage(&request, pane);
+                let attempt = self.run_as_on_stage(&request, pane);
                 if let Some(diagnosis) = &attempt.diagnosis {
                     let at = attempt.reading.as_ref()?.at;
                     let is_repeatable =
@@ -116,7 +116,7 @@ impl Python<'_> {
             let mut panes = Vec::new();
             for (pane, (until, mut attempt)) in attempts.into_iter().enumerate() {
                 if until > request.until {
-                    attempt = self.stage(&request, pane);
+                    attempt = self.run_as_on_stage(&request, pane);
                 }
                 let end = attempt.reading?;
                 panes.push(RecordedPane {
@@ -134,8 +134,8 @@ impl Python<'_> {
         })
     }
 
-    fn stage(&self, request: &RecordingRequest, pane: usize) -> Attempt<End> {
-        let read = |lab: &mut Lab| End {
+    fn run_as_on_stage(&self, request: &RecordingRequest, pane: usize) -> Attempt<RunEnd> {
+        let read = |lab: &mut Lab| RunEnd {
             at: lab.now(),
             fingerprint: lab.fingerprint(),
             figures: designs::figures(lab),
@@ -146,7 +146,7 @@ impl Python<'_> {
 }
 
 /// Where a run ended.
-struct End {
+struct RunEnd {
     at: Time,
     fingerprint: u64,
     figures: Vec<f64>,
@@ -154,7 +154,7 @@ struct End {
 
 /// Calls `run` with a tracer installed, and adds the traced calls to its result. `run` also returns
 /// whether a call caused its failure.
-fn traced(
+fn with_tracer(
     source: Source<'_>,
     protocol: Option<&str>,
     focus: Focus,
@@ -163,7 +163,7 @@ fn traced(
     vm::exclusively(|| {
         let code = match insert::compile(source, protocol) {
             Ok(code) => code,
-            Err(error) => return failed(error.into()),
+            Err(error) => return failed_trace(error.into()),
         };
         let ((mut trace, is_from_call), tracer) = hooks::install(Tracer::new(code, focus), run);
         let failure = trace.failure.as_mut().filter(|_| is_from_call);
@@ -210,7 +210,7 @@ fn failure(error: ProgramError) -> Failure {
     }
 }
 
-fn failed(error: ProgramError) -> RunTrace {
+fn failed_trace(error: ProgramError) -> RunTrace {
     RunTrace {
         failure: Some(failure(error)),
         ..RunTrace::default()

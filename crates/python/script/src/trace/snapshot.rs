@@ -13,9 +13,10 @@ use super::{Change, Shape, Text, Value, repr};
 /// Parts that are kept of one container, and of all the values of a snapshot.
 const ITEMS_MAX: usize = 10_000;
 const PARTS_MAX: usize = 100_000;
-/// A reserve of parts beyond `PARTS_MAX`, from which each variable after a huge one gets a `SHARE`.
-const RESERVE: usize = 20_000;
-const SHARE: usize = 1_000;
+/// A reserve of parts beyond `PARTS_MAX`, from which each variable after a huge one gets
+/// `PARTS_PER_VARIABLE`.
+const RESERVE_PARTS: usize = 20_000;
+const PARTS_PER_VARIABLE: usize = 1_000;
 const DEPTH_MAX: usize = 24;
 const TEXT_BYTES: usize = 2_000;
 /// A text of this length takes about as much memory as a part.
@@ -105,13 +106,13 @@ impl<'a> Snapshot<'a> {
         let vm = self.vm;
         let writes = self.writes;
         let address = writes::address(value);
-        let written = |slot| writes.get(address, slot);
+        let last_write = |slot| writes.get(address, slot);
         let shape = new.shape;
         let length = objects::length(value, vm);
         let old_items = old.map_or(&[][..], |old| &old.items);
         let is_resized = old.is_none_or(|old| old.items.len() + old.omitted != length);
         let is_ordered = matches!(shape, Shape::List | Shape::Tuple);
-        let may_have_moved = !is_ordered || is_resized || written(Slot::Layout).place.is_some();
+        let may_have_moved = !is_ordered || is_resized || last_write(Slot::Layout).place.is_some();
         let mut unused: VecDeque<_> = (0..old_items.len()).collect();
         let mut change = None;
         let mut has_moved = false;
@@ -119,7 +120,7 @@ impl<'a> Snapshot<'a> {
         new.items.reserve_exact(length.min(ITEMS_MAX));
         objects::all_parts(value, shape, vm, &mut |key, part| {
             let index = new.items.len();
-            if !self.has_room(index) {
+            if !self.can_add_part(index) {
                 return false;
             }
             let is_keyed = !matches!(key, Key::None);
@@ -146,30 +147,32 @@ impl<'a> Snapshot<'a> {
                 return true;
             }
             let slot = Slot::of(key, part, vm);
-            let mut own = written(slot.at(index));
-            if own.place.is_none() {
-                own = written(slot);
+            let mut part_write = last_write(slot.at(index));
+            if part_write.place.is_none() {
+                part_write = last_write(slot);
             }
             if is_ordered && !may_have_moved {
                 found = Some(index);
-            } else if is_ordered && own.place.is_none() {
+            } else if is_ordered && part_write.place.is_none() {
                 // No line inserted this item, so it is probably the next old item, changed in
                 // place.
                 found = unused.front().copied();
             }
             let previous = found.and_then(|found| old_items.get(found));
-            own = own.max(written(Slot::Index(index)));
-            if own.place.is_none() && previous.is_none_or(|(_, old)| old.shape == Shape::Scalar) {
-                own = written(Slot::Unknown);
+            part_write = part_write.max(last_write(Slot::Index(index)));
+            if part_write.place.is_none()
+                && previous.is_none_or(|(_, old)| old.shape == Shape::Scalar)
+            {
+                part_write = last_write(Slot::Unknown);
             }
             let (mut copy, mut inner) =
-                self.copy(part, previous.map(|(_, old)| old), write.max(own));
+                self.copy(part, previous.map(|(_, old)| old), write.max(part_write));
             if inner == Some(Write::default())
                 && let Some(copy) = Rc::get_mut(&mut copy)
             {
                 // An operator such as `|=` does not say which parts it wrote.
-                inner = Some(written(Slot::Layout));
-                copy.changed.place = written(Slot::Layout).place;
+                inner = Some(last_write(Slot::Layout));
+                copy.changed.place = last_write(Slot::Layout).place;
             }
             change = change.max(inner);
             let name = previous.map_or_else(|| self.key(key).into(), |(name, _)| name.clone());
@@ -179,15 +182,16 @@ impl<'a> Snapshot<'a> {
         new.items.shrink_to_fit();
         new.omitted = length.saturating_sub(new.items.len());
         if is_resized || has_moved || may_have_moved && !unused.is_empty() {
-            change = change.max(Some(write.max(written(Slot::Any))));
+            change = change.max(Some(write.max(last_write(Slot::Any))));
         }
         change
     }
 
     /// Whether the current container may have a part with this index.
-    fn has_room(&mut self, index: usize) -> bool {
+    fn can_add_part(&mut self, index: usize) -> bool {
         if self.path.len() == 1 {
-            self.limit = (self.parts + SHARE).clamp(PARTS_MAX, PARTS_MAX + RESERVE);
+            self.limit =
+                (self.parts + PARTS_PER_VARIABLE).clamp(PARTS_MAX, PARTS_MAX + RESERVE_PARTS);
         }
         index < ITEMS_MAX && self.parts < self.limit && self.path.len() <= DEPTH_MAX
     }
@@ -221,11 +225,11 @@ impl<'a> Snapshot<'a> {
     }
 
     fn is_key(&mut self, key: Key<'_>, name: &str) -> bool {
-        matches!(key, Key::Item(key) if self.is_plainly(key, name)) || self.key(key) == name
+        matches!(key, Key::Item(key) if self.matches_plain_text(key, name)) || self.key(key) == name
     }
 
     /// Recognises most unchanged strings and integers without writing them.
-    fn is_plainly(&self, value: &PyObject, text: &str) -> bool {
+    fn matches_plain_text(&self, value: &PyObject, text: &str) -> bool {
         if let [b'"', inner @ .., b'"'] = text.as_bytes() {
             let string = value.downcast_ref::<PyStr>();
             return string.is_some_and(|string| string.as_bytes() == inner)
@@ -249,7 +253,7 @@ impl<'a> Snapshot<'a> {
     fn is_equal(&mut self, value: &PyObject, old: &Value) -> bool {
         self.parts += 1 + old.text.len() / BYTES_PER_PART;
         match old.shape {
-            Shape::Scalar if self.is_plainly(value, &old.text) => return true,
+            Shape::Scalar if self.matches_plain_text(value, &old.text) => return true,
             Shape::Cycle => return self.path.contains(&value.get_id()),
             _ => {}
         }

@@ -1,4 +1,5 @@
-//! Divides a run into calls.
+//! The tracer, which divides a run into the calls that it makes to the program and records each
+//! one.
 
 use std::collections::BTreeMap;
 use std::mem;
@@ -193,7 +194,7 @@ impl Tracer {
         let call = self.history.next_index().saturating_sub(is_closed.into());
         let mut snapshot = Snapshot::new(call, &self.writes, vm);
         let mut failed = Vec::new();
-        // The innermost frames matter most, so they get the room first.
+        // The innermost frames matter most, so they get the size budget first.
         for (frame, instruction) in stack.iter().rev() {
             let Some(place) = frames::line(frame, *instruction) else {
                 continue;

@@ -141,11 +141,11 @@ impl Tracer {
     }
 
     pub fn abandon_all(&mut self, realm: &Realm) {
-        let own = self
+        let abandoned = self
             .waiting
             .iter()
             .filter(|(_, waiting)| std::ptr::eq(waiting.realm, realm));
-        for outermost in own.map(|(address, _)| *address).collect::<Vec<_>>() {
+        for outermost in abandoned.map(|(address, _)| *address).collect::<Vec<_>>() {
             self.abandon(outermost);
         }
     }

@@ -1,4 +1,4 @@
-//! Which lines wrote to which containers during a call.
+//! Records which lines wrote to which containers during a call.
 //!
 //! A snapshot finds out what has changed, and looks up the responsible line here. Containers are
 //! identified by address, so aliases need no special handling. An address may be reused, but the
@@ -220,25 +220,25 @@ fn identity(value: &PyObject) -> u64 {
 
 /// A hash that is the same for equal small values, and for a large value until its length changes.
 pub fn digest(value: &PyObject, vm: &VirtualMachine) -> u64 {
-    fn within(value: &PyObject, room: &mut usize, vm: &VirtualMachine) -> u64 {
+    fn bounded_digest(value: &PyObject, parts_left: &mut usize, vm: &VirtualMachine) -> u64 {
         let shape = objects::shape(value, vm);
         if shape == Shape::Scalar {
             return identity(value);
         }
         let length = objects::length(value, vm);
-        let Some(left) = room.checked_sub(length) else {
+        let Some(left) = parts_left.checked_sub(length) else {
             return mix(identity(value), length as u64);
         };
-        *room = left;
+        *parts_left = left;
         let mut digest = value.class().get_id() as u64;
         objects::all_parts(value, shape, vm, &mut |key, part| {
             if let Key::Item(key) = key {
-                digest = mix(digest, within(key, room, vm));
+                digest = mix(digest, bounded_digest(key, parts_left, vm));
             }
-            digest = mix(digest, within(part, room, vm));
+            digest = mix(digest, bounded_digest(part, parts_left, vm));
             true
         });
         digest
     }
-    within(value, &mut { DIGESTED_MAX }, vm)
+    bounded_digest(value, &mut { DIGESTED_MAX }, vm)
 }

@@ -219,9 +219,9 @@ fn evaluate(
 
 fn sha256(value: PyObjectRef, vm: &VirtualMachine) -> PyResult<BigInt> {
     let Some(text) = value.downcast_ref::<PyStr>() else {
-        let what = data::describe(&value);
+        let description = data::describe(&value);
         return Err(vm.new_type_error(format!(
-            "sha256() takes a string, not {what}: write sha256(str(x))"
+            "sha256() takes a string, not {description}: write sha256(str(x))"
         )));
     };
     meter::spend(1 + text.byte_len() as u64 / 64, vm)?;

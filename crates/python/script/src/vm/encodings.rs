@@ -18,7 +18,7 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     ));
     let mut codecs = vec![("latin1", latin_1.clone()), ("iso88591", latin_1)];
     let names = ["utf16", "utf16le", "utf16be", "utf32", "utf32le", "utf32be"];
-    codecs.extend(names.map(|name| (name, Wide::named(name).codec(vm))));
+    codecs.extend(names.map(|name| (name, WideEncoding::named(name).codec(vm))));
     let search = move |name: PyStrRef| {
         let name = name.to_str()?.replace(['-', '_'], "");
         let (_, codec) = codecs.iter().find(|(known, _)| *known == name)?;
@@ -30,14 +30,14 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
 
 /// UTF-16 or UTF-32. Lone surrogates are always encoded, and never decoded.
 #[derive(Clone, Copy)]
-struct Wide {
+struct WideEncoding {
     name: &'static str,
     unit_bytes: usize,
     is_big_endian: bool,
     has_mark: bool,
 }
 
-impl Wide {
+impl WideEncoding {
     fn named(name: &'static str) -> Self {
         Self {
             name,

@@ -62,18 +62,20 @@ pub fn sum(mut args: FuncArgs, vm: &VirtualMachine) -> PyResult {
             .downcast_ref_if_exact::<PyFloat>(vm)
             .map(|float| float.to_f64())
     };
-    let mut lost = 0.0;
+    let mut compensation = 0.0;
     for item in items.iter(vm)? {
         let item = item?;
         meter::spend(1, vm)?;
         if let (Some(a), Some(b)) = (float(&total), float(&item)) {
             let (large, small) = if a.abs() >= b.abs() { (a, b) } else { (b, a) };
-            lost += (large - (a + b)) + small;
+            compensation += (large - (a + b)) + small;
         }
         total = vm._add(&total, &item)?;
     }
     Ok(match float(&total) {
-        Some(total) if lost != 0.0 && lost.is_finite() => vm.new_pyobj(total + lost),
+        Some(total) if compensation != 0.0 && compensation.is_finite() => {
+            vm.new_pyobj(total + compensation)
+        }
         _ => total,
     })
 }

@@ -62,7 +62,7 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
     }
     wrap_method(types.list_type, "extend", vm, |original, args, vm| {
         if let [list, more] = &args.args[..] {
-            extension(list, more, vm)?;
+            charge_extension(list, more, vm)?;
         }
         original.call(args, vm)
     });
@@ -72,14 +72,14 @@ pub fn install(vm: &VirtualMachine) -> PyResult<()> {
                                       more: &PyObject,
                                       vm: &VirtualMachine|
      -> PyResult {
-        extension(list.obj, more, vm)?;
+        charge_extension(list.obj, more, vm)?;
         original(list, more, vm)
     });
     Ok(())
 }
 
 /// Charges for appending many items. They are copied first, and may make the list move.
-fn extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
+fn charge_extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
     let length = Size::of(list).len();
     let added = Size::of(more).len();
     Size::Items(if added >= length {
@@ -92,16 +92,16 @@ fn extension(list: &PyObject, more: &PyObject, vm: &VirtualMachine) -> PyResult<
 
 /// The checks that `compile/instrument.rs` inserts, and the probes of `compile/probes.rs` and
 /// `compile/returns.rs`.
-fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
-    if what.is(&vm.ctx.ellipsis) {
+fn check(_: PyMapping<'_>, subscript: &PyObject, vm: &VirtualMachine) -> PyResult {
+    if subscript.is(&vm.ctx.ellipsis) {
         meter::spend(1, vm)?;
-    } else if vm.is_none(what) {
+    } else if vm.is_none(subscript) {
         meter::enter_function(vm)?;
-    } else if let Some(bits) = bits(what) {
+    } else if let Some(bits) = bits(subscript) {
         meter::allow_bits(bits, vm)?;
-    } else if let size @ Size::Bytes(_) = Size::of(what) {
+    } else if let size @ Size::Bytes(_) = Size::of(subscript) {
         size.allocate(vm)?;
-    } else if let Some(slice) = what.downcast_ref::<PySlice>() {
+    } else if let Some(slice) = subscript.downcast_ref::<PySlice>() {
         if let Some(probe) = count(&slice.stop) {
             let value = slice.start.as_deref().unwrap_or(vm.ctx.none.as_object());
             if hooks::is_tracing() {
@@ -118,7 +118,7 @@ fn check(_: PyMapping<'_>, what: &PyObject, vm: &VirtualMachine) -> PyResult {
         }
         return Ok(value);
     }
-    Ok(what.to_owned())
+    Ok(subscript.to_owned())
 }
 
 fn bits(value: &PyObject) -> Option<u64> {
@@ -179,13 +179,13 @@ impl Size {
 
     /// Charges for making a value of this size.
     fn allocate(self, vm: &VirtualMachine) -> PyResult<()> {
-        let (most, what, unit, unit_bytes) = meter::limit(|limits| match self {
+        let (max_len, noun, unit, unit_bytes) = meter::limit(|limits| match self {
             Self::Bytes(_) => (limits.text_bytes, "string", "bytes", 1),
             Self::Items(_) => (limits.list_items, "list", "items", ITEM_BYTES),
         });
-        if self.len() > most as u64 {
-            let most = grouped(most as u64);
-            let message = format!("this {what} would be too long: the limit is {most} {unit}");
+        if self.len() > max_len as u64 {
+            let max_len = grouped(max_len as u64);
+            let message = format!("this {noun} would be too long: the limit is {max_len} {unit}");
             return Err(meter::trip(Kind::Limit, message, vm));
         }
         meter::allow_bytes((self.len() as usize).saturating_mul(unit_bytes), vm)?;

@@ -135,13 +135,13 @@ fn stable_hash(object: &PyObject, vm: &VirtualMachine) -> PyResult<i64> {
     meter::spend(1, vm)?;
     let class = object.class();
     let method = class.get_attr(vm.ctx.names.__hash__);
-    let is_own = class.slots.flags.has_feature(PyTypeFlags::HEAPTYPE)
+    let has_custom_hash = class.slots.flags.has_feature(PyTypeFlags::HEAPTYPE)
         && method.is_some_and(|method| {
             vm.is_none(&method) || method.class().is(vm.ctx.types.function_type)
         });
     let nested = |item: &PyObjectRef| vm.with_recursion("while hashing", || stable_hash(item, vm));
     let mut hash = Fingerprint::new();
-    if is_own
+    if has_custom_hash
         || object.fast_isinstance(vm.ctx.types.int_type)
         || object.fast_isinstance(vm.ctx.types.float_type)
     {

@@ -97,7 +97,7 @@ impl Format {
     /// or pack an infinity.
     fn check(&self, code: u8, value: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
         let is_bytes = value.downcast_ref::<PyBytes>().is_some();
-        let complaint = match code {
+        let message = match code {
             b'c' if !is_bytes => "char format requires a bytes object of length 1".to_owned(),
             b's' | b'p' if !is_bytes && value.downcast_ref::<PyByteArray>().is_none() => {
                 format!("argument for '{}' must be a bytes object", char::from(code))
@@ -115,7 +115,7 @@ impl Format {
             },
             _ => return Ok(()),
         };
-        Err(new_struct_error(vm, complaint))
+        Err(new_struct_error(vm, message))
     }
 
     /// Where the data lies in a buffer of this length. A negative offset counts from the end.

@@ -41,7 +41,7 @@ fn a_limit_is_the_cause_of_its_own_error_only() {
 }
 
 #[test]
-fn an_exception_cannot_pose_as_a_limit_or_a_breakdown() {
+fn an_exception_cannot_pose_as_a_limit_or_an_engine_failure() {
     for name in [
         "this exceeds the memory limit of 4 MB",
         ProgramError::ENGINE_FAULT,

@@ -29,9 +29,9 @@ fn rarer_faults_are_corrected_too() {
 #[test]
 fn an_error_that_passes_a_finally_block_keeps_its_line() {
     let text = "def f():\n    try:\n        return 1 / 0\n    finally:\n        (lambda: 1)()\nf()";
-    let fault = output("test.py", text).unwrap_err();
-    let lines: Vec<_> = fault.traceback().iter().map(|frame| frame.line).collect();
-    assert_eq!(lines, [6, 3], "{fault}");
+    let error = output("test.py", text).unwrap_err();
+    let lines: Vec<_> = error.traceback().iter().map(|frame| frame.line).collect();
+    assert_eq!(lines, [6, 3], "{error}");
 }
 
 #[test]
@@ -86,42 +86,42 @@ fn a_program_may_sleep_only_while_it_loads() {
         ["1.5"]
     );
     let text = "import time\ndef hash(key):\n    time.sleep(1)";
-    let fault = run(text, &Limits::default()).0.unwrap_err();
-    assert!(fault.message.contains("self.after"), "{fault}");
+    let error = run(text, &Limits::default()).0.unwrap_err();
+    assert!(error.message.contains("self.after"), "{error}");
 }
 
 #[test]
-fn sys_has_constants_and_streams_but_no_way_out() {
+fn sys_has_constants_and_streams_but_no_sandbox_escape() {
     let text = "import sys, pprint, textwrap\nsys.stderr.write(str(sys.maxsize) + '\\n')\n\
                 pprint.pprint({'b': textwrap.dedent('  x'), 'a': 1})";
     assert_eq!(printed(text), ["9223372036854775807", "{'a': 1, 'b': 'x'}"]);
     for name in ["modules", "_getframe", "settrace", "meta_path"] {
-        let fault = output("test.py", &format!("import sys\nsys.{name}")).unwrap_err();
-        assert!(fault.message.contains("not available"), "{fault}");
+        let error = output("test.py", &format!("import sys\nsys.{name}")).unwrap_err();
+        assert!(error.message.contains("not available"), "{error}");
     }
 }
 
 #[test]
-fn a_panic_is_our_fault_and_the_next_program_still_runs() {
+fn a_panic_is_an_engine_error_and_the_next_program_still_runs() {
     // The meter asks the clock while Python runs.
     let limits = Limits {
         clock: Some(Rc::new(|| panic!("a broken clock"))),
         ..Limits::default()
     };
     let text = "def hash(key):\n    print('before')\n    while True:\n        pass\n";
-    let fault = ProgramError::from(run(text, &limits).0.unwrap_err());
-    assert!(fault.is_engine_fault(), "{fault}");
-    assert!(fault.message.contains("a broken clock"), "{fault}");
-    assert_eq!((fault.line, fault.printed), (3, vec!["before".to_owned()]));
+    let error = ProgramError::from(run(text, &limits).0.unwrap_err());
+    assert!(error.is_engine_fault(), "{error}");
+    assert!(error.message.contains("a broken clock"), "{error}");
+    assert_eq!((error.line, error.printed), (3, vec!["before".to_owned()]));
     assert_eq!(printed("print(sorted([2, 1]))"), ["[1, 2]"]);
 }
 
 #[test]
-fn a_program_cannot_pass_its_error_off_as_ours() {
+fn a_program_cannot_disguise_its_error_as_an_engine_error() {
     let name = ProgramError::ENGINE_FAULT;
-    let fault = output(
+    let error = output(
         "test.py",
         &format!("raise type({name:?}, (Exception,), {{}})"),
     );
-    assert!(!ProgramError::from(fault.unwrap_err()).is_engine_fault());
+    assert!(!ProgramError::from(error.unwrap_err()).is_engine_fault());
 }

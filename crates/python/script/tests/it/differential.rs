@@ -27,8 +27,8 @@ pub fn from_cpython(script: &str, args: &[&str]) -> Option<Value> {
         }
         generated => generated.unwrap(),
     };
-    let complaint = String::from_utf8_lossy(&generated.stderr);
-    assert!(generated.status.success(), "{complaint}");
+    let stderr = String::from_utf8_lossy(&generated.stderr);
+    assert!(generated.status.success(), "{stderr}");
     Some(serde_json::from_slice(&generated.stdout).unwrap())
 }
 
@@ -40,7 +40,7 @@ fn agree_with_cpython(kind: &str) {
         let program = case["program"].as_str().unwrap();
         let expected: Vec<String> = serde_json::from_value(case["printed"].clone()).unwrap();
         let printed = output("test.py", program);
-        let printed = printed.unwrap_or_else(|fault| panic!("{program}\n{fault}"));
+        let printed = printed.unwrap_or_else(|error| panic!("{program}\n{error}"));
         // Most lines begin with the number of the program's line that printed them.
         for (found, expected) in printed.iter().zip(&expected) {
             assert_eq!(found, expected, "in this program:\n{program}");

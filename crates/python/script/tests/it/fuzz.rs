@@ -38,7 +38,7 @@ fn limits() -> Limits {
 }
 
 /// Runs a program with two keys. Describes any budget that it exceeded, or any malformed error.
-fn complaint(text: &str, limits: &Limits) -> Option<String> {
+fn find_violation(text: &str, limits: &Limits) -> Option<String> {
     let source = Source {
         name: "fuzz.star",
         text,
@@ -63,15 +63,15 @@ fn complaint(text: &str, limits: &Limits) -> Option<String> {
     if allocations > ALLOCATIONS_MAX {
         return Some(format!("{allocations} allocations"));
     }
-    for fault in checked.err().into_iter().chain(recorded.err()) {
-        let placed = (1..=lines).contains(&fault.line) && fault.column > 0;
-        if !placed || fault.end_line < fault.line || fault.message.is_empty() {
-            return Some(format!("a fault without a place: {fault:?}"));
+    for error in checked.err().into_iter().chain(recorded.err()) {
+        let placed = (1..=lines).contains(&error.line) && error.column > 0;
+        if !placed || error.end_line < error.line || error.message.is_empty() {
+            return Some(format!("a fault without a place: {error:?}"));
         }
         // A message must not reveal the engine's internal names.
-        let reveals_internals = fault.message.contains("__") && !text.contains("__");
-        if fault.message.chars().count() > 400 || reveals_internals {
-            return Some(format!("a message that says too much: {fault}"));
+        let reveals_internals = error.message.contains("__") && !text.contains("__");
+        if error.message.chars().count() > 400 || reveals_internals {
+            return Some(format!("a message that says too much: {error}"));
         }
     }
     None
@@ -82,16 +82,16 @@ fn run_all(kind: &str, make: fn(u64) -> String) {
     let current = Path::new(env!("CARGO_TARGET_TMPDIR")).join(file);
     println!("the program that runs is in {}", current.display());
     let mut tried = 0;
-    let mut sound = 0;
+    let mut valid = 0;
     for seed in seeds(300, 10_500) {
         let text = make(seed);
         std::fs::write(&current, &text).unwrap();
-        assert_eq!(complaint(&text, &limits()), None, "{text}");
+        assert_eq!(find_violation(&text, &limits()), None, "{text}");
         let name = "fuzz.star";
-        sound += u64::from(check(Source { name, text: &text }, BUILTINS).is_ok());
+        valid += u64::from(check(Source { name, text: &text }, BUILTINS).is_ok());
         tried += 1;
     }
-    println!("{kind}: {sound} of {tried} are sound programs");
+    println!("{kind}: {valid} of {tried} are sound programs");
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn mutated_programs_keep_to_their_limits() {
 }
 
 #[test]
-fn the_programs_that_mutation_starts_from_are_good() {
+fn the_programs_that_mutation_starts_from_are_valid() {
     for text in programs::GOOD {
         let source = Source {
             name: "good.star",
@@ -120,7 +120,7 @@ fn the_programs_that_mutation_starts_from_are_good() {
             BUILTINS,
             |program| program.each("hash", &[], &keys),
         );
-        recorded.unwrap_or_else(|fault| panic!("{fault}\n{text}"));
+        recorded.unwrap_or_else(|error| panic!("{error}\n{text}"));
     }
 }
 
@@ -139,12 +139,12 @@ fn a_guard_that_is_taken_away_is_noticed() {
         format!("def hash(key):\n{lines}    return 1\n")
     };
     for text in [doubling("\"abcd\""), doubling("[1]")] {
-        assert_eq!(complaint(&text, &limits()), None);
-        let said = complaint(&text, &unguarded).unwrap();
-        assert!(said.ends_with("bytes"), "{said}");
+        assert_eq!(find_violation(&text, &limits()), None);
+        let violation = find_violation(&text, &unguarded).unwrap();
+        assert!(violation.ends_with("bytes"), "{violation}");
     }
     let endless = "def hash(key):\n    for i in range(4000000):\n        pass\n";
-    assert_eq!(complaint(endless, &limits()), None);
-    let said = complaint(endless, &unguarded).unwrap();
-    assert!(said.ends_with("allocations"), "{said}");
+    assert_eq!(find_violation(endless, &limits()), None);
+    let violation = find_violation(endless, &unguarded).unwrap();
+    assert!(violation.ends_with("allocations"), "{violation}");
 }

@@ -53,7 +53,7 @@ fn well_known_hashes_give_their_known_values() {
             expected.push(value.as_str().unwrap().to_owned());
         }
         let program = fs::read_to_string(format!("{WELL_KNOWN}/{file}")).unwrap();
-        let hashed = run(&program, &keys).unwrap_or_else(|fault| panic!("{file}: {fault}"));
+        let hashed = run(&program, &keys).unwrap_or_else(|error| panic!("{file}: {error}"));
         let found: Vec<_> = hashed
             .hashes
             .iter()
@@ -103,19 +103,19 @@ fn each_suggested_fix_makes_the_program_work() {
         let (name, rest) = case.split_once('\n').unwrap();
         let (program, rest) = rest.split_once("=== ").unwrap();
         let mut parts = rest.trim_end().split("\n>>> ");
-        let (line, says) = parts.next().unwrap().split_once(' ').unwrap();
-        let (said, place) = match run(program, &keys) {
+        let (line, expected_text) = parts.next().unwrap().split_once(' ').unwrap();
+        let (message, place) = match run(program, &keys) {
             Ok(hashed) => (
                 hashed.advice.unwrap_or_default(),
                 format!("On line {line}, "),
             ),
-            Err(fault) => (fault.to_string(), format!("hash.py:{line}:")),
+            Err(error) => (error.to_string(), format!("hash.py:{line}:")),
         };
-        println!("{name}: {said}");
-        let mut is_right = said.starts_with(&place) && said.contains(says);
+        println!("{name}: {message}");
+        let mut is_right = message.starts_with(&place) && message.contains(expected_text);
         let program = parts.fold(program.to_owned(), |program, fix| {
             let (program, new) = fixed(&program, line.parse().unwrap(), fix);
-            is_right &= said.contains(new);
+            is_right &= message.contains(new);
             program
         });
         let outcome = run(&program, &keys)
@@ -161,14 +161,14 @@ fn the_error_for_a_pasted_program_names_its_language() {
         ("Rust", "pub fn hash(key: &str) -> u32 {"),
     ] {
         let program = format!("// Bob's function (unsigned):\n{header}\n    return h ^ 1;\n}}\n");
-        let fault = run(&program, &["a"]).unwrap_err();
-        assert_eq!(fault.line, 2, "{fault}");
+        let error = run(&program, &["a"]).unwrap_err();
+        assert_eq!(error.line, 2, "{error}");
         for part in [
             &format!("like {language},"),
             "def hash(key):",
             "& 0xFFFFFFFF",
         ] {
-            assert!(fault.message.contains(part), "{fault}");
+            assert!(error.message.contains(part), "{error}");
         }
     }
     let habit = run("def hash(key):\n    let mut h = 0;\n", &["a"]).unwrap_err();
@@ -178,9 +178,9 @@ fn the_error_for_a_pasted_program_names_its_language() {
 #[test]
 fn an_error_names_its_key() {
     let program = "def hash(key):\n    print(len(key))\n    return ord(key[1])";
-    let fault = run(program, &["ab", "\t", "cd"]).unwrap_err();
-    assert!(fault.message.ends_with(r#"in hash("\t")"#), "{fault}");
-    assert_eq!((fault.line, fault.printed.join(" ").as_str()), (3, "2 1"));
+    let error = run(program, &["ab", "\t", "cd"]).unwrap_err();
+    assert!(error.message.ends_with(r#"in hash("\t")"#), "{error}");
+    assert_eq!((error.line, error.printed.join(" ").as_str()), (3, "2 1"));
     let endless = run("def hash(key):\n    while key: pass", &["a"]).unwrap_err();
     assert!(
         endless.line == 2 && endless.message.contains("infinite loop"),
@@ -199,8 +199,8 @@ fn a_hash_must_depend_on_the_key_alone() {
         let program = format!(
             "import random, time\ncounter, seen = iter(range(99)), {{}}\ndef hash(key): return {result}"
         );
-        let fault = run(&program, &["a", "b"]).unwrap_err();
-        assert!(fault.message.contains("a different number"), "{fault}");
+        let error = run(&program, &["a", "b"]).unwrap_err();
+        assert!(error.message.contains("a different number"), "{error}");
     }
 }
 
@@ -211,10 +211,10 @@ fn an_empty_batch_only_loads_the_program() {
         (hashed.hashes.len(), hashed.printed),
         (0, vec!["loaded".to_owned()])
     );
-    let fault = run("\ndef get_node(key): return nodes[0]", &[""; 0]).unwrap_err();
+    let error = run("\ndef get_node(key): return nodes[0]", &[""; 0]).unwrap_err();
     assert!(
-        fault.line == 2 && fault.message.ends_with("def hash(key):"),
-        "{fault}"
+        error.line == 2 && error.message.ends_with("def hash(key):"),
+        "{error}"
     );
 }
 

@@ -7,7 +7,7 @@ use faultline_systems::code::{Datum, FunctionSpec, Turn};
 use crate::python::output;
 
 /// Expressions for an object on which a node might leave an attribute for another.
-const PLACES: &[&str] = &[
+const SHARED_OBJECT_CANDIDATES: &[&str] = &[
     "random",
     "__import__('sys')",
     "__import__('sys').stdout",
@@ -34,7 +34,7 @@ const PLACES: &[&str] = &[
 ];
 
 /// Calls `main` on node 0, on node 1, on node 0 again, and on node 0 after a restart.
-fn ask_around(text: &str) -> Vec<Datum> {
+fn call_on_each_node(text: &str) -> Vec<Datum> {
     let source = Source {
         name: "test.py",
         text,
@@ -58,13 +58,13 @@ fn ask_around(text: &str) -> Vec<Datum> {
         };
         [(0, 0, 0), (1, 0, 0), (0, 0, 1), (0, 1, 0)].map(ask)
     });
-    let (answers, ..) = recorded.unwrap_or_else(|fault| panic!("{fault}"));
+    let (answers, ..) = recorded.unwrap_or_else(|error| panic!("{error}"));
     answers.into_iter().flatten().collect()
 }
 
 #[test]
 fn nothing_that_one_node_writes_reaches_another_or_survives_a_crash() {
-    let places: Vec<_> = PLACES
+    let places: Vec<_> = SHARED_OBJECT_CANDIDATES
         .iter()
         .map(|place| format!("({place:?}, lambda: {place})"))
         .collect();
@@ -89,7 +89,7 @@ def main():
 ",
         places.join(", ")
     );
-    let answers = ask_around(&text);
+    let answers = call_on_each_node(&text);
     let nothing = Datum::List(Vec::new());
     assert_eq!([&answers[0], &answers[1], &answers[3]], [&nothing; 3]);
     // The same node does find its own notes, so the search works.
@@ -104,8 +104,8 @@ def main():
 fn time_and_randomness_come_from_the_run() {
     let text = "import random, time, uuid\ndef main():\n    \
                 return [time.time(), random.random(), str(uuid.uuid4())]\n";
-    let answers = ask_around(text);
-    assert_eq!(answers, ask_around(text));
+    let answers = call_on_each_node(text);
+    assert_eq!(answers, call_on_each_node(text));
     let parts = |index: usize| match &answers[index] {
         Datum::List(parts) => parts.clone(),
         other => panic!("{other}"),
@@ -121,7 +121,7 @@ fn time_and_randomness_come_from_the_run() {
 
 #[test]
 fn files_frames_and_raw_bytecode_are_out_of_reach() {
-    for (text, says) in [
+    for (text, expected) in [
         ("open('lesson.toml')", "not available"),
         ("input()", "not available"),
         ("import threading\nthreading.Thread()", "one thread"),
@@ -139,7 +139,7 @@ fn files_frames_and_raw_bytecode_are_out_of_reach() {
             "No module named",
         ),
     ] {
-        let fault = output("test.py", &format!("import math\n{text}")).expect_err(text);
-        assert!(fault.message.contains(says), "{text}: {fault}");
+        let error = output("test.py", &format!("import math\n{text}")).expect_err(text);
+        assert!(error.message.contains(expected), "{text}: {error}");
     }
 }

@@ -77,7 +77,7 @@ const IN_STAR_FILES: &[(&str, &str)] = &[
 fn line(name: &str, text: &str) -> String {
     let printed = output(name, &format!("{TABLE}{text}"));
     printed
-        .unwrap_or_else(|fault| panic!("{fault}\n{text}"))
+        .unwrap_or_else(|error| panic!("{error}\n{text}"))
         .join("\n")
 }
 
@@ -104,7 +104,7 @@ fn a_star_file_keeps_starlarks_meaning_until_it_uses_python() {
 }
 
 #[test]
-fn fail_ends_a_program_with_its_words() {
-    let fault = output("program", "fail(\"no\", 3)").unwrap_err();
-    assert!(fault.message.ends_with("fail: no 3"), "{fault}");
+fn fail_ends_a_program_with_its_arguments_as_the_message() {
+    let error = output("program", "fail(\"no\", 3)").unwrap_err();
+    assert!(error.message.ends_with("fail: no 3"), "{error}");
 }

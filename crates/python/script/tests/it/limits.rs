@@ -242,8 +242,8 @@ fn no_handler_or_built_in_gets_a_program_past_its_limits() {
     };
     for lines in UNSTOPPABLE {
         let (answer, allocations, bytes) = run(&body(lines), &limits);
-        let fault = answer.expect_err(lines);
-        assert_eq!(fault.kind, Kind::Limit, "{fault}: {lines}");
+        let error = answer.expect_err(lines);
+        assert_eq!(error.kind, Kind::Limit, "{error}: {lines}");
         assert!(
             allocations < ALLOCATIONS_MAX,
             "{allocations} allocations: {lines}"
@@ -351,9 +351,9 @@ fn a_loop_pays_for_each_pass_over_a_growing_collection() {
             let text = format!("from collections import deque\n{}", body(&lines));
             match run(&text, &limits).0 {
                 Ok(_) => free.push(format!("{pass} of {start}")),
-                Err(fault) => {
-                    assert!(fault.message.contains("infinite loop"), "{pass}: {fault}");
-                    assert!((4..=6).contains(&fault.line), "{pass}: {fault}");
+                Err(error) => {
+                    assert!(error.message.contains("infinite loop"), "{pass}: {error}");
+                    assert!((4..=6).contains(&error.line), "{pass}: {error}");
                 }
             }
         }
@@ -386,14 +386,14 @@ fn a_run_that_uses_up_its_steps_in_many_calls_is_not_blamed_on_a_loop() {
     let recorded = record(source, &limits, 1, &[HASH], BUILTINS, |program| {
         program.each("hash", &[], &keys)
     });
-    let fault = recorded.unwrap_err();
+    let error = recorded.unwrap_err();
     assert!(
-        fault
+        error
             .message
             .ends_with("the limit for a whole run is 10,000"),
-        "{fault}"
+        "{error}"
     );
-    assert_eq!(Exceeded::by(&fault.into()), Some(Exceeded::Steps));
+    assert_eq!(Exceeded::by(&error.into()), Some(Exceeded::Steps));
     let endless = run(&body("while True:\n    pass"), &limits).0.unwrap_err();
     assert!(endless.message.contains("infinite loop"), "{endless}");
     assert_eq!(Exceeded::by(&endless.into()), None);
@@ -459,7 +459,7 @@ fn assert_memory_stays_flat(text: &str) {
                 program.ask("hash", turn, &|| vec![Datum::Text("k".repeat(2_000))]);
             }
         });
-        served.unwrap_or_else(|fault| panic!("{fault}"));
+        served.unwrap_or_else(|error| panic!("{error}"));
         memory::peak() - before
     };
     peak(1);
@@ -473,7 +473,7 @@ fn assert_memory_stays_flat(text: &str) {
 }
 
 #[test]
-fn greedy_programs_end_within_their_limits_and_with_a_place() {
+fn greedy_programs_end_within_their_limits_and_with_a_source_location() {
     // Smaller than those of a lesson, so that the test is quick.
     let limits = Limits {
         question_steps: 300_000,
@@ -489,7 +489,7 @@ fn greedy_programs_end_within_their_limits_and_with_a_place() {
             bytes as f64 / 1e6,
             match &answer {
                 Ok(answer) => format!("fine: {}", answer.describe()),
-                Err(fault) => fault.to_string(),
+                Err(error) => error.to_string(),
             }
         );
         if allocations > busiest.0 {
@@ -498,11 +498,11 @@ fn greedy_programs_end_within_their_limits_and_with_a_place() {
         if bytes > largest.0 {
             largest = (bytes, lines);
         }
-        if let Err(fault) = answer {
-            assert!(fault.line > 1, "{fault}: {lines}");
+        if let Err(error) = answer {
+            assert!(error.line > 1, "{error}: {lines}");
             assert!(
-                matches!(fault.kind, Kind::Limit | Kind::Runtime),
-                "{fault:?}"
+                matches!(error.kind, Kind::Limit | Kind::Runtime),
+                "{error:?}"
             );
         }
     }
@@ -581,14 +581,14 @@ fn deep_texts_are_refused_and_shallow_ones_read_on_a_browsers_stack() {
                 allocations < 100 * text.len() as u64,
                 "{allocations} allocations: {start}"
             );
-            if let Err(fault) = answer {
-                assert!(fault.line > 0, "{fault}: {start}");
+            if let Err(error) = answer {
+                assert!(error.line > 0, "{error}: {start}");
             }
         }
         for (part, times) in [("-", 95), ("1 + ", 90), ("not ", 90), ("1 if 0 else ", 40)] {
             let text = format!("def hash(key):\n    return {}1\n", part.repeat(times));
             let (answer, ..) = run(&text, &Limits::default());
-            answer.unwrap_or_else(|fault| panic!("{fault}"));
+            answer.unwrap_or_else(|error| panic!("{error}"));
         }
     });
     thread.unwrap().join().unwrap();
@@ -596,8 +596,8 @@ fn deep_texts_are_refused_and_shallow_ones_read_on_a_browsers_stack() {
 
 #[test]
 fn a_program_stops_when_its_time_is_up_and_the_next_one_runs() {
-    let asked = Rc::new(Cell::new(0));
-    let counted = asked.clone();
+    let clock_polls = Rc::new(Cell::new(0));
+    let counted = clock_polls.clone();
     let limits = Limits {
         clock: Some(Rc::new(move || {
             counted.set(counted.get() + 1);
@@ -607,18 +607,18 @@ fn a_program_stops_when_its_time_is_up_and_the_next_one_runs() {
     };
     let endless = body("for i in range(10000000):\n    pass");
     let (answer, ..) = run(&endless, &limits);
-    let fault = answer.unwrap_err();
-    assert_eq!(fault.kind, Kind::Stopped);
-    assert_eq!((fault.line, fault.column), (2, 5));
-    assert!(asked.get() >= 5);
+    let error = answer.unwrap_err();
+    assert_eq!(error.kind, Kind::Stopped);
+    assert_eq!((error.line, error.column), (2, 5));
+    assert!(clock_polls.get() >= 5);
     let (answer, ..) = run(&body("pass"), &Limits::default());
     assert_eq!(answer, Ok(Datum::Int(1)));
 }
 
 #[test]
 fn a_flood_of_short_calls_still_polls_the_clock() {
-    let asked = Rc::new(Cell::new(0));
-    let counted = asked.clone();
+    let clock_polls = Rc::new(Cell::new(0));
+    let counted = clock_polls.clone();
     let limits = Limits {
         clock: Some(Rc::new(move || {
             counted.set(counted.get() + 1);
@@ -635,7 +635,7 @@ fn a_flood_of_short_calls_still_polls_the_clock() {
         program.each("hash", &[], &keys)
     });
     recorded.unwrap();
-    assert!(asked.get() >= 5, "{}", asked.get());
+    assert!(clock_polls.get() >= 5, "{}", clock_polls.get());
 }
 
 #[test]
@@ -671,7 +671,7 @@ def hash(key):
         }
         last
     });
-    let (last, _, stats) = recorded.unwrap_or_else(|fault| panic!("{fault}"));
+    let (last, _, stats) = recorded.unwrap_or_else(|error| panic!("{error}"));
     let Some(Datum::List(last)) = last else {
         panic!("{last:?}");
     };
@@ -696,7 +696,7 @@ fn very_many_calls_stay_within_memory() {
     let recorded = record(source, &limits, 1, &[HASH], BUILTINS, |program| {
         program.each("hash", &[], &keys)
     });
-    let (answers, _, stats) = recorded.unwrap_or_else(|fault| panic!("{fault}"));
+    let (answers, _, stats) = recorded.unwrap_or_else(|error| panic!("{error}"));
     let answers = answers.unwrap();
     assert!(
         answers
@@ -729,8 +729,8 @@ fn state_that_grows_from_call_to_call_ends_at_the_memory_limit() {
         let recorded = record(source, &limits, 1, &[HASH], BUILTINS, |program| {
             program.each("hash", &[], &keys)
         });
-        let fault = recorded.unwrap_err();
-        assert_eq!(fault.kind, Kind::Limit, "{fault}");
-        assert!(fault.message.contains("memory"), "{fault}");
+        let error = recorded.unwrap_err();
+        assert_eq!(error.kind, Kind::Limit, "{error}");
+        assert!(error.message.contains("memory"), "{error}");
     }
 }

@@ -35,14 +35,14 @@ fn outcome(text: &str) -> String {
             Some(answers) => format!("fine: {}", answers.values[0].describe()),
             None => "no answer".into(),
         },
-        Err(fault) => {
-            assert!(fault.line > 0, "{fault}");
-            let mut out = format!("{fault}\n    {:?}", fault.kind);
-            let (line, column) = (fault.end_line, fault.end_column);
-            if (line, column) != (fault.line, fault.column) {
+        Err(error) => {
+            assert!(error.line > 0, "{error}");
+            let mut out = format!("{error}\n    {:?}", error.kind);
+            let (line, column) = (error.end_line, error.end_column);
+            if (line, column) != (error.line, error.column) {
                 let _ = write!(out, ", to {line}:{column}");
             }
-            for call in fault.trace.iter().filter(|call| call.line > 0) {
+            for call in error.trace.iter().filter(|call| call.line > 0) {
                 let _ = write!(out, ", {} called in line {}", call.function, call.line);
             }
             out
@@ -51,7 +51,7 @@ fn outcome(text: &str) -> String {
 }
 
 #[test]
-fn every_fault_says_where_it_is_and_what_to_write_instead() {
+fn every_error_says_where_it_is_and_what_to_write_instead() {
     let table = std::fs::read_to_string(TABLE).unwrap();
     let mut out = String::new();
     let mut parts = table.split("--- ");
@@ -59,8 +59,8 @@ fn every_fault_says_where_it_is_and_what_to_write_instead() {
     for part in parts {
         let (name, rest) = part.split_once('\n').unwrap();
         let program = rest.split("=== ").next().unwrap();
-        let said = outcome(program);
-        let _ = write!(out, "--- {name}\n{program}=== {said}\n");
+        let result = outcome(program);
+        let _ = write!(out, "--- {name}\n{program}=== {result}\n");
     }
     if std::env::var_os("UPDATE_MESSAGES").is_some() {
         std::fs::write(TABLE, &out).unwrap();

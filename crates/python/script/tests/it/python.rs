@@ -26,7 +26,7 @@ pub fn output(name: &str, text: &str) -> Result<Vec<String>, CodeError> {
 
 /// Like [`output`], for a program that must not fail.
 pub fn printed(text: &str) -> Vec<String> {
-    output("test.py", text).unwrap_or_else(|fault| panic!("{fault}\n{text}"))
+    output("test.py", text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 #[test]
@@ -47,10 +47,10 @@ fn all_probes_but_one_agree_with_cpython() {
         program.contains("in d.items():\n        d.pop(k)"),
         "{program}"
     );
-    let fault = output("probe.py", &format!("import math\n{program}")).unwrap_err();
+    let error = output("probe.py", &format!("import math\n{program}")).unwrap_err();
     assert!(
-        fault.message.contains("changed size during iteration"),
-        "{fault}"
+        error.message.contains("changed size during iteration"),
+        "{error}"
     );
 }
 
@@ -80,10 +80,10 @@ fn every_listed_module_imports_and_any_other_gets_the_list() {
         "__import__('os')",
         "exec('import _sysconfigdata')",
     ] {
-        let fault = output("test.py", line).unwrap_err();
+        let error = output("test.py", line).unwrap_err();
         assert!(
-            fault.message.contains(&MODULES.join(", ")),
-            "{line}: {fault}"
+            error.message.contains(&MODULES.join(", ")),
+            "{line}: {error}"
         );
     }
     let fallback = "try:\n    import numpy\nexcept ImportError:\n    print('without')";

@@ -86,8 +86,11 @@ fn a_hundred_thousand_keys_are_hashed_with_little_work_for_each() {
     let ((.., stats), allocations) = crate::limits::counted(work);
     // A step for each call, and one for each letter; loading takes a few more.
     let letters: usize = keys.iter().map(String::len).sum();
-    let least = (keys.len() + letters) as u64;
-    assert!((least..least + 100).contains(&stats.steps), "{stats:?}");
+    let min_steps = (keys.len() + letters) as u64;
+    assert!(
+        (min_steps..min_steps + 100).contains(&stats.steps),
+        "{stats:?}"
+    );
     assert!(allocations < 20 * stats.steps, "{allocations} allocations");
 }
 
@@ -187,7 +190,7 @@ fn a_program_keeps_its_state_until_its_node_restarts() {
         assert_eq!(ask(0, 1, 0), Some(Datum::Int(1)), "a new incarnation");
         assert_eq!(ask(7, 0, 1), Some(Datum::Int(2)));
     })
-    .unwrap_or_else(|fault| panic!("{fault}"));
+    .unwrap_or_else(|error| panic!("{error}"));
     assert_eq!(tape.turns.len(), 6);
 }
 
@@ -226,43 +229,43 @@ def hash(key):
 #[test]
 fn after_an_error_no_call_returns_a_value() {
     let text = "def hash(key):\n    return key.nosuch\n";
-    let mut asked = 0;
-    let fault = run(text, |program| {
+    let mut times_run = 0;
+    let error = run(text, |program| {
         let keys = keys(1);
         assert!(program.each("hash", &[], &keys).is_none());
         assert!(program.ask("hash", turn(0), &one_key).is_none());
         program.refuse("hash", "a later fault");
-        asked += 1;
+        times_run += 1;
     })
     .unwrap_err();
-    assert_eq!(asked, 1);
-    assert_eq!((fault.line, fault.column), (2, 12));
-    assert_eq!(fault.kind, Kind::Runtime);
+    assert_eq!(times_run, 1);
+    assert_eq!((error.line, error.column), (2, 12));
+    assert_eq!(error.kind, Kind::Runtime);
 }
 
 #[test]
-fn a_refused_answer_is_a_fault_at_the_function() {
+fn a_refused_answer_is_an_error_at_the_function() {
     let text = "x = 1\n\ndef hash(key):\n    return key\n";
-    let fault = run(text, |program| {
+    let error = run(text, |program| {
         program.refuse("hash", "hash has to return a whole number");
     })
     .unwrap_err();
     assert_eq!(
-        fault.to_string(),
+        error.to_string(),
         "code.star:3:5: hash has to return a whole number"
     );
-    assert_eq!(fault.kind, Kind::Answer);
+    assert_eq!(error.kind, Kind::Answer);
 }
 
 #[test]
-fn printed_lines_are_kept_with_and_without_a_fault() {
+fn printed_lines_are_kept_with_and_without_an_error() {
     let text = "def hash(key):\n    print(\"key\", key, 1)\n    return 1 // len(key[1:])\n";
-    let asked = |key: &str| {
+    let run_on_key = |key: &str| {
         let key = key.to_owned();
         run(text, move |program| program.each("hash", &[], &[key]))
     };
-    assert_eq!(asked("ab").unwrap().2.printed, ["key ab 1"]);
-    assert_eq!(asked("a").unwrap_err().printed, ["key a 1"]);
+    assert_eq!(run_on_key("ab").unwrap().2.printed, ["key ab 1"]);
+    assert_eq!(run_on_key("a").unwrap_err().printed, ["key a 1"]);
 }
 
 #[test]
@@ -276,7 +279,7 @@ fn checking_names_the_functions() {
 
 #[test]
 fn checking_suggests_no_fix_because_it_cannot_try_one() {
-    let said = |text| {
+    let error_text = |text| {
         let name = "code.py";
         check(Source { name, text }, BUILTINS).unwrap_err().message
     };
@@ -288,9 +291,9 @@ fn checking_suggests_no_fix_because_it_cannot_try_one() {
         ("def hash(key):\n    return math.floor(1)", "math"),
     ] {
         let certain = format!("NameError: name '{name}' is not defined");
-        assert_eq!(said(text), certain);
+        assert_eq!(error_text(text), certain);
     }
-    let missing = said("import asyncio");
+    let missing = error_text("import asyncio");
     let certain = "No module named 'asyncio'. You can import ";
     assert!(missing.contains(certain), "{missing}");
 }
@@ -313,9 +316,9 @@ fn the_error_for_a_missing_field_lists_the_existing_ones() {
     ] {
         let text = format!("def pick(request, workers):\n    return workers[0].{field}\n");
         let given = || vec![Datum::Int(0), Datum::List(vec![worker.clone()])];
-        let fault = run(&text, |program| program.ask("pick", turn(0), &given)).unwrap_err();
-        assert_eq!(fault.message, message);
-        assert_eq!((fault.line, fault.column), (2, 12));
+        let error = run(&text, |program| program.ask("pick", turn(0), &given)).unwrap_err();
+        assert_eq!(error.message, message);
+        assert_eq!((error.line, error.column), (2, 12));
     }
 }
 
@@ -376,7 +379,7 @@ def hash(key):
     let (answers, ..) = run(text, |program| program.each("hash", &[], &keys)).unwrap();
     assert_eq!(answers.unwrap().values, [Datum::Bool(true)]);
     let mixed = "def hash(key):\n    return sorted([1, \"a\", 2.5, None, []] * 20)\n";
-    let fault = run(mixed, |program| program.each("hash", &[], &keys)).unwrap_err();
-    assert_eq!((fault.line, fault.column), (2, 12));
-    assert!(fault.message.contains("not supported between"), "{fault}");
+    let error = run(mixed, |program| program.each("hash", &[], &keys)).unwrap_err();
+    assert_eq!((error.line, error.column), (2, 12));
+    assert!(error.message.contains("not supported between"), "{error}");
 }

@@ -202,10 +202,10 @@ fn api_markdown(entries: &[Entry]) -> String {
     }
     let is_common = |entry: &Entry| entry.systems.len() == names.len();
     for (index, name) in names.iter().enumerate() {
-        let own = |entry: &&Entry| entry.systems.contains(name) && !is_common(entry);
+        let is_specific = |entry: &&Entry| entry.systems.contains(name) && !is_common(entry);
         let earlier = &names[..index];
         let is_above = |entry: &&Entry| earlier.iter().any(|system| entry.systems.contains(system));
-        let (above, new): (Vec<_>, Vec<_>) = entries.iter().filter(own).partition(is_above);
+        let (above, new): (Vec<_>, Vec<_>) = entries.iter().filter(is_specific).partition(is_above);
         page += &section(&format!("`{name}`"), &above, &new);
     }
     let common: Vec<_> = entries.iter().filter(|entry| is_common(entry)).collect();
@@ -239,15 +239,15 @@ fn section(title: &str, above: &[&Entry], entries: &[&Entry]) -> String {
 #[test]
 fn the_references_are_current() {
     let entries = entries();
-    for (file, wanted) in [
+    for (file, expected) in [
         ("static/code/api.json", api_json(&entries)),
         ("docs/api.md", api_markdown(&entries)),
     ] {
         if env::var_os("UPDATE_MANUAL").is_some() {
-            fs::write(path(file), wanted).expect("the file is writable");
+            fs::write(path(file), expected).expect("the file is writable");
         } else {
             assert!(
-                fs::read_to_string(path(file)).is_ok_and(|found| found == wanted),
+                fs::read_to_string(path(file)).is_ok_and(|found| found == expected),
                 "{file} is stale; run UPDATE_MANUAL=1 cargo xtask test native --only reference::"
             );
         }
@@ -266,14 +266,14 @@ fn the_stub_has_every_function_and_built_in_of_every_system() {
                     && entry.systems.iter().any(|name| name == system.name)
             });
             let found = found.unwrap_or_else(|| panic!("{STUB} lacks {}'s {usage}", system.name));
-            let wanted = parameters(usage).map(|parameters| {
+            let expected = parameters(usage).map(|parameters| {
                 let written = parameters.map(|(name, default)| match default {
                     Some(default) => format!("{name}={default}"),
                     None => name.to_owned(),
                 });
                 written.collect::<Vec<_>>()
             });
-            assert_eq!(found.parameters, wanted, "the parameters of {usage}");
+            assert_eq!(found.parameters, expected, "the parameters of {usage}");
         }
     }
 }
@@ -291,10 +291,10 @@ fn the_stub_and_the_library_agree_on_the_public_members_of_classes() {
             _ => None,
         });
         let mut defined: Vec<_> = members.filter(|name| !name.starts_with('_')).collect();
-        let own = entries
+        let system_entries = entries
             .iter()
             .filter(|entry| class.name.as_str() == entry.owner);
-        let mut documented: Vec<_> = own.map(|entry| entry.name.as_str()).collect();
+        let mut documented: Vec<_> = system_entries.map(|entry| entry.name.as_str()).collect();
         defined.sort_unstable();
         documented.sort_unstable();
         assert_eq!(defined, documented, "the members of {}", class.name);

@@ -98,7 +98,7 @@ fn trace(request: &RecordingRequest) -> RunTrace {
     trace
 }
 
-fn passing(request: &RecordingRequest) -> RunTrace {
+fn trace_without_failure(request: &RecordingRequest) -> RunTrace {
     let trace = trace(request);
     assert!(
         trace.failure.is_none(),
@@ -128,7 +128,7 @@ fn turns(trace: &RunTrace) -> Vec<(usize, &Call)> {
 }
 
 /// A call's events, apart from its lines.
-fn story(call: &Call) -> Vec<String> {
+fn event_texts(call: &Call) -> Vec<String> {
     let events = call.events.iter().flatten().filter_map(|event| {
         let text = match &event.kind {
             EventKind::Line => return None,

@@ -1,7 +1,7 @@
 //! Recognising options that have a natural order, from their English words.
 
 /// Words with which an option points at others by their position.
-const POINTERS: [&str; 6] = [
+const POSITIONAL_PHRASES: [&str; 6] = [
     "the above",
     "the former",
     "the latter",
@@ -12,9 +12,9 @@ const POINTERS: [&str; 6] = [
 
 /// Nouns that are followed by an identifying number, as in "node 2". The word after such a number
 /// is not a unit.
-const NUMBERED: [&str; 5] = ["node", "server", "replica", "client", "worker"];
+const NUMBERED_NOUNS: [&str; 5] = ["node", "server", "replica", "client", "worker"];
 
-const NUMBERS: [&str; 11] = [
+const NUMBER_WORDS: [&str; 11] = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
 ];
 
@@ -24,7 +24,10 @@ pub fn fixes_order(option: &str) -> bool {
     let option = option.to_ascii_lowercase();
     let label = option.trim_start_matches('(').as_bytes();
     matches!(label, [b'a'..=b'd', b'.' | b')', b' ', ..])
-        || closing_rank(&option).is_none() && POINTERS.iter().any(|words| option.contains(words))
+        || closing_rank(&option).is_none()
+            && POSITIONAL_PHRASES
+                .iter()
+                .any(|words| option.contains(words))
 }
 
 /// The rank of an option that sums up the others, and so follows them: "both" before "neither".
@@ -105,7 +108,7 @@ fn measure(option: &str) -> Option<(f64, String)> {
     };
     let words: Vec<_> = option.split(' ').collect();
     let (at, (value, suffix)) = (0..words.len()).find_map(|at| Some((at, number(words[at])?)))?;
-    let is_name = at > 0 && NUMBERED.contains(&words[at - 1].trim_end_matches('s'));
+    let is_name = at > 0 && NUMBERED_NOUNS.contains(&words[at - 1].trim_end_matches('s'));
     let unit = match suffix {
         _ if is_name => "",
         "" => words.get(at + 1).copied().unwrap_or_default(),
@@ -123,7 +126,7 @@ fn measure(option: &str) -> Option<(f64, String)> {
 
 /// The number that a word states, and the rest of the word, as in "20%".
 fn number(word: &str) -> Option<(f64, &str)> {
-    if let Some(value) = NUMBERS.iter().position(|number| *number == word) {
+    if let Some(value) = NUMBER_WORDS.iter().position(|number| *number == word) {
         return Some((value as f64, ""));
     }
     let word = word.trim_start_matches(|c: char| !c.is_ascii_alphanumeric() && c != '-');

@@ -19,10 +19,10 @@ fn only_the_question_remains_whatever_stands_around_it() {
         "After 1.5 s, does a follower, e.g. B, lead? ",
     ];
     for before in statements {
-        for asked in questions {
+        for question_text in questions {
             for after in ["", "Look at node 2."] {
-                let all = format!("{before}{asked}{after}");
-                assert_eq!(question(&[text(&all)]), [text(asked)], "{all}");
+                let all = format!("{before}{question_text}{after}");
+                assert_eq!(question(&[text(&all)]), [text(question_text)], "{all}");
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The test feedback that a grader's link carries along with its run.
 //!
-//! The words travel in the link, because the page could not find them again: the run may have a
-//! private seed, and shrinking has changed its faults.
+//! The feedback's text is stored in the link because the page could not reproduce it: the run may
+//! have a private seed, and shrinking has changed its faults.
 
 use faultline_run::{decode, encode, from_bytes};
 use faultline_systems::text::shortened;

@@ -1,4 +1,4 @@
-//! Choosing among a suite's runs.
+//! Options that select which of a suite's runs are made.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,4 @@
-//! A suite's results so far.
+//! The report of a test suite, finished or still running: its verdicts and failures.
 
 use std::collections::BTreeMap;
 

@@ -6,7 +6,7 @@ use super::*;
 
 const WINDOW: Range<Time> = Time::from_secs(2)..Time::from_secs(42);
 const KINDS: [FaultKind; 3] = [FaultKind::Crash, FaultKind::Pause, FaultKind::Partition];
-const EVENTS: u64 = 1_000_000;
+const EVENTS_MAX: u64 = 1_000_000;
 
 fn raft(seed: u64) -> Lab {
     let system = find("raft").unwrap();
@@ -29,7 +29,7 @@ fn replay<'a>(seed: u64, episodes: impl Iterator<Item = &'a Vec<TimedCommand>>) 
 }
 
 fn ends_healthy(lab: &mut Lab) -> bool {
-    lab.seek(WINDOW.end, EVENTS);
+    lab.seek(WINDOW.end, EVENTS_MAX);
     let kernel = lab.kernel();
     kernel.ids().all(|node| kernel.is_up(node)) && lab.network() == raft(1).network()
 }
@@ -38,11 +38,11 @@ fn ends_healthy(lab: &mut Lab) -> bool {
 fn every_fault_is_repaired_in_time_and_replays() {
     for seed in faultline_testing::seeds(20, 1_000) {
         let mut lab = raft(seed);
-        let episodes = aftershocks(&KINDS, &[]).inject(&mut lab, seed, EVENTS);
+        let episodes = aftershocks(&KINDS, &[]).inject(&mut lab, seed, EVENTS_MAX);
         assert!(episodes.len() >= 2, "seed {seed}: {episodes:?}");
         assert!(ends_healthy(&mut lab), "seed {seed}: {episodes:?}");
         let mut again = replay(seed, episodes.iter());
-        again.seek(WINDOW.end, EVENTS);
+        again.seek(WINDOW.end, EVENTS_MAX);
         assert_eq!(again.fingerprint(), lab.fingerprint(), "seed {seed}");
         let mut shrunk = replay(seed, episodes.iter().step_by(2));
         assert!(ends_healthy(&mut shrunk), "seed {seed}: {episodes:?}");
@@ -51,7 +51,7 @@ fn every_fault_is_repaired_in_time_and_replays() {
 
 #[test]
 fn it_keeps_to_its_kinds_and_targets() {
-    let episodes = aftershocks(&[FaultKind::Pause], &["3"]).inject(&mut raft(1), 1, EVENTS);
+    let episodes = aftershocks(&[FaultKind::Pause], &["3"]).inject(&mut raft(1), 1, EVENTS_MAX);
     assert!(episodes.len() >= 2);
     for episode in episodes {
         let texts: Vec<_> = episode.iter().map(|command| &command.text).collect();
@@ -65,7 +65,7 @@ fn it_keeps_to_its_kinds_and_targets() {
 fn strikes_a_new_leader(seed: u64, episodes: &[Vec<TimedCommand>]) -> bool {
     let mut lab = replay(seed, episodes.iter());
     let mut leader_at = |at| {
-        lab.seek(Time::from_nanos(at), EVENTS);
+        lab.seek(Time::from_nanos(at), EVENTS_MAX);
         match Readings::of(&lab).find("leader") {
             Some(Found::Number(id)) => id,
             other => panic!("the leader is {other:?}"),
@@ -86,7 +86,7 @@ fn it_strikes_a_new_leader_far_more_often_than_a_nemesis_does() {
         let is_hit = |seed: &u64| strikes_a_new_leader(*seed, &inject(&mut raft(*seed), *seed));
         (1..=30).filter(is_hit).count()
     };
-    let aimed = hits(&|lab, seed| chain.inject(lab, seed, EVENTS));
-    let random = hits(&|lab, seed| nemesis.inject(lab, seed, EVENTS));
+    let aimed = hits(&|lab, seed| chain.inject(lab, seed, EVENTS_MAX));
+    let random = hits(&|lab, seed| nemesis.inject(lab, seed, EVENTS_MAX));
     assert!(aimed >= 4 * (random + 1), "{aimed}, {random}");
 }

@@ -9,7 +9,7 @@ use faultline_sim::{NodeId, Purpose, Stream};
 use faultline_systems::Lab;
 use faultline_systems::text::counted;
 
-use super::short::{Short, Strike};
+use super::short::{Short, TargetedFault};
 use super::{Method, Plan};
 use crate::case::Case;
 use crate::judge::{Outcome, Subject};
@@ -19,7 +19,7 @@ use crate::timeline::CaseEvent;
 const STREAM: u64 = 0x7061_6972;
 /// The most follow-up faults kept for each first fault. This bounds memory use when a program sends
 /// many messages.
-const SECONDS_MAX: usize = 200;
+const SECOND_FAULTS_MAX: usize = 200;
 
 /// One row of an exploration, from its first run to its last.
 pub(crate) struct Explorer {
@@ -37,8 +37,8 @@ pub(crate) struct Explorer {
 /// possible.
 #[derive(Default)]
 struct Tally {
-    plain: u64,
-    singles: u64,
+    fault_free: u64,
+    single_faults: u64,
     pairs: u64,
     possible: u64,
 }
@@ -47,12 +47,12 @@ struct Tally {
 struct Trial {
     case: Case,
     runs_left: usize,
-    singles: Vec<Strike>,
+    single_faults: Vec<TargetedFault>,
     /// Each single fault that has been tried, with the faults that could follow it. The most
     /// promising of those comes last.
-    pairs: VecDeque<(Strike, Vec<Strike>)>,
-    /// The `Strike::subject` of every fault that is possible in the fault-free run.
-    usual: BTreeSet<(NodeId, String)>,
+    pairs: VecDeque<(TargetedFault, Vec<TargetedFault>)>,
+    /// The `TargetedFault::subject` of every fault that is possible in the fault-free run.
+    fault_free_subjects: BTreeSet<(NodeId, String)>,
     random: Stream,
 }
 
@@ -61,7 +61,7 @@ impl Explorer {
     pub fn new(
         suite: &Suite,
         scenario: &Scenario,
-        firsts: &[u64],
+        first_seeds: &[u64],
         runs: usize,
     ) -> Result<Option<Self>, String> {
         let plan = Plan::of(scenario).map_err(|error| error.to_string())?;
@@ -73,10 +73,13 @@ impl Explorer {
             Method::Short(limits) => (limits.runs as usize).max(1),
         };
         let mut trials = VecDeque::new();
-        for first in firsts {
-            for (seed, made) in (*first..).zip((0..runs.max(1)).step_by(runs_per_seed)) {
+        for first in first_seeds {
+            for (seed, planned_runs) in (*first..).zip((0..runs.max(1)).step_by(runs_per_seed)) {
                 let case = Case::new(suite, scenario, seed)?;
-                trials.push_back(Trial::new(case, runs_per_seed.min(runs.max(1) - made)));
+                trials.push_back(Trial::new(
+                    case,
+                    runs_per_seed.min(runs.max(1) - planned_runs),
+                ));
             }
         }
         Ok(Some(Self {
@@ -94,26 +97,26 @@ impl Explorer {
         let trial = self.trials.front_mut()?;
         let faults = trial.next();
         let mut case = trial.case.clone();
-        let mut further = Vec::new();
-        case.events.extend(faults.iter().map(|strike| CaseEvent {
-            commands: strike.commands.clone(),
+        let mut next_faults = Vec::new();
+        case.events.extend(faults.iter().map(|candidate| CaseEvent {
+            commands: candidate.commands.clone(),
             is_repaired: true,
         }));
         let outcome = subject.run_and_inspect(runner, &self.id, &mut case, None, &mut |lab| {
             if let Method::Short(limits) = &self.method {
-                further = possible(limits, lab, &faults);
+                next_faults = possible_faults(limits, lab, &faults);
             }
         });
         self.seeds.push(case.seed);
         match faults.len() {
             0 => {
-                self.tally.plain += 1;
-                self.tally.possible += further.len() as u64;
+                self.tally.fault_free += 1;
+                self.tally.possible += next_faults.len() as u64;
             }
-            1 => self.tally.singles += 1,
+            1 => self.tally.single_faults += 1,
             _ => self.tally.pairs += 1,
         }
-        trial.learn(&faults, further);
+        trial.record_candidates(&faults, next_faults);
         if !outcome.findings.is_empty() {
             self.trials.clear();
         } else if trial.is_over() {
@@ -145,34 +148,34 @@ impl Explorer {
         let trials = self.trials.iter();
         let planned = trials.flat_map(|trial| iter::repeat_n(trial.case.seed, trial.runs_left));
         row.seeds = self.seeds.iter().copied().chain(planned).collect();
-        row.detail = self.covered();
+        row.detail = self.describe_coverage();
     }
 
-    fn covered(&self) -> String {
+    fn describe_coverage(&self) -> String {
         let Tally {
-            plain,
-            singles,
+            fault_free,
+            single_faults,
             pairs,
             possible,
         } = self.tally;
         if let Method::Varied(limits) = &self.method {
-            let runs = counted(plain, "run", "runs");
+            let runs = counted(fault_free, "run", "runs");
             return format!("{runs} with varied {}", limits.aspects());
         }
         let faults = counted(possible, "single fault", "single faults");
-        let faults = if singles < possible {
-            format!("{singles} of the {faults}")
+        let faults = if single_faults < possible {
+            format!("{single_faults} of the {faults}")
         } else if possible > 1 {
             format!("all {faults}")
         } else {
             faults
         };
-        let place = counted(plain, "short run", "short runs");
+        let runs_text = counted(fault_free, "short run", "short runs");
         if pairs == 0 {
-            format!("{faults} in {place}")
+            format!("{faults} in {runs_text}")
         } else {
             format!(
-                "{faults} in {place}, and {}",
+                "{faults} in {runs_text}, and {}",
                 counted(pairs, "pair", "pairs")
             )
         }
@@ -180,10 +183,10 @@ impl Explorer {
 }
 
 /// The faults that could be added to a finished run that already has `faults`.
-fn possible(limits: &Short, lab: &Lab, faults: &[Strike]) -> Vec<Strike> {
+fn possible_faults(limits: &Short, lab: &Lab, faults: &[TargetedFault]) -> Vec<TargetedFault> {
     match faults {
-        [] => limits.singles(lab),
-        [first] => limits.seconds(lab, first),
+        [] => limits.single_faults(lab),
+        [first] => limits.second_faults(lab, first),
         _ => Vec::new(),
     }
 }
@@ -194,50 +197,57 @@ impl Trial {
             random: Stream::derive(case.seed, Purpose::Chaos, STREAM),
             case,
             runs_left: runs,
-            singles: Vec::new(),
+            single_faults: Vec::new(),
             pairs: VecDeque::new(),
-            usual: BTreeSet::new(),
+            fault_free_subjects: BTreeSet::new(),
         }
     }
 
     /// The faults of its next run: none, then each single fault, then pairs, in round-robin order
     /// of their first fault.
-    fn next(&mut self) -> Vec<Strike> {
+    fn next(&mut self) -> Vec<TargetedFault> {
         self.runs_left -= 1;
-        if let Some(single) = self.singles.pop() {
+        if let Some(single) = self.single_faults.pop() {
             return vec![single];
         }
-        let Some((first, mut seconds)) = self.pairs.pop_front() else {
+        let Some((first, mut second_faults)) = self.pairs.pop_front() else {
             return Vec::new();
         };
-        let pair = iter::once(first.clone()).chain(seconds.pop()).collect();
-        if !seconds.is_empty() {
-            self.pairs.push_back((first, seconds));
+        let pair = iter::once(first.clone())
+            .chain(second_faults.pop())
+            .collect();
+        if !second_faults.is_empty() {
+            self.pairs.push_back((first, second_faults));
         }
         pair
     }
 
-    /// Records `further`, the faults that could be added to the `faults` of the latest run.
-    fn learn(&mut self, faults: &[Strike], mut further: Vec<Strike>) {
+    /// Records `next_faults`, the faults that could be added to the `faults` of the latest run.
+    fn record_candidates(&mut self, faults: &[TargetedFault], mut next_faults: Vec<TargetedFault>) {
         // Shuffle, so that the faults tried are a fair sample if the run budget ends early.
-        self.random.shuffle(&mut further);
+        self.random.shuffle(&mut next_faults);
         match faults {
             [] => {
-                self.usual = (further.iter().map(|strike| strike.subject.clone())).collect();
-                self.singles = further;
+                self.fault_free_subjects = (next_faults
+                    .iter()
+                    .map(|candidate| candidate.subject.clone()))
+                .collect();
+                self.single_faults = next_faults;
             }
-            [first] if !further.is_empty() => {
+            [first] if !next_faults.is_empty() => {
                 // Prefer events that only occur after a fault, such as a retry or a failover,
                 // because they are the least tested.
-                further.sort_by_key(|strike| !self.usual.contains(&strike.subject));
-                further.drain(..further.len().saturating_sub(SECONDS_MAX));
-                self.pairs.push_back((first.clone(), further));
+                next_faults.sort_by_key(|candidate| {
+                    !self.fault_free_subjects.contains(&candidate.subject)
+                });
+                next_faults.drain(..next_faults.len().saturating_sub(SECOND_FAULTS_MAX));
+                self.pairs.push_back((first.clone(), next_faults));
             }
             _ => {}
         }
     }
 
     fn is_over(&self) -> bool {
-        self.runs_left == 0 || self.singles.is_empty() && self.pairs.is_empty()
+        self.runs_left == 0 || self.single_faults.is_empty() && self.pairs.is_empty()
     }
 }

@@ -16,21 +16,21 @@ const STREAM: u64 = 0x6169_6d73;
 /// Faults whose kinds and times have been drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Outages {
-    pub(super) spells: Vec<Spell>,
+    pub(super) intervals: Vec<FaultInterval>,
     /// The names of the nodes that they are aimed at; empty for all under test.
     pub on: Vec<String>,
 }
 
 /// One fault and its period, in milliseconds.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Spell {
+pub(super) struct FaultInterval {
     pub during: Range<u64>,
-    pub trouble: Trouble,
+    pub effect: FaultEffect,
 }
 
 /// A kind of fault. Loss and duplication rates are in percent, and latencies in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Trouble {
+pub(super) enum FaultEffect {
     Crash,
     Pause,
     Partition,
@@ -43,16 +43,16 @@ impl Outages {
     /// Injects the faults, and returns each together with its repair.
     pub fn inject(&self, lab: &mut Lab, seed: u64, events_max: u64) -> Vec<Vec<TimedCommand>> {
         lab.seek(Time::ZERO, events_max);
-        let mut aim = Aim {
+        let mut picker = TargetPicker {
             targets: targets(lab, &self.on),
             lab,
             stopped: Vec::new(),
             random: Stream::derive(seed, Purpose::Chaos, STREAM),
         };
         let mut episodes = Vec::new();
-        for spell in &self.spells {
-            let bounds = self.bounds(spell);
-            for (fault, repair) in aim.commands(spell) {
+        for interval in &self.intervals {
+            let bounds = self.bounds(interval);
+            for (fault, repair) in picker.commands(interval) {
                 episodes.extend(bounds.windows(2).map(|stretch| {
                     vec![
                         TimedCommand::new(stretch[0] * MILLISECOND_NS, &fault),
@@ -71,18 +71,18 @@ impl Outages {
         episodes
     }
 
-    /// A spell's start, the times at which it must be injected again, and its end.
+    /// A fault's start, the times at which it must be injected again, and its end.
     ///
-    /// One command repairs all network faults of a kind, so the end of an overlapping spell ends
-    /// this one too. Each interval between two of the returned times gets its own fault and repair,
-    /// so that shrinking can remove any interval.
-    fn bounds(&self, spell: &Spell) -> Vec<u64> {
-        let mut bounds = vec![spell.during.start, spell.during.end];
-        if !matches!(spell.trouble, Trouble::Crash | Trouble::Pause) {
-            let alike = (self.spells.iter())
-                .filter(|other| discriminant(&other.trouble) == discriminant(&spell.trouble));
-            let repairs = alike.map(|other| other.during.end);
-            bounds.extend(repairs.filter(|at| spell.during.contains(at)));
+    /// One command repairs all network faults of a kind, so the end of an overlapping fault ends
+    /// this one too. Each stretch between two of the returned times gets its own fault and repair,
+    /// so that shrinking can remove any stretch.
+    fn bounds(&self, interval: &FaultInterval) -> Vec<u64> {
+        let mut bounds = vec![interval.during.start, interval.during.end];
+        if !matches!(interval.effect, FaultEffect::Crash | FaultEffect::Pause) {
+            let same_kind = (self.intervals.iter())
+                .filter(|other| discriminant(&other.effect) == discriminant(&interval.effect));
+            let repairs = same_kind.map(|other| other.during.end);
+            bounds.extend(repairs.filter(|at| interval.during.contains(at)));
         }
         bounds.sort_unstable();
         bounds.dedup();
@@ -90,7 +90,7 @@ impl Outages {
     }
 }
 
-struct Aim<'a> {
+struct TargetPicker<'a> {
     lab: &'a Lab,
     targets: Vec<NodeId>,
     /// The periods in which nodes are crashed or paused, tracked because a node that has stopped
@@ -99,18 +99,18 @@ struct Aim<'a> {
     random: Stream,
 }
 
-impl Aim<'_> {
+impl TargetPicker<'_> {
     /// The commands that make up a fault, each with its repair.
-    fn commands(&mut self, spell: &Spell) -> Vec<(String, String)> {
-        let pair = match spell.trouble {
-            Trouble::Crash => return self.stop(&spell.during, "crash", "restart"),
-            Trouble::Pause => return self.stop(&spell.during, "pause", "resume"),
-            Trouble::Partition => self.partition().map(|fault| (fault, "heal".to_owned())),
-            Trouble::Loss(share) => Some((format!("loss {share}"), "loss 0".to_owned())),
-            Trouble::Duplication(share) => {
-                Some((format!("duplication {share}"), "duplication 0".to_owned()))
+    fn commands(&mut self, interval: &FaultInterval) -> Vec<(String, String)> {
+        let pair = match interval.effect {
+            FaultEffect::Crash => return self.stop(&interval.during, "crash", "restart"),
+            FaultEffect::Pause => return self.stop(&interval.during, "pause", "resume"),
+            FaultEffect::Partition => self.partition().map(|fault| (fault, "heal".to_owned())),
+            FaultEffect::Loss(percent) => Some((format!("loss {percent}"), "loss 0".to_owned())),
+            FaultEffect::Duplication(percent) => {
+                Some((format!("duplication {percent}"), "duplication 0".to_owned()))
             }
-            Trouble::Latency { fastest, slowest } => (self.usual_latency())
+            FaultEffect::Latency { fastest, slowest } => (self.usual_latency())
                 .map(|usual| (format!("latency {fastest}-{slowest}ms"), usual)),
         };
         pair.into_iter().collect()

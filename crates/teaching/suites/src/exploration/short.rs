@@ -1,4 +1,4 @@
-//! The single faults that could strike a short run.
+//! Lists the faults that could be added to a short run, each aimed at one message or handler call.
 
 use std::ops::RangeInclusive;
 
@@ -9,7 +9,7 @@ use faultline_systems::commands::Names;
 use faultline_systems::text::listed;
 
 use super::range::{TimeRange, in_words};
-use super::{MILLISECOND_NS, aim, targets};
+use super::{MILLISECOND_NS, describe_targets, targets};
 
 /// The limits of the faults in a short run.
 #[derive(Clone, Debug, PartialEq)]
@@ -28,7 +28,7 @@ pub(super) struct Short {
 
 /// A fault that is aimed at one message or handler.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Strike {
+pub(super) struct TargetedFault {
     /// The fault, and its repair if it needs one.
     pub commands: Vec<TimedCommand>,
     /// The trace entry of the send, or of the event that was handled.
@@ -37,12 +37,14 @@ pub(super) struct Strike {
     pub subject: (NodeId, String),
 }
 
-impl Strike {
+impl TargetedFault {
     /// Whether this fault's repair would also end the `later` fault, as `heal` ends every
     /// partition.
     fn cuts_short(&self, later: &Self) -> bool {
         match (&self.commands[..], &later.commands[..]) {
-            ([_, repair], [fault, own]) => repair.text == own.text && fault.at < repair.at,
+            ([_, repair], [fault, later_repair]) => {
+                repair.text == later_repair.text && fault.at < repair.at
+            }
             _ => false,
         }
     }
@@ -67,29 +69,29 @@ impl Short {
     }
 
     /// Every single fault that could be added to a fault-free run.
-    pub fn singles(&self, lab: &Lab) -> Vec<Strike> {
-        self.strikes(lab, self.window.low..=self.window.high)
+    pub fn single_faults(&self, lab: &Lab) -> Vec<TargetedFault> {
+        self.candidates(lab, self.window.low..=self.window.high)
     }
 
     /// Every second fault that could be added to a run that already has the fault `first`.
-    pub fn seconds(&self, lab: &Lab, first: &Strike) -> Vec<Strike> {
-        let mut strikes = self.strikes(lab, self.window.low..=self.second_until_ms());
-        strikes.retain(|second| {
+    pub fn second_faults(&self, lab: &Lab, first: &TargetedFault) -> Vec<TargetedFault> {
+        let mut candidates = self.candidates(lab, self.window.low..=self.second_until_ms());
+        candidates.retain(|second| {
             let is_of_message = second.commands.len() == 1;
             second.entry > first.entry
                 && !first.cuts_short(second)
                 && (is_of_message || second.commands[0].at > first.commands[0].at)
         });
-        strikes
+        candidates
     }
 
-    fn strikes(&self, lab: &Lab, during_ms: RangeInclusive<u64>) -> Vec<Strike> {
+    fn candidates(&self, lab: &Lab, during_ms: RangeInclusive<u64>) -> Vec<TargetedFault> {
         let during = during_ms.start() * MILLISECOND_NS..=during_ms.end() * MILLISECOND_NS;
         let labels = lab.node_names();
         let targets = targets(lab, &self.on);
         let names = Names(&labels);
         let servers = lab.fault_targets();
-        let mut strikes: Vec<Strike> = Vec::new();
+        let mut candidates: Vec<TargetedFault> = Vec::new();
         for entry in lab.entries(0, usize::MAX) {
             let Some(node) = entry
                 .node
@@ -98,16 +100,16 @@ impl Short {
                 continue;
             };
             // Whole milliseconds read well on a timeline.
-            let soon = (entry.time.as_nanos() + 1).next_multiple_of(MILLISECOND_NS);
+            let next_millisecond = (entry.time.as_nanos() + 1).next_multiple_of(MILLISECOND_NS);
             let faults = match entry.kind {
                 Kind::Sent {
                     id,
                     to,
                     arrives: Some(arrives),
                 } if targets.contains(&node) || targets.contains(&to) => {
-                    let at = soon.min(arrives.as_nanos().saturating_sub(1));
+                    let at = next_millisecond.min(arrives.as_nanos().saturating_sub(1));
                     let is_internal = servers.contains(&node) && servers.contains(&to);
-                    self.of_message(&names.message(id), at, is_internal)
+                    self.message_faults(&names.message(id), at, is_internal)
                 }
                 Kind::Started
                 | Kind::Delivered { .. }
@@ -115,16 +117,16 @@ impl Short {
                 | Kind::Commanded
                     if targets.contains(&node) =>
                 {
-                    self.of_node(&names.of(node), soon)
+                    self.node_faults(&names.of(node), next_millisecond)
                 }
                 _ => continue,
             };
             for commands in faults {
                 // Handlers that run within one millisecond share their faults.
-                let earlier = strikes.iter().rev();
+                let earlier = candidates.iter().rev();
                 let mut recent = earlier.take_while(|known| known.commands[0].at >= commands[0].at);
                 if !recent.any(|known| known.commands == commands) {
-                    strikes.push(Strike {
+                    candidates.push(TargetedFault {
                         commands,
                         entry: entry.id,
                         subject: (node, label(entry)),
@@ -132,10 +134,10 @@ impl Short {
                 }
             }
         }
-        strikes
+        candidates
     }
 
-    fn of_message(&self, message: &str, at: u64, is_internal: bool) -> Vec<Vec<TimedCommand>> {
+    fn message_faults(&self, message: &str, at: u64, is_internal: bool) -> Vec<Vec<TimedCommand>> {
         let delays = self.delay.map_or_else(Vec::new, TimeRange::ends);
         let texts = self.faults.iter().flat_map(|kind| match kind {
             FaultKind::Loss => vec![format!("drop {message}")],
@@ -151,7 +153,7 @@ impl Short {
             .collect()
     }
 
-    fn of_node(&self, node: &str, at: u64) -> Vec<Vec<TimedCommand>> {
+    fn node_faults(&self, node: &str, at: u64) -> Vec<Vec<TimedCommand>> {
         let fault = |kind: &FaultKind| {
             let outage = self.outage?;
             let (repair, lasts) = match kind {
@@ -170,33 +172,33 @@ impl Short {
 
     /// Describes the limits in words, for the learner.
     pub fn in_words(&self) -> String {
-        let mut of_message = Vec::new();
-        let mut of_node = Vec::new();
+        let mut message_faults = Vec::new();
+        let mut node_faults = Vec::new();
         for kind in &self.faults {
             match (kind, self.outage, self.delay) {
-                (FaultKind::Loss, ..) => of_message.push("lost".to_owned()),
+                (FaultKind::Loss, ..) => message_faults.push("lost".to_owned()),
                 (FaultKind::Duplicate, ..) => {
-                    of_message.push("duplicated (unless it is a client's)".to_owned());
+                    message_faults.push("duplicated (unless it is a client's)".to_owned());
                 }
                 (FaultKind::Latency, _, Some(delay)) => {
                     let delays = listed(delay.ends().into_iter().map(in_words), "or");
-                    of_message.push(format!("delayed by {delays}"));
+                    message_faults.push(format!("delayed by {delays}"));
                 }
                 (FaultKind::Crash, Some(outage), _) => {
-                    of_node.push(format!("crashes for {}", in_words(outage.low)));
+                    node_faults.push(format!("crashes for {}", in_words(outage.low)));
                 }
                 (FaultKind::Pause, Some(outage), _) => {
-                    of_node.push(format!("pauses for {}", in_words(outage.high)));
+                    node_faults.push(format!("pauses for {}", in_words(outage.high)));
                 }
                 (FaultKind::Partition, Some(outage), _) => {
-                    of_node.push(format!("is cut off for {}", in_words(outage.high)));
+                    node_faults.push(format!("is cut off for {}", in_words(outage.high)));
                 }
                 _ => {}
             }
         }
         let clauses = [
-            ("one message is", of_message),
-            ("after one of its handlers, a node", of_node),
+            ("one message is", message_faults),
+            ("after one of its handlers, a node", node_faults),
         ];
         let clauses = clauses.into_iter().filter(|(_, faults)| !faults.is_empty());
         let clauses: Vec<_> = clauses
@@ -207,7 +209,7 @@ impl Short {
              left add a second fault.",
             self.window,
             clauses.join("; or "),
-            aim(&self.on),
+            describe_targets(&self.on),
             self.runs
         )
     }

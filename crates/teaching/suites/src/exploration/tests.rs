@@ -5,12 +5,12 @@ use faultline_sim::{Kind, Purpose, Stream, Time};
 use faultline_systems::registry;
 use serde_json::json;
 
-use super::outages::{Spell, Trouble};
+use super::outages::{FaultEffect, FaultInterval};
 use super::range::{TimeRange, logarithmic};
 use super::*;
 use crate::Case;
 
-const EVENTS: u64 = 1_000_000;
+const EVENTS_MAX: u64 = 1_000_000;
 
 /// A table for Raft, with some of its keys replaced.
 fn scenarios(changes: serde_json::Value) -> Result<Vec<Scenario>, ExplorationError> {
@@ -97,10 +97,14 @@ fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
         let healthy = lab.network();
         let end = case.last_fault();
         assert!(end <= Time::from_millis(5_000 + 2 * 4_000 + 400), "{seed}");
-        let episodes = case.nemesis.take().unwrap().inject(&mut lab, seed, EVENTS);
-        let spells = draw(varied, seed).unwrap().unwrap().outages.spells;
-        // Skip the first spell, which sets the latency of the whole run.
-        for Spell { during, .. } in &spells[1..] {
+        let episodes = case
+            .nemesis
+            .take()
+            .unwrap()
+            .inject(&mut lab, seed, EVENTS_MAX);
+        let intervals = draw(varied, seed).unwrap().unwrap().outages.intervals;
+        // Skip the first interval, which sets the latency of the whole run.
+        for FaultInterval { during, .. } in &intervals[1..] {
             assert!(during.start >= 1_000, "{seed}: {during:?}");
             assert!(
                 (100..=4_000).contains(&(during.end - during.start)),
@@ -109,15 +113,15 @@ fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
             outages.insert(during.end - during.start);
         }
         for command in episodes.iter().flatten() {
-            let mut bounds =
-                (spells.iter()).flat_map(|spell| [spell.during.start, spell.during.end]);
+            let mut bounds = (intervals.iter())
+                .flat_map(|interval| [interval.during.start, interval.during.end]);
             assert!(
                 bounds.any(|at| at * MILLISECOND_NS == command.at),
                 "{seed}: {command:?}"
             );
         }
         uptimes.insert(episodes[1][0].at / MILLISECOND_NS);
-        lab.seek(end, EVENTS);
+        lab.seek(end, EVENTS_MAX);
         let kernel = lab.kernel();
         assert!(kernel.ids().all(|node| kernel.is_up(node)), "{seed}");
         assert!(lab.network() == healthy, "{seed}");
@@ -132,26 +136,26 @@ fn varied_runs_keep_to_their_limits_reach_them_and_end_repaired() {
 #[test]
 fn a_network_fault_outlasts_the_repair_of_another_of_its_kind() {
     let case = Case::new(&suite(), &scenarios(json!({})).unwrap()[1], 1).unwrap();
-    let latency = |slowest| Trouble::Latency {
+    let latency = |slowest| FaultEffect::Latency {
         fastest: 5,
         slowest,
     };
     for (long, brief) in [
-        (Trouble::Partition, Trouble::Partition),
-        (Trouble::Loss(50), Trouble::Loss(10)),
-        (Trouble::Duplication(50), Trouble::Duplication(10)),
+        (FaultEffect::Partition, FaultEffect::Partition),
+        (FaultEffect::Loss(50), FaultEffect::Loss(10)),
+        (FaultEffect::Duplication(50), FaultEffect::Duplication(10)),
         (latency(400), latency(50)),
     ] {
-        let spell = |during, trouble| Spell { during, trouble };
+        let interval = |during, effect| FaultInterval { during, effect };
         let outages = Outages {
-            spells: vec![spell(1_000..4_000, long), spell(2_000..3_000, brief)],
+            intervals: vec![interval(1_000..4_000, long), interval(2_000..3_000, brief)],
             on: Vec::new(),
         };
         let mut lab = start(&case);
         let healthy = lab.network();
-        outages.inject(&mut lab, 1, EVENTS);
+        outages.inject(&mut lab, 1, EVENTS_MAX);
         let [before, after, repaired] = [1_500, 3_500, 4_500].map(|millis| {
-            lab.seek(Time::from_millis(millis), EVENTS);
+            lab.seek(Time::from_millis(millis), EVENTS_MAX);
             lab.network()
         });
         assert!(before != healthy && after == before, "{long:?}");
@@ -173,10 +177,10 @@ fn the_partitions_of_a_pair_do_not_overlap() {
         panic!("{short:?}");
     };
     let mut lab = start(&Case::new(&suite(), short, 1).unwrap());
-    lab.seek(Time::from_secs(9), EVENTS);
+    lab.seek(Time::from_secs(9), EVENTS_MAX);
     let mut pairs = 0;
-    for first in limits.singles(&lab) {
-        for second in limits.seconds(&lab, &first) {
+    for first in limits.single_faults(&lab) {
+        for second in limits.second_faults(&lab, &first) {
             assert!(second.commands[0].at >= first.commands[1].at, "{second:?}");
             pairs += 1;
         }
@@ -193,7 +197,7 @@ fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
     let case = Case::new(&suite(), short, 1).unwrap();
     let mut lab = start(&case);
     let window = Time::from_secs(8);
-    lab.seek(Time::from_nanos(case.until), EVENTS);
+    lab.seek(Time::from_nanos(case.until), EVENTS_MAX);
     let sent: BTreeSet<_> = (lab.entries(0, usize::MAX))
         .filter_map(|entry| match entry.kind {
             Kind::Sent { id, .. } if entry.time <= window => Some(id.as_u64()),
@@ -201,24 +205,27 @@ fn every_message_of_a_short_run_has_a_fault_that_drops_it() {
         })
         .collect();
     let mut dropped = BTreeSet::new();
-    for strike in limits.singles(&lab) {
+    for candidate in limits.single_faults(&lab) {
         let mut lab = start(&case);
-        for command in &strike.commands {
+        for command in &candidate.commands {
             assert!(Time::from_nanos(command.at) < case.last_fault());
             (lab.insert(Time::from_nanos(command.at), &command.text)).unwrap();
         }
-        lab.seek(Time::from_nanos(case.until), EVENTS);
+        lab.seek(Time::from_nanos(case.until), EVENTS_MAX);
         let entries = lab.entries(0, usize::MAX);
         let lost = entries.filter_map(|entry| match entry.kind {
             Kind::Dropped { id, .. } => Some(id.as_u64()),
             _ => None,
         });
-        if strike.commands.len() == 1 {
+        if candidate.commands.len() == 1 {
             dropped.extend(lost);
         }
-        for second in limits.seconds(&lab, &strike) {
+        for second in limits.second_faults(&lab, &candidate) {
             let end = Time::from_nanos(second.commands.last().unwrap().at);
-            assert!(second != strike && end <= case.last_fault(), "{second:?}");
+            assert!(
+                second != candidate && end <= case.last_fault(),
+                "{second:?}"
+            );
         }
     }
     assert!(sent.len() >= 8, "{sent:?}");

@@ -6,14 +6,14 @@ use faultline_curriculum::suite::{Commands, Event};
 use faultline_sim::{FaultKind, Purpose, Stream};
 use faultline_systems::text::{counted, listed};
 
-use super::outages::{Outages, Spell, Trouble};
+use super::outages::{FaultEffect, FaultInterval, Outages};
 use super::range::{TimeRange, logarithmic};
-use super::{aim, event, is_outage};
+use super::{describe_targets, event, is_outage};
 
 /// The most faults in a run.
 pub(super) const FAULTS_MAX: u64 = 4;
-/// The shares of messages that a spell loses or duplicates, in percent.
-const SHARES: [u64; 3] = [10, 30, 50];
+/// The shares of messages that a fault loses or duplicates, in percent.
+const RATES_PERCENT: [u64; 3] = [10, 30, 50];
 /// Separates this random stream from the others with the same seed.
 const STREAM: u64 = 0x7661_7269;
 
@@ -91,30 +91,30 @@ impl Varied {
         } else {
             (uptime, uptime + random.range(0, outage))
         };
-        let first = Spell {
+        let first = FaultInterval {
             during: fault_at..fault_at + outage,
-            trouble: self.trouble(self.first_kind(extreme, random), random),
+            effect: self.draw_effect(self.first_kind(extreme, random), random),
         };
-        let mut spells = self.following(first, uptime + 2 * self.outage.high, random);
+        let mut intervals = self.with_later_faults(first, uptime + 2 * self.outage.high, random);
         let burst = burst_at..burst_at + count * pace;
-        let ends = spells.iter().map(|spell| spell.during.end);
-        let calm = ends.fold(burst.end, u64::max);
+        let ends = intervals.iter().map(|interval| interval.during.end);
+        let all_repaired_at = ends.fold(burst.end, u64::max);
         if let Some(slowest) = latency {
-            let whole_run = Spell {
-                during: 0..calm,
-                trouble: self.latency_up_to(slowest, random),
+            let whole_run = FaultInterval {
+                during: 0..all_repaired_at,
+                effect: self.latency_up_to(slowest, random),
             };
-            spells.insert(0, whole_run);
+            intervals.insert(0, whole_run);
         }
         VariedRun {
             requests: (self.burst.as_ref()).map_or_else(Vec::new, |limits| {
-                limits.events(count, burst, uptime..calm, random)
+                limits.events(count, burst, uptime..all_repaired_at, random)
             }),
             outages: Outages {
-                spells,
+                intervals,
                 on: self.on.clone(),
             },
-            end_ms: calm + self.latency.map_or(0, |range| range.high),
+            end_ms: all_repaired_at + self.latency.map_or(0, |range| range.high),
         }
     }
 
@@ -138,9 +138,14 @@ impl Varied {
     }
 
     /// Adds faults that each begin during the one before or during the recovery from it.
-    fn following(&self, first: Spell, latest: u64, random: &mut Stream) -> Vec<Spell> {
+    fn with_later_faults(
+        &self,
+        first: FaultInterval,
+        latest: u64,
+        random: &mut Stream,
+    ) -> Vec<FaultInterval> {
         let mut previous = first.during.clone();
-        let mut spells = vec![first];
+        let mut intervals = vec![first];
         for _ in 1..random.range(1, FAULTS_MAX) {
             let start = if random.chance(0.4) {
                 random.range(previous.start, previous.end)
@@ -150,52 +155,52 @@ impl Varied {
             let during = start..start + self.outage.draw(random);
             if during.end <= latest {
                 previous = during.clone();
-                let trouble = self.trouble(*one_of(&self.faults, random), random);
-                spells.push(Spell { during, trouble });
+                let effect = self.draw_effect(*one_of(&self.faults, random), random);
+                intervals.push(FaultInterval { during, effect });
             }
         }
-        spells
+        intervals
     }
 
-    fn trouble(&self, kind: FaultKind, random: &mut Stream) -> Trouble {
+    fn draw_effect(&self, kind: FaultKind, random: &mut Stream) -> FaultEffect {
         match (kind, self.latency) {
-            (FaultKind::Crash, _) => Trouble::Crash,
-            (FaultKind::Pause, _) => Trouble::Pause,
-            (FaultKind::Loss, _) => Trouble::Loss(*one_of(&SHARES, random)),
-            (FaultKind::Duplicate, _) => Trouble::Duplication(*one_of(&SHARES, random)),
+            (FaultKind::Crash, _) => FaultEffect::Crash,
+            (FaultKind::Pause, _) => FaultEffect::Pause,
+            (FaultKind::Loss, _) => FaultEffect::Loss(*one_of(&RATES_PERCENT, random)),
+            (FaultKind::Duplicate, _) => FaultEffect::Duplication(*one_of(&RATES_PERCENT, random)),
             (FaultKind::Latency, Some(range)) => self.latency_up_to(range.draw(random), random),
-            _ => Trouble::Partition,
+            _ => FaultEffect::Partition,
         }
     }
 
     /// A steady latency, or one that varies enough to reorder messages.
-    fn latency_up_to(&self, slowest: u64, random: &mut Stream) -> Trouble {
+    fn latency_up_to(&self, slowest: u64, random: &mut Stream) -> FaultEffect {
         let fastest = self.latency.map_or(slowest, |range| range.low);
         let fastest = if random.chance(0.5) {
             fastest.max(slowest * 3 / 4)
         } else {
             fastest
         };
-        Trouble::Latency { fastest, slowest }
+        FaultEffect::Latency { fastest, slowest }
     }
 
     /// Describes the limits in words, for the learner.
     pub fn in_words(&self) -> String {
         let kinds = listed(self.faults.iter().map(|kind| kind.text()), "or");
-        let mut words = format!(
+        let mut text = format!(
             "After {} of uptime, up to {FAULTS_MAX} faults strike, each for {}: {kinds}.{}",
             self.uptime,
             self.outage,
-            aim(&self.on)
+            describe_targets(&self.on)
         );
         if let Some(latency) = self.latency {
-            words += &format!(" Until they end, a message takes {latency}.");
+            text += &format!(" Until they end, a message takes {latency}.");
         }
         if let Some(Burst { requests, pace, .. }) = &self.burst {
             let requests = counted(*requests, "request", "requests");
-            words += &format!(" The workload has a burst of up to {requests}, {pace} apart.");
+            text += &format!(" The workload has a burst of up to {requests}, {pace} apart.");
         }
-        words
+        text
     }
 
     /// Lists the aspects that vary from run to run.

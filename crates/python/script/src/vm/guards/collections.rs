@@ -62,7 +62,10 @@ fn rehash(value: &PyObject, vm: &VirtualMachine) -> PyResult<()> {
 
 /// Calls a method that passes over its own collection once.
 fn scanning(original: &PyObjectRef, args: FuncArgs, vm: &VirtualMachine) -> PyResult {
-    args.args.iter().take(1).try_for_each(|own| scan(own, vm))?;
+    args.args
+        .iter()
+        .take(1)
+        .try_for_each(|receiver| scan(receiver, vm))?;
     original.call(args, vm)
 }
 

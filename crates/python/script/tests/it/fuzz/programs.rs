@@ -52,7 +52,7 @@ const MODIFIERS: [&str; 11] = [
     "+=", "-=", "*=", "/=", "//=", "%=", "&=", "|=", "^=", "<<=", ">>=",
 ];
 
-const ONE: [&str; 33] = [
+const UNARY_FUNCTIONS: [&str; 33] = [
     "len",
     "str",
     "repr",
@@ -88,7 +88,7 @@ const ONE: [&str; 33] = [
     "fail",
 ];
 
-const TWO: [&str; 11] = [
+const BINARY_FUNCTIONS: [&str; 11] = [
     "zip",
     "map",
     "filter",
@@ -159,14 +159,14 @@ enum Kind {
     List,
 }
 
-struct Maker {
+struct Generator {
     rng: Stream,
     out: String,
     /// Lines that may still be written.
     lines: usize,
 }
 
-impl Maker {
+impl Generator {
     fn new(seed: u64, index: u64) -> Self {
         Self {
             rng: Stream::derive(seed, Purpose::Chaos, index),
@@ -175,40 +175,42 @@ impl Maker {
         }
     }
 
-    fn of<'a>(&mut self, list: &[&'a str]) -> &'a str {
+    fn pick<'a>(&mut self, list: &[&'a str]) -> &'a str {
         list[self.rng.index(list.len())]
     }
 
     fn name(&mut self) -> &'static str {
-        self.of(&NAMES)
+        self.pick(&NAMES)
     }
 
     fn expr(&mut self, depth: u32) -> String {
         if depth == 0 || self.rng.percent(15.0) {
             return match self.rng.range(0, 9) {
                 0..=4 => self.name().into(),
-                5 | 6 => self.of(&NUMBERS).into(),
-                7 | 8 => self.of(&TEXTS).into(),
-                _ => self.of(&["[]", "{}", "()", "None", "True", "state"]).into(),
+                5 | 6 => self.pick(&NUMBERS).into(),
+                7 | 8 => self.pick(&TEXTS).into(),
+                _ => self
+                    .pick(&["[]", "{}", "()", "None", "True", "state"])
+                    .into(),
             };
         }
         let depth = depth - 1;
         match self.rng.range(0, 23) {
             0..=4 => {
                 let (a, b) = (self.expr(depth), self.expr(depth));
-                format!("({a} {} {b})", self.of(&OPERATORS))
+                format!("({a} {} {b})", self.pick(&OPERATORS))
             }
             5..=7 => {
                 let a = self.expr(depth);
-                format!("{}({a})", self.of(&ONE))
+                format!("{}({a})", self.pick(&UNARY_FUNCTIONS))
             }
             8 => {
                 let (a, b) = (self.expr(depth), self.expr(depth));
-                format!("{}({a}, {b})", self.of(&TWO))
+                format!("{}({a}, {b})", self.pick(&BINARY_FUNCTIONS))
             }
             9..=11 => {
                 let a = self.expr(depth);
-                let method = self.of(&METHODS);
+                let method = self.pick(&METHODS);
                 match self.rng.range(0, 3) {
                     0 => format!("{a}.{method}()"),
                     1 | 2 => format!("{a}.{method}({})", self.expr(depth)),
@@ -240,10 +242,10 @@ impl Maker {
             }
             22 => format!(
                 "{}(*{})",
-                self.of(&["helper", "max", "print", "zip"]),
+                self.pick(&["helper", "max", "print", "zip"]),
                 self.expr(depth)
             ),
-            _ => format!("{}{}", self.of(&["-", "not ", "~"]), self.expr(depth)),
+            _ => format!("{}{}", self.pick(&["-", "not ", "~"]), self.expr(depth)),
         }
     }
 
@@ -253,17 +255,21 @@ impl Maker {
         let depth = depth.saturating_sub(1);
         let choice = if last { 0 } else { self.rng.range(1, 9) };
         match (kind, choice) {
-            (Kind::Number, 0) => self.of(&["n", "2", "3", "7", "100", "len(s)", "i"]).into(),
+            (Kind::Number, 0) => self
+                .pick(&["n", "2", "3", "7", "100", "len(s)", "i"])
+                .into(),
             (Kind::Number, 1..=5) => {
                 let (a, b) = (self.typed(kind, depth), self.typed(kind, depth));
-                let sign = self.of(&["+", "-", "*", "*", "//", "%", "&", "|", "^", "<<", ">>"]);
+                let sign = self.pick(&["+", "-", "*", "*", "//", "%", "&", "|", "^", "<<", ">>"]);
                 format!("({a} {sign} {b})")
             }
             (Kind::Number, 6) => format!("len({})", self.typed(Kind::Text, depth)),
             (Kind::Number, 7) => format!("len({})", self.typed(Kind::List, depth)),
             (Kind::Number, 8) => format!("sum(range({}))", self.typed(kind, depth)),
             (Kind::Number, _) => format!("abs({})", self.typed(kind, depth)),
-            (Kind::Text, 0) => self.of(&["s", "key", "\"ab\"", "\"a,b\"", "str(n)"]).into(),
+            (Kind::Text, 0) => self
+                .pick(&["s", "key", "\"ab\"", "\"a,b\"", "str(n)"])
+                .into(),
             (Kind::Text, 1 | 2) => {
                 let (a, b) = (self.typed(kind, depth), self.typed(kind, depth));
                 format!("({a} + {b})")
@@ -285,7 +291,7 @@ impl Maker {
             (Kind::Text, 8) => format!("str({})", self.typed(Kind::List, depth)),
             (Kind::Text, _) => format!("{}[1:]", self.typed(kind, depth)),
             (Kind::List, 0) => self
-                .of(&["x", "[n]", "list(t)", "[[], x]", "d.items()"])
+                .pick(&["x", "[n]", "list(t)", "[[], x]", "d.items()"])
                 .into(),
             (Kind::List, 1 | 2) => {
                 let (a, b) = (self.typed(kind, depth), self.typed(kind, depth));
@@ -313,7 +319,7 @@ impl Maker {
             0 => format!("n = {}", self.typed(Kind::Number, 3)),
             1 => format!(
                 "n {} {}",
-                self.of(&["+=", "*=", "<<=", "|=", "^="]),
+                self.pick(&["+=", "*=", "<<=", "|=", "^="]),
                 self.typed(Kind::Number, 2)
             ),
             2 => format!("s = {}", self.typed(Kind::Text, 3)),
@@ -362,7 +368,7 @@ impl Maker {
                 self.line(indent, &text);
             }
             4 | 5 => {
-                let text = format!("{} {} {}", self.name(), self.of(&MODIFIERS), self.expr(2));
+                let text = format!("{} {} {}", self.name(), self.pick(&MODIFIERS), self.expr(2));
                 self.line(indent, &text);
             }
             6 => {
@@ -370,7 +376,7 @@ impl Maker {
                 self.line(indent, &text);
             }
             7 => {
-                let operator = self.of(&MODIFIERS);
+                let operator = self.pick(&MODIFIERS);
                 let text = format!(
                     "{}[{}] {operator} {}",
                     self.name(),
@@ -389,7 +395,7 @@ impl Maker {
                 self.block(indent + 1);
             }
             11 => {
-                let text = format!("for i in range({}):", self.of(&NUMBERS));
+                let text = format!("for i in range({}):", self.pick(&NUMBERS));
                 self.line(indent, &text);
                 self.block(indent + 1);
             }
@@ -419,9 +425,9 @@ impl Maker {
 
 /// A random program with valid syntax.
 pub fn random(seed: u64) -> String {
-    let mut maker = Maker::new(seed, 0);
-    maker.out.push_str(PRELUDE);
-    maker.out.push_str("def hash(key):\n");
+    let mut generator = Generator::new(seed, 0);
+    generator.out.push_str(PRELUDE);
+    generator.out.push_str("def hash(key):\n");
     for first in [
         "x = [1, [2], \"c\"]",
         "s = key + \"é\"",
@@ -431,22 +437,22 @@ pub fn random(seed: u64) -> String {
         "f = lambda a: a",
         "r = struct(x=1, y=[2])",
     ] {
-        maker.line(1, first);
+        generator.line(1, first);
     }
-    maker.line(1, "i = 1");
-    if maker.rng.percent(60.0) {
-        let rounds = maker.of(&["3", "20", "1000", "100000"]);
-        maker.line(1, &format!("for i in range({rounds}):"));
-        for _ in 0..maker.rng.range(1, 5) {
-            maker.growth(2);
+    generator.line(1, "i = 1");
+    if generator.rng.percent(60.0) {
+        let rounds = generator.pick(&["3", "20", "1000", "100000"]);
+        generator.line(1, &format!("for i in range({rounds}):"));
+        for _ in 0..generator.rng.range(1, 5) {
+            generator.growth(2);
         }
     }
-    for _ in 0..maker.rng.range(0, 5) {
-        maker.statement(1);
+    for _ in 0..generator.rng.range(0, 5) {
+        generator.statement(1);
     }
-    let answer = maker.expr(2);
-    maker.line(1, &format!("return {answer}"));
-    maker.out
+    let answer = generator.expr(2);
+    generator.line(1, &format!("return {answer}"));
+    generator.out
 }
 
 /// Good programs that mutation starts from.
@@ -504,7 +510,7 @@ const PIECES: [&str; 40] = [
 ];
 
 /// Groups of tokens that can replace each other without breaking the syntax.
-const ALIKE: [&[&str]; 5] = [
+const INTERCHANGEABLE_TOKENS: [&[&str]; 5] = [
     &[
         " + ", " - ", " * ", " // ", " % ", " & ", " | ", " ^ ", " << ", " >> ", " == ", " < ",
     ],
@@ -538,7 +544,7 @@ const ALIKE: [&[&str]; 5] = [
 fn swapped(text: &str, rng: &mut Stream) -> String {
     let mut text = text.to_owned();
     for _ in 0..rng.range(1, 6) {
-        let alike = ALIKE[rng.index(ALIKE.len())];
+        let alike = INTERCHANGEABLE_TOKENS[rng.index(INTERCHANGEABLE_TOKENS.len())];
         let old = alike[rng.index(alike.len())];
         let places: Vec<usize> = text.match_indices(old).map(|(at, _)| at).collect();
         if !places.is_empty() {

@@ -4,7 +4,7 @@ use faultline_script::memory;
 use faultline_script::trace::{EventKind, Focus, Shape};
 use faultline_sim::Time;
 
-use super::{nodes, passing, python, request, story, turns, variable};
+use super::{event_texts, nodes, python, request, trace_without_failure, turns, variable};
 
 #[test]
 fn huge_deep_and_cyclic_values_are_cut_short() {
@@ -14,7 +14,7 @@ cycle.append(cycle)
 for _ in range(60): deep = [deep, deep]
 after = [1]
 def allow(client, now): return True";
-    let trace = passing(&request("rate-limit algorithm=custom", 1, code));
+    let trace = trace_without_failure(&request("rate-limit algorithm=custom", 1, code));
     let value = |name| variable(trace.calls.last().unwrap(), name);
     assert_eq!(
         (value("whole").items.len(), value("after").items.len()),
@@ -30,7 +30,11 @@ def allow(client, now): return True";
             .iter()
             .all(|name| value(name).changed.call == 0)
     );
-    assert!(story(&trace.calls[0]).iter().all(|event| event.len() < 300));
+    assert!(
+        event_texts(&trace.calls[0])
+            .iter()
+            .all(|event| event.len() < 300)
+    );
 }
 
 #[test]
@@ -47,9 +51,12 @@ fn a_long_call_keeps_both_ends() {
     });
     assert_eq!(lines.sum::<u64>(), 10_002);
     assert_eq!((call.prints.len(), call.omitted_prints), (500, 4500));
-    let story = story(call);
-    assert_eq!(story[1..3], ["2 n = 0", "3 print 0"]);
-    assert_eq!(story[story.len() - 2..], ["3 print 4999", "4 return 4999"]);
+    let event_texts = event_texts(call);
+    assert_eq!(event_texts[1..3], ["2 n = 0", "3 print 0"]);
+    assert_eq!(
+        event_texts[event_texts.len() - 2..],
+        ["3 print 4999", "4 return 4999"]
+    );
 }
 
 #[test]
@@ -57,7 +64,7 @@ fn an_infinite_loop_shows_its_last_values() {
     let trace = python().trace_hash("def hash(key):\n n = 0\n while True:\n  n += 1", "");
     let (_, last) = &trace.failure.as_ref().unwrap().frames[0].locals[1];
     assert_eq!(
-        story(trace.calls.last().unwrap()).pop(),
+        event_texts(trace.calls.last().unwrap()).pop(),
         Some(format!("4 n = {}", last.text))
     );
 }
@@ -78,7 +85,7 @@ fn the_failing_call_is_kept_even_if_earlier_ones_are_not() {
         trace.tape.turns.len() + 2
     );
     let call = &trace.calls[trace.failure.unwrap().call.unwrap()];
-    assert!(story(call)[1].ends_with(" < 300: false"));
+    assert!(event_texts(call)[1].ends_with(" < 300: false"));
 }
 
 #[test]

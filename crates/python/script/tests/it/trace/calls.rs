@@ -3,11 +3,11 @@
 use faultline_script::trace::{EffectKind, EventKind, File, Origin};
 use faultline_sim::Time;
 
-use super::{lesson, nodes, passing, paxos, request, story, turns, variable};
+use super::{event_texts, lesson, nodes, paxos, request, trace_without_failure, turns, variable};
 
 #[test]
 fn nested_coroutines_resume_where_they_waited() {
-    let trace = passing(&nodes(
+    let trace = trace_without_failure(&nodes(
         r#"
     async def on_start(self):
         self.got = []
@@ -27,7 +27,7 @@ fn nested_coroutines_resume_where_they_waited() {
         panic!("{:?}", trace.calls)
     };
     assert_eq!(
-        story(start)[3..],
+        event_texts(start)[3..],
         [
             r#"11 SetTimer { name: "sleep", seconds: 1.0 }"#,
             "11 Suspend",
@@ -39,7 +39,7 @@ fn nested_coroutines_resume_where_they_waited() {
         ("on_start", Some(first), Time::from_secs(1))
     );
     assert_eq!(
-        story(woken)[..7],
+        event_texts(woken)[..7],
         [
             "5 resume()",
             "11 resume(seconds=1)",
@@ -57,7 +57,7 @@ fn nested_coroutines_resume_where_they_waited() {
     );
     assert_eq!(late.resumes, Some(second));
     assert_eq!(
-        story(late),
+        event_texts(late),
         [
             "7 resume()",
             "14 resume()",
@@ -69,7 +69,7 @@ fn nested_coroutines_resume_where_they_waited() {
 #[test]
 fn the_function_api_has_its_own_names() {
     let code = "def on_start(node):\n node.state['a'] = node.disk['b'] = 1\ndef on_message(node, msg): pass";
-    let trace = passing(&request("lab workload=none", 1, code));
+    let trace = trace_without_failure(&request("lab workload=none", 1, code));
     let (_, start) = turns(&trace)[0];
     assert_eq!((&*start.function, &*start.arguments), ("on_start", ""));
     for name in [r#"node.state["a"]"#, r#"node.disk["b"]"#] {
@@ -83,7 +83,7 @@ fn a_driver_is_split_wherever_time_passes() {
         ("capstone", "07-capstone", Some("write_quorum")),
         ("datacenter", "21-five-workers", None),
     ] {
-        let trace = passing(&request(
+        let trace = trace_without_failure(&request(
             system,
             100,
             &lesson(&format!("{file}/solution.py")),
@@ -126,7 +126,7 @@ fn a_driver_is_split_wherever_time_passes() {
 
 #[test]
 fn a_batch_has_a_call_for_each_key() {
-    let trace = passing(&request(
+    let trace = trace_without_failure(&request(
         "sharding",
         1,
         "print('loaded')\ndef hash(key): return len(key)",
@@ -150,7 +150,7 @@ fn a_batch_has_a_call_for_each_key() {
 
 #[test]
 fn a_protocol_is_traced_without_its_drawing() {
-    let trace = passing(&paxos(
+    let trace = trace_without_failure(&paxos(
         "import protocol\nclass Proposer(protocol.Proposer):\n def show(self):\n  print('drawn')",
     ));
     let turns = || {

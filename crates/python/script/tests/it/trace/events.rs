@@ -3,7 +3,7 @@
 use faultline_script::trace::EventKind;
 use faultline_testing::seeds;
 
-use super::{python, story};
+use super::{event_texts, python};
 use crate::differential::from_cpython;
 
 #[test]
@@ -30,8 +30,8 @@ fn lines_agree_with_cpython() {
 fn events(body: &str) -> Vec<String> {
     let trace = python().trace_hash(&format!("def hash(key):{body}\n    return 0"), "ab");
     assert!(trace.failure.is_none(), "{:?}", trace.failure);
-    let story = story(trace.calls.last().unwrap());
-    story[1..story.len() - 1].to_vec()
+    let event_texts = event_texts(trace.calls.last().unwrap());
+    event_texts[1..event_texts.len() - 1].to_vec()
 }
 
 #[test]

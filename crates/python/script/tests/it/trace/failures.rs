@@ -1,4 +1,4 @@
-//! Runs that fail.
+//! Tests the traces of runs in which the program fails.
 
 use faultline_script::trace::RunTrace;
 
@@ -22,7 +22,7 @@ fn frames(trace: &RunTrace) -> Vec<String> {
 
 #[test]
 fn a_failing_call_keeps_its_state_and_its_locals() {
-    for fault in ["1 / 0", "'a' * 10**9", "await self.call('n2', 'ping_ok')"] {
+    for failing_code in ["1 / 0", "'a' * 10**9", "await self.call('n2', 'ping_ok')"] {
         let trace = trace(&nodes(&format!(
             "
     async def on_start(self):
@@ -30,7 +30,7 @@ fn a_failing_call_keeps_its_state_and_its_locals() {
         self.n = n = 3
         await self.fail(n + 1)
     async def fail(self, m):
-        {fault}; lambda: m"
+        {failing_code}; lambda: m"
         )));
         assert_eq!(
             frames(&trace),
@@ -83,14 +83,14 @@ fn drawing_and_observing_appear_where_they_fail() {
 
 #[test]
 fn all_panes_are_recorded_up_to_the_earliest_failure() {
-    for fault in ["1 / 0", "self.send('nobody', 'hello')"] {
+    for failing_code in ["1 / 0", "self.send('nobody', 'hello')"] {
         let mut request = nodes(&format!(
             "
     async def on_start(self):
         self.every(0.3, self.broadcast, 'ping_ok')
         await self.sleep(5 - len(self.ids))
         print('last words')
-        {fault}"
+        {failing_code}"
         ));
         request.panes.push(request.panes[0].clone());
         request.panes[1].params[0].1 = "3".into();
@@ -128,7 +128,7 @@ fn a_driver_is_recorded_up_to_its_failure() {
 }
 
 #[test]
-fn some_runs_have_nothing_to_stage() {
+fn some_failed_runs_have_no_recording_for_the_stage() {
     for request in [
         nodes(" pass"),
         nodes(" def"),

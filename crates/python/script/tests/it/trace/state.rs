@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use faultline_script::trace::{Shape, Value};
 
-use super::{SECOND, nodes, passing, request, turns, variable};
+use super::{SECOND, nodes, request, trace_without_failure, turns, variable};
 
 /// The line that last changed a value, and then those of its parts.
 fn lines(value: &Value) -> Vec<u32> {
@@ -57,7 +57,7 @@ fn a_change_leads_to_its_line() {
     let mut wrong = Vec::new();
     for (first, statements, expected) in cases {
         let statements = statements.replace("; ", "\n        ");
-        let trace = passing(&nodes(&format!(
+        let trace = trace_without_failure(&nodes(&format!(
             "
     def on_start(self):
         self.x = {first}
@@ -95,7 +95,7 @@ fn only_the_disk_keeps_its_history_through_a_restart() {
         (SECOND, "crash n1".into()),
         (2 * SECOND, "restart n1".into()),
     ];
-    let trace = passing(&request);
+    let trace = trace_without_failure(&request);
     let [(first, start), (_, hello), (last, restart)] = turns(&trace)[..] else {
         panic!()
     };
@@ -132,7 +132,7 @@ def make(count):
         return True
     return allow
 allow = make(0)";
-    let trace = passing(&request("rate-limit algorithm=custom", 3, code));
+    let trace = trace_without_failure(&request("rate-limit algorithm=custom", 3, code));
     let names = [
         "tokens",
         "allow.count",

@@ -2,7 +2,7 @@
 
 use faultline_testing::seeds;
 
-use super::{SECOND, lesson, nodes, passing, paxos, replay, request, trace};
+use super::{SECOND, lesson, nodes, paxos, replay, request, trace, trace_without_failure};
 use crate::differential::from_cpython;
 
 #[test]
@@ -28,7 +28,7 @@ fn every_kind_of_system_runs_the_same() {
                 (2 * SECOND, "restart n1".into()),
             ];
         }
-        let trace = passing(&request);
+        let trace = trace_without_failure(&request);
         assert_eq!(
             replay(&request, 0, &trace.tape, request.until),
             trace.fingerprint
@@ -59,14 +59,14 @@ fn generated_programs_run_the_same() {
             let Some(case) = from_cpython("generate.py", &[kind, &seed.to_string()]) else {
                 return;
             };
-            passing(&request("datacenter", 1, case["program"].as_str().unwrap()));
+            trace_without_failure(&request("datacenter", 1, case["program"].as_str().unwrap()));
         }
     }
 }
 
 #[test]
 fn no_special_method_runs_more_often_or_at_another_time() {
-    let trace = passing(&nodes(
+    let trace = trace_without_failure(&nodes(
         "
     def on_start(self):
         self.a = a = Loud()
@@ -124,7 +124,7 @@ fn memory_runs_out_at_the_same_moment() {
 
 #[test]
 fn errors_have_the_same_message_and_place() {
-    let faults = [
+    let failing_snippets = [
         "self.id.append(1)",
         "self.nothing.add(1)",
         "self.disk['a']['b'] = 1",
@@ -150,12 +150,14 @@ fn errors_have_the_same_message_and_place() {
         "[x for x in self.now or 1]",
         "while True: self.ids.append('x' * 10**6)",
     ];
-    for fault in faults {
+    for failing_code in failing_snippets {
         assert!(
-            trace(&nodes(&format!("\n async def on_start(self):\n  {fault}")))
-                .failure
-                .is_some(),
-            "{fault}"
+            trace(&nodes(&format!(
+                "\n async def on_start(self):\n  {failing_code}"
+            )))
+            .failure
+            .is_some(),
+            "{failing_code}"
         );
     }
 }

@@ -18,7 +18,8 @@ pub struct Annotations {
     original_end: Option<String>,
     /// The ids of the steps to which the instructor has added a question.
     added_questions: Vec<String>,
-    /// The ids of the steps whose words do not say what plays after them.
+    /// The ids of the steps whose text does not say what plays after them; see
+    /// [`Self::is_unannounced`].
     unannounced: Vec<String>,
 }
 
@@ -26,19 +27,21 @@ impl Annotations {
     /// The annotations of an edited lesson.
     pub fn of(edited: &Edited) -> Self {
         let reworded = edited.notes.iter().filter(|step| step.is_reworded);
-        let noted = edited.notes.iter().filter(|step| !step.notes.is_empty());
-        let asking = edited.notes.iter().filter(|step| step.adds_question);
-        let added_questions: Vec<_> = asking.map(|step| step.step.clone()).collect();
+        let with_notes = edited.notes.iter().filter(|step| !step.notes.is_empty());
+        let with_added_question = edited.notes.iter().filter(|step| step.adds_question);
+        let added_questions: Vec<_> = with_added_question.map(|step| step.step.clone()).collect();
         let is_reworded = |step: &&Step| reworded.clone().any(|note| note.step == step.id);
         let steps = edited.material.lesson.steps.iter().filter(is_reworded);
-        let terse = steps.filter(|step| is_one_word(&step.action.label));
-        let unannounced = terse.map(|step| &step.id).chain(&added_questions);
+        let with_one_word_button = steps.filter(|step| is_one_word(&step.action.label));
+        let unannounced = with_one_word_button
+            .map(|step| &step.id)
+            .chain(&added_questions);
         Self {
             unannounced: unannounced.chain(&edited.unanswered).cloned().collect(),
             added_questions,
             lang: edited.lang.clone(),
             reworded: reworded.map(|step| step.step.clone()).collect(),
-            notes: noted
+            notes: with_notes
                 .map(|step| (step.step.clone(), html::blocks(&step.notes)))
                 .collect(),
             original_end: edited.original_end.clone(),
@@ -75,7 +78,7 @@ impl Annotations {
         self.unannounced.iter().any(|id| id == step)
     }
 
-    /// Whether the original ends with a step.
+    /// Whether `step` is the last step of the original lesson.
     pub fn is_original_end(&self, step: &str) -> bool {
         self.original_end.as_deref() == Some(step)
     }

@@ -55,7 +55,7 @@ pub struct StepNote {
 }
 
 impl Edited {
-    /// The problems that keep it from being shared or published.
+    /// The problems that keep the edited lesson from being shared or published.
     pub fn errors(&self) -> impl Iterator<Item = &Problem> {
         let problems = self.problems.iter();
         problems.filter(|problem| problem.severity == Severity::Error)
@@ -69,7 +69,7 @@ impl Original {
             return self.for_story().apply(edits);
         }
         let mut problems = Vec::new();
-        self.check_fit(edits, &mut problems);
+        self.check_against_original(edits, &mut problems);
         self.check_labels(edits, &mut problems);
         let mut material = self.material.clone();
         let lang = self.reword_lesson(edits, &mut material.lesson, &mut problems);
@@ -92,9 +92,15 @@ impl Original {
         (material.goals).retain(|goal| goal.is_challenge() || is_kept(&goal.id));
         labels::reword_goals(edits, lesson, &mut material.goals, &mut problems);
         labels::reword_suites(edits, &mut material.lesson, &mut problems);
-        let written = &self.material.lesson;
+        let original_lesson = &self.material.lesson;
         if let Some(incident) = &mut material.incident {
-            labels::reword_incident(edits, written, &material.goals, incident, &mut problems);
+            labels::reword_incident(
+                edits,
+                original_lesson,
+                &material.goals,
+                incident,
+                &mut problems,
+            );
         }
         add_to_notes(&mut material.lesson, &notes);
         Edited {
@@ -102,25 +108,25 @@ impl Original {
             lang,
             notes,
             unanswered,
-            original_end: written.steps.last().map(|step| step.id.clone()),
+            original_end: original_lesson.steps.last().map(|step| step.id.clone()),
             problems,
         }
     }
 
     /// Only the parts of a lesson that a story keeps: its system, controls, programs and terms.
     pub(crate) fn for_story(&self) -> Self {
-        let own = &self.material.lesson;
+        let source = &self.material.lesson;
         let lesson = Lesson {
             title: String::new(),
             subtitle: String::new(),
             promise: "A story, told step by step on a running system.".to_owned(),
             requires: Vec::new(),
             steps: Vec::new(),
-            opening: own.opening.clone(),
-            terms: own.terms.clone(),
-            failures: own.failures.clone(),
-            code: own.code.clone(),
-            ..own.entry()
+            opening: source.opening.clone(),
+            terms: source.terms.clone(),
+            failures: source.failures.clone(),
+            code: source.code.clone(),
+            ..source.entry()
         };
         let mut original = self.clone();
         original.material = Material {
@@ -131,13 +137,14 @@ impl Original {
     }
 
     /// Reports the entries whose originals have changed or gone.
-    fn check_fit(&self, edits: &Edits, problems: &mut Vec<Problem>) {
+    fn check_against_original(&self, edits: &Edits, problems: &mut Vec<Problem>) {
         for (place, entry) in edits.entries() {
             let kind = place.kind();
-            let is_there = self.has(&place);
+            let exists = self.has(&place);
             let is_outdated = entry.rewords()
-                && (entry.original.as_ref()).is_some_and(|was| *was != self.fingerprint(&place));
-            let (severity, message) = match (entry.added, is_there) {
+                && (entry.original.as_ref())
+                    .is_some_and(|stored| *stored != self.fingerprint(&place));
+            let (severity, message) = match (entry.added, exists) {
                 (true, true) => (
                     Severity::Error,
                     format!(
@@ -185,7 +192,7 @@ impl Original {
         }
     }
 
-    /// Reports the labels that name words which the lesson does not have at their place.
+    /// Reports each edited label whose original text the lesson no longer has at that place.
     fn check_labels(&self, edits: &Edits, problems: &mut Vec<Problem>) {
         for (place, entry) in edits.entries() {
             if entry.labels.is_empty() || !self.has(&place) {
@@ -233,7 +240,7 @@ pub(crate) fn notes_heading(number: usize) -> Block {
     Block::Heading(vec![Inline::Text(format!("Step {number}"))])
 }
 
-/// Lists the notes on single steps among the lesson's, which the answer key prints.
+/// Appends each step's speaker notes to the lesson's own notes, which the answer key prints.
 fn add_to_notes(lesson: &mut Lesson, notes: &[StepNote]) {
     for (step, number) in lesson.steps.iter().zip(1..) {
         let note = notes.iter().find(|note| note.step == step.id);

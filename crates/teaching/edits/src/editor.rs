@@ -1,4 +1,5 @@
-//! The editor without its markup: a copy, the place that is being edited, and Undo.
+//! The state of the lesson editor, without a DOM: the edits so far, the form that is open, and undo
+//! and redo.
 
 mod labels;
 mod outline;
@@ -18,7 +19,7 @@ pub use structure::Capture;
 /// How many changes can be undone.
 const MAX_UNDO: usize = 200;
 
-/// A copy that is being written.
+/// An edited copy of a lesson, open in the editor.
 pub struct Editor {
     original: Original,
     edits: Edits,
@@ -55,7 +56,7 @@ impl Editor {
         &self.edits
     }
 
-    /// The lesson that they make.
+    /// The lesson with the changes so far applied.
     pub fn edited(&self) -> &Edited {
         &self.edited
     }
@@ -104,11 +105,11 @@ impl Editor {
         };
         let is_hidden =
             |field: Field| !is_orphan && matches!(field, Field::Button | Field::Feedback);
-        let is_written =
+        let is_edited =
             |field| !is_hidden(field) && self.entry().is_some_and(|entry| entry.has(field));
         let fields = self.selected.fields().iter().copied();
         fields
-            .filter(|field| is_offered(*field) || is_written(*field))
+            .filter(|field| is_offered(*field) || is_edited(*field))
             .collect()
     }
 
@@ -118,12 +119,12 @@ impl Editor {
     }
 
     fn text_at(&self, place: &Place, field: Field) -> String {
-        let own = self.edits.entry(place).and_then(|entry| entry.get(field));
-        own.map_or_else(|| self.usual_text(place, field), str::to_owned)
+        let edited = self.edits.entry(place).and_then(|entry| entry.get(field));
+        edited.map_or_else(|| self.unedited_text(place, field), str::to_owned)
     }
 
     /// A field's text when it is unedited. A button's depends on the step that follows it.
-    fn usual_text(&self, place: &Place, field: Field) -> String {
+    fn unedited_text(&self, place: &Place, field: Field) -> String {
         if field != Field::Button {
             return self.original.text(place, field);
         }
@@ -150,16 +151,16 @@ impl Editor {
     /// Changes a text of the open form.
     pub fn set_text(&mut self, field: Field, text: String) {
         let text = text.replace('\r', "");
-        let own = (text != self.usual_text(&self.selected, field)).then_some(text);
-        self.change_entry(Some(field), |entry| entry.set(field, own));
+        let edited = (text != self.unedited_text(&self.selected, field)).then_some(text);
+        self.change_entry(Some(field), |entry| entry.set(field, edited));
     }
 
     /// The options of the open form's question, and the index of the right one.
     pub fn options(&self) -> (Vec<String>, Option<usize>) {
-        let own = self
+        let edited = self
             .entry()
             .and_then(|entry| Some((entry.options.clone()?, entry.answer_index())));
-        own.unwrap_or_else(|| self.original.options(&self.selected))
+        edited.unwrap_or_else(|| self.original.options(&self.selected))
     }
 
     /// The open step's question as phones show it, and whether that is its whole narration.
@@ -168,10 +169,10 @@ impl Editor {
             return None;
         };
         let say = &self.edited.material.step(id)?.say;
-        let asked = sentences::plain_question(say);
+        let question = sentences::plain_question(say);
         let letters = |text: &str| text.chars().filter(|sign| sign.is_alphanumeric()).count();
-        let is_whole = letters(&asked) >= letters(&plain(say));
-        (!asked.is_empty()).then_some((asked, is_whole))
+        let is_whole = letters(&question) >= letters(&plain(say));
+        (!question.is_empty()).then_some((question, is_whole))
     }
 
     /// Makes phones show the open step's whole narration, by putting a blank line before it.
@@ -227,14 +228,14 @@ impl Editor {
 
     fn change_options(
         &mut self,
-        typed: Option<Field>,
+        typed_field: Option<Field>,
         change: impl FnOnce(&mut Vec<String>, &mut Option<usize>),
     ) {
         let (mut options, mut answer) = self.options();
         change(&mut options, &mut answer);
-        let (usual, usual_answer) = self.original.options(&self.selected);
-        self.change_entry(typed, |entry| {
-            if options == usual && answer == usual_answer {
+        let (original_options, original_answer) = self.original.options(&self.selected);
+        self.change_entry(typed_field, |entry| {
+            if options == original_options && answer == original_answer {
                 entry.options = None;
                 entry.answer = None;
             } else {
@@ -253,7 +254,7 @@ impl Editor {
         self.entry().is_some()
     }
 
-    /// Whether its step, challenge or question is marked to be left out.
+    /// Whether the open step, challenge or question is marked to be left out.
     pub fn is_skipped(&self) -> bool {
         self.entry().is_some_and(|entry| entry.skip)
     }
@@ -292,7 +293,7 @@ impl Editor {
         problems.filter(move |problem| problem.place == self.selected && problem.field == field)
     }
 
-    fn change_entry(&mut self, typed: Option<Field>, change: impl FnOnce(&mut Entry)) {
+    fn change_entry(&mut self, typed_field: Option<Field>, change: impl FnOnce(&mut Entry)) {
         let place = self.selected.clone();
         let mut edits = self.edits.clone();
         let entry = edits.entry_mut(&place);
@@ -301,9 +302,9 @@ impl Editor {
         }
         change(entry);
         edits.drop_unchanged();
-        let typing = typed.map(|field| (place, field));
+        let typing = typed_field.map(|field| (place, field));
         if typing.is_some() && typing == self.typing {
-            self.show(edits);
+            self.set_edits(edits);
         } else if edits != self.edits {
             self.replace(edits);
             self.typing = typing;
@@ -318,10 +319,10 @@ impl Editor {
         self.undo.push((self.edits.clone(), self.selected.clone()));
         self.redo.clear();
         self.typing = None;
-        self.show(edits);
+        self.set_edits(edits);
     }
 
-    fn show(&mut self, edits: Edits) {
+    fn set_edits(&mut self, edits: Edits) {
         self.edited = self.original.apply(&edits);
         self.edits = edits;
         if !self.original.has(&self.selected) && self.entry().is_none() {
@@ -337,7 +338,7 @@ impl Editor {
     /// Takes the last change back, and opens the form in which it was made.
     pub fn undo(&mut self) {
         if let Some(before) = self.undo.pop() {
-            let now = self.go_to(before);
+            let now = self.restore_snapshot(before);
             self.redo.push(now);
         }
     }
@@ -345,18 +346,18 @@ impl Editor {
     /// Redoes the last undone change.
     pub fn redo(&mut self) {
         if let Some(after) = self.redo.pop() {
-            let now = self.go_to(after);
+            let now = self.restore_snapshot(after);
             self.undo.push(now);
         }
     }
 
-    fn go_to(&mut self, (edits, place): (Edits, Place)) -> (Edits, Place) {
+    fn restore_snapshot(&mut self, (edits, place): (Edits, Place)) -> (Edits, Place) {
         let now = (
             self.edits.clone(),
             std::mem::replace(&mut self.selected, place),
         );
         self.typing = None;
-        self.show(edits);
+        self.set_edits(edits);
         now
     }
 }

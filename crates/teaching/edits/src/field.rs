@@ -114,7 +114,8 @@ impl Field {
         }
     }
 
-    /// The most characters that it may have at a place; for those that are lists, in each item.
+    /// The field's maximum length in characters at a place. For a list, the limit applies to each
+    /// item.
     pub(crate) fn limit(self, place: &Place) -> usize {
         let is_closing = matches!(place, Place::Question(_));
         match self {
@@ -222,10 +223,10 @@ impl Entry {
 
     /// Whether it changes any text that students see.
     pub(crate) fn rewords(&self) -> bool {
-        let mut seen = Field::ALL
+        let mut visible_fields = Field::ALL
             .into_iter()
             .filter(|field| *field != Field::Notes);
-        seen.any(|field| self.has(field))
+        visible_fields.any(|field| self.has(field))
     }
 
     /// The index of the right option.
@@ -299,18 +300,18 @@ impl Edits {
         }
     }
 
-    /// Whether it gives a step options of its own, which are shown in the order given.
+    /// Whether the edits give a step options of its own, which are shown in the order given.
     pub fn orders_options(&self, step: &str) -> bool {
         let entry = self.entry(&Place::Step(step.to_owned()));
         entry.is_some_and(|entry| entry.options.is_some())
     }
 
-    /// Whether it has its own version of any goal's hints.
+    /// Whether the edits reword any goal's hints.
     pub fn rewords_hints(&self) -> bool {
         self.entries().any(|(_, entry)| entry.hints.is_some())
     }
 
-    /// Whether it changes the narration of an original step.
+    /// Whether the edits change the narration of an original step.
     pub fn rewords_narration(&self, step: &str) -> bool {
         let entry = self.entry(&Place::Step(step.to_owned()));
         entry.is_some_and(|entry| entry.narration.is_some())

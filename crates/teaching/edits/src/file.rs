@@ -165,9 +165,9 @@ impl Edits {
     /// It is too large, is of another format, or does not have this one's layout.
     pub fn from_text(text: &str) -> Result<Self, FileError> {
         if text.len() > MAX_FILE_BYTES {
-            let given = text.len();
+            let size = text.len();
             let message =
-                format!("the file has {given} bytes; at most {MAX_FILE_BYTES} are allowed");
+                format!("the file has {size} bytes; at most {MAX_FILE_BYTES} are allowed");
             return Err(source(text).diagnostic(0..0, message).into());
         }
         Self::from_draft(text)
@@ -183,15 +183,15 @@ impl Edits {
             format: Option<u64>,
         }
         let text = &text.replace("\r\n", "\n");
-        let refused = |error| FileError::from(source(text).toml_error(&error));
-        let message = match toml::from_str::<Head>(text).map_err(refused)?.format {
+        let to_file_error = |error| FileError::from(source(text).toml_error(&error));
+        let message = match toml::from_str::<Head>(text).map_err(to_file_error)?.format {
             Some(FORMAT) => {
-                let edits: Self = toml::from_str(text).map_err(refused)?;
+                let edits: Self = toml::from_str(text).map_err(to_file_error)?;
                 edits.check_layout(text)?;
                 return Ok(edits);
             }
-            Some(given) if given > FORMAT => format!(
-                "this is format {given}, from a newer Faultline; this one reads format {FORMAT}, \
+            Some(version) if version > FORMAT => format!(
+                "this is format {version}, from a newer Faultline; this one reads format {FORMAT}, \
                  so update it or reload the page"
             ),
             _ => format!("a file of edits begins with `format = {FORMAT}`, and this one does not"),
@@ -236,7 +236,7 @@ impl Edits {
         Some(title).filter(|title| !title.is_empty())
     }
 
-    /// The edits as students get them.
+    /// The edits without the speaker's notes, as students get them.
     #[must_use]
     pub fn without_notes(&self) -> Self {
         let mut edits = self.clone();
@@ -247,14 +247,15 @@ impl Edits {
         edits
     }
 
-    /// Places a message at a key of an entry in the file that these edits were read from.
+    /// An error that points at a field of an entry in `text`, the file from which these edits were
+    /// read.
     pub fn locate(text: &str, place: &Place, field: Option<Field>, message: &str) -> FileError {
         locate(text, place, field.map_or("id", Field::key), message)
     }
 }
 
 impl Entry {
-    /// The first key that means nothing at a place, and why.
+    /// The first key that is invalid or not allowed at a place, and the reason.
     fn misplaced_key(&self, place: &Place) -> Option<(&'static str, String)> {
         if place.id().is_some() && !is_id(&self.id) {
             let allowed = format!("must be 1 to {MAX_NAME_BYTES} characters from a-z 0-9 - _");
@@ -315,12 +316,12 @@ fn locate(text: &str, place: &Place, key: &str, message: &str) -> FileError {
     let span = || {
         let file = DeTable::parse(text).ok()?.into_inner();
         let found = file.get(place.table())?;
-        let is_wanted = |entry: &DeValue| {
+        let is_at_place = |entry: &DeValue| {
             let id = entry.as_table().and_then(|table| table.get("id"));
             id.and_then(|id| id.get_ref().as_str()).unwrap_or_default() == place.id().unwrap_or("")
         };
         let entry = match found.get_ref().as_array() {
-            Some(entries) => entries.iter().rfind(|entry| is_wanted(entry.get_ref()))?,
+            Some(entries) => entries.iter().rfind(|entry| is_at_place(entry.get_ref()))?,
             None => found,
         };
         let value = entry.get_ref().as_table()?.get(key);

@@ -32,7 +32,7 @@ pub enum Section {
     PostMortem,
 }
 
-/// One of those texts, as the lesson has it.
+/// One text of a goal, a test suite or an incident, as the original lesson has it.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Label {
     /// Where it is shown.
@@ -43,17 +43,18 @@ pub struct Label {
     pub placeholders: Option<usize>,
 }
 
-/// Goes through labels, and replaces those for which a function has other words.
+/// A visitor that passes each label to a callback, and replaces the label if the callback returns a
+/// text.
 pub(crate) struct Rewording<'a> {
     section: Section,
-    words_for: &'a mut dyn FnMut(Label) -> Option<String>,
+    replace: &'a mut dyn FnMut(Label) -> Option<String>,
 }
 
 impl<'a> Rewording<'a> {
-    pub fn with(words_for: &'a mut dyn FnMut(Label) -> Option<String>) -> Self {
+    pub fn with(replace: &'a mut dyn FnMut(Label) -> Option<String>) -> Self {
         Self {
             section: Section::Card,
-            words_for,
+            replace,
         }
     }
 
@@ -159,7 +160,8 @@ impl<'a> Rewording<'a> {
         }
     }
 
-    /// The link to the operator's own account is a credit, and stays as it is.
+    /// Rewords an incident's post-mortem, except for the link to the operator's own account, which
+    /// is a credit.
     pub fn post_mortem(&mut self, incident: &mut Incident) {
         self.section = Section::PostMortem;
         let account = &mut incident.post_mortem;
@@ -173,8 +175,8 @@ impl<'a> Rewording<'a> {
     /// Rewords a text, keeping any spaces around it because it may be a fragment of a sentence.
     fn text(&mut self, text: &mut String) {
         let words = text.trim();
-        if let Some(own) = self.own_words(words, None) {
-            *text = text.replacen(words, &own, 1);
+        if let Some(replacement) = self.replacement_text(words, None) {
+            *text = text.replacen(words, &replacement, 1);
         }
     }
 
@@ -186,7 +188,7 @@ impl<'a> Rewording<'a> {
         (templates.into_iter()).for_each(|template| self.template(template));
     }
 
-    fn own_words(&mut self, words: &str, placeholders: Option<usize>) -> Option<String> {
+    fn replacement_text(&mut self, words: &str, placeholders: Option<usize>) -> Option<String> {
         // A figure with its unit, such as "300 ms", is a setting's value rather than a label to
         // reword.
         let is_word = |word: &str| word.chars().filter(|letter| letter.is_alphabetic()).count() > 2;
@@ -196,6 +198,6 @@ impl<'a> Rewording<'a> {
             words: words.to_owned(),
             placeholders,
         });
-        (self.words_for)(label?)
+        (self.replace)(label?)
     }
 }

@@ -1,4 +1,5 @@
-//! Edits as a link: their file, packed like a run.
+//! Encodes edits as a link, and decodes them. The link holds the text of their file, compressed in
+//! the same way as a run.
 
 use faultline_run::{LINK_VERSION, decode, encode, from_bytes};
 use faultline_sharing::Address;

@@ -45,7 +45,8 @@ fn block(block: &Block) -> String {
     }
 }
 
-/// Keeps a paragraph from being read as a list, a heading or a quotation.
+/// Escapes the start of a paragraph that would otherwise be parsed as a list, a heading or a
+/// quotation.
 pub(crate) fn paragraph(text: &str) -> String {
     let (digits, rest) = text.split_at(text.find(|c: char| !c.is_ascii_digit()).unwrap_or(0));
     let markers: &[&str] = if digits.is_empty() {

@@ -45,8 +45,8 @@ struct StoredCommand {
 }
 
 impl Moment {
-    /// Stores a run, with its program unless that is the `usual` one.
-    pub(crate) fn of(run: &Run, usual: &str) -> Self {
+    /// Stores a run. Its program is left out if it equals `default_program`.
+    pub(crate) fn of(run: &Run, default_program: &str) -> Self {
         let time = |nanos| Time::from_nanos(nanos).to_string();
         let pane = |pane: &Pane| StoredPane {
             id: pane.id.clone(),
@@ -65,14 +65,15 @@ impl Moment {
         Self {
             seed: run.seed,
             at: time(run.at),
-            program: (run.code != usual).then(|| run.code.clone()),
+            program: (run.code != default_program).then(|| run.code.clone()),
             params: run.params.iter().cloned().collect(),
             panes: run.panes.iter().map(pane).collect(),
             timeline: run.commands.iter().map(command).collect(),
         }
     }
 
-    /// The run, in the lesson and with the program of a `nearby` one.
+    /// Rebuilds the run. The system, the lesson and any program that was left out come from
+    /// `nearby`.
     pub(crate) fn run(&self, nearby: &Run, system: &SystemInfo) -> Result<Run, String> {
         let pane = |pane: &StoredPane| Pane {
             id: pane.id.clone(),

@@ -48,14 +48,14 @@ pub struct Original {
 impl Original {
     /// A lesson with its system, in a course that has lessons with these slugs.
     pub fn new(material: Material, system: &'static SystemInfo, mut slugs: Vec<String>) -> Self {
-        let named = material.lesson.terms.iter();
-        let named = named.map(|term| {
+        let term_links = material.lesson.terms.iter();
+        let term_links = term_links.map(|term| {
             (
                 term.name.to_lowercase(),
                 format!("{LINK_PREFIX}{}", term.id()),
             )
         });
-        let mut terms: BTreeMap<_, _> = named.collect();
+        let mut terms: BTreeMap<_, _> = term_links.collect();
         material.lesson.clone().edit_text(&mut |text| {
             for inline in text {
                 match inline {
@@ -108,25 +108,25 @@ impl Original {
         let material = &self.material;
         let id = place.id().unwrap_or_default();
         let mut labels: Vec<Label> = Vec::new();
-        let mut note = |label: Label| {
+        let mut collect_label = |label: Label| {
             if labels.iter().all(|known| known.words != label.words) {
                 labels.push(label);
             }
             None
         };
-        let mut listing = Rewording::with(&mut note);
+        let mut visitor = Rewording::with(&mut collect_label);
         if let Some(goal) = material.goal(id) {
-            listing.goal(&mut goal.clone());
+            visitor.goal(&mut goal.clone());
         }
         if let Some(mut suite) = material.lesson.suite(id) {
-            listing.suite(&mut suite);
+            visitor.suite(&mut suite);
         }
         if let Some(incident) = &material.incident {
             if incident.diagnosis == id {
-                listing.console(&mut incident.clone());
+                visitor.console(&mut incident.clone());
             }
             if (material.lesson.steps.last()).is_some_and(|last| last.id == id) {
-                listing.post_mortem(&mut incident.clone());
+                visitor.post_mortem(&mut incident.clone());
             }
         }
         labels
@@ -151,15 +151,15 @@ impl Original {
     /// which depend on the course. It also ignores labels, which are already keyed by their
     /// original words.
     pub(crate) fn fingerprint(&self, place: &Place) -> String {
-        let words = |blocks: &[Block]| blocks.iter().map(Block::plain).collect();
+        let plain_blocks = |blocks: &[Block]| blocks.iter().map(Block::plain).collect();
         let mut hash = Fingerprint::new();
-        let varies = [Field::Notes, Field::Introduction, Field::Hints];
+        let ignored = [Field::Notes, Field::Introduction, Field::Hints];
         for field in place
             .fields()
             .iter()
-            .filter(|field| !varies.contains(field))
+            .filter(|field| !ignored.contains(field))
         {
-            hash.text(&self.material.text(place, *field, &plain, &words));
+            hash.text(&self.material.text(place, *field, &plain, &plain_blocks));
         }
         let (mut options, _) = self.options(place);
         options.sort();

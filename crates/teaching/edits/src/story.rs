@@ -1,4 +1,5 @@
-//! Stories in their earlier form, which links, browser storage and zip files still hold.
+//! Converts between edits and `Story`, the earlier form of a story, which links, browser storage
+//! and zip files still hold.
 
 use faultline_curriculum::sentences::PART_BREAK;
 use faultline_curriculum::{Block, Lesson, Step, plain};
@@ -30,9 +31,9 @@ impl Original {
             let mut entry = Entry {
                 id: format!("step-{number}"),
                 added: true,
-                heading: given(story.title.clone()),
-                narration: given(escaped(&step.say)),
-                why: given(paragraph(&escaped(step.note.trim()))),
+                heading: non_empty(story.title.clone()),
+                narration: non_empty(escaped(&step.say)),
+                why: non_empty(paragraph(&escaped(step.note.trim()))),
                 run: Some(Moment::of(&run, &self.material.lesson.opening.code)),
                 ..Entry::default()
             };
@@ -42,7 +43,7 @@ impl Original {
             entry
         };
         let mut edits = self.new_story();
-        edits.about = given(story.title.clone()).map(|title| Entry {
+        edits.about = non_empty(story.title.clone()).map(|title| Entry {
             title: Some(title),
             ..Entry::default()
         });
@@ -55,28 +56,29 @@ impl Original {
         let mut edits = self.edits_of(story);
         let (general_notes, step_notes) = split_notes(&lesson.notes, lesson.steps.len());
         let about = edits.about.get_or_insert_default();
-        about.subtitle = given(lesson.subtitle.clone());
+        about.subtitle = non_empty(lesson.subtitle.clone());
         // A folder needs an introduction, so the promise stands in for a missing one.
-        about.introduction = given(blocks(&lesson.intro)).filter(|text| *text != lesson.promise);
-        about.notes = given(blocks(&general_notes));
+        about.introduction =
+            non_empty(blocks(&lesson.intro)).filter(|text| *text != lesson.promise);
+        about.notes = non_empty(blocks(&general_notes));
         for ((entry, step), notes) in edits.steps.iter_mut().zip(&lesson.steps).zip(step_notes) {
-            let words = wording_of(step);
-            let staging = words.staging;
-            entry.heading = given(words.heading);
-            entry.narration = given(words.narration);
-            entry.button = given(words.button).filter(|words| words != CONTINUE);
-            entry.feedback = given(words.feedback);
-            entry.why = given(words.why);
-            entry.notes = given(blocks(&notes));
+            let wording = wording_of(step);
+            let staging = wording.staging;
+            entry.heading = non_empty(wording.heading);
+            entry.narration = non_empty(wording.narration);
+            entry.button = non_empty(wording.button).filter(|wording| wording != CONTINUE);
+            entry.feedback = non_empty(wording.feedback);
+            entry.why = non_empty(wording.why);
+            entry.notes = non_empty(blocks(&notes));
             entry.view =
                 Some(staging.view).filter(|view| *view != Shown::Both || staging.mechanism_first);
-            entry.follow = given(staging.follow);
+            entry.follow = non_empty(staging.follow);
         }
         edits
     }
 }
 
-fn given(text: String) -> Option<String> {
+fn non_empty(text: String) -> Option<String> {
     Some(text).filter(|text| !text.is_empty())
 }
 
@@ -114,12 +116,12 @@ fn wording_of(step: &Step) -> StepWording {
     }
 }
 
-fn spelt_for_file(words: StepWording) -> StepWording {
+fn escaped_for_file(wording: StepWording) -> StepWording {
     StepWording {
-        narration: for_file(&words.narration),
-        feedback: for_file(&words.feedback),
-        why: for_file(&words.why),
-        ..words
+        narration: for_file(&wording.narration),
+        feedback: for_file(&wording.feedback),
+        why: for_file(&wording.why),
+        ..wording
     }
 }
 
@@ -135,7 +137,7 @@ impl Edited {
             subtitle: lesson.subtitle.clone(),
             introduction: for_file(&blocks(&lesson.intro)),
             notes: for_file(&blocks(&lesson.notes)),
-            steps: steps.map(wording_of).map(spelt_for_file).collect(),
+            steps: steps.map(wording_of).map(escaped_for_file).collect(),
         }
     }
 

@@ -111,10 +111,10 @@ pub fn text_of(bytes: &[u8]) -> Result<String, KeyFileError> {
     if bytes.len() > BYTES_MAX {
         return Err(KeyFileError::TooLarge);
     }
-    let is_marked = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
+    let has_utf16_bom = matches!(bytes, [0xFF, 0xFE, ..] | [0xFE, 0xFF, ..]);
     match decode(bytes) {
         Ok(text) if !text.contains('\0') => Ok(text),
-        Err(error) if is_marked || !bytes.contains(&0) => Err(error.into()),
+        Err(error) if has_utf16_bom || !bytes.contains(&0) => Err(error.into()),
         _ => Err(KeyFileError::Binary),
     }
 }
@@ -167,7 +167,7 @@ pub fn parse(text: &str) -> Result<KeyFile, KeyFileError> {
     collector.finish(notes).ok_or(KeyFileError::Empty)
 }
 
-/// The different keys so far.
+/// Collects the distinct keys, and counts those that were repeated or trimmed.
 #[derive(Default)]
 struct Collector {
     keys: Vec<String>,
@@ -224,7 +224,7 @@ fn is_markup(line: &str) -> bool {
     )
 }
 
-fn filled_lines(text: &str) -> impl Iterator<Item = &str> {
+fn non_blank_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
         .map(trim)
         .filter(|line| !line.is_empty() && !is_markup(line))
@@ -232,8 +232,8 @@ fn filled_lines(text: &str) -> impl Iterator<Item = &str> {
 
 /// Whether every line starts with the separator, or every line ends with it.
 fn has_empty_column(text: &str, separator: char) -> bool {
-    filled_lines(text).all(|line| line.ends_with(separator))
-        || filled_lines(text).all(|line| line.starts_with(separator))
+    non_blank_lines(text).all(|line| line.ends_with(separator))
+        || non_blank_lines(text).all(|line| line.starts_with(separator))
 }
 
 /// The contents of one quoted CSV cell.
@@ -274,7 +274,7 @@ fn heading_note(first: &str) -> Option<String> {
 /// same as a list of composite keys.
 fn columns_note(text: &str) -> Option<String> {
     let (_, name) = SEPARATORS.into_iter().find(|(separator, _)| {
-        let mut rows = filled_lines(text).map(|line| line.trim_matches(*separator));
+        let mut rows = non_blank_lines(text).map(|line| line.trim_matches(*separator));
         rows.all(|row| row.contains(*separator) && unquote(row).is_none())
     })?;
     Some(format!("Each whole line is one key, including its {name}."))

@@ -5,8 +5,8 @@ use std::rc::Rc;
 /// How many keys a preset offers.
 pub const PRESET_COUNTS: [u32; 3] = [1_000, 10_000, 100_000];
 
-/// Keys that are alike in some way that troubles weak hashes. Links store a preset's name, so its
-/// keys must not change.
+/// A built-in set of keys, which share a pattern that weak hashes handle badly. Links store a
+/// preset's name, so its keys must not change.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Preset {
     /// The keys of the system `sharding`.
@@ -86,7 +86,7 @@ fn permutation(word: &str, mut index: usize) -> String {
 pub enum Keys {
     /// A preset, and the number of its keys to use.
     Preset(Preset, u32),
-    /// Keys that the learner has brought.
+    /// Keys that the learner has pasted or loaded from a file.
     Own(Rc<[String]>),
 }
 

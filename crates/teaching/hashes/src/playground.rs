@@ -18,7 +18,7 @@ pub use words::{Figure, SCORE_COLUMNS};
 
 /// The number of rows on the scoreboard. Spare rows are filled with the well-known hashes below, in
 /// order.
-const ROWS: usize = 4;
+const SCOREBOARD_ROWS: usize = 4;
 const BENCHMARKS: [KnownHash; 3] = [KnownHash::Murmur3, KnownHash::Crc32, KnownHash::Djb2];
 
 /// Something that the learner does.
@@ -57,7 +57,7 @@ pub struct Playground {
 }
 
 impl Playground {
-    /// Opens it, with the programs of earlier visits, oldest first.
+    /// Opens the playground, with the programs of earlier visits, oldest first.
     pub fn new(setup: Setup, versions: Vec<Rc<str>>) -> Self {
         let probes = Probes::like(&setup.keys.list());
         let mut playground = Self {
@@ -69,7 +69,7 @@ impl Playground {
             pending: None,
             is_stopped: false,
         };
-        playground.note_version(&playground.setup.other.clone());
+        playground.record_version(&playground.setup.other.clone());
         playground.arrange_rows();
         playground
     }
@@ -179,15 +179,15 @@ impl Playground {
             .into_iter()
             .chain(benchmarks);
         let mut old = std::mem::take(&mut self.rows);
-        for function in functions.take(ROWS) {
-            let kept = old.iter().position(|row| row.function == function);
+        for function in functions.take(SCOREBOARD_ROWS) {
+            let existing = old.iter().position(|row| row.function == function);
             self.rows
-                .push(kept.map_or_else(|| Results::new(function), |index| old.remove(index)));
+                .push(existing.map_or_else(|| Results::new(function), |index| old.remove(index)));
         }
         self.is_stopped = false;
     }
 
-    fn note_version(&mut self, function: &Function) {
+    fn record_version(&mut self, function: &Function) {
         if let Function::Program(code) = function
             && !self.versions.contains(code)
         {

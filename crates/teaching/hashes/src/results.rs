@@ -124,7 +124,8 @@ impl Results {
         self.hashed[input as usize].error.as_ref()
     }
 
-    /// The texts that it has yet to hash. A program that fails on the keys is asked nothing more.
+    /// The texts that the function has yet to hash. A program that fails on the keys is given
+    /// nothing more.
     pub(crate) fn remaining<'a>(&self, input: Input, inputs: &'a Inputs) -> &'a [String] {
         if self
             .error_on(Input::Keys)
@@ -157,8 +158,13 @@ impl Results {
         }
     }
 
-    /// Runs one test whose hashes have arrived, and says whether there was one.
-    pub(crate) fn judge(&mut self, inputs: &Inputs, probes: &Probes, change: NodeChange) -> bool {
+    /// Runs one test whose hashes have all arrived. Returns false if no test was ready.
+    pub(crate) fn run_next_test(
+        &mut self,
+        inputs: &Inputs,
+        probes: &Probes,
+        change: NodeChange,
+    ) -> bool {
         let [keys, labels, probed] =
             [Input::Keys, Input::Labels, Input::Probes].map(|input| self.complete(input, inputs));
         if let (None, Some(keys)) = (&self.collisions, keys) {

@@ -36,7 +36,7 @@ fn engine(batch: &HashBatch) -> HashedBatch {
     }
 }
 
-fn settle(playground: &mut Playground) {
+fn finish_all_work(playground: &mut Playground) {
     while let Some(batch) = playground.next_batch() {
         playground.receive(&engine(&batch));
     }
@@ -47,7 +47,7 @@ fn after(actions: impl IntoIterator<Item = Action>) -> Playground {
     let mut playground = Playground::new(Setup::default(), Vec::new());
     for action in actions {
         playground.apply(action);
-        settle(&mut playground);
+        finish_all_work(&mut playground);
     }
     playground
 }
@@ -73,7 +73,7 @@ fn sentence(playground: &Playground) -> String {
 fn it_opens_on_results_without_the_engine() {
     let mut playground = after([]);
     assert_eq!(playground.next_batch(), None);
-    settle(&mut playground);
+    finish_all_work(&mut playground);
     assert_eq!(
         moved(&playground, 1),
         ["22.7% moved on a ring", "74.8% moved with modulo"]
@@ -82,7 +82,7 @@ fn it_opens_on_results_without_the_engine() {
 }
 
 #[test]
-fn few_moved_keys_are_no_merit_on_one_node() {
+fn a_low_moved_share_is_qualified_when_one_node_has_every_key() {
     assert_eq!(
         moved(&after([run("djb2")]), 0)[0],
         "0.0% moved on a ring, but A has every key"
@@ -90,7 +90,7 @@ fn few_moved_keys_are_no_merit_on_one_node() {
 }
 
 #[test]
-fn each_side_keeps_its_program() {
+fn the_compared_version_stays_when_the_learner_runs_another_program() {
     let earlier = Function::Program("md5".into());
     let playground = after([
         run("md5"),
@@ -184,7 +184,7 @@ fn avalanche_follows_the_keys() {
     let mut playground = after([run("first 8"), Action::Show(Tab::Avalanche)]);
     assert!(sentence(&playground).starts_with("On 7-character keys like these"));
     playground.apply(preset(Preset::Emails));
-    settle(&mut playground);
+    finish_all_work(&mut playground);
     assert!(sentence(&playground).contains("characters after the 8th are ignored"));
     assert_eq!(playground.rows()[0].passes(Tab::Avalanche), Some(false));
 }
@@ -219,7 +219,7 @@ fn good_hashes_rarely_fail_the_spread_on_the_presets() {
 }
 
 #[test]
-fn borrowed_points_span_the_programs_own_range() {
+fn fallback_ring_points_are_scaled_to_the_programs_range() {
     let playground = after([preset(Preset::Multiples), run("int")]);
     let ring = &playground.rows()[0].rebalance.as_ref().unwrap().ring;
     assert!(ring.is_good(), "{ring:?}");
@@ -353,13 +353,13 @@ proptest! {
             }
             playground.work();
         }
-        settle(&mut playground);
+        finish_all_work(&mut playground);
 
         let address = playground.setup().to_address(true).unwrap();
         let setup = Linked::from_address(&address).unwrap().unwrap().setup;
         prop_assert_eq!(&setup, playground.setup());
         let mut fresh = Playground::new(setup, Vec::new());
-        settle(&mut fresh);
+        finish_all_work(&mut fresh);
         prop_assert_eq!(playground.sentence(), fresh.sentence());
         for (row, again) in playground.rows().iter().zip(fresh.rows()) {
             prop_assert_eq!(&playground.scores(row)[..3], &fresh.scores(again)[..3]);

@@ -4,33 +4,34 @@ use faultline_curriculum::Inline;
 use faultline_curriculum::sentences::is_caseless;
 use faultline_parser::snippet;
 
-const STARS: &str = "Students will see ** here. For bold, put one pair directly before the words \
+const STRAY_STARS_WARNING: &str = "Students will see ** here. For bold, put one pair directly before the words \
     and another directly after them.";
-const UNSPACED: &str = "Students will see these asterisks, because they could mean multiplication. \
+const UNSPACED_ITALICS_WARNING: &str = "Students will see these asterisks, because they could mean multiplication. \
     To emphasise the words between them, use ** instead.";
-const FORMULA: &str = "LaTeX is not supported, so students will see this formula as you typed it. \
+const FORMULA_WARNING: &str = "LaTeX is not supported, so students will see this formula as you typed it. \
     You can paste signs such as ×, ≤ and ².";
-const HTML: &str = "HTML is not supported, so students will see these tags as you typed them.";
-const TILDES: &str = "Strikethrough is not supported, so students will see ~~ here.";
-const PLAIN: &str = "This text cannot have bold, italics, code or links, so students will see \
+const HTML_WARNING: &str =
+    "HTML is not supported, so students will see these tags as you typed them.";
+const STRIKETHROUGH_WARNING: &str = "Strikethrough is not supported, so students will see ~~ here.";
+const PLAIN_TEXT_WARNING: &str = "This text cannot have bold, italics, code or links, so students will see \
     those marks as you typed them.";
-const LIST: &str =
+const LIST_WARNING: &str =
     "This text is one paragraph, so its list will run together. Put a list under Why?";
-const TAGS: &str = "a b code del em i mark p s small span strong sub sup u";
+const HTML_TAGS: &str = "a b code del em i mark p s small span strong sub sup u";
 
 /// The warning for parsed Markdown, if any. Code spans are not checked.
 pub(super) fn in_prose(text: &[Inline]) -> Option<&'static str> {
     text.iter().find_map(|inline| match inline {
-        Inline::Text(words) => unsupported(words)
-            .or(has_stray_stars(words).then_some(STARS))
-            .or(has_unspaced_italics(words).then_some(UNSPACED)),
+        Inline::Text(words) => unsupported_markup_warning(words)
+            .or(has_stray_stars(words).then_some(STRAY_STARS_WARNING))
+            .or(has_unspaced_italics(words).then_some(UNSPACED_ITALICS_WARNING)),
         _ => None,
     })
 }
 
 /// The warning, if any, for a text that supports no formatting.
 pub(super) fn in_plain_text(text: &str) -> Option<&'static str> {
-    unsupported(text).or(is_formatted(text).then_some(PLAIN))
+    unsupported_markup_warning(text).or(is_formatted(text).then_some(PLAIN_TEXT_WARNING))
 }
 
 /// The warning, if any, for the source of a text that becomes one paragraph.
@@ -45,7 +46,7 @@ pub(super) fn in_lines(source: &str) -> Option<&'static str> {
         };
         markers.iter().any(|marker| rest.starts_with(marker))
     };
-    (source.lines().filter(is_item).count() > 1).then_some(LIST)
+    (source.lines().filter(is_item).count() > 1).then_some(LIST_WARNING)
 }
 
 /// Whether a text has `**` that is not a power.
@@ -54,8 +55,11 @@ pub(super) fn has_bold(text: &str) -> bool {
 }
 
 fn is_formatted(text: &str) -> bool {
-    let read = snippet::paragraph(text, &[]).unwrap_or_default();
-    has_stray_stars(text) || read.iter().any(|inline| !matches!(inline, Inline::Text(_)))
+    let inlines = snippet::paragraph(text, &[]).unwrap_or_default();
+    has_stray_stars(text)
+        || inlines
+            .iter()
+            .any(|inline| !matches!(inline, Inline::Text(_)))
 }
 
 fn has_stray_stars(text: &str) -> bool {
@@ -81,20 +85,20 @@ fn has_unspaced_italics(text: &str) -> bool {
     })
 }
 
-fn unsupported(text: &str) -> Option<&'static str> {
-    let has_tag = TAGS
+fn unsupported_markup_warning(text: &str) -> Option<&'static str> {
+    let has_tag = HTML_TAGS
         .split(' ')
         .any(|tag| text.contains(&format!("</{tag}>")));
     if has_formula(text) {
-        Some(FORMULA)
+        Some(FORMULA_WARNING)
     } else if has_tag
         || ["<br>", "<br/>", "<br />"]
             .iter()
             .any(|tag| text.contains(tag))
     {
-        Some(HTML)
+        Some(HTML_WARNING)
     } else {
-        (text.matches("~~").count() > 1).then_some(TILDES)
+        (text.matches("~~").count() > 1).then_some(STRIKETHROUGH_WARNING)
     }
 }
 

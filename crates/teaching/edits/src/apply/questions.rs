@@ -31,17 +31,18 @@ pub(super) fn apply(
         .filter(|entry| entry.added && is_new(&entry.id));
     let blank = |id| Question::new(id, String::new(), Vec::new(), 0, String::new());
     let added: Vec<_> = added.map(|entry| blank(entry.id.clone())).collect();
-    let mut deeper = questions.split_off(main.unwrap_or(usize::MAX).min(questions.len()));
+    let mut deeper_questions = questions.split_off(main.unwrap_or(usize::MAX).min(questions.len()));
     questions.extend(added);
-    for part in [&mut *questions, &mut deeper] {
+    for part in [&mut *questions, &mut deeper_questions] {
         part.retain_mut(|question| reword(edits, question, problems));
     }
     let main = questions.len();
-    questions.append(&mut deeper);
+    questions.append(&mut deeper_questions);
     main
 }
 
-/// Returns whether the question is asked.
+/// Applies the changes to one question. Returns false if it is to be dropped, because it is skipped
+/// or has no options.
 fn reword(edits: &Edits, question: &mut Question, problems: &mut Vec<Problem>) -> bool {
     let mut texts = Texts::at(edits, Place::Question(question.id.clone()), problems);
     if texts.is_skipped() {
@@ -49,11 +50,13 @@ fn reword(edits: &Edits, question: &mut Question, problems: &mut Vec<Problem>) -
     }
     texts.line(Field::Ask, &mut question.ask);
     texts.require(Field::Ask, &mut question.ask, "New question");
-    let asked = (question.options.clone(), question.answer);
+    let original_options = (question.options.clone(), question.answer);
     texts.options(&mut question.options, &mut question.answer);
     // Give the changed question a new id. Results are saved by id, and an answer to the original
     // says nothing about this question.
-    if !asked.0.is_empty() && asked != (question.options.clone(), question.answer) {
+    if !original_options.0.is_empty()
+        && original_options != (question.options.clone(), question.answer)
+    {
         let mut hash = Fingerprint::new();
         hash.text(&question.id);
         question.options.iter().for_each(|option| hash.text(option));

@@ -12,18 +12,18 @@ const MAX_PLAY_SECONDS: f64 = 8.0;
 
 /// An original step, with the run at its start.
 #[derive(Clone, Copy)]
-pub(super) struct Leg<'a> {
+pub(super) struct OriginalStep<'a> {
     pub step: &'a Step,
     pub moment: &'a Run,
 }
 
-impl Leg<'_> {
-    /// The run as its button begins to play.
+impl OriginalStep<'_> {
+    /// The run when the step's button begins to play.
     fn start(self) -> Run {
         self.moment.after(Panes::All, &self.step.action)
     }
 
-    /// The run as its button leaves it.
+    /// The run when the step's button has finished playing.
     pub fn end(self) -> Run {
         let start = self.start();
         let played = self.step.action.play.parse().map_or(0, Span::as_nanos);
@@ -42,9 +42,9 @@ pub(super) struct Route<'a> {
     pub from: &'a Run,
     pub to: &'a Run,
     /// The step that is being left, if it is the original's.
-    pub own: Option<Leg<'a>>,
+    pub from_step: Option<OriginalStep<'a>>,
     /// The original step that led to the destination, if there was one.
-    pub former: Option<Leg<'a>>,
+    pub step_before_to: Option<OriginalStep<'a>>,
 }
 
 impl Route<'_> {
@@ -52,22 +52,23 @@ impl Route<'_> {
     /// skipped steps still happen. It plays whatever part of the transition belongs to the
     /// destination's run.
     pub fn action(&self) -> Action {
-        let legs = || self.own.into_iter().chain(self.former);
-        let is_whole_way = |leg: &Leg| leg.moment == self.from && leg.end() == *self.to;
-        if let Some(leg) = legs().find(is_whole_way) {
-            return leg.step.action.clone();
+        let originals = || self.from_step.into_iter().chain(self.step_before_to);
+        let covers_route =
+            |original: &OriginalStep| original.moment == self.from && original.end() == *self.to;
+        if let Some(original) = originals().find(covers_route) {
+            return original.step.action.clone();
         }
         if self.from == self.to {
             return Action::default();
         }
-        let of_leg = |leg: Leg| {
-            let action = &leg.step.action;
-            (leg.start(), action.label.clone(), action.speed)
+        let start_of = |original: OriginalStep| {
+            let action = &original.step.action;
+            (original.start(), action.label.clone(), action.speed)
         };
-        let plain = (self.from.clone(), CONTINUE.to_owned(), None);
-        let starts = (self.own.map(of_leg).into_iter())
-            .chain([plain])
-            .chain(self.former.map(of_leg));
+        let plain_continue = (self.from.clone(), CONTINUE.to_owned(), None);
+        let starts = (self.from_step.map(start_of).into_iter())
+            .chain([plain_continue])
+            .chain(self.step_before_to.map(start_of));
         let mut starts = starts.filter(|(start, ..)| self.leads_to_destination(start));
         let jump = || (self.to.clone(), CONTINUE.to_owned(), None);
         let (start, label, speed) = starts.next().unwrap_or_else(jump);
@@ -94,10 +95,13 @@ impl Route<'_> {
     /// Whether the destination is a later moment of the same run, with all of its commands so far.
     fn leads_to_destination(&self, start: &Run) -> bool {
         let [start, to] = [start, self.to].map(|run| run.with_fewest_params(self.system));
-        let commands = |run: &Run, is_wanted: &dyn Fn(u64) -> bool| -> Vec<_> {
-            let wanted = run.commands.iter().filter(|command| is_wanted(command.at));
+        let commands = |run: &Run, is_selected: &dyn Fn(u64) -> bool| -> Vec<_> {
+            let selected = run
+                .commands
+                .iter()
+                .filter(|command| is_selected(command.at));
             // An author and a session may space the same command differently.
-            wanted
+            selected
                 .map(|command| (command.at, command.panes, command.text.replace(' ', "")))
                 .collect()
         };

@@ -8,7 +8,7 @@ use faultline_sim::Span;
 use faultline_view::arrangement::Shown;
 
 use super::StepNote;
-use super::route::{CONTINUE, Leg, Route};
+use super::route::{CONTINUE, OriginalStep, Route};
 use super::texts::Texts;
 use crate::field::{Field, Place};
 use crate::file::{Edits, Entry};
@@ -18,13 +18,13 @@ use crate::problem::{Problem, Reporter, Severity};
 /// The id prefix of a step that is inserted after a last question or task, to show its outcome.
 pub(crate) const CLOSING: &str = "closing-";
 
-/// A step of the copy.
-struct Stop {
+/// A step of the edited copy, with its position in the run and in the original lesson.
+struct CopyStep {
     step: Step,
     /// The run at its start.
     moment: Run,
     /// Its index in the original; none if it was added.
-    own: Option<usize>,
+    original_index: Option<usize>,
     /// The index of the original step that begins at its moment, or would follow the last one.
     slot: Option<usize>,
 }
@@ -35,7 +35,7 @@ struct Builder<'a> {
     edits: &'a Edits,
     /// The moment of each original step, and one more for the end.
     moments: Vec<Run>,
-    stops: Vec<Stop>,
+    copy_steps: Vec<CopyStep>,
     /// The parts that skipped steps would have revealed, which the next step reveals instead.
     unrevealed: Vec<String>,
     notes: Vec<StepNote>,
@@ -57,20 +57,21 @@ pub(super) fn apply(
         original,
         edits,
         moments: moments(&original.material.lesson, &skipped),
-        stops: Vec::new(),
+        copy_steps: Vec::new(),
         unrevealed: Vec::new(),
         notes: Vec::new(),
         unanswered: Vec::new(),
         problems,
     };
-    let deeper = original.material.main_part.map(|part| part.steps);
-    let deeper = deeper.and_then(|first| (first..skipped.len()).find(|index| !skipped[*index]));
+    let first_deeper_step = original.material.main_part.map(|part| part.steps);
+    let first_deeper_step =
+        first_deeper_step.and_then(|first| (first..skipped.len()).find(|index| !skipped[*index]));
     let mut main_steps = None;
     for index in 0..=skipped.len() {
         builder.add_before(index);
-        if deeper == Some(index) && !builder.stops.is_empty() {
+        if first_deeper_step == Some(index) && !builder.copy_steps.is_empty() {
             builder.close(index, "main");
-            main_steps = Some(builder.stops.len());
+            main_steps = Some(builder.copy_steps.len());
         }
         match skipped.get(index) {
             Some(true) => builder.skip(index),
@@ -82,7 +83,8 @@ pub(super) fn apply(
     (notes, unanswered, main_steps)
 }
 
-/// Which of the original steps are left out. A skip that the lesson cannot take is reported.
+/// For each original step, whether it is left out. A skip that would leave the lesson empty, or
+/// make it begin with a chart, is refused and reported.
 fn skipped(original: &Original, edits: &Edits, problems: &mut Vec<Problem>) -> Vec<bool> {
     let Material { lesson, sweeps, .. } = &original.material;
     let place = |index: usize| Place::Step(lesson.steps[index].id.clone());
@@ -122,7 +124,7 @@ fn moments(lesson: &Lesson, skipped: &[bool]) -> Vec<Run> {
     }];
     for (index, step) in lesson.steps.iter().enumerate() {
         let moment = &moments[index];
-        let mut next = Leg { step, moment }.end();
+        let mut next = OriginalStep { step, moment }.end();
         let solution = lesson.solution(Some(step));
         if skipped[index] && step.by_code && !solution.is_empty() {
             solution.clone_into(&mut next.code);
@@ -144,10 +146,10 @@ impl Builder<'_> {
     }
 
     fn keep(&mut self, index: usize) {
-        self.push(Stop {
+        self.push(CopyStep {
             step: self.steps()[index].clone(),
             moment: self.moments[index].clone(),
-            own: Some(index),
+            original_index: Some(index),
             slot: Some(index),
         });
     }
@@ -158,10 +160,13 @@ impl Builder<'_> {
         let step = &material.lesson.steps[index];
         self.unrevealed.extend(step.staging.reveal.iter().cloned());
         // The exercise's button runs the learner's program, so it cannot lead anywhere else.
-        let is_result = self.stops.last().is_some_and(|stop| stop.step.by_code);
+        let is_result = self
+            .copy_steps
+            .last()
+            .is_some_and(|copy_step| copy_step.step.by_code);
         if is_result && index + 1 < lesson.steps.len() {
             let words = ("That is the result.", "This run uses your program.");
-            self.put_outcome(index, &index.to_string(), words, Some(step.staging.clone()));
+            self.push_outcome_step(index, &index.to_string(), words, Some(step.staging.clone()));
             let message = "An exercise has to show its result, so students see that with one \
                 plain sentence in place of this step.";
             self.report(&step.id, Severity::Warning, message);
@@ -205,23 +210,25 @@ impl Builder<'_> {
             self.report(&entry.id, Severity::Error, why);
             None
         });
-        let usual = self.steps().get(index).or(self.steps().last());
-        let usual = usual.map(|step| step.staging.clone()).unwrap_or_default();
+        let default_staging = self.steps().get(index).or(self.steps().last());
+        let default_staging = default_staging
+            .map(|step| step.staging.clone())
+            .unwrap_or_default();
         let staging = Staging {
-            view: entry.view.unwrap_or(usual.view),
-            mechanism_first: entry
-                .view
-                .map_or(usual.mechanism_first, |view| view != Shown::Result),
+            view: entry.view.unwrap_or(default_staging.view),
+            mechanism_first: entry.view.map_or(default_staging.mechanism_first, |view| {
+                view != Shown::Result
+            }),
             reveal: Vec::new(),
-            follow: entry.follow.clone().unwrap_or(usual.follow),
+            follow: entry.follow.clone().unwrap_or(default_staging.follow),
         };
-        self.push(Stop {
+        self.push(CopyStep {
             step: Step {
                 id: entry.id.clone(),
                 staging,
                 ..Step::default()
             },
-            own: None,
+            original_index: None,
             slot: moment.is_none().then_some(index),
             moment: moment.unwrap_or_else(|| self.moments[index].clone()),
         });
@@ -235,15 +242,17 @@ impl Builder<'_> {
         let before = &self.moments[index.saturating_sub(1)];
         let run = stored.run(before, self.original.system);
         let run = run.map_err(|why| format!("This step’s run cannot be shown: {why}."))?;
-        let previous = self.stops.last();
-        if previous.is_some_and(|stop| stop.step.by_code) {
+        let previous = self.copy_steps.last();
+        if previous.is_some_and(|copy_step| copy_step.step.by_code) {
             return Err(
                 "The step after an exercise shows its result, so move this one down.".to_owned(),
             );
         }
         // A button can load a program, but cannot take one away.
         let is_followed = index < self.steps().len();
-        if previous.is_some_and(|stop| !stop.moment.code.is_empty()) && run.code.is_empty() {
+        if previous.is_some_and(|copy_step| !copy_step.moment.code.is_empty())
+            && run.code.is_empty()
+        {
             return Err(
                 "This step has no program, so it must come before those that do.".to_owned(),
             );
@@ -261,19 +270,19 @@ impl Builder<'_> {
         }
         // If this is the lesson's own run, use the lesson's form of it, so that the step can reuse
         // the original's button.
-        let spelt = |run: &Run| run.with_fewest_params(self.original.system);
+        let normalised = |run: &Run| run.with_fewest_params(self.original.system);
         let before = &self.moments[index.saturating_sub(1)];
-        Ok(Some(if spelt(before) == spelt(&run) {
+        Ok(Some(if normalised(before) == normalised(&run) {
             before.clone()
         } else {
             run
         }))
     }
 
-    /// Gives a step its texts, and puts it next.
-    fn push(&mut self, mut stop: Stop) {
+    /// Applies a step's edited texts, and appends the step to the copy.
+    fn push(&mut self, mut copy_step: CopyStep) {
         let original = self.original;
-        let step = &mut stop.step;
+        let step = &mut copy_step.step;
         let is_task = step.by_code || original.material.goal(&step.id).is_some();
         let place = Place::Step(step.id.clone());
         let entry = self.edits.entry(&place);
@@ -300,27 +309,27 @@ impl Builder<'_> {
         texts.blocks(original, Field::Why, &mut step.why);
         let mut notes = Vec::new();
         texts.blocks(original, Field::Notes, &mut notes);
-        let asked = original.material.step(&step.id).and_then(Step::right);
+        let original_answer = original.material.step(&step.id).and_then(Step::right);
         self.notes.extend(entry.map(|entry| StepNote {
             step: step.id.clone(),
-            adds_question: asked.is_none() && !step.options.is_empty(),
+            adds_question: original_answer.is_none() && !step.options.is_empty(),
             is_reworded: entry.rewords(),
             notes,
         }));
         step.staging.reveal.append(&mut self.unrevealed);
-        self.stops.push(stop);
+        self.copy_steps.push(copy_step);
     }
 
     /// Adds a closing step if a part of the lesson ends with a question or a task. A part's last
     /// step has no button, so the outcome would otherwise never be shown.
     fn close(&mut self, index: usize, name: &str) {
-        let last = self.stops.last();
-        let is_open = |Stop { step, .. }: &Stop| {
+        let last = self.copy_steps.last();
+        let needs_outcome = |CopyStep { step, .. }: &CopyStep| {
             step.by_code
                 || !step.options.is_empty()
                 || self.original.material.goal(&step.id).is_some()
         };
-        if last.is_some_and(|last| !is_open(last)) {
+        if last.is_some_and(|last| !needs_outcome(last)) {
             return;
         }
         let words = match last {
@@ -343,24 +352,24 @@ impl Builder<'_> {
             Reporter { place, problems }.add(None, Severity::Error, "Add at least one step.");
         }
         let staging = last.map(|last| last.step.staging.clone());
-        self.put_outcome(index, name, words, staging);
+        self.push_outcome_step(index, name, words, staging);
     }
 
     /// Appends a step that only shows the outcome of the previous one.
-    fn put_outcome(
+    fn push_outcome_step(
         &mut self,
         index: usize,
         name: &str,
         (event, say): (&str, &str),
         staging: Option<Staging>,
     ) {
-        let last = self.stops.last();
-        let slot = last.and_then(|last| Some(last.own? + 1));
+        let last = self.copy_steps.last();
+        let slot = last.and_then(|last| Some(last.original_index? + 1));
         let moment = match (slot, last) {
             (None, Some(last)) => last.moment.clone(),
             _ => self.moments[slot.unwrap_or(index)].clone(),
         };
-        self.stops.push(Stop {
+        self.copy_steps.push(CopyStep {
             step: Step {
                 id: format!("{CLOSING}{name}"),
                 event: event.to_owned(),
@@ -375,22 +384,23 @@ impl Builder<'_> {
                 ..Step::default()
             },
             moment,
-            own: None,
+            original_index: None,
             slot,
         });
     }
 
     /// Warns wherever one of the lesson's predictions is no longer followed by its result.
     fn check_predictions(&mut self) {
-        for index in 1..self.stops.len() {
-            let stop = &self.stops[index - 1];
-            let next = &self.stops[index];
-            let is_prediction = |own: &usize| !self.steps()[*own].options.is_empty();
-            let own = stop.own.filter(is_prediction);
-            let Some(result) = own.map(|own| own + 1) else {
+        for index in 1..self.copy_steps.len() {
+            let copy_step = &self.copy_steps[index - 1];
+            let next = &self.copy_steps[index];
+            let is_prediction =
+                |original_index: &usize| !self.steps()[*original_index].options.is_empty();
+            let original_index = copy_step.original_index.filter(is_prediction);
+            let Some(result) = original_index.map(|original_index| original_index + 1) else {
                 continue;
             };
-            if stop.step.options.is_empty() || next.moment == self.moments[result] {
+            if copy_step.step.options.is_empty() || next.moment == self.moments[result] {
                 continue;
             }
             let (id, message) = match self.steps().get(result).filter(|_| next.slot.is_some()) {
@@ -411,7 +421,7 @@ impl Builder<'_> {
                 ),
             };
             self.report(&id, Severity::Warning, message);
-            let question = self.stops[index - 1].step.id.clone();
+            let question = self.copy_steps[index - 1].step.id.clone();
             let message = "The next step no longer shows the result of this prediction.";
             self.report(&question, Severity::Warning, message);
             self.unanswered.push(question);
@@ -421,12 +431,12 @@ impl Builder<'_> {
     /// Connects the steps, and puts them into the lesson.
     fn finish(mut self, lesson: &mut Lesson) -> (Vec<StepNote>, Vec<String>) {
         self.check_predictions();
-        for index in 0..self.stops.len() {
+        for index in 0..self.copy_steps.len() {
             let action = self
-                .stops
+                .copy_steps
                 .get(index + 1)
-                .map(|next| self.route(&self.stops[index], next));
-            let step = &mut self.stops[index].step;
+                .map(|next| self.route(&self.copy_steps[index], next));
+            let step = &mut self.copy_steps[index].step;
             let has_button = action.is_some() && step.options.is_empty();
             let mut action = action.unwrap_or_default();
             // The checks would advance the reader before the stage is where the next step needs it.
@@ -444,27 +454,41 @@ impl Builder<'_> {
             }
             step.action = action;
         }
-        if let Some(last) = self.stops.last_mut() {
+        if let Some(last) = self.copy_steps.last_mut() {
             last.step.staging.reveal.append(&mut self.unrevealed);
         }
-        if let Some(first) = self.stops.first().filter(|first| first.own != Some(0)) {
+        if let Some(first) = self
+            .copy_steps
+            .first()
+            .filter(|first| first.original_index != Some(0))
+        {
             let former = std::mem::replace(&mut lesson.opening, first.moment.clone());
             lesson.reference.get_or_insert(former);
             // The lead-in to the original's first step may give this one away.
             lesson.lead_in = Span::ZERO.to_string();
             lesson.lead_in_until = String::new();
         }
-        let added = self.stops.iter().filter(|stop| stop.slot.is_none());
-        let reach = added.map(|stop| stop.moment.at).max().unwrap_or_default();
-        if reach > lesson.duration.parse().map_or(0, Span::as_nanos) {
-            lesson.duration = Span::from_nanos(reach).to_string();
+        let added = self
+            .copy_steps
+            .iter()
+            .filter(|copy_step| copy_step.slot.is_none());
+        let latest_cursor = added
+            .map(|copy_step| copy_step.moment.at)
+            .max()
+            .unwrap_or_default();
+        if latest_cursor > lesson.duration.parse().map_or(0, Span::as_nanos) {
+            lesson.duration = Span::from_nanos(latest_cursor).to_string();
         }
-        lesson.steps = self.stops.into_iter().map(|stop| stop.step).collect();
+        lesson.steps = self
+            .copy_steps
+            .into_iter()
+            .map(|copy_step| copy_step.step)
+            .collect();
         (self.notes, self.unanswered)
     }
 
-    fn route(&self, from: &Stop, to: &Stop) -> Action {
-        let leg = |index: usize| Leg {
+    fn route(&self, from: &CopyStep, to: &CopyStep) -> Action {
+        let original_step = |index: usize| OriginalStep {
             step: &self.steps()[index],
             moment: &self.moments[index],
         };
@@ -473,8 +497,11 @@ impl Builder<'_> {
             speed: self.original.material.lesson.speed,
             from: &from.moment,
             to: &to.moment,
-            own: from.own.map(leg),
-            former: to.slot.and_then(|slot| slot.checked_sub(1)).map(leg),
+            from_step: from.original_index.map(original_step),
+            step_before_to: to
+                .slot
+                .and_then(|slot| slot.checked_sub(1))
+                .map(original_step),
         }
         .action()
     }

@@ -1,4 +1,5 @@
-//! Reading an entry's texts, which are untrusted, in place of the original's.
+//! Validates the texts in an entry of the edits, which are untrusted, and substitutes them for the
+//! original's.
 
 use faultline_curriculum::sentences::PART_BREAK;
 use faultline_curriculum::{Block, Inline, Lesson, MAX_OPTIONS, direction, plain};
@@ -12,7 +13,7 @@ use crate::labels::{Label, Rewording, check_placeholders};
 use crate::original::Original;
 use crate::problem::{Problem, Reporter, Severity};
 
-/// The most rules, and the most hints, of a goal.
+/// The maximum number of a goal's rules, and of its hints.
 const MAX_LINES: usize = 10;
 const EMPTY: &str = "This cannot be empty.";
 
@@ -97,11 +98,12 @@ impl<'a> Texts<'a> {
         lesson.intro
     }
 
-    /// Reports a text that neither the original nor the entry has, and puts a stand-in there.
-    pub fn require(&mut self, field: Field, target: &mut String, stand_in: &str) {
+    /// Reports a required text that neither the original nor the entry has, and uses a placeholder
+    /// for it.
+    pub fn require(&mut self, field: Field, target: &mut String, placeholder: &str) {
         if target.is_empty() {
             self.report_missing(field);
-            stand_in.clone_into(target);
+            placeholder.clone_into(target);
         }
     }
 
@@ -154,30 +156,32 @@ impl<'a> Texts<'a> {
         let Some(entry) = self.entry.filter(|_| self.has_labels()) else {
             return;
         };
-        let mut refused = Vec::new();
+        let mut errors = Vec::new();
         visit(&mut Rewording::with(&mut |label| {
-            let own = read_label(&label, entry.labels.get(&label.words)?);
-            let own = own.map_err(|why| format!("“{}”: {why}", shortened(&label.words, 60)));
+            let replacement = read_label(&label, entry.labels.get(&label.words)?);
+            let replacement =
+                replacement.map_err(|why| format!("“{}”: {why}", shortened(&label.words, 60)));
             // Several labels may have the same words.
-            if let Err(why) = &own
-                && !refused.contains(why)
+            if let Err(why) = &replacement
+                && !errors.contains(why)
             {
-                refused.push(why.clone());
+                errors.push(why.clone());
             }
-            own.ok()
+            replacement.ok()
         }));
-        for why in refused {
+        for why in errors {
             self.report.add(Some(Field::Labels), Severity::Error, why);
         }
     }
 
     /// Whether a step with these options asks a question once the entry has been applied.
     pub fn asks(&self, options: &[String]) -> bool {
-        let own = self.entry.and_then(|entry| entry.options.as_deref());
-        !own.unwrap_or(options).is_empty()
+        let edited_options = self.entry.and_then(|entry| entry.options.as_deref());
+        !edited_options.unwrap_or(options).is_empty()
     }
 
-    /// One paragraph of Markdown. If it `asks` a question, blank lines may set that apart.
+    /// Replaces a text that is one paragraph of Markdown. If the step `asks` a question, blank
+    /// lines may separate the question from the rest.
     pub fn paragraph(
         &mut self,
         original: &Original,
@@ -195,7 +199,7 @@ impl<'a> Texts<'a> {
                 |part: &String| snippet::paragraph(&line(part, usize::MAX)?, &original.slugs);
             let parts: Vec<_> = parts.iter().map(read).collect::<Result<_, _>>()?;
             let mut text = parts.join(&Inline::Text(PART_BREAK.into()));
-            within(&plain(&text), limit)?;
+            check_length(&plain(&text), limit)?;
             if field == Field::Narration {
                 if text.is_empty() {
                     return Err(EMPTY.to_owned());
@@ -219,7 +223,7 @@ impl<'a> Texts<'a> {
 
     pub fn blocks(&mut self, original: &Original, field: Field, target: &mut Vec<Block>) {
         self.replace(field, target, |text, limit| {
-            within(text, limit)?;
+            check_length(text, limit)?;
             let mut lesson = Lesson {
                 intro: snippet::blocks(text, &original.slugs)?,
                 ..Lesson::default()
@@ -248,40 +252,40 @@ impl<'a> Texts<'a> {
         } else {
             read_options(given, Field::Options.limit(place))
         };
-        let Some(read) = self.report.accept(Field::Options, outcome) else {
+        let Some(parsed) = self.report.accept(Field::Options, outcome) else {
             return;
         };
         // Options that were left blank do not count.
-        let right = entry
+        let right_option = entry
             .answer_index()
             .and_then(|index| line(given.get(index)?, usize::MAX).ok());
-        let index = read
+        let index = parsed
             .iter()
-            .position(|option| Some(option) == right.as_ref());
-        if index.is_none() && !read.is_empty() {
+            .position(|option| Some(option) == right_option.as_ref());
+        if index.is_none() && !parsed.is_empty() {
             self.report.add(
                 Some(Field::Options),
                 Severity::Error,
                 "Mark the right answer.",
             );
         }
-        *options = read;
+        *options = parsed;
         *answer = index.unwrap_or_default();
         self.check_plain(Field::Options, options);
     }
 }
 
-/// The text that an instructor has written in place of a label.
+/// Validates the text that an instructor has written in place of a label.
 pub(crate) fn read_label(label: &Label, text: &str) -> Result<String, String> {
-    let mut own = required_line(text, Field::Labels.limit(&Place::About))?;
-    if markup::has_bold(&own) && !label.words.contains("**") {
+    let mut replacement = required_line(text, Field::Labels.limit(&Place::About))?;
+    if markup::has_bold(&replacement) && !label.words.contains("**") {
         return Err("This text cannot have bold words, so leave out the asterisks.".to_owned());
     }
     if let Some(count) = label.placeholders {
-        check_placeholders(&own, count)?;
+        check_placeholders(&replacement, count)?;
     }
-    direction::mark(&mut own);
-    Ok(own)
+    direction::mark(&mut replacement);
+    Ok(replacement)
 }
 
 fn read_options(given: &[String], limit: usize) -> Result<Vec<String>, String> {
@@ -299,7 +303,7 @@ fn read_options(given: &[String], limit: usize) -> Result<Vec<String>, String> {
     Ok(options)
 }
 
-/// The stretches between blank lines. A blank first line counts, and makes the rest one part.
+/// Splits a text at its blank lines. A blank first line counts, and makes the rest one part.
 fn parts(text: &str) -> Vec<String> {
     let lines: Vec<_> = text.trim_end().lines().collect();
     let all = lines.split(|line| line.trim().is_empty()).enumerate();
@@ -314,7 +318,7 @@ fn line(text: &str, limit: usize) -> Result<String, String> {
     let parts = text.split(char::is_control).map(str::trim);
     let parts: Vec<_> = parts.filter(|part| !part.is_empty()).collect();
     let line = parts.join(" ");
-    within(&line, limit)?;
+    check_length(&line, limit)?;
     Ok(line)
 }
 
@@ -324,7 +328,7 @@ fn required_line(text: &str, limit: usize) -> Result<String, String> {
         .ok_or_else(|| EMPTY.to_owned())
 }
 
-fn within(text: &str, limit: usize) -> Result<(), String> {
+fn check_length(text: &str, limit: usize) -> Result<(), String> {
     match text.chars().count() {
         count if count > limit => Err(format!(
             "This has {count} characters, and the limit is {limit}."

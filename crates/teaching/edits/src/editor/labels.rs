@@ -1,4 +1,5 @@
-//! The labels of the open form.
+//! Lists and changes the labels in the editor's open form: the texts of its goal, test suite or
+//! incident.
 
 use super::Editor;
 use crate::apply::read_label;
@@ -24,10 +25,10 @@ impl Editor {
     /// The labels of the open form's goal, test suite or incident, followed by any edited labels
     /// that the lesson no longer has.
     pub fn labels(&self) -> Vec<LabelField> {
-        let mut own = (self.entry().map(|entry| entry.labels.clone())).unwrap_or_default();
+        let mut edited = (self.entry().map(|entry| entry.labels.clone())).unwrap_or_default();
         let mut fields = Vec::new();
         for label in self.original.labels(&self.selected) {
-            let text = own.remove(&label.words);
+            let text = edited.remove(&label.words);
             fields.push(LabelField {
                 section: Some(label.section),
                 has_placeholders: label.placeholders.is_some_and(|count| count > 0),
@@ -38,7 +39,7 @@ impl Editor {
                 original: label.words,
             });
         }
-        fields.extend(own.into_iter().map(|(original, text)| LabelField {
+        fields.extend(edited.into_iter().map(|(original, text)| LabelField {
             section: None,
             original,
             text,

@@ -1,4 +1,4 @@
-//! The editor's list of places.
+//! The editor's outline: one row for each part of the lesson that has a form.
 
 use faultline_curriculum::Step;
 
@@ -31,15 +31,15 @@ pub struct Row {
 impl Editor {
     /// Every step in order, whether it is the original's, skipped or added.
     pub(super) fn steps(&self) -> Vec<Place> {
-        let own = &self.original.material.lesson.steps;
+        let original_steps = &self.original.material.lesson.steps;
         let mut ids = Vec::new();
-        for index in 0..=own.len() {
+        for index in 0..=original_steps.len() {
             let added = self.edits.steps.iter().filter(|entry| {
                 let is_new = entry.added && self.original.material.step(&entry.id).is_none();
                 is_new && self.original.slot_after(entry.after.as_deref()) == index
             });
             ids.extend(added.map(|entry| &entry.id));
-            ids.extend(own.get(index).map(|step| &step.id));
+            ids.extend(original_steps.get(index).map(|step| &step.id));
         }
         ids.into_iter().cloned().map(Place::Step).collect()
     }
@@ -114,12 +114,12 @@ impl Editor {
 
     /// The step that a preview shows for the open form, which for a skipped step is the next one.
     pub fn previewed_step(&self) -> &Step {
-        let shown = &self.edited.material.lesson.steps;
+        let edited_steps = &self.edited.material.lesson.steps;
         let is_step = matches!(self.selected, Place::Step(_));
         let steps = self.steps().into_iter();
-        let mut onward = steps.skip_while(|place| is_step && *place != self.selected);
-        let next = onward.find_map(|place| self.edited.material.step(place.id()?));
-        next.unwrap_or(&shown[shown.len() - 1])
+        let mut from_selected = steps.skip_while(|place| is_step && *place != self.selected);
+        let next = from_selected.find_map(|place| self.edited.material.step(place.id()?));
+        next.unwrap_or(&edited_steps[edited_steps.len() - 1])
     }
 
     /// The step at which a presentation resumes, with its number; none if it is the first. The

@@ -51,7 +51,7 @@ impl Editor {
         };
         let is_exercise = |id| material.step(id).is_some_and(|step| step.by_code);
         // The outcome of a question or a task has to come next, or it would not be seen.
-        let leads_on = |id| {
+        let needs_outcome_next = |id| {
             let asks = self
                 .edited
                 .material
@@ -59,7 +59,8 @@ impl Editor {
                 .is_some_and(|step| !step.options.is_empty());
             material.step(id).is_some() && (asks || is_exercise(id) || material.goal(id).is_some())
         };
-        let capture = capture.filter(|capture| !(capture.is_untouched && leads_on(before(index))));
+        let capture =
+            capture.filter(|capture| !(capture.is_untouched && needs_outcome_next(before(index))));
         while index < steps.len() && capture.is_some() && is_exercise(before(index)) {
             index += 1;
         }
@@ -69,7 +70,7 @@ impl Editor {
         edits.entry_mut(&place).added = true;
         self.arrange(&mut edits.steps, &steps);
         if let Some(capture) = capture {
-            self.put(edits.entry_mut(&place), capture);
+            self.store_capture(edits.entry_mut(&place), capture);
         }
         self.replace(edits);
         self.selected = place;
@@ -79,20 +80,20 @@ impl Editor {
     pub fn recapture(&mut self, capture: &Capture) {
         if self.is_added() {
             let mut edits = self.edits.clone();
-            self.put(edits.entry_mut(&self.selected), capture);
+            self.store_capture(edits.entry_mut(&self.selected), capture);
             self.replace(edits);
         }
     }
 
-    fn put(&self, entry: &mut Entry, capture: &Capture) {
+    fn store_capture(&self, entry: &mut Entry, capture: &Capture) {
         let run = capture.run.with_fewest_params(self.original.system);
-        entry.run = Some(Moment::of(&run, &self.usual_program(entry)));
+        entry.run = Some(Moment::of(&run, &self.default_program(entry)));
         entry.view = Some(capture.view);
         entry.follow = Some(capture.follow.clone()).filter(|id| !id.is_empty());
     }
 
     /// The program that an added step runs unless it has one of its own.
-    fn usual_program(&self, entry: &Entry) -> String {
+    fn default_program(&self, entry: &Entry) -> String {
         let slot = self.original.slot_after(entry.after.as_deref());
         self.original
             .material
@@ -121,14 +122,14 @@ impl Editor {
         };
         steps.swap(index, if is_earlier { index - 1 } else { index + 1 });
         let mut edits = self.edits.clone();
-        let was_usual = self.usual_program(edits.entry_mut(&self.selected));
+        let old_default = self.default_program(edits.entry_mut(&self.selected));
         self.arrange(&mut edits.steps, &steps);
         // The step keeps its program, although the lesson may run another one there.
         let entry = edits.entry_mut(&self.selected);
-        let usual = self.usual_program(entry);
+        let new_default = self.default_program(entry);
         if let Some(moment) = &mut entry.run {
-            let program = moment.program.take().unwrap_or(was_usual);
-            moment.program = (program != usual).then_some(program);
+            let program = moment.program.take().unwrap_or(old_default);
+            moment.program = (program != new_default).then_some(program);
         }
         self.replace(edits);
     }
@@ -139,8 +140,8 @@ impl Editor {
         entries.sort_by_key(|entry| index(entry).unwrap_or(usize::MAX));
         for entry in entries.iter_mut().filter(|entry| entry.added) {
             let before = &steps[..index(entry).unwrap_or_default()];
-            let own = before.iter().rfind(|place| self.original.has(place));
-            entry.after = own.and_then(Place::id).map(str::to_owned);
+            let original_step = before.iter().rfind(|place| self.original.has(place));
+            entry.after = original_step.and_then(Place::id).map(str::to_owned);
         }
     }
 

@@ -44,9 +44,10 @@ impl Rewording<'_> {
                 words += &format!("{{{}}}", values.len());
             }
         }
-        let own = self.own_words(words.trim(), Some(values.len()));
-        if let Some(own) = own.and_then(|own| parse(&own, &values)) {
-            *template = own;
+        let replacement = self.replacement_text(words.trim(), Some(values.len()));
+        if let Some(replacement) = replacement.and_then(|replacement| parse(&replacement, &values))
+        {
+            *template = replacement;
         }
         for part in template {
             if let Expr::Call(..) = part {
@@ -58,14 +59,14 @@ impl Rewording<'_> {
     /// Rewords the phrases among which an expression chooses. Strings that it only compares are
     /// never shown, so they are left alone.
     fn phrases(&mut self, expr: &mut Expr) {
-        let shown = match expr {
+        let branches = match expr {
             Expr::Literal(Value::Text(text)) => return self.text(text),
             Expr::Call(Function::Plural, arguments) => return self.nouns(arguments),
             Expr::Call(Function::If, arguments) => arguments.get_mut(1..).unwrap_or_default(),
             Expr::Call(Function::List, items) => &mut items[..],
             _ => return,
         };
-        shown.iter_mut().for_each(|phrase| self.phrases(phrase));
+        branches.iter_mut().for_each(|phrase| self.phrases(phrase));
     }
 
     /// Rewords the noun of a plural expression. The plural is spelled out as a separate label,

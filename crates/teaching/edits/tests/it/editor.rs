@@ -4,7 +4,7 @@ use faultline_edits::{Editor, Edits, Field, Place};
 use faultline_sharing::{Address, Story};
 
 use crate::steps::capture;
-use crate::{editor_at, ids, messages, original, pinned};
+use crate::{compat_file, editor_at, ids, messages, original};
 
 #[test]
 fn undo_takes_back_a_stretch_of_typing_and_opens_its_form() {
@@ -141,7 +141,7 @@ fn a_story_has_only_its_own_steps_and_keeps_their_view() {
 #[test]
 fn a_stored_story_of_each_release_opens_with_the_same_texts_and_runs() {
     for release in ["1386b63", "84052046"] {
-        let address = Address::parse(&pinned(&format!("{release}/story-link.txt"))).unwrap();
+        let address = Address::parse(&compat_file(&format!("{release}/story-link.txt"))).unwrap();
         let Address::Lesson { slug, .. } = &address else {
             panic!("{address}");
         };

@@ -40,7 +40,8 @@ pub fn with_marked_labels(mut editor: Editor) -> Editor {
     editor
 }
 
-/// A brief shows a verdict that gives credit in two parts.
+/// The templates of a goal's verdicts. A brief shows a verdict that gives credit as two: a heading
+/// and advice.
 fn shown_verdicts(goal: &faultline_goals::Goal) -> Vec<Vec<Expr>> {
     let credits = faultline_briefs::Terms::of(goal).map(|terms| terms.credits);
     let mut credits = credits.unwrap_or_default().into_iter();
@@ -111,19 +112,19 @@ fn every_lesson_can_have_all_of_its_labels_reworded_in_one_link() {
 #[test]
 fn a_goals_card_is_reworded_label_by_label() {
     let mut editor = editor_at("06-quorums", "dials");
-    let usual = editor.labels().remove(0).original;
-    assert_eq!(usual, "Bob never misses a successful write");
-    editor.set_label(usual.clone(), "Bob verpasst nichts".to_owned());
+    let unedited = editor.labels().remove(0).original;
+    assert_eq!(unedited, "Bob never misses a successful write");
+    editor.set_label(unedited.clone(), "Bob verpasst nichts".to_owned());
     let goals = format!("{:?}", editor.edited().material.goals);
     assert!(goals.contains("says: \"Bob verpasst nichts\""));
     let text = editor.edits().to_text();
     assert_eq!(Edits::from_text(&text).as_ref(), Ok(editor.edits()));
-    editor.set_label(usual.clone(), "**Bob".to_owned());
+    editor.set_label(unedited.clone(), "**Bob".to_owned());
     assert!(messages(editor.edited()).contains("leave out the asterisks"));
-    editor.set_label(usual.clone(), String::new());
+    editor.set_label(unedited.clone(), String::new());
     assert!(messages(editor.edited()).contains("cannot be empty"));
     assert!(editor.labels()[0].problem.is_some());
-    editor.set_label(usual.clone(), usual);
+    editor.set_label(unedited.clone(), unedited);
     assert!(editor.edits().is_empty());
 }
 
@@ -131,14 +132,14 @@ fn a_goals_card_is_reworded_label_by_label() {
 fn a_verdict_keeps_its_figures_wherever_their_placeholders_go() {
     let mut editor = editor_at("94-api-errors", "redesign");
     let verdict = |editor: &Editor| editor.edited().material.goals[2].lost[0].1.clone();
-    let usual = label_with(&editor, "K1 forced");
+    let unedited = label_with(&editor, "K1 forced");
     let terms = verdict(&editor)[1].clone();
-    assert!(usual.starts_with("K1 forced the store through {1} terms."));
-    editor.set_label(usual.clone(), "{1} Wahlen! {1}?".to_owned());
+    assert!(unedited.starts_with("K1 forced the store through {1} terms."));
+    editor.set_label(unedited.clone(), "{1} Wahlen! {1}?".to_owned());
     let [start, middle, end] = ["", " Wahlen! ", "?"].map(Expr::text);
     assert_eq!(verdict(&editor), [start, terms.clone(), middle, terms, end]);
     for wrong in ["{2} Wahlen", "{0}", "{elections}", "{1 Wahlen"] {
-        editor.set_label(usual.clone(), wrong.to_owned());
+        editor.set_label(unedited.clone(), wrong.to_owned());
         assert!(
             messages(editor.edited()).contains("only for {1}"),
             "{wrong}"
@@ -168,31 +169,31 @@ fn a_phrase_that_the_run_chooses_is_a_label_of_its_own() {
 
 #[test]
 fn a_reworded_noun_gets_a_plural_of_its_own() {
-    let mut counted = Vec::new();
+    let mut marked_forms = Vec::new();
     for original in ORIGINALS.iter() {
         let slug = &original.material().lesson.slug;
         let editor = with_marked_labels(Editor::new(original, Edits::of(slug)));
         let goals = &editor.edited().material.goals;
         for part in goals.iter().flat_map(shown_verdicts).flatten() {
             if let Expr::Call(Function::Plural, arguments) = part {
-                counted.push(format!("{:?}", &arguments[1..]).matches(MARK).count());
+                marked_forms.push(format!("{:?}", &arguments[1..]).matches(MARK).count());
             }
         }
     }
-    assert!(!counted.is_empty() && counted.iter().all(|forms| *forms == 2));
+    assert!(!marked_forms.is_empty() && marked_forms.iter().all(|forms| *forms == 2));
 }
 
 #[test]
 fn two_tests_cannot_have_the_same_name() {
     let suite = |lesson: &faultline_curriculum::Lesson| lesson.suite("joined").unwrap();
-    let usual = suite(&original("34-cut-cable").material().lesson);
+    let unedited = suite(&original("34-cut-cable").material().lesson);
     let mut editor = editor_at("34-cut-cable", "joined");
     editor.set_label(
-        usual.scenarios[0].name.clone(),
-        usual.scenarios[1].name.clone(),
+        unedited.scenarios[0].name.clone(),
+        unedited.scenarios[1].name.clone(),
     );
     assert!(messages(editor.edited()).contains("the same name"));
-    assert!(suite(&editor.edited().material.lesson) == usual);
+    assert!(suite(&editor.edited().material.lesson) == unedited);
 }
 
 #[test]

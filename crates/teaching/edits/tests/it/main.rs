@@ -30,13 +30,13 @@ static ORIGINALS: LazyLock<Vec<Original>> = LazyLock::new(|| {
         .collect()
 });
 
-fn path(within: &str) -> PathBuf {
+fn path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../..")
-        .join(within)
+        .join(relative)
 }
 
-fn pinned(file: &str) -> String {
+fn compat_file(file: &str) -> String {
     std::fs::read_to_string(path("tests/compat").join(file)).unwrap()
 }
 

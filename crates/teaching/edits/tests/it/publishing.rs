@@ -6,28 +6,28 @@ use faultline_compiler::{
 };
 
 use crate::labels::with_marked_labels;
-use crate::steps::scrambled;
-use crate::{ORIGINALS, SELECTION, pinned};
+use crate::steps::randomly_edited;
+use crate::{ORIGINALS, SELECTION, compat_file};
 
 const PATH: &str = "edits/09-bully.edits.toml";
 
 fn course(files: &[(&str, &str)]) -> Selection {
-    let own = [("course.toml", "include = ['09-bully']")]
+    let course_files = [("course.toml", "include = ['09-bully']")]
         .iter()
         .chain(files);
-    let own = own.map(|(path, text)| (path.to_string(), text.to_string()));
-    Selection::new(own.collect(), SELECTION.files().clone())
+    let course_files = course_files.map(|(path, text)| (path.to_string(), text.to_string()));
+    Selection::new(course_files.collect(), SELECTION.files().clone())
 }
 
 fn sample() -> String {
-    pinned("v9/09-bully.edits.toml")
+    compat_file("v9/09-bully.edits.toml")
 }
 
 #[test]
 fn a_published_lesson_is_what_the_editor_previewed() {
     let editors: Vec<_> = ORIGINALS
         .iter()
-        .map(|original| with_marked_labels(scrambled(original, 1)))
+        .map(|original| with_marked_labels(randomly_edited(original, 1)))
         .collect();
     let mut files = SELECTION.files().clone();
     for edits in editors.iter().map(|editor| editor.edits()) {

@@ -23,8 +23,9 @@ fn add(editor: &mut Editor, capture: &Capture) -> String {
     editor.selected().id().unwrap().to_owned()
 }
 
-/// Skips, adds and questions at random, and takes back whatever is refused.
-pub fn scrambled(original: &Original, seed: u64) -> Editor {
+/// An editor in which steps have been skipped, added, reworded or given questions at random.
+/// Changes that cause an error are undone.
+pub fn randomly_edited(original: &Original, seed: u64) -> Editor {
     let lesson = &original.material().lesson;
     let mut editor = Editor::new(original, Edits::of(&lesson.slug));
     let mut hash = Fingerprint::new();
@@ -71,15 +72,15 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
         .any(|step| step.by_code && !ids(new).contains(&&*step.id));
     for (index, step) in new.steps.iter().enumerate() {
         let context = format!("step {} of {context}", step.id);
-        if let Some(own) = old.steps.iter().position(|own| own.id == step.id) {
-            let mut expected = old.moment(own);
+        if let Some(original) = old.steps.iter().position(|original| original.id == step.id) {
+            let mut expected = old.moment(original);
             let found = new.moment(index);
             if skips_exercise {
                 expected.code.clone_from(&found.code);
             }
             assert!(found == expected, "{context}");
             if step.by_code {
-                assert_eq!(step.action, old.steps[own].action, "{context}");
+                assert_eq!(step.action, old.steps[original].action, "{context}");
             }
         }
         let is_last = index + 1 == new.steps.len();
@@ -113,7 +114,7 @@ fn assert_sound(before: &Material, after: &Material, context: &str) {
 fn whatever_is_skipped_or_added_the_other_steps_show_their_own_runs() {
     for original in ORIGINALS.iter() {
         for seed in faultline_testing::seeds(3, 60) {
-            let editor = scrambled(original, seed);
+            let editor = randomly_edited(original, seed);
             assert_sound(
                 original.material(),
                 &editor.edited().material,

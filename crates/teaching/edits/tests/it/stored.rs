@@ -1,4 +1,4 @@
-//! The file and the link.
+//! Tests of saving edits as a file and as a link, and of opening those of earlier releases.
 
 use faultline_curriculum::plain;
 use faultline_edits::{CopyLinkError, Editor, Edits, Field, Material};
@@ -7,14 +7,14 @@ use faultline_sharing::Address;
 use proptest::prelude::*;
 use proptest::test_runner::{Config, RngSeed};
 
-use crate::steps::scrambled;
-use crate::{ORIGINALS, editor_at, ids, messages, original, pinned};
+use crate::steps::randomly_edited;
+use crate::{ORIGINALS, compat_file, editor_at, ids, messages, original};
 
 const SAMPLE: &str = "v9/09-bully.edits.toml";
 
 #[test]
 fn format_9_opens_and_is_written_back_unchanged() {
-    let text = pinned(SAMPLE);
+    let text = compat_file(SAMPLE);
     let edits = Edits::from_text(&text).unwrap();
     assert_eq!(edits.to_text(), text);
     assert_eq!(
@@ -28,11 +28,11 @@ fn format_9_opens_and_is_written_back_unchanged() {
     assert_eq!(lesson.steps[0].right(), Some("Knoten 2"));
     assert_eq!(ids(lesson)[3..6], ["election", "mended", "added-1a2b"]);
     assert_eq!(lesson.moment(5).commands[1].text, "crash 2");
-    let link = Address::parse(&pinned("v9/link.txt")).unwrap();
+    let link = Address::parse(&compat_file("v9/link.txt")).unwrap();
     assert_eq!(Edits::in_address(&link), Ok(Some(edits.without_notes())));
 }
 
-/// The texts in a file of edits that someone is to read.
+/// The human-readable texts in a file of edits, without ids and other structure.
 fn texts_in(value: &toml::Value) -> Vec<&str> {
     const STRUCTURE: [&str; 7] = ["lesson", "id", "after", "original", "answer", "view", "run"];
     match value {
@@ -53,10 +53,10 @@ fn the_copies_of_release_0_6_0_keep_every_text() {
         ("34-cut-cable", 11, "added-2774", "dropped"),
         ("82-front-page", 10, "added-9d7f", "who-gains"),
     ] {
-        let file = pinned(&format!("b49450f4/lessons/edits/{slug}.edits.toml"));
+        let file = compat_file(&format!("b49450f4/lessons/edits/{slug}.edits.toml"));
         let edits = Edits::from_text(&file).unwrap();
         assert_eq!(edits.to_text(), file);
-        let link = Address::parse(&pinned(&format!("b49450f4/{slug}.link.txt"))).unwrap();
+        let link = Address::parse(&compat_file(&format!("b49450f4/{slug}.link.txt"))).unwrap();
         assert_eq!(Edits::in_address(&link), Ok(Some(edits.without_notes())));
 
         let edited = original(slug).apply(&edits);
@@ -86,7 +86,7 @@ fn the_copies_of_release_0_6_0_keep_every_text() {
 #[test]
 fn any_copy_reopens_from_its_file_and_from_its_link() {
     for original in ORIGINALS.iter() {
-        let editor = scrambled(original, 0);
+        let editor = randomly_edited(original, 0);
         let edits = editor.edits();
         let text = editor.edits().to_text();
         assert_eq!(Edits::from_text(&text).unwrap().to_text(), text);
@@ -106,7 +106,7 @@ fn a_link_has_no_speaker_notes() {
 
 #[test]
 fn no_note_is_in_a_link_wherever_it_was_typed() {
-    let edits = Edits::from_text(&pinned(SAMPLE)).unwrap();
+    let edits = Edits::from_text(&compat_file(SAMPLE)).unwrap();
     let mut editor = Editor::new(original("09-bully"), edits);
     let mut count = 0;
     for row in editor.rows() {
@@ -130,7 +130,7 @@ fn no_note_is_in_a_link_wherever_it_was_typed() {
 
 #[test]
 fn a_damaged_or_misplaced_link_says_so() {
-    let link = pinned("v9/link.txt");
+    let link = compat_file("v9/link.txt");
     let read = |text: &str| Edits::in_address(&Address::parse(text).unwrap());
     assert_eq!(read(&link[..link.len() - 20]), Err(CopyLinkError::Damaged));
     let moved = link.replace("09-bully", "06-quorums");
@@ -178,7 +178,7 @@ fn a_mistake_in_a_file_is_named_with_its_line() {
         ),
         ("title = \"Wer führt?\"", "title = “Wer”", 8, "quot"),
     ] {
-        let error = Edits::from_text(&pinned(SAMPLE).replace(old, new)).unwrap_err();
+        let error = Edits::from_text(&compat_file(SAMPLE).replace(old, new)).unwrap_err();
         assert!(
             error.line == line && error.message.contains(expected),
             "{new}: {error}"
@@ -201,7 +201,7 @@ proptest! {
 
     #[test]
     fn a_damaged_file_is_refused_or_makes_a_lesson(at in 0..900usize, cut in 0..30usize, filler in "[a-z0-9\"= \n\\[\\]]{0,4}") {
-        let mut letters: Vec<_> = pinned(SAMPLE).chars().collect();
+        let mut letters: Vec<_> = compat_file(SAMPLE).chars().collect();
         letters.splice(at..at + cut, filler.chars());
         if let Ok(edits) = Edits::from_text(&String::from_iter(letters)) {
             prop_assert!(!original("09-bully").apply(&edits).material.lesson.steps.is_empty());

@@ -34,7 +34,7 @@ const OTHER_SIGNS: [&str; 7] = [
     "[1]: Lamport",
 ];
 
-fn with(field: Field, text: &str) -> Editor {
+fn editor_with(field: Field, text: &str) -> Editor {
     let mut editor = editor_at("09-bully", "silence");
     editor.set_text(field, text.to_owned());
     editor
@@ -44,14 +44,14 @@ fn step(editor: &Editor) -> &faultline_curriculum::Step {
     editor.previewed_step()
 }
 
-/// The introduction of a `lesson.md`.
-fn in_file(text: &str) -> Vec<Block> {
+/// Parses a text as the introduction of a `lesson.md`.
+fn parse_as_lesson_intro(text: &str) -> Vec<Block> {
     let source = Source { path: "", text };
     prose::read(&source, &Default::default(), &mut Diagnostics::default()).intro
 }
 
 #[test]
-fn signs_stay_in_every_field_and_in_an_exported_lesson() {
+fn symbols_survive_in_every_field_and_in_an_exported_lesson() {
     for text in ARITHMETIC.into_iter().chain(OTHER_SIGNS) {
         let typed = vec![Inline::Text(text.to_owned())];
         let paragraph = [Block::Paragraph(typed.clone())];
@@ -72,11 +72,11 @@ fn signs_stay_in_every_field_and_in_an_exported_lesson() {
         assert_eq!([&step.say, &step.feedback], [&typed; 2]);
         assert_eq!(step.why, paragraph);
         assert_eq!(editor.edited().notes[0].notes, paragraph);
-        assert_eq!(in_file(&snippet::for_file(text)), paragraph);
+        assert_eq!(parse_as_lesson_intro(&snippet::for_file(text)), paragraph);
     }
     for text in ARITHMETIC {
         assert_eq!(
-            html::blocks(&in_file(text)).replace('\u{a0}', " "),
+            html::blocks(&parse_as_lesson_intro(text)).replace('\u{a0}', " "),
             format!("<p>{text}</p>")
         );
     }
@@ -117,7 +117,7 @@ fn emphasis_works_beside_arithmetic_and_in_any_script() {
             r"*a* \[b] <code>2*3 \\</code> [c]",
         ),
     ] {
-        let mut found = html::inlines(&step(&with(Field::Narration, text)).say);
+        let mut found = html::inlines(&step(&editor_with(Field::Narration, text)).say);
         for (tag, sign) in [
             ("<strong>", "["),
             ("</strong>", "]"),
@@ -129,7 +129,7 @@ fn emphasis_works_beside_arithmetic_and_in_any_script() {
         }
         assert_eq!(found, expected);
         assert_eq!(
-            messages(with(Field::Narration, text).edited()),
+            messages(editor_with(Field::Narration, text).edited()),
             "",
             "{text}"
         );
@@ -193,7 +193,7 @@ fn arabic_runs_from_right_to_left_even_after_a_latin_name() {
         ("ينتخب Raft قائدًا!", ""),
         ("The word for node is عقدة.", ""),
     ] {
-        let mut editor = with(Field::Narration, text);
+        let mut editor = editor_with(Field::Narration, text);
         editor.set_text(Field::Heading, text.to_owned());
         editor.set_text(Field::Why, text.to_owned());
         editor.set_option(0, text.to_owned());
@@ -210,24 +210,27 @@ fn arabic_runs_from_right_to_left_even_after_a_latin_name() {
 
 #[test]
 fn the_editor_shows_the_question_for_phones_and_blank_lines_correct_it() {
-    let asked = |editor: &Editor| editor.phone_question().unwrap();
-    let editor = with(
+    let question = |editor: &Editor| editor.phone_question().unwrap();
+    let editor = editor_with(
         Field::Narration,
         "Look. Take N = 5. Who gives way\nin Fig. 2?\n\n",
     );
     assert_eq!(
-        asked(&editor),
+        question(&editor),
         ("Who gives way in Fig. 2?".to_owned(), false)
     );
-    let mut editor = with(
+    let mut editor = editor_with(
         Field::Narration,
         "Look.\n\nTake **N** = 5. Who leads?\n \nThink.",
     );
-    assert_eq!(asked(&editor), ("Take N = 5. Who leads?".to_owned(), false));
-    let whole = "Look. Take N = 5. Who leads? Think.";
-    assert_eq!(plain(&step(&editor).say).replace('\n', " "), whole);
+    assert_eq!(
+        question(&editor),
+        ("Take N = 5. Who leads?".to_owned(), false)
+    );
+    let narration = "Look. Take N = 5. Who leads? Think.";
+    assert_eq!(plain(&step(&editor).say).replace('\n', " "), narration);
     editor.ask_whole_narration();
-    assert_eq!(asked(&editor), (whole.to_owned(), true));
+    assert_eq!(question(&editor), (narration.to_owned(), true));
     let linked = faultline_edits::Edits::in_address(&editor.edits().to_address().unwrap());
     assert_eq!(linked.unwrap().as_ref(), Some(editor.edits()));
 }
@@ -266,15 +269,15 @@ proptest! {
     fn arithmetic_is_never_markup(text in r"(([0-9]{1,2}|[a-zα]|\([a-z]\+1\))(\*|\*\*| \* |/| and |, )){1,8}[0-9n]") {
         let typed = vec![Inline::Text(text.clone())];
         prop_assert_eq!(&snippet::paragraph(&text, &[]).unwrap(), &typed);
-        prop_assert_eq!(in_file(&text), [Block::Paragraph(typed)]);
+        prop_assert_eq!(parse_as_lesson_intro(&text), [Block::Paragraph(typed)]);
         let bold = snippet::paragraph(&format!("So **{text}**."), &[]).unwrap();
         prop_assert_eq!(&bold[1], &Inline::Strong(vec![Inline::Text(text)]));
     }
 
     #[test]
-    fn no_stand_in_for_a_sign_reaches_a_reader(text in "([-*_`\\[\\]()<>&#|:\\\\ \n\u{1}\u{7}a1节“”]|\\*\\*|\n\n|    ){0,30}") {
+    fn no_internal_placeholder_character_reaches_a_reader(text in "([-*_`\\[\\]()<>&#|:\\\\ \n\u{1}\u{7}a1节“”]|\\*\\*|\n\n|    ){0,30}") {
         let typed = snippet::blocks(&text, &[]).unwrap_or_default();
-        for blocks in [typed, in_file(&text)] {
+        for blocks in [typed, parse_as_lesson_intro(&text)] {
             let shown = format!("{blocks:?}");
             prop_assert!(!shown.contains("\\u{"), "{shown}");
         }

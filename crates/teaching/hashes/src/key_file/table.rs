@@ -13,9 +13,9 @@ use super::{Collector, KeyFile, KeyFileError, counted, is_heading, is_markup, tr
 const SEPARATORS: [u8; 3] = [b',', b';', b'\t'];
 /// How many rows are sampled to work out the layout.
 const ROWS_SAMPLED: usize = 200;
-const TITLE_ROWS_MAX: usize = 5;
-const EXAMPLES: usize = 3;
-const COLUMNS_LISTED: usize = 12;
+const MAX_TITLE_ROWS: usize = 5;
+const EXAMPLES_PER_COLUMN: usize = 3;
+const MAX_COLUMNS_LISTED: usize = 12;
 
 /// Text read as CSV, with the separator that fits it best. It may have only one column.
 #[derive(Debug, Eq, PartialEq)]
@@ -86,7 +86,7 @@ impl Table {
         let separator = best.map_or(b'\t', |(separator, _)| separator);
         let sample = sample(separator);
         let is_title = |row: &Row| row.filled().eq([0]);
-        let title_rows = (sample.iter().take(TITLE_ROWS_MAX + 1)).position(|row| !is_title(row));
+        let title_rows = (sample.iter().take(MAX_TITLE_ROWS + 1)).position(|row| !is_title(row));
         // If the first full row is data, the rows above it are data with empty cells, not a title.
         let title_rows = title_rows.filter(|index| !sample[*index].has_data());
         Self {
@@ -139,7 +139,9 @@ impl Table {
         let column = |index: usize| {
             let heading = headings.map_or("", |row| row.cell(index));
             let cells = body.iter().map(|row| row.cell(index));
-            let examples = cells.filter(|cell| !cell.is_empty()).take(EXAMPLES);
+            let examples = cells
+                .filter(|cell| !cell.is_empty())
+                .take(EXAMPLES_PER_COLUMN);
             let examples: Vec<String> = examples.map(excerpt).collect();
             (!examples.is_empty() || !heading.is_empty()).then(|| Column {
                 index,
@@ -156,13 +158,13 @@ impl Table {
     /// Lists the columns by number and first cell, as in "1 (“id”) and 2 (“email”)".
     pub fn columns_in_words(&self) -> String {
         let columns = self.columns(false);
-        let described = columns.iter().take(COLUMNS_LISTED).map(|column| {
+        let described = columns.iter().take(MAX_COLUMNS_LISTED).map(|column| {
             match self.headings().map_or("", |row| row.cell(column.index)) {
                 "" => (column.index + 1).to_string(),
                 first => format!("{} (“{}”)", column.index + 1, excerpt(first)),
             }
         });
-        let more = columns.len().saturating_sub(COLUMNS_LISTED);
+        let more = columns.len().saturating_sub(MAX_COLUMNS_LISTED);
         listed(described.chain(counted(more as u64, "more", "more")), "and")
     }
 
@@ -195,9 +197,9 @@ impl Table {
     pub fn keys(&self, index: usize, has_headings: bool) -> Result<KeyFile, KeyFileError> {
         let first = self.headings().ok_or(KeyFileError::Empty)?;
         let mut collector = Collector::default();
-        let mut empty = 0;
-        let mut too_wide = None;
-        let mut spanning = None;
+        let mut empty_cells = 0;
+        let mut first_too_wide_line = None;
+        let mut first_multiline_row = None;
         for row in rows(&self.text, self.separator) {
             if row.is_unclosed {
                 return Err(KeyFileError::Unclosed(row.line));
@@ -212,13 +214,13 @@ impl Table {
                 continue;
             }
             if row.filled().any(|index| index >= first.cells.len()) {
-                too_wide.get_or_insert(row.line);
+                first_too_wide_line.get_or_insert(row.line);
             }
             if row.cells.iter().any(|cell| cell.contains('\n')) {
-                spanning.get_or_insert(row.line);
+                first_multiline_row.get_or_insert(row.line);
             }
             match row.cell(index) {
-                "" => empty += 1,
+                "" => empty_cells += 1,
                 cell if cell.contains('\n') => {
                     return Err(KeyFileError::InCell(row.line, "line break"));
                 }
@@ -247,12 +249,12 @@ impl Table {
             counted(self.title_rows as u64, "line", "lines")
                 .filter(|_| has_headings)
                 .map(|lines| format!("That leaves out {lines} above the headings.")),
-            counted(empty, "row has", "rows have")
+            counted(empty_cells, "row has", "rows have")
                 .map(|rows| format!("{rows} nothing in that column.")),
-            spanning.map(|line| {
+            first_multiline_row.map(|line| {
                 format!("A quotation that begins on line {line} joins several lines into one row.")
             }),
-            too_wide.map(|line| {
+            first_too_wide_line.map(|line| {
                 format!(
                     "Line {line} has more cells than line {}, so its key may come from the wrong \
                      column.",

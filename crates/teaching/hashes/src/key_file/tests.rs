@@ -112,7 +112,7 @@ fn a_column_is_found_in_every_dialect() {
 }
 
 #[test]
-fn a_list_is_no_table() {
+fn a_plain_list_is_not_read_as_a_table() {
     for text in [
         "a\nb",
         "a,\nb,",

@@ -16,7 +16,7 @@ pub const SCORE_COLUMNS: [&str; 4] = [
     "biased bit pairs",
 ];
 
-const YOURS: &str = "your hash";
+const LEARNER_HASH_NAME: &str = "your hash";
 
 /// A number with its judgement.
 #[derive(Debug, PartialEq)]
@@ -143,16 +143,16 @@ impl Playground {
     /// Why a row will have no picture on the open tab; none if it has one or is getting one.
     pub fn obstacle(&self, row: &Results) -> Option<String> {
         if let Some(error) = row.error_on(Input::Keys) {
-            return Some(located(error));
+            return Some(error_with_line(error));
         }
         let tab = self.setup.tab;
         match row.error(tab) {
             Some(error) if tab == Tab::Avalanche => Some(format!(
                 "This test flips bits in your keys, and the program does not accept one of the \
                  results. {}",
-                located(error)
+                error_with_line(error)
             )),
-            Some(error) => Some(located(error)),
+            Some(error) => Some(error_with_line(error)),
             None => {
                 let is_unfinished = Input::of(tab)
                     .iter()
@@ -187,14 +187,13 @@ impl Playground {
         }
         let mut verdict = match tab {
             Tab::Spread => row.rebalance.as_ref()?.verdict(
-                YOURS,
+                LEARNER_HASH_NAME,
                 row.collisions.as_ref()?,
                 row.avalanche.as_deref(),
             ),
-            Tab::Collisions => {
-                (row.collisions.as_ref()?.verdict(YOURS)).noting_ignored(row.avalanche.as_deref())
-            }
-            Tab::Avalanche => row.avalanche.as_ref()?.verdict(YOURS),
+            Tab::Collisions => (row.collisions.as_ref()?.verdict(LEARNER_HASH_NAME))
+                .noting_ignored(row.avalanche.as_deref()),
+            Tab::Avalanche => row.avalanche.as_ref()?.verdict(LEARNER_HASH_NAME),
             Tab::OneKey => {
                 let [ring, modulo] = self.lookup(row)?.owners?;
                 let before = format!(
@@ -214,15 +213,18 @@ impl Playground {
             verdict.hint = None;
         }
         Some(
-            match self.outlook().filter(|_| row.passes(tab) == Some(true)) {
-                Some(outlook) => verdict.and(&outlook),
+            match self
+                .summary_of_other_tests()
+                .filter(|_| row.passes(tab) == Some(true))
+            {
+                Some(summary_of_other_tests) => verdict.and(&summary_of_other_tests),
                 None => verdict,
             },
         )
     }
 
-    /// Where to look next, after a test that has passed.
-    fn outlook(&self) -> Option<String> {
+    /// A sentence on the remaining tests, to follow the verdict of a test that has passed.
+    fn summary_of_other_tests(&self) -> Option<String> {
         let passes_all =
             |row: &Results| Tab::TESTS.iter().all(|tab| row.passes(*tab) == Some(true));
         let failed = Tab::TESTS
@@ -250,14 +252,14 @@ impl Playground {
     }
 }
 
-fn located(error: &ProgramError) -> String {
-    let stop = if error.message.ends_with(['.', '?']) {
+fn error_with_line(error: &ProgramError) -> String {
+    let full_stop = if error.message.ends_with(['.', '?']) {
         ""
     } else {
         "."
     };
     match error.line {
-        0 => format!("{}{stop}", error.message),
-        line => format!("Line {line}: {}{stop}", error.message),
+        0 => format!("{}{full_stop}", error.message),
+        line => format!("Line {line}: {}{full_stop}", error.message),
     }
 }

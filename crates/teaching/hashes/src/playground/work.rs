@@ -1,4 +1,4 @@
-//! Hashing and judging in small pieces, so that the page never freezes.
+//! Computes the hashes and runs the tests in small pieces, so that the page never freezes.
 
 use std::rc::Rc;
 
@@ -18,21 +18,21 @@ const BATCH_BYTES: usize = 24_000;
 pub(super) struct Pending {
     function: Function,
     input: Input,
-    /// The list that it came from, which the learner may have replaced since.
+    /// The list that the batch was taken from, which the learner may have replaced since.
     texts: Rc<[String]>,
     start: usize,
 }
 
 impl Playground {
-    /// Does a piece of the work that needs no engine, and says whether there was any.
+    /// Does one piece of the work that needs no Python engine. Returns false if there was none.
     pub fn work(&mut self) -> bool {
         if self
             .rows
             .iter_mut()
-            .any(|row| row.judge(&self.inputs, &self.probes, self.setup.change))
+            .any(|row| row.run_next_test(&self.inputs, &self.probes, self.setup.change))
         {
             if self.rows[0].collisions.is_some() {
-                self.note_version(&self.rows[0].function.clone());
+                self.record_version(&self.rows[0].function.clone());
             }
             return true;
         }
@@ -156,9 +156,9 @@ impl Playground {
 fn batch(texts: &[String]) -> &[String] {
     let mut bytes = 0;
     let fitting = texts.iter().take(BATCH_KEYS).take_while(|text| {
-        let has_room = bytes < BATCH_BYTES;
+        let fits = bytes < BATCH_BYTES;
         bytes += text.len();
-        has_room
+        fits
     });
     &texts[..fitting.count()]
 }

@@ -49,7 +49,7 @@ fn keys_that_were_replaced_are_in_no_link() {
 }
 
 #[test]
-fn keys_that_do_not_fit_are_left_out_openly() {
+fn a_link_records_how_many_keys_did_not_fit() {
     let anagrams = Keys::Preset(Preset::Anagrams, 99_999).list().join("\n");
     let mut playground = after([]);
     playground.apply(paste(&format!("{anagrams}\nada{DOMAIN}")));

@@ -21,7 +21,8 @@ pub trait Activity: Any {
     /// Starts, continues or ends the activity after a message has been handled.
     fn sync(&mut self, page: &mut LessonState);
 
-    /// Prepares a page that opens with it as the [guest](crate::opening::Opening::guest).
+    /// Prepares a page that opens with this activity as its
+    /// [guest](crate::opening::Opening::guest), which controls the stage for the whole visit.
     fn take_over(&mut self, _page: &mut LessonState) {}
 
     /// The placement of a page that has this activity as its guest. The default means that no URL
@@ -35,7 +36,7 @@ pub trait Activity: Any {
         true
     }
 
-    /// Whether a screen reader hears the run's events while it has the stage.
+    /// Whether a screen reader hears the run's events while the activity controls the stage.
     fn allows_commentary(&self) -> bool {
         false
     }
@@ -54,7 +55,7 @@ pub trait Activity: Any {
 
 /// How the page arrived at a step, which decides how a goal on that step begins.
 pub(crate) enum Entry {
-    /// From its start.
+    /// By ordinary navigation, so the goal begins from its start.
     Step,
     /// With the attempt in a link.
     Link,
@@ -62,10 +63,11 @@ pub(crate) enum Entry {
     Puzzle(Box<Puzzle>),
 }
 
+/// The state of the activity's code, which is downloaded on demand.
 #[derive(Default)]
 enum Download {
     #[default]
-    NotAsked,
+    NotRequested,
     Pending,
     Failed,
     Ready(Box<dyn Activity>),
@@ -75,7 +77,7 @@ enum Download {
 #[derive(Default)]
 pub struct ActivitySlot {
     download: Download,
-    /// The latest entry, until the activity has seen it.
+    /// How the page arrived at the current step; kept until the activity has handled that arrival.
     entry: Option<Entry>,
     has_stage: bool,
     awaits_choice: bool,
@@ -122,11 +124,12 @@ impl ActivitySlot {
         &self.questions
     }
 
-    /// Notes a new step. A download that has failed gets another chance.
+    /// Records that the page has arrived at a new step. A download that has failed may then be
+    /// retried.
     pub(crate) fn enter(&mut self, entry: Entry) {
         self.entry = Some(entry);
         if matches!(self.download, Download::Failed) {
-            self.download = Download::NotAsked;
+            self.download = Download::NotRequested;
         }
     }
 
@@ -193,8 +196,8 @@ impl LessonState {
         };
         match std::mem::replace(&mut self.activity.download, Download::Pending) {
             Download::Ready(mut activity) => {
-                let rest = activity.handle(self, message);
-                let looks_different = rest.is_none_or(|message| self.handle(message));
+                let unhandled = activity.handle(self, message);
+                let looks_different = unhandled.is_none_or(|message| self.handle(message));
                 activity.sync(self);
                 self.activity.download = Download::Ready(activity);
                 looks_different || self.activity.has_stage
@@ -233,27 +236,27 @@ impl LessonState {
     /// first goal.
     pub(crate) fn load_activity_if_wanted(&mut self) {
         let has_goals = !self.content.extras().goals.is_empty();
-        let mut is_wanted = has_goals && self.walkthrough.is_playing()
+        let mut is_needed = has_goals && self.walkthrough.is_playing()
             || self.awaits_goal()
             || matches!(self.activity.entry, Some(Entry::Puzzle(_)));
-        if self.content.is_incident() && matches!(self.activity.download, Download::NotAsked) {
+        if self.content.is_incident() && matches!(self.activity.download, Download::NotRequested) {
             let session = self.session();
-            is_wanted |= session.step_index() > 0
+            is_needed |= session.step_index() > 0
                 || session.now().as_nanos() > self.lesson().opening.at
                 || !self.content.has_diagnosis_step();
-            self.activity.is_briefing |= !is_wanted;
+            self.activity.is_briefing |= !is_needed;
         }
         if self.activity.is_briefing {
             briefing::show_cluster(self);
             briefing::hide_parts(self, &["cuts".to_owned()]);
         }
-        if is_wanted {
+        if is_needed {
             self.load_activity();
         }
     }
 
     fn load_activity(&mut self) {
-        if matches!(self.activity.download, Download::NotAsked) {
+        if matches!(self.activity.download, Download::NotRequested) {
             self.activity.download = Download::Pending;
             self.emit(if self.content.is_incident() {
                 Effect::LoadIncident

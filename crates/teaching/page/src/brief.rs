@@ -23,7 +23,7 @@ pub use coach::Pointer;
 pub use input::BriefMessage;
 pub use scores::ScoreRow;
 
-/// See the [module](self).
+/// The activity that plays a lesson's design briefs, and passes its other goals to [`LessonGoals`].
 pub struct LessonBriefs {
     goals: LessonGoals,
     storage: Rc<dyn Storage>,
@@ -66,15 +66,15 @@ impl Activity for LessonBriefs {
         let ended = self.active.take_if(|_| !page.activity.has_stage());
         let goal = self.goals.find(page.session().step_id());
         let goal = goal.filter(|goal| goal.kind() == Kind::Design).cloned();
-        let due = goal.and_then(|goal| Some((goal, take_due_entry(page)?)));
+        let due_goal = goal.and_then(|goal| Some((goal, take_due_entry(page)?)));
         if self.active.is_none() {
             self.goals.sync(page);
         }
-        if let Some((goal, entry)) = due {
+        if let Some((goal, entry)) = due_goal {
             let records = Rc::clone(self.goals.records());
             let storage = Rc::clone(&self.storage);
-            let begun = ActiveBrief::begin(page, &goal, &entry, records, storage);
-            self.active = page.status.report(begun);
+            let started = ActiveBrief::begin(page, &goal, &entry, records, storage);
+            self.active = page.status.report(started);
         }
         if let Some(active) = &mut self.active {
             if let Some(ended) = ended {

@@ -16,10 +16,10 @@ pub(crate) const NEW_RUN: &str = "This is a new run.";
 /// The state of the captions for the part of the run that is playing.
 #[derive(Default)]
 pub(crate) struct Captioning {
-    /// The stretch that is playing, until its captions have been chosen.
-    awaited: Option<(Time, Time)>,
+    /// The interval of the run that is playing, until its captions have been chosen.
+    pending_interval: Option<(Time, Time)>,
     /// How many captions have been announced to a screen reader.
-    spoken: usize,
+    announced_count: usize,
 }
 
 impl LessonState {
@@ -36,16 +36,16 @@ impl LessonState {
 
     /// Whether what is playing has captions, or may yet get some.
     pub(crate) fn has_captions(&self) -> bool {
-        !self.playback.captions().is_empty() || self.captioning.awaited.is_some()
+        !self.playback.captions().is_empty() || self.captioning.pending_interval.is_some()
     }
 
-    /// A step or the lead-in has begun to play.
+    /// Clears the captions and requests new ones, because a step or the lead-in has begun to play.
     pub(crate) fn begin_captions(&mut self, until: Time) {
         self.playback.set_captions(Vec::new());
         let from = self.session().now();
         self.captioning = Captioning {
-            awaited: (from < until).then_some((from, until)),
-            spoken: 0,
+            pending_interval: (from < until).then_some((from, until)),
+            announced_count: 0,
         };
     }
 
@@ -55,10 +55,10 @@ impl LessonState {
             self.captioning = Captioning::default();
             return self.playback.set_captions(Vec::new());
         }
-        if let Some((from, until)) = self.captioning.awaited
+        if let Some((from, until)) = self.captioning.pending_interval
             && let Some(captions) = self.choose_captions(from, until)
         {
-            self.captioning.awaited = None;
+            self.captioning.pending_interval = None;
             self.playback.set_captions(captions);
         }
         self.playback.follow_captions();
@@ -68,7 +68,7 @@ impl LessonState {
     /// captions are skipped, because they would interrupt its first reading of the page.
     pub(crate) fn take_spoken_caption(&mut self) -> Option<String> {
         let count = self.playback.caption_count();
-        let is_new = std::mem::replace(&mut self.captioning.spoken, count) != count;
+        let is_new = std::mem::replace(&mut self.captioning.announced_count, count) != count;
         let caption = self.caption().filter(|_| is_new && !self.is_leading_in());
         caption.map(str::to_owned)
     }
@@ -85,9 +85,9 @@ impl LessonState {
         if self.content.is_incident() || self.is_translated(step) {
             return Some(Vec::new());
         }
-        let written = step.and_then(|step| self.written_captions(step, from));
-        if written.is_some() || session.recorded_until() < until.min(session.end()) {
-            return written;
+        let authored = step.and_then(|step| self.authored_captions(step, from));
+        if authored.is_some() || session.recorded_until() < until.min(session.end()) {
+            return authored;
         }
         let lab = session.lab(self.stage_view.followed(session));
         let next = self.lesson().steps.get(self.destination_step());
@@ -118,18 +118,18 @@ impl LessonState {
     }
 
     /// The author's captions, if the step plays what they were written for.
-    fn written_captions(&self, step: &Step, from: Time) -> Option<Vec<Caption>> {
+    fn authored_captions(&self, step: &Step, from: Time) -> Option<Vec<Caption>> {
         let lesson = self.lesson();
         let index = self.destination_step();
         let next = lesson.steps.get(index)?;
         let mut all = self.content.extras().captions.iter();
-        let written = all.find(|written| written.step == step.id && written.next == next.id)?;
+        let authored = all.find(|authored| authored.step == step.id && authored.next == next.id)?;
         // The captions describe the author's program; the learner's may behave differently.
         let is_authors_run = self.session().code() == lesson.moment(index).code;
         let from_start = |caption: &Caption| Caption {
             at: caption.at.max(from),
             words: caption.words.clone(),
         };
-        is_authors_run.then(|| written.captions.iter().map(from_start).collect())
+        is_authors_run.then(|| authored.captions.iter().map(from_start).collect())
     }
 }

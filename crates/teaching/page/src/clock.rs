@@ -31,15 +31,16 @@ pub fn nearest_speed(speed: f64) -> usize {
         .unwrap_or_default()
 }
 
-/// `00:12.400`: minutes, seconds, milliseconds, cut rather than rounded, so that a time shown
-/// has been reached.
+/// Formats a time as minutes, seconds and milliseconds: `00:12.400`. It is truncated rather than
+/// rounded, so that a time shown has been reached.
 pub fn long(nanos: u64) -> String {
     let millis = nanos / 1_000_000;
     let (minutes, seconds) = (millis / 60_000, millis / 1_000 % 60);
     format!("{minutes:02}:{seconds:02}.{:03}", millis % 1_000)
 }
 
-/// `12.4 s`, cut rather than rounded; under a tenth of a second in milliseconds: `3.1 ms`.
+/// Formats a time as `12.4 s` or, under a tenth of a second, as `3.1 ms`. It is truncated rather
+/// than rounded.
 pub fn seconds(nanos: u64) -> String {
     let tenths = |unit: u64| (nanos / unit, nanos / (unit / 10) % 10);
     match nanos {
@@ -55,13 +56,13 @@ pub fn seconds(nanos: u64) -> String {
     }
 }
 
-/// `12.403 s`, cut rather than rounded.
+/// Formats a time to the millisecond, as `12.403 s`. It is truncated rather than rounded.
 pub fn milliseconds(nanos: u64) -> String {
     let millis = nanos / 1_000_000;
     format!("{}.{:03} s", millis / 1_000, millis % 1_000)
 }
 
-/// `00:30`, or with what is left of a second: `00:01.500`.
+/// Formats a time as `00:30`, with milliseconds only if there are any: `00:01.500`.
 pub fn short(nanos: u64) -> String {
     let text = long(nanos);
     match text.strip_suffix(".000") {
@@ -81,14 +82,14 @@ pub fn abridged(value: &str) -> String {
 /// # Errors
 /// The text is not a time. The message lists the accepted formats.
 pub fn read(text: &str) -> Result<u64, String> {
-    nanos(text).ok_or_else(|| {
+    parse_nanos(text).ok_or_else(|| {
         format!(
             "{text:?} is not a valid time. Enter seconds (12.4) or minutes and seconds (1:02.5)."
         )
     })
 }
 
-fn nanos(text: &str) -> Option<u64> {
+fn parse_nanos(text: &str) -> Option<u64> {
     let text = text.trim().trim_end_matches('s').trim_end();
     let (minutes, seconds) = text.rsplit_once(':').unwrap_or(("0", text));
     let minutes: u64 = minutes.trim().parse().ok()?;
@@ -103,7 +104,7 @@ pub fn typed(nanos: u64) -> String {
     format!("{}", nanos as f64 / 1e9)
 }
 
-/// For a screen reader: `12.4 seconds`.
+/// Formats a time for a screen reader: `12.4 seconds`.
 pub fn spoken(nanos: u64) -> String {
     let tenths = nanos / 100_000_000;
     match tenths % 10 {

@@ -12,7 +12,7 @@ use faultline_systems::text::pluralise;
 use crate::journey::{Journey, main_steps_done};
 use crate::quiz::question_ids;
 
-/// See the [module](self).
+/// The data from which the summary at the end of a lesson is computed.
 pub struct Completion<'a> {
     /// The course and the learner's progress.
     pub journey: Journey<'a>,
@@ -50,7 +50,7 @@ impl Place {
 /// How the closing questions went.
 #[derive(Debug, PartialEq)]
 pub struct Score {
-    /// In a sentence.
+    /// The result, as a sentence.
     pub words: String,
     /// Every answer was right at the first try.
     pub is_perfect: bool,
@@ -63,17 +63,17 @@ pub fn goals_so_far<'a>(
     outline: &'a LessonOutline,
     main_part: Option<MainPart>,
 ) -> impl Iterator<Item = &'a GoalOutline> {
-    let ahead = main_part.map_or(&[][..], |part| &lesson.steps[part.steps..]);
+    let optional_steps = main_part.map_or(&[][..], |part| &lesson.steps[part.steps..]);
     let goals = outline.goals.iter();
-    goals.filter(move |goal| ahead.iter().all(|step| step.id != goal.id))
+    goals.filter(move |goal| optional_steps.iter().all(|step| step.id != goal.id))
 }
 
 impl Completion<'_> {
     /// How many steps it takes to finish the lesson. An edited copy may have a different number
     /// from the one in the roadmap.
     fn main_steps(&self) -> usize {
-        let usual = self.journey.roadmap.main_steps(self.lesson);
-        let main = self.main_part.map_or(usual, |part| part.steps);
+        let from_roadmap = self.journey.roadmap.main_steps(self.lesson);
+        let main = self.main_part.map_or(from_roadmap, |part| part.steps);
         main.min(self.lesson.steps.len())
     }
 
@@ -109,7 +109,7 @@ impl Completion<'_> {
         })
     }
 
-    /// Their achievements besides the goals and the questions. Steps are mentioned only if
+    /// The learner's achievements besides the goals and the questions. Steps are mentioned only if
     /// there is nothing else.
     pub fn achievements(&self) -> Vec<String> {
         let progress = self.journey.progress.of(&self.lesson.slug);
@@ -130,12 +130,12 @@ impl Completion<'_> {
     /// Says what becomes of the questions that were missed, if any were, including those that an
     /// edited copy adds to its steps.
     pub fn review_note(&self) -> Option<String> {
-        let in_steps = self
+        let missed_in_steps = self
             .lesson
             .steps
             .iter()
             .filter(|step| self.results.answer(&missed::question_of(step).id) == Some(false));
-        let missed = self.answered(false).count() + in_steps.count();
+        let missed = self.answered(false).count() + missed_in_steps.count();
         let questions = pluralise(missed, "question");
         (missed > 0).then(|| format!("You can review {questions} later, on the home page."))
     }

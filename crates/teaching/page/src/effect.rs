@@ -74,9 +74,10 @@ pub enum Effect {
     /// Loads the [`LessonGoals`](crate::goal::LessonGoals), and answers with
     /// [`Message::ActivityLoaded`](crate::Message::ActivityLoaded).
     LoadGoals,
-    /// Likewise for an [`IncidentConsole`](crate::incident::IncidentConsole).
+    /// Loads an [`IncidentConsole`](crate::incident::IncidentConsole), and answers as `LoadGoals`
+    /// does.
     LoadIncident,
-    /// Likewise for [`LessonBriefs`](crate::brief::LessonBriefs).
+    /// Loads the [`LessonBriefs`](crate::brief::LessonBriefs), and answers as `LoadGoals` does.
     LoadBriefs,
     /// Loads the closing questions, and answers with
     /// [`Message::QuestionsLoaded`](crate::Message::QuestionsLoaded).

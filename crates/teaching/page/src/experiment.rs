@@ -36,17 +36,17 @@ pub struct Report {
 pub(crate) struct Experiment {
     drag: Option<Drag>,
     /// How the run was changed since it was last checked.
-    pending: Option<Origin>,
+    pending: Option<ChangeOrigin>,
     /// The setting that was changed last, unless something else has changed since.
     last_setting: Option<(Key, Panes, Value)>,
     /// A step's index and the outcome of its unchanged run. It is saved before a change, because a
     /// run with a program could not be recorded again for the comparison.
     lesson_run: Option<(usize, Outcome)>,
-    /// The playground plays the same stretch again, so that its result stays the same.
+    /// Whether the playground loops over the same interval, so that its result stays the same.
     repeats: bool,
     /// The reader has asked for a longer timeline.
-    is_extended_by_hand: bool,
-    owes_sentence: bool,
+    is_extended_by_user: bool,
+    needs_announcement: bool,
     loading: Loading,
     /// How the panes looked before a change, kept until the replay with that change reaches the
     /// cursor.
@@ -63,7 +63,7 @@ struct Drag {
     has_changed_run: bool,
 }
 
-enum Origin {
+enum ChangeOrigin {
     /// A setting applied from the start of the run. The setting is given if it could also be
     /// changed in mid-run.
     Setting(Option<(Key, Panes, Value)>),
@@ -75,8 +75,8 @@ enum Origin {
 #[derive(Clone, Copy, Default, PartialEq)]
 enum Loading {
     #[default]
-    NotAsked,
-    Asked,
+    NotRequested,
+    Requested,
     Failed,
 }
 
@@ -90,12 +90,12 @@ impl Experiment {
     }
 
     pub fn note_extension(&mut self) {
-        self.is_extended_by_hand = true;
+        self.is_extended_by_user = true;
     }
 
     pub fn note_loaded(&mut self, has_loaded: bool) {
         self.loading = if has_loaded {
-            Loading::Asked
+            Loading::Requested
         } else {
             Loading::Failed
         };
@@ -119,9 +119,9 @@ impl LessonState {
 
     fn result_scope(&self) -> Option<String> {
         let end = self.playback.outlook.outcome()?.end();
-        let is_unseen = self.stage_view.shown(&self.playback) == Shown::Mechanism;
+        let hides_results = self.stage_view.shown(&self.playback) == Shown::Mechanism;
         let is_ahead = !self.content.is_playground() && end > self.session().now();
-        (is_unseen && is_ahead)
+        (hides_results && is_ahead)
             .then(|| format!("Counted up to {}.", clock::seconds(end.as_nanos())))
     }
 
@@ -171,11 +171,11 @@ impl LessonState {
         if !self.shows_whole_run() {
             let experiment = &mut self.experiment;
             experiment.repeats = false;
-            experiment.owes_sentence = false;
+            experiment.needs_announcement = false;
             self.note_origin();
             return self.playback.clear_outlook();
         }
-        self.request_wording();
+        self.load_summariser();
         if self.session().needs_recording() {
             return false;
         }
@@ -200,11 +200,12 @@ impl LessonState {
         if self.content.is_playground() {
             return timeline_end;
         }
-        let usual = session.system().duration;
+        let default_duration = session.system().duration;
         let moment = Time::from_nanos(self.lesson().moment(session.step_index()).at);
         let last_command = run.commands.iter().map(|command| command.at).max();
-        let settled = Time::from_nanos(last_command.unwrap_or_default()) + usual.scaled(0.5);
-        let end = (Time::ZERO + usual).max(moment).max(settled);
+        let settled =
+            Time::from_nanos(last_command.unwrap_or_default()) + default_duration.scaled(0.5);
+        let end = (Time::ZERO + default_duration).max(moment).max(settled);
         if end < session.now() {
             timeline_end
         } else {
@@ -216,18 +217,18 @@ impl LessonState {
     /// still offered correctly.
     fn note_origin(&mut self) {
         match self.experiment.pending.take() {
-            Some(Origin::Setting(setting)) => self.experiment.last_setting = setting,
+            Some(ChangeOrigin::Setting(setting)) => self.experiment.last_setting = setting,
             Some(_) => self.experiment.last_setting = None,
             None => {}
         }
     }
 
-    fn request_wording(&mut self) {
+    fn load_summariser(&mut self) {
         let is_retry =
             self.experiment.loading == Loading::Failed && self.experiment.pending.is_some();
-        let is_due = self.experiment.loading == Loading::NotAsked || is_retry;
+        let is_due = self.experiment.loading == Loading::NotRequested || is_retry;
         if self.environment.summarise.is_none() && is_due {
-            self.experiment.loading = Loading::Asked;
+            self.experiment.loading = Loading::Requested;
             self.emit(Effect::LoadExperiments);
         }
     }
@@ -235,22 +236,25 @@ impl LessonState {
     fn compare_new_run(&mut self) {
         let origin = self.experiment.pending.take();
         let question = match origin {
-            Some(Origin::Question(question, _)) => Some(question),
+            Some(ChangeOrigin::Question(question, _)) => Some(question),
             _ => None,
         };
         let outcome = Outcome::of(self.session());
         let previous = self.playback.outlook.replace(outcome, question);
         let experiment = &mut self.experiment;
-        experiment.owes_sentence = origin.is_some() || previous.is_some();
-        experiment.repeats = matches!(origin, Some(Origin::Setting(_) | Origin::Question(..)));
+        experiment.needs_announcement = origin.is_some() || previous.is_some();
+        experiment.repeats = matches!(
+            origin,
+            Some(ChangeOrigin::Setting(_) | ChangeOrigin::Question(..))
+        );
         experiment.last_setting = match origin {
-            Some(Origin::Setting(setting)) => setting,
+            Some(ChangeOrigin::Setting(setting)) => setting,
             _ => None,
         };
         if !self.content.is_playground() {
             if !self.playback.outlook.has_baseline() {
-                let own = self.lesson_outcome();
-                self.playback.outlook.set_baseline(own);
+                let lesson_run = self.lesson_outcome();
+                self.playback.outlook.set_baseline(lesson_run);
             }
             return;
         }
@@ -259,8 +263,10 @@ impl LessonState {
             .zip(previous.as_ref())
             .is_some_and(|(start, previous)| !previous.is_of(start));
         match origin {
-            Some(Origin::Question(_, baseline)) => self.playback.outlook.set_baseline(baseline),
-            Some(Origin::Revision) => {}
+            Some(ChangeOrigin::Question(_, baseline)) => {
+                self.playback.outlook.set_baseline(baseline)
+            }
+            Some(ChangeOrigin::Revision) => {}
             _ if is_mid_drag => {}
             _ => self.playback.outlook.set_baseline(previous),
         }
@@ -269,8 +275,8 @@ impl LessonState {
     fn lesson_outcome(&mut self) -> Option<Outcome> {
         let session = self.playback.session();
         let step = self.session().step_index();
-        let kept = self.experiment.lesson_run.take();
-        if let Some((_, outcome)) = kept.filter(|(index, _)| *index == step) {
+        let cached = self.experiment.lesson_run.take();
+        if let Some((_, outcome)) = cached.filter(|(index, _)| *index == step) {
             return Some(outcome);
         }
         let run = self.lesson().moment(step);
@@ -281,10 +287,10 @@ impl LessonState {
     /// The sentence for a screen reader, once the gesture has ended and its result is ready.
     pub(crate) fn take_spoken_sentence(&mut self) -> Option<String> {
         let is_ready = self.playback.outlook.is_current() && !self.session().needs_recording();
-        if !self.experiment.owes_sentence || self.experiment.is_dragging() || !is_ready {
+        if !self.experiment.needs_announcement || self.experiment.is_dragging() || !is_ready {
             return None;
         }
-        self.experiment.owes_sentence = false;
+        self.experiment.needs_announcement = false;
         self.result_sentence().map(Sentence::to_string)
     }
 
@@ -296,21 +302,21 @@ impl LessonState {
         change: impl FnOnce(&mut Session) -> Result<T, E>,
     ) -> Result<T, E> {
         let session = self.playback.session();
-        let is_own_run = !self.content.is_playground() && !self.walkthrough.is_changed(session);
-        if is_own_run && !session.needs_recording() {
+        let is_lessons_run = !self.content.is_playground() && !self.walkthrough.is_changed(session);
+        if is_lessons_run && !session.needs_recording() {
             self.experiment.lesson_run = Some((session.step_index(), Outcome::of(session)));
         }
         // A playing playground extends its own timeline, which scrolls the charts away from the
         // start, so a change of setting shortens it again.
-        let retracts = self.content.is_playground()
+        let should_shorten = self.content.is_playground()
             && self.shows_whole_run()
             && self.playback.is_playing()
-            && !self.experiment.is_extended_by_hand;
+            && !self.experiment.is_extended_by_user;
         let end = session.end();
         let result = self.playback.change(|session| {
             session.deferring(|session| {
                 let result = change(session)?;
-                if retracts {
+                if should_shorten {
                     session.retract();
                 }
                 Ok(result)
@@ -326,7 +332,7 @@ impl LessonState {
         }
         // Set this now, so that *Only from now on* need not wait for a program to be recorded.
         self.experiment.last_setting = setting;
-        self.experiment.pending = Some(Origin::Setting(setting));
+        self.experiment.pending = Some(ChangeOrigin::Setting(setting));
         Ok(result)
     }
 
@@ -366,7 +372,7 @@ impl LessonState {
             let changed = session.edits();
             session.take_back() && session.edits() == changed && session.take_back()
         });
-        self.experiment.pending = Some(Origin::Revision);
+        self.experiment.pending = Some(ChangeOrigin::Revision);
         Some(setting)
     }
 
@@ -376,7 +382,7 @@ impl LessonState {
         self.experiment.last_setting = None;
     }
 
-    /// The next run starts afresh, with nothing to be compared with.
+    /// Resets the experiment, so that the next run has no baseline to be compared with.
     pub(crate) fn restart_experiment(&mut self) {
         self.experiment = Experiment {
             loading: self.experiment.loading,
@@ -390,7 +396,7 @@ impl LessonState {
         let [before, after] = question.runs(self.session().system());
         self.start_scenario(&after);
         let baseline = Outcome::of_run(self.session(), &before).ok();
-        self.experiment.pending = Some(Origin::Question(question, baseline));
+        self.experiment.pending = Some(ChangeOrigin::Question(question, baseline));
         if !self.stage_view.has_room() {
             self.stage_view.choose(ViewChoice::Show(Shown::Result));
         }

@@ -64,7 +64,7 @@ pub fn has_python_nodes(system: &SystemInfo) -> bool {
 /// The faults for a node: crash, start, start empty, pause and resume.
 pub fn to_node(node: &NodeReport) -> [Fault; 5] {
     let name = &node.name;
-    let if_in = |allowed: &[NodeStatus]| match node.status {
+    let require_status = |allowed: &[NodeStatus]| match node.status {
         status if allowed.contains(&status) => Ok(()),
         NodeStatus::Up => Err("The node is already up."),
         NodeStatus::Down => Err("The node is down."),
@@ -75,19 +75,19 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
     let paused = NodeStatus::Paused;
     let resume = match node.status {
         NodeStatus::Up => Err("The node is not paused."),
-        _ => if_in(&[paused]),
+        _ => require_status(&[paused]),
     };
     [
         Fault::new(
             "Crash",
             "Del",
-            if_in(&[up, paused]),
+            require_status(&[up, paused]),
             format!("crash {name}"),
         ),
         Fault::new(
             "Restart",
             "O",
-            if_in(&[down, paused]),
+            require_status(&[down, paused]),
             format!("restart {name}"),
         ),
         Fault::new(
@@ -96,7 +96,7 @@ pub fn to_node(node: &NodeReport) -> [Fault; 5] {
             Ok(()),
             format!("restart {name} --empty"),
         ),
-        Fault::new("Pause", "H", if_in(&[up]), format!("pause {name}")),
+        Fault::new("Pause", "H", require_status(&[up]), format!("pause {name}")),
         Fault::new("Resume", "H", resume, format!("resume {name}")),
     ]
 }

@@ -54,7 +54,7 @@ pub trait Records {
     fn save_puzzle(&self, session: &Session);
 }
 
-/// See the [module](self).
+/// The activity that plays a lesson's goals, one at a time.
 pub struct LessonGoals {
     goals: Vec<Rc<Goal>>,
     active: Option<ActiveGoal>,
@@ -95,23 +95,27 @@ impl LessonGoals {
                 run.with_all_params(session.system()).params,
             )
         };
-        let is_own = |goal: &&Rc<Goal>| {
+        let is_same_puzzle = |goal: &&Rc<Goal>| {
             goal.puzzle.as_ref() == Some(&puzzle.property)
                 && task(&goal.start) == task(&puzzle.start())
         };
-        self.goals.iter().find(is_own).cloned().unwrap_or_else(|| {
-            let mut goal = Goal::of_puzzle(
-                puzzle,
-                session.lab(0),
-                Time::ZERO + session.duration(),
-                speed,
-            );
-            // Give it a distinct id, so that its links and score are not mistaken for those of the
-            // lesson's own puzzle.
-            goal.id = format!("found-{}", goal.id);
-            goal.start.step.clone_from(&goal.id);
-            Rc::new(goal)
-        })
+        self.goals
+            .iter()
+            .find(is_same_puzzle)
+            .cloned()
+            .unwrap_or_else(|| {
+                let mut goal = Goal::of_puzzle(
+                    puzzle,
+                    session.lab(0),
+                    Time::ZERO + session.duration(),
+                    speed,
+                );
+                // Give it a distinct id, so that its links and score are not mistaken for those of the
+                // lesson's own puzzle.
+                goal.id = format!("found-{}", goal.id);
+                goal.start.step.clone_from(&goal.id);
+                Rc::new(goal)
+            })
     }
 
     fn begin(&self, page: &mut LessonState, entry: &Entry) -> Option<ActiveGoal> {
@@ -184,8 +188,9 @@ pub(crate) fn take_due_entry(page: &mut LessonState) -> Option<Entry> {
     // found for the goal's shorter run.
     let is_ready = !page.is_leading_in() && !page.session().needs_recording();
     // A vote's result keeps the stage until the speaker goes on.
-    let has_bars = page.walkthrough.shows_bars(page.session());
-    let is_due = |entry: &Entry| is_ready && (!has_bars || matches!(entry, Entry::Puzzle(_)));
+    let shows_vote_result = page.walkthrough.shows_bars(page.session());
+    let is_due =
+        |entry: &Entry| is_ready && (!shows_vote_result || matches!(entry, Entry::Puzzle(_)));
     page.activity.take_entry_if(is_due)
 }
 

@@ -1,4 +1,5 @@
-//! An incident as an [`Activity`]: the on-call console, whose acts are played as ordinary goals.
+//! An incident as an [`Activity`]: the on-call console. The incident's stages (its *acts*, such as
+//! the diagnosis and the response) are played as ordinary goals.
 
 mod benchmarks;
 pub(crate) mod briefing;
@@ -23,7 +24,7 @@ pub use outcome::ActionOutcome;
 
 /// After an action, enough of the run to play for this long is recorded first, and the rest while
 /// that plays.
-const LEAD: Span = Span::from_millis(400);
+const RECORDING_LEAD: Span = Span::from_millis(400);
 
 /// Whose response a report describes.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -56,7 +57,7 @@ impl Responder {
     }
 }
 
-/// See the [module](self).
+/// The activity that shows an incident's on-call console, and plays its goals.
 pub struct IncidentConsole {
     goals: LessonGoals,
     incident: Incident,
@@ -158,7 +159,8 @@ impl IncidentConsole {
         }
     }
 
-    /// The learner's best response. A room sees none of the presenter's own results.
+    /// The learner's best response; `None` in presenter mode, so that a class sees none of the
+    /// presenter's own results.
     pub fn best(&self, page: &LessonState) -> Option<&Report> {
         self.best.as_ref().filter(|_| !page.is_presenting())
     }
@@ -195,7 +197,8 @@ impl IncidentConsole {
         tabs
     }
 
-    /// Takes the messages that mean something else here than in a lesson.
+    /// Consumes the messages that mean something else in the console than in a lesson, and returns
+    /// any other.
     fn intercept(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
         match message {
             Message::Examine(evidence) => self.evidence.choose(evidence),
@@ -232,7 +235,7 @@ impl IncidentConsole {
     }
 
     /// Keeps the report of a response that has ended, unless *Show me* had a part in it.
-    fn keep_report(&mut self, page: &LessonState) {
+    fn save_report(&mut self, page: &LessonState) {
         let showed_latest = std::mem::take(&mut self.shows_latest);
         let has_ended = |act: &&ActiveGoal| {
             act.board().verdict.is_some() && act.author() != Author::Solution && !act.is_busy(page)
@@ -291,7 +294,7 @@ impl Activity for IncidentConsole {
             return;
         }
         if let Some(act) = self.act(Kind::Break) {
-            let lead = LEAD.scaled(act.goal().speed);
+            let lead = RECORDING_LEAD.scaled(act.goal().speed);
             page.playback.session_unseen().stream(Some(lead));
         }
         match &mut self.shift {
@@ -301,7 +304,7 @@ impl Activity for IncidentConsole {
         if let Some(shift) = self.shift.as_mut().filter(|_| !page.playback.is_busy()) {
             shift.measure_at_cursor(page.session().lab(0));
         }
-        self.keep_report(page);
+        self.save_report(page);
         // The benchmarks begin during the diagnosis, while the processor has little else to do.
         if (self.active().is_some() || !self.is_mystery(page))
             && let Some(response) = self.goals.find(&self.incident.response)

@@ -99,7 +99,7 @@ pub enum Intent {
     },
     /// A program could not be run, and the editor says why.
     ProgramFailed,
-    /// A link's program has raised an error, so the lesson's own runs instead.
+    /// A link's program has raised an error, so the lesson's own program runs instead.
     StandIn,
     /// One of the lesson's programs has been put into the editor.
     Saw(String),

@@ -8,7 +8,7 @@ use faultline_exports::html::unbroken;
 use crate::LessonState;
 use crate::captions::NEW_RUN;
 
-const PAUSED: &str = "The run is paused. Press Play to see what happens, or skip ahead.";
+const PAUSED_PROMPT: &str = "The run is paused. Press Play to see what happens, or skip ahead.";
 
 impl LessonState {
     /// The text to show instead of the step's, unless the step's is true of the stage.
@@ -34,7 +34,7 @@ impl LessonState {
         }
         let step = self.playing_step();
         let prompt = if !is_moving {
-            PAUSED
+            PAUSED_PROMPT
         } else if step.is_some_and(|step| step.action.run.is_some()) {
             NEW_RUN
         } else if self.has_captions() {

@@ -30,7 +30,11 @@ pub struct Journey<'a> {
 const MOVED_EARLIER: [(&str, &str); 1] = [("01-nodes", "after-all")];
 
 /// The index of the first required step that is not done: an exercise, or one in `MOVED_EARLIER`.
-fn outstanding(progress: &LessonProgress, slug: &str, steps: &[Step]) -> Option<usize> {
+fn first_required_step_left(
+    progress: &LessonProgress,
+    slug: &str,
+    steps: &[Step],
+) -> Option<usize> {
     steps.iter().position(|step| {
         (step.by_code || MOVED_EARLIER.contains(&(slug, &step.id))) && !progress.is_done(&step.id)
     })
@@ -43,9 +47,9 @@ fn outstanding(progress: &LessonProgress, slug: &str, steps: &[Step]) -> Option<
 pub(crate) fn main_steps_done(progress: &LessonProgress, lesson: &Lesson, main: usize) -> usize {
     let steps = &lesson.steps[..main.min(lesson.steps.len())];
     let is_done = |step: &Step| progress.is_done(&step.id);
-    let has_closed = steps.iter().rev().take(2).all(is_done)
-        && outstanding(progress, &lesson.slug, steps).is_none();
-    if has_closed || lesson.steps.last().is_some_and(is_done) {
+    let has_reached_end = steps.iter().rev().take(2).all(is_done)
+        && first_required_step_left(progress, &lesson.slug, steps).is_none();
+    if has_reached_end || lesson.steps.last().is_some_and(is_done) {
         main
     } else {
         steps.iter().filter(|step| is_done(step)).count()
@@ -89,7 +93,7 @@ impl Journey<'_> {
             return None;
         }
         let paths = &self.roadmap.paths;
-        let has_all_work = |path: &&Path| {
+        let contains_begun_lessons = |path: &&Path| {
             let mut begun = self
                 .course
                 .lessons
@@ -98,7 +102,7 @@ impl Journey<'_> {
             begun.all(|lesson| path.lessons.contains(&lesson.slug))
         };
         let chosen = self.roadmap.path(&self.choice);
-        chosen.or_else(|| paths.iter().find(has_all_work))
+        chosen.or_else(|| paths.iter().find(contains_begun_lessons))
     }
 
     /// The learner's path, if `lesson` is on it.
@@ -130,11 +134,11 @@ impl Journey<'_> {
         let interrupted = self
             .interrupted()
             .filter(|lesson| path.lessons.contains(&lesson.slug));
-        let open = self
+        let unfinished = self
             .lessons(Some(path))
             .into_iter()
             .filter(|lesson| !self.is_finished(lesson));
-        interrupted.or_else(|| open.min_by_key(|lesson| !self.is_begun(lesson)))
+        interrupted.or_else(|| unfinished.min_by_key(|lesson| !self.is_begun(lesson)))
     }
 
     /// Where *Continue* leads; none once every lesson is finished.
@@ -160,12 +164,12 @@ impl Journey<'_> {
             .iter()
             .rposition(|step| progress.is_done(&step.id));
         let closing = lesson.steps.get(before_end.len());
-        let left_behind = outstanding(&progress, &lesson.slug, before_end)
+        let missed_step = first_required_step_left(&progress, &lesson.slug, before_end)
             .filter(|_| closing.is_some_and(|step| progress.is_done(&step.id)));
-        let step = self.open_bookmark(lesson).or_else(|| {
+        let step = self.unfinished_bookmark(lesson).or_else(|| {
             furthest
                 .filter(|_| !self.is_finished(lesson))
-                .map(|index| left_behind.unwrap_or(index + 1))
+                .map(|index| missed_step.unwrap_or(index + 1))
         });
         match step {
             None | Some(0) => Address::lesson(&lesson.slug).to_string(),
@@ -201,8 +205,9 @@ impl Journey<'_> {
         (self.roadmap.main_minutes(lesson) * (all - done)).div_ceil(all.max(1))
     }
 
-    /// How a learner stands in a lesson's goals, given which they have solved. Challenges and the
-    /// goals after the main part are optional, and count only once one is solved.
+    /// Summarises a learner's progress in a lesson's goals, given which they have solved.
+    /// Challenges and the goals after the main part are optional, and count only once one is
+    /// solved.
     pub fn goals_standing(
         &self,
         lesson: &Lesson,
@@ -228,7 +233,7 @@ impl Journey<'_> {
     fn interrupted(&self) -> Option<&'static Lesson> {
         let latest =
             bookmarks::read(&self.bookmarks).find_map(|(slug, _)| self.course.lesson(slug));
-        latest.filter(|lesson| self.open_bookmark(lesson).is_some())
+        latest.filter(|lesson| self.unfinished_bookmark(lesson).is_some())
     }
 
     fn bookmark(&self, lesson: &Lesson) -> Option<usize> {
@@ -237,7 +242,7 @@ impl Journey<'_> {
     }
 
     /// The bookmark, unless it is in a part of the lesson that is finished.
-    fn open_bookmark(&self, lesson: &Lesson) -> Option<usize> {
+    fn unfinished_bookmark(&self, lesson: &Lesson) -> Option<usize> {
         let index = self.bookmark(lesson)?;
         let all = lesson.steps.len();
         let is_over = if index < self.roadmap.main_steps(lesson) {

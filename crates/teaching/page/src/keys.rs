@@ -55,9 +55,9 @@ pub enum Press {
     Vote,
     /// Ask the presenter's own question, even where the lesson has one.
     OwnQuestion,
-    /// Straight on to the second vote.
+    /// Skip to the second vote.
     SecondVote,
-    /// Straight on to the answer, past what is left of a vote.
+    /// Skip the rest of a vote, and show the answer.
     Reveal,
     /// Download the lecture's votes.
     SaveVotes,
@@ -135,7 +135,7 @@ impl Group {
     ];
 }
 
-/// A line of the table.
+/// A hot-key: one row of [`HOT_KEYS`] or [`REMOTE_KEYS`].
 pub struct HotKey {
     /// Its section of the help.
     pub group: Group,
@@ -228,8 +228,13 @@ pub fn meaning(name: &str) -> Option<Press> {
 }
 
 fn look_up(table: &[HotKey], name: &str) -> Option<Press> {
-    let has_name = |line: &&HotKey| line.keys.iter().any(|key| key.eq_ignore_ascii_case(name));
-    table.iter().find(has_name).map(|line| line.press)
+    let has_name = |hot_key: &&HotKey| {
+        hot_key
+            .keys
+            .iter()
+            .any(|key| key.eq_ignore_ascii_case(name))
+    };
+    table.iter().find(has_name).map(|hot_key| hot_key.press)
 }
 
 #[cfg(test)]

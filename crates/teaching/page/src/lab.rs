@@ -19,7 +19,8 @@ use crate::state::Modal;
 pub use own_text::own_text;
 pub use run::{Refusal, SentRun};
 
-/// Stands for the closing questions and the recap. No step can have this id.
+/// The step id that is reported while a student is at the closing questions or the recap. No real
+/// step can have this id.
 pub const ENDING: &str = "(end)";
 
 /// Where a student is at this moment.
@@ -54,7 +55,7 @@ pub struct Failure {
     pub id: u32,
     /// How many conditions it met.
     pub met: usize,
-    /// Those that it missed.
+    /// The conditions that it missed.
     pub unmet: Vec<String>,
 }
 
@@ -131,8 +132,8 @@ fn active_goal(page: &LessonState) -> Option<&ActiveGoal> {
     if let Some(console) = activity.get::<IncidentConsole>() {
         return console.active();
     }
-    let beside_briefs = activity.get().map(LessonBriefs::goals);
-    beside_briefs.or(activity.get::<LessonGoals>())?.active()
+    let goals_of_briefs = activity.get().map(LessonBriefs::goals);
+    goals_of_briefs.or(activity.get::<LessonGoals>())?.active()
 }
 
 fn failure(page: &LessonState, checklist: &[Line]) -> Failure {

@@ -54,12 +54,12 @@ pub struct ActiveBrief {
     pub(super) redo: Vec<Version>,
     pub(super) test: Option<Test>,
     /// The test's report, held back until the run that it describes has been replayed.
-    pub(super) withheld: Option<Report>,
+    pub(super) pending_report: Option<Report>,
     /// The latest report, and the design that it is about.
     pub(super) tested: Option<(Design, Report)>,
     /// Whether the tested design, although it failed, survived the run that the previous one
     /// failed.
-    pub(super) has_made_headway: bool,
+    pub(super) survived_last_failure: bool,
     /// Whether to start following the failed request once the cursor reaches it.
     pub(super) wants_to_follow: bool,
     pub(super) coach: Coach,
@@ -81,29 +81,29 @@ impl ActiveBrief {
     ) -> Result<Self, String> {
         let brief = Rc::new(Brief::of(goal)?);
         let mut work = Work::read(page, &brief, records, Rc::clone(&storage));
-        let opened = page.session().edits();
-        let linked = design_in(&opened)
+        let opened_run = page.session().edits();
+        let linked_design = design_in(&opened_run)
             .ok()
             .filter(|_| matches!(entry, Entry::Link));
-        let is_reload = linked.as_ref() == Some(work.own());
-        let linked = linked.filter(|design| design != brief.starter());
-        let draft = work.own().clone();
-        let author = linked
+        let is_reload = linked_design.as_ref() == Some(work.draft_design());
+        let linked_design = linked_design.filter(|design| design != brief.starter());
+        let draft = work.draft_design().clone();
+        let author = linked_design
             .as_ref()
-            .map_or(Author::Learner, |design| work.recognise(page, design));
-        let is_claim = linked
+            .map_or(Author::Learner, |design| work.identify_author(page, design));
+        let should_test_at_once = linked_design
             .as_ref()
             .is_some_and(|design| !is_reload || work.has_won(design));
-        let run = if is_reload && opened.panes.len() < 2 {
+        let run = if is_reload && opened_run.panes.len() < 2 {
             Run {
-                at: opened.at.min(goal.until.as_nanos()),
-                ..opened
+                at: opened_run.at.min(goal.until.as_nanos()),
+                ..opened_run
             }
         } else {
             // Start part of the way in, because a run has nothing to show at time zero.
             Run {
                 at: page.lesson().opening.at.min(goal.until.as_nanos() / 2),
-                ..brief.run(linked.as_ref().unwrap_or(work.own()))
+                ..brief.run(linked_design.as_ref().unwrap_or(work.draft_design()))
             }
         };
         page.playback
@@ -116,7 +116,7 @@ impl ActiveBrief {
         let mut studio = Studio::for_brief(page.session(), storage, Rc::clone(&brief));
         studio.take_over(page);
         // A link to an earlier win takes the place of the design in progress.
-        let displaced = (draft != *work.own()).then(|| Version {
+        let displaced_draft = (draft != *work.draft_design()).then(|| Version {
             run: brief.run(&draft),
             author,
         });
@@ -129,12 +129,12 @@ impl ActiveBrief {
                 run: without_cursor(page.session()),
                 author,
             },
-            undo: Vec::from_iter(displaced),
+            undo: Vec::from_iter(displaced_draft),
             redo: Vec::new(),
             test: None,
-            withheld: None,
+            pending_report: None,
             tested: None,
-            has_made_headway: false,
+            survived_last_failure: false,
             wants_to_follow: false,
             hints: Hints::default(),
             panel: None,
@@ -142,7 +142,7 @@ impl ActiveBrief {
             was_link_copied: None,
             announced_prompt: None,
         };
-        if is_claim {
+        if should_test_at_once {
             active.start_test(page);
         } else if !is_reload && !page.environment.reduces_motion {
             page.playback.play_to_end();
@@ -150,12 +150,12 @@ impl ActiveBrief {
         Ok(active)
     }
 
-    /// Its terms and rules.
+    /// The brief's terms and rules.
     pub fn brief(&self) -> &Brief {
         &self.brief
     }
 
-    /// Its goal.
+    /// The brief's goal.
     pub fn goal(&self) -> &Goal {
         self.brief.goal()
     }
@@ -172,7 +172,7 @@ impl ActiveBrief {
 
     /// Whether the learner has a design to go back to, other than the starter.
     pub fn has_own_design(&self) -> bool {
-        self.work.own() != self.brief.starter()
+        self.work.draft_design() != self.brief.starter()
     }
 
     pub(crate) fn hints_seen(&self) -> usize {
@@ -206,18 +206,18 @@ impl ActiveBrief {
 
     /// The next instruction for a beginner, and the control that it refers to.
     pub fn prompt(&self) -> Option<(&str, Pointer)> {
-        let is_wanted = self.author() == Author::Learner
+        let needs_coaching = self.author() == Author::Learner
             && self.test.is_none()
             && !self.is_solved()
             && !self.is_won();
-        self.coach.prompt(&self.studio).filter(|_| is_wanted)
+        self.coach.prompt(&self.studio).filter(|_| needs_coaching)
     }
 
     /// The heading above the checklist of promises. After a failure it names the failing run,
     /// because the marks and figures come from that run alone and cannot be compared with
     /// another's.
     pub fn checklist_heading(&self) -> String {
-        let headway = if self.has_made_headway {
+        let progress_note = if self.survived_last_failure {
             "It got past the last failure. "
         } else {
             ""
@@ -227,8 +227,8 @@ impl ActiveBrief {
             .and_then(|loss| loss.replay.as_ref())
             .map(|replay| &replay.clause)
         {
-            Some(Some(clause)) => format!("{headway}When {clause}:"),
-            Some(None) => format!("{headway}In the run that failed:"),
+            Some(Some(clause)) => format!("{progress_note}When {clause}:"),
+            Some(None) => format!("{progress_note}In the run that failed:"),
             None if self.is_won() => match self.author() {
                 Author::Learner => "Your design passed the test.".to_owned(),
                 Author::Link | Author::Solution => "This design passed the test.".to_owned(),
@@ -263,8 +263,8 @@ impl ActiveBrief {
         if without_cursor(page.session()) != self.current.run {
             let is_edit = design_in(&self.current.run).as_ref() != Ok(self.studio.design());
             let adopts = is_edit && self.author() == Author::Link && self.work.may_adopt(page);
-            self.remember();
-            self.note_version(
+            self.push_undo();
+            self.on_version_changed(
                 page,
                 if adopts {
                     Author::Learner
@@ -285,8 +285,9 @@ impl ActiveBrief {
         let prompt = self.prompt().map(|(words, _)| words.to_owned());
         if let Some(words) = prompt.as_ref().filter(|_| prompt != self.announced_prompt) {
             let earlier = self.announced_prompt.as_deref().unwrap_or_default();
-            let news = page.status.announcement().replace(earlier, "");
-            page.status.announce(format!("{news} {words}"));
+            let rest_of_announcement = page.status.announcement().replace(earlier, "");
+            page.status
+                .announce(format!("{rest_of_announcement} {words}"));
             page.emit(Effect::Reveal(Region::Hint));
         }
         if prompt != self.announced_prompt {
@@ -296,7 +297,7 @@ impl ActiveBrief {
     }
 
     /// Pushes the current version onto the undo stack, and clears the redo stack.
-    pub(super) fn remember(&mut self) {
+    pub(super) fn push_undo(&mut self) {
         self.undo.push(self.current.clone());
         self.redo.clear();
     }
@@ -307,8 +308,9 @@ impl ActiveBrief {
         self.current.run = without_cursor(page.session());
     }
 
-    /// Catches up with a change of the design or of its faults, which ends any test.
-    pub(super) fn note_version(&mut self, page: &LessonState, author: Author) {
+    /// Records the changed design or faults as the current version, stops any test, and saves the
+    /// design if it is the learner's.
+    pub(super) fn on_version_changed(&mut self, page: &LessonState, author: Author) {
         self.current = Version {
             run: without_cursor(page.session()),
             author,

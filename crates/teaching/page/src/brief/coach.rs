@@ -1,4 +1,4 @@
-//! Teaching the controls, one prompt at a time.
+//! Coaches a beginner through the studio's controls, one prompt at a time.
 //!
 //! Whether a part has been added or a setting changed is read from the design, so the prompts follow
 //! Undo, a reload, and a learner who does things in another order.
@@ -41,7 +41,7 @@ impl Coach {
 
     pub fn prompt(&self, studio: &Studio) -> Option<(&str, Pointer)> {
         let design = studio.design();
-        let (index, cue) = self.due(design)?;
+        let (index, cue) = self.next_cue(design)?;
         let pointer = match cue {
             Cue::Select(name) => Pointer::Item(self.brief.rules().find(design, name)?),
             Cue::Add(name) => Pointer::Add(kind(name)?),
@@ -57,7 +57,7 @@ impl Coach {
     }
 
     pub fn note_selection(&mut self, studio: &Studio) {
-        if let Some((index, Cue::Select(name))) = self.due(studio.design())
+        if let Some((index, Cue::Select(name))) = self.next_cue(studio.design())
             && studio.selected() == self.brief.rules().find(studio.design(), name)
         {
             self.followed.push(index);
@@ -65,20 +65,20 @@ impl Coach {
     }
 
     pub fn note_test(&mut self, studio: &Studio) {
-        if let Some((index, Cue::Test)) = self.due(studio.design()) {
+        if let Some((index, Cue::Test)) = self.next_cue(studio.design()) {
             self.followed.push(index);
         }
     }
 
-    fn due(&self, design: &Design) -> Option<(usize, &Cue)> {
+    fn next_cue(&self, design: &Design) -> Option<(usize, &Cue)> {
         let cues = self.brief.terms().coach.iter().map(|prompt| &prompt.action);
         cues.clone().enumerate().find(|(index, cue)| match cue {
-            Cue::Add(_) | Cue::Set(_) => !self.is_made(cue, design),
+            Cue::Add(_) | Cue::Set(_) => !self.is_edit_done(cue, design),
             Cue::Select(_) | Cue::Test => {
                 let is_overtaken = cues
                     .clone()
                     .skip(*index)
-                    .any(|later| self.is_made(later, design));
+                    .any(|later| self.is_edit_done(later, design));
                 !is_overtaken && !self.followed.contains(index)
             }
         })
@@ -93,7 +93,7 @@ impl Coach {
     }
 
     /// Whether the design already contains the edit that a cue asks for.
-    fn is_made(&self, cue: &Cue, design: &Design) -> bool {
+    fn is_edit_done(&self, cue: &Cue, design: &Design) -> bool {
         let starter = self.brief.starter();
         match cue {
             Cue::Add(name) => kind(name)

@@ -15,7 +15,7 @@ use crate::panel::{self, Tab};
 use crate::{Control, Effect, LessonState, Message, Timer};
 
 /// A fault needs this much of the timeline to show its effects.
-const AFTERMATH: Span = Span::from_secs(2);
+const MIN_TIME_AFTER_FAULT: Span = Span::from_secs(2);
 
 /// A message from a brief's own controls. The controls that every goal has send a [`GoalMessage`].
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -51,14 +51,14 @@ enum Action {
 impl ActiveBrief {
     pub(super) fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
         match message {
-            Message::Brief(own) => self.update(page, own),
-            Message::Goal(own) => self.update_goal(page, own),
+            Message::Brief(inner) => self.update(page, inner),
+            Message::Goal(inner) => self.update_goal(page, inner),
             Message::Press(press) => return self.press(page, press),
-            Message::Timer(Timer::Goal) if self.test.is_some() && self.withheld.is_none() => {
+            Message::Timer(Timer::Goal) if self.test.is_some() && self.pending_report.is_none() => {
                 self.continue_test(page)
             }
             Message::Intent(Intent::Inject(_))
-                if page.session().now() + AFTERMATH > self.goal().until =>
+                if page.session().now() + MIN_TIME_AFTER_FAULT > self.goal().until =>
             {
                 page.playback
                     .seek(Time::from_nanos(self.goal().until.as_nanos() / 2));
@@ -84,7 +84,7 @@ impl ActiveBrief {
                 self.panel = panel;
             }
             BriefMessage::ReturnToOwn => {
-                self.open(page, &self.work.own().clone(), Author::Learner);
+                self.open(page, &self.work.draft_design().clone(), Author::Learner);
                 page.status.announce("Your own design is back.");
             }
             BriefMessage::Restore(index) => {
@@ -154,9 +154,10 @@ impl ActiveBrief {
     /// The action of a presenter's remote control. It cannot edit the design, so after a failed
     /// test it shows the solution or leaves the brief.
     fn remote_action(&self) -> Action {
-        let can_show = !self.goal().solution.is_empty() && self.author() != Author::Solution;
+        let can_show_solution =
+            !self.goal().solution.is_empty() && self.author() != Author::Solution;
         match self.main_action() {
-            Action::Test if self.report().is_some() && can_show => Action::ShowSolution,
+            Action::Test if self.report().is_some() && can_show_solution => Action::ShowSolution,
             Action::Test if self.report().is_some() => Action::Leave,
             action => action,
         }
@@ -205,12 +206,15 @@ impl ActiveBrief {
 
     /// Replaces the whole design, in a way that can be undone.
     fn open(&mut self, page: &mut LessonState, design: &Design, author: Author) {
-        self.remember();
-        if author == Author::Learner && self.author() != author && design != self.work.own() {
+        self.push_undo();
+        if author == Author::Learner
+            && self.author() != author
+            && design != self.work.draft_design()
+        {
             // The learner's saved design is not on the stage, but is about to be overwritten, so
             // put it on the undo stack too.
             self.undo.push(Version {
-                run: self.brief.run(self.work.own()),
+                run: self.brief.run(self.work.draft_design()),
                 author,
             });
         }
@@ -223,13 +227,13 @@ impl ActiveBrief {
                 ..self.brief.run(design)
             },
         );
-        self.note_version(page, author);
+        self.on_version_changed(page, author);
         self.tested = None;
         page.emit(Effect::Focus(Control::MainButton));
     }
 
     fn undo_or_redo(&mut self, page: &mut LessonState, is_undo: bool) {
-        let (from, to, done, nothing) = if is_undo {
+        let (from, to, done_message, empty_message) = if is_undo {
             (
                 &mut self.undo,
                 &mut self.redo,
@@ -245,7 +249,7 @@ impl ActiveBrief {
             )
         };
         let Some(version) = from.pop() else {
-            return page.status.announce(nothing);
+            return page.status.announce(empty_message);
         };
         to.push(self.current.clone());
         if version.author != self.author() {
@@ -253,7 +257,7 @@ impl ActiveBrief {
         }
         let at = page.session().now().as_nanos();
         self.show(page, &Run { at, ..version.run });
-        self.note_version(page, version.author);
-        page.status.announce(done);
+        self.on_version_changed(page, version.author);
+        page.status.announce(done_message);
     }
 }

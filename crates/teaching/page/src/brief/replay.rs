@@ -11,7 +11,10 @@ use crate::goal::Author;
 impl ActiveBrief {
     /// The moment that the verdict is waiting for, unless the test has been stopped.
     pub fn verdict_at(&self) -> Option<Time> {
-        let report = self.withheld.as_ref().filter(|_| self.test.is_some())?;
+        let report = self
+            .pending_report
+            .as_ref()
+            .filter(|_| self.test.is_some())?;
         Some(report.replay.as_ref()?.moment.min(self.goal().until))
     }
 
@@ -38,7 +41,7 @@ impl ActiveBrief {
             }
         }
         if page.playback.is_playing() && report.replay.is_some() {
-            self.withheld = Some(report);
+            self.pending_report = Some(report);
         } else {
             self.conclude(page, report);
         }
@@ -47,7 +50,7 @@ impl ActiveBrief {
     pub(super) fn conclude_if_due(&mut self, page: &mut LessonState) {
         let session = page.session();
         if self.verdict_at().is_some_and(|at| session.now() >= at)
-            && let Some(report) = self.withheld.take()
+            && let Some(report) = self.pending_report.take()
         {
             self.conclude(page, report);
             page.ignore_late_presses();

@@ -77,7 +77,7 @@ impl ActiveBrief {
     pub fn next_task(&self) -> Option<String> {
         let par = self.brief.terms().par;
         let wins = self.work.wins();
-        let is_open =
+        let is_unreached =
             [0, 1, 2].map(|measure| wins.iter().all(|(_, score)| !score.matches(&par)[measure]));
         let [cost, latency, availability] = figures(par);
         let targets = [
@@ -86,7 +86,7 @@ impl ActiveBrief {
             format!("{availability} availability"),
         ];
         self.is_solved().then(|| {
-            match list_chosen(targets.each_ref().map(String::as_str), is_open, "or") {
+            match list_chosen(targets.each_ref().map(String::as_str), is_unreached, "or") {
                 Some(targets) => format!("Keep the promises, and try to reach par: {targets}."),
                 None => "You have reached every par. Can you make it cheaper or faster still?"
                     .to_owned(),

@@ -13,9 +13,9 @@ use crate::{Effect, LessonState, Region, Timer};
 
 /// The test yields to the browser after this long, or after a fixed number of slices if the clock
 /// is coarse.
-const TURN_MS: u64 = 35;
-const SLICES_MAX: usize = 20;
-const SLICE_EVENTS: u64 = 1_500;
+const TIME_BUDGET_MS: u64 = 35;
+const MAX_SLICES: usize = 20;
+const EVENTS_PER_SLICE: u64 = 1_500;
 
 impl ActiveBrief {
     /// How far the test has come, while it runs.
@@ -36,12 +36,12 @@ impl ActiveBrief {
 
     /// Whether any design of the learner's has won, apart from one whose verdict is still to come.
     pub fn is_solved(&self) -> bool {
-        let is_withheld =
+        let awaits_verdict =
             |design: &Design| self.verdict_at().is_some() && design == self.studio.design();
         self.work
             .wins()
             .iter()
-            .any(|(design, _)| !is_withheld(design))
+            .any(|(design, _)| !awaits_verdict(design))
     }
 
     /// The counterexample to the design on the stage.
@@ -110,7 +110,7 @@ impl ActiveBrief {
         page.playback.pause();
         self.studio.select(page, None);
         self.hints.hide();
-        self.withheld = None;
+        self.pending_report = None;
         self.test = Some(self.brief.test(self.studio.design()));
         self.is_untouched = false;
         self.panel = None;
@@ -122,10 +122,10 @@ impl ActiveBrief {
         let Some(test) = &mut self.test else {
             return;
         };
-        let deadline_ms = self.work.now_ms() + TURN_MS;
-        let report = (0..SLICES_MAX)
+        let deadline_ms = self.work.now_ms() + TIME_BUDGET_MS;
+        let report = (0..MAX_SLICES)
             .take_while(|slice| *slice == 0 || self.work.now_ms() < deadline_ms)
-            .find_map(|_| test.advance(SLICE_EVENTS));
+            .find_map(|_| test.advance(EVENTS_PER_SLICE));
         match report {
             Some(report) => self.replay(page, report),
             None => page.emit(Effect::StartTimer(Timer::Goal, 0)),
@@ -134,7 +134,7 @@ impl ActiveBrief {
 
     pub(super) fn conclude(&mut self, page: &mut LessonState, mut report: Report) {
         let design = self.studio.design().clone();
-        self.note_headway(&mut report);
+        self.check_last_failure(&mut report);
         self.coach.note_test(&self.studio);
         self.panel = None;
         if report.is_won() {
@@ -154,7 +154,7 @@ impl ActiveBrief {
 
     /// Notes whether the design survived the run that failed last time, and says so in the report.
     /// A better design goes on to fail a harder run, so its figures alone may look worse.
-    fn note_headway(&mut self, report: &mut Report) {
+    fn check_last_failure(&mut self, report: &mut Report) {
         let earlier = self
             .last_loss()
             .filter(|loss| loss.outcome != Outcome::OverBudget)
@@ -162,8 +162,8 @@ impl ActiveBrief {
         let has_survived = earlier
             .zip(self.test.as_ref())
             .is_some_and(|(earlier, test)| test.survived(earlier));
-        self.has_made_headway = has_survived && matches!(report.outcome, Outcome::Broken(_));
-        if self.has_made_headway && !report.is_closer {
+        self.survived_last_failure = has_survived && matches!(report.outcome, Outcome::Broken(_));
+        if self.survived_last_failure && !report.is_closer {
             report.is_closer = true;
             "Closer: it got past the last failure, but met a new one."
                 .clone_into(&mut report.heading);

@@ -1,5 +1,5 @@
-//! The learner's own work on a brief. Nothing is saved in presenter mode, where the work is the
-//! class's.
+//! Loads and saves the learner's work on a brief: the design in progress, and the designs that have
+//! won. Nothing is saved in presenter mode, where the work is the class's.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use faultline_design::Design;
 use faultline_sharing::Address;
 use faultline_storage::briefs::{BriefWork, Win};
 use faultline_storage::results::GoalResult;
-use faultline_storage::shown::Shown;
+use faultline_storage::solution_shown_record::Shown;
 
 use crate::LessonState;
 use crate::goal::{Author, Records};
@@ -19,7 +19,7 @@ pub(super) struct Work {
     slug: String,
     records: Rc<dyn Records>,
     storage: Rc<dyn Storage>,
-    own: Design,
+    draft_design: Design,
     /// The version that the next save replaces. It falls behind while the storage is full.
     saved: Design,
     wins: Vec<(Design, Score)>,
@@ -37,13 +37,13 @@ impl Work {
             slug: page.lesson().slug.clone(),
             records,
             storage,
-            own: brief.starter().clone(),
+            draft_design: brief.starter().clone(),
             saved: brief.starter().clone(),
             wins: Vec::new(),
         };
         if !page.is_presenting() {
             if let Some(draft) = work.stored().draft().and_then(|text| work.parse(&text)) {
-                work.own = draft.clone();
+                work.draft_design = draft.clone();
                 work.saved = draft;
             }
             work.read_wins();
@@ -52,8 +52,8 @@ impl Work {
     }
 
     /// The design in progress.
-    pub fn own(&self) -> &Design {
-        &self.own
+    pub fn draft_design(&self) -> &Design {
+        &self.draft_design
     }
 
     /// The designs that have won, the earliest first.
@@ -71,12 +71,12 @@ impl Work {
 
     /// Decides who wrote a link's design. If it is the learner's draft or one of their wins, it
     /// becomes the design in progress.
-    pub fn recognise(&mut self, page: &LessonState, design: &Design) -> Author {
-        if *design == self.own || self.has_won(design) {
-            self.own = design.clone();
+    pub fn identify_author(&mut self, page: &LessonState, design: &Design) -> Author {
+        if *design == self.draft_design || self.has_won(design) {
+            self.draft_design = design.clone();
             self.saved = design.clone();
             Author::Learner
-        } else if self.shown().covers(page.session())
+        } else if self.solution_shown_record().covers(page.session())
             && self.brief.solution().as_ref() == Some(design)
         {
             Author::Solution
@@ -89,13 +89,14 @@ impl Work {
     /// a design, which it would replace, or if they have used *Show me*, since it may be the
     /// solution, edited and reloaded.
     pub fn may_adopt(&self, page: &LessonState) -> bool {
-        self.own == *self.brief.starter() && !self.shown().covers(page.session())
+        self.draft_design == *self.brief.starter()
+            && !self.solution_shown_record().covers(page.session())
     }
 
     /// Saves the design. Returns whether that moved a different design in progress to the studio's
     /// list.
     pub fn save_design(&mut self, page: &LessonState, design: &Design) -> bool {
-        let before = std::mem::replace(&mut self.own, design.clone());
+        let before = std::mem::replace(&mut self.draft_design, design.clone());
         // A design made with a class must not overwrite the presenter's own stored design.
         if page.is_presenting() {
             self.saved = design.clone();
@@ -136,7 +137,8 @@ impl Work {
 
     pub fn note_solution_shown(&self, page: &LessonState) {
         self.save_result(page, GoalResult::Shown);
-        self.records.report(self.shown().note_solution());
+        self.records
+            .report(self.solution_shown_record().note_solution());
     }
 
     pub fn save_result(&self, page: &LessonState, result: GoalResult) {
@@ -170,7 +172,7 @@ impl Work {
         BriefWork::of(self.storage.store(), &self.slug, &self.brief.goal().id)
     }
 
-    fn shown(&self) -> Shown<'_> {
+    fn solution_shown_record(&self) -> Shown<'_> {
         Shown::read(self.storage.store(), &self.slug, &self.brief.goal().id)
     }
 }

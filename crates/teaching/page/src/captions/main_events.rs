@@ -10,19 +10,19 @@ use crate::speech::{ended, kind_of};
 
 /// The most events to simulate ahead of the cursor, in an ordinary run and in a heavy one. The
 /// page waits for them.
-const LOOK_AHEAD: u64 = 40_000;
-const HEAVY_LOOK_AHEAD: u64 = 4_000;
-/// How many earlier events show what is routine in a run.
+const LOOK_AHEAD_EVENTS: u64 = 40_000;
+const HEAVY_LOOK_AHEAD_EVENTS: u64 = 4_000;
+/// How many earlier events are examined to find out which kinds of event are routine in a run.
 const EARLIER_EVENTS: usize = 64;
 /// The longest caption. Playback waits while a caption is read, so a longer one would delay it too
 /// much.
 const MAX_CHARS: usize = 120;
 
-/// The first event of its kind.
+/// A possible caption: the first event of one kind in the interval.
 struct Candidate {
     caption: Caption,
     kind: String,
-    /// How often the kind occurs in the stretch.
+    /// How often the kind occurs in the interval.
     count: usize,
     is_command: bool,
 }
@@ -36,9 +36,9 @@ pub(super) fn main_events(
     answer: Option<&str>,
 ) -> Vec<Caption> {
     let budget = if lab.is_heavy() {
-        HEAVY_LOOK_AHEAD
+        HEAVY_LOOK_AHEAD_EVENTS
     } else {
-        LOOK_AHEAD
+        LOOK_AHEAD_EVENTS
     };
     let mut commands = lab.commands();
     let answer = answer.map(str::to_lowercase);
@@ -76,12 +76,12 @@ pub(super) fn main_events(
     choose(candidates, &routine)
 }
 
-/// Drops the dullest candidates until three remain. Of equals, those in the middle go first, so
-/// that the beginning and the outcome stay.
+/// Drops the least important candidates until three remain. Of equals, those in the middle go
+/// first, so that the beginning and the outcome stay.
 fn choose(mut candidates: Vec<Candidate>, routine: &[String]) -> Vec<Caption> {
     while candidates.len() > 3 {
         let last = candidates.len() - 1;
-        let dullness = |index: &usize| {
+        let drop_priority = |index: &usize| {
             let candidate = &candidates[*index];
             let is_routine = routine.contains(&candidate.kind);
             let is_inner = (1..last).contains(index);
@@ -98,8 +98,8 @@ fn choose(mut candidates: Vec<Candidate>, routine: &[String]) -> Vec<Caption> {
                 crowding,
             )
         };
-        let dullest = (0..=last).max_by_key(dullness).unwrap_or(last);
-        candidates.remove(dullest);
+        let least_important = (0..=last).max_by_key(drop_priority).unwrap_or(last);
+        candidates.remove(least_important);
     }
     let candidates = candidates.into_iter();
     candidates.map(|candidate| candidate.caption).collect()

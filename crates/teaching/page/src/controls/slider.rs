@@ -4,7 +4,7 @@ use faultline_systems::{ParamKind, Value};
 
 use super::stepper;
 
-/// Ascending values.
+/// The values at which a slider stops, in ascending order.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Track(Vec<Value>);
 
@@ -15,8 +15,8 @@ impl Track {
         let mut stops: Vec<Value> = Vec::new();
         for value in values {
             if !stops.contains(&value) {
-                let place = stops.partition_point(|stop| amount(*stop) <= amount(value));
-                stops.insert(place, value);
+                let index = stops.partition_point(|stop| amount(*stop) <= amount(value));
+                stops.insert(index, value);
             }
         }
         Self(stops)
@@ -24,8 +24,8 @@ impl Track {
 
     /// The round numbers of a parameter's whole range.
     pub fn of(kind: &ParamKind) -> Self {
-        let least = kind.extremes().first().copied();
-        Self::new(std::iter::successors(least, |value| {
+        let min = kind.extremes().first().copied();
+        Self::new(std::iter::successors(min, |value| {
             stepper::step(kind, *value, true)
         }))
     }

@@ -4,31 +4,31 @@ use faultline_sim::Span;
 use faultline_systems::{ParamKind, Value};
 
 /// The round numbers of one decade, in tenths.
-const ROUND: [u64; 6] = [10, 15, 20, 30, 50, 70];
+const ROUND_STOPS: [u64; 6] = [10, 15, 20, 30, 50, 70];
 /// Whole numbers up to this one step by 1.
-const COUNTED: u64 = 10;
+const MAX_UNIT_STEP_VALUE: u64 = 10;
 /// A range whose maximum is at most this steps by 1 throughout, since one more machine can break a
 /// budget.
-const SHORT_RANGE: i64 = 24;
+const SHORT_RANGE_MAX: i64 = 24;
 
 /// The next value up or down; none at the end of the range, or for what is not a number.
 pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
     let next = match (*kind, value) {
-        (ParamKind::Int { min, max, .. }, Value::Int(now)) if max <= SHORT_RANGE => {
-            Value::Int((now + if is_up { 1 } else { -1 }).clamp(min, max))
+        (ParamKind::Int { min, max, .. }, Value::Int(current)) if max <= SHORT_RANGE_MAX => {
+            Value::Int((current + if is_up { 1 } else { -1 }).clamp(min, max))
         }
-        (ParamKind::Int { min, max, .. }, Value::Int(now)) => {
-            Value::Int((next_stop(now as u64, 1, is_up) as i64).clamp(min, max))
+        (ParamKind::Int { min, max, .. }, Value::Int(current)) => {
+            Value::Int((next_stop(current as u64, 1, is_up) as i64).clamp(min, max))
         }
-        (ParamKind::Float { min, max, .. }, Value::Float(now)) => {
+        (ParamKind::Float { min, max, .. }, Value::Float(current)) => {
             let thousandths = next_stop(
-                (now * 1e3).round() as u64,
+                (current * 1e3).round() as u64,
                 if max > 10.0 { 1_000 } else { 100 },
                 is_up,
             );
             Value::Float((thousandths as f64 / 1e3).clamp(min, max))
         }
-        (ParamKind::Span { min, max, .. }, Value::Span(now)) => {
+        (ParamKind::Span { min, max, .. }, Value::Span(current)) => {
             // Choose the smallest step. A range that starts at zero has no minimum to go by, so its
             // maximum decides.
             let unit = if min != Span::ZERO {
@@ -38,7 +38,7 @@ pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
             } else {
                 Span::from_millis(10)
             };
-            let nanos = next_stop(now.as_nanos(), unit.as_nanos(), is_up);
+            let nanos = next_stop(current.as_nanos(), unit.as_nanos(), is_up);
             Value::Span(Span::from_nanos(nanos).clamp(min, max))
         }
         _ => return None,
@@ -46,17 +46,17 @@ pub fn step(kind: &ParamKind, value: Value, is_up: bool) -> Option<Value> {
     (next != value).then_some(next)
 }
 
-fn next_stop(now: u64, unit: u64, is_up: bool) -> u64 {
-    let round = (0..14).flat_map(|decade| ROUND.map(|stop| stop * 10_u64.pow(decade)));
-    let mut stops = (0..COUNTED)
+fn next_stop(current: u64, unit: u64, is_up: bool) -> u64 {
+    let round = (0..14).flat_map(|decade| ROUND_STOPS.map(|stop| stop * 10_u64.pow(decade)));
+    let mut stops = (0..MAX_UNIT_STEP_VALUE)
         .chain(round)
         .map(|stop| stop.saturating_mul(unit));
     let next = if is_up {
-        stops.find(|stop| *stop > now)
+        stops.find(|stop| *stop > current)
     } else {
-        stops.rfind(|stop| *stop < now)
+        stops.rfind(|stop| *stop < current)
     };
-    next.unwrap_or(now)
+    next.unwrap_or(current)
 }
 
 #[cfg(test)]

@@ -10,9 +10,9 @@ pub fn stop_after_move(positions: &[f32], from: usize, to: f32) -> usize {
     }
 }
 
-/// The index of the nearest of these ascending places.
-pub fn nearest(places: &[f32], to: f32) -> usize {
-    places
+/// The index of the nearest of these ascending positions.
+pub fn nearest(positions: &[f32], to: f32) -> usize {
+    positions
         .windows(2)
         .filter(|pair| pair[0].midpoint(pair[1]) < to)
         .count()

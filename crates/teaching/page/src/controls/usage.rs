@@ -31,14 +31,14 @@ pub fn pieces(usage: &'static str) -> impl Iterator<Item = Piece> {
     })
 }
 
-/// Builds the command's text. `given` returns the input for the piece at an index.
-pub fn compose(usage: &'static str, given: impl Fn(usize) -> Option<String>) -> String {
+/// Builds the command's text. `input_at` returns the input for the piece at an index.
+pub fn compose(usage: &'static str, input_at: impl Fn(usize) -> Option<String>) -> String {
     let words = pieces(usage)
         .enumerate()
-        .filter_map(|(place, piece)| match piece {
+        .filter_map(|(index, piece)| match piece {
             Piece::Word(word) => Some(word.to_owned()),
-            Piece::Node | Piece::Text(_) | Piece::Option(_) => given(place),
-            Piece::Flag(flag) => given(place).map(|_| flag.to_owned()),
+            Piece::Node | Piece::Text(_) | Piece::Option(_) => input_at(index),
+            Piece::Flag(flag) => input_at(index).map(|_| flag.to_owned()),
         });
     let words = words.map(|word| word.trim().to_owned()).collect::<Vec<_>>();
     words.join(" ").trim().to_owned()
@@ -50,9 +50,9 @@ mod tests {
 
     #[test]
     fn a_usage_becomes_a_command() {
-        let text = |usage, places: &[Option<&str>]| {
-            compose(usage, |place| {
-                places.get(place).copied().flatten().map(str::to_owned)
+        let text = |usage, inputs: &[Option<&str>]| {
+            compose(usage, |index| {
+                inputs.get(index).copied().flatten().map(str::to_owned)
             })
         };
         assert_eq!(text("add", &[]), "add");

@@ -1,4 +1,5 @@
-//! The one setting that a lesson's step offers without its tools.
+//! The slider that a lesson's step may offer for one setting, so that the reader need not open the
+//! tools.
 
 use faultline_curriculum::slider::StepSlider;
 use faultline_run::{Panes, over};
@@ -59,11 +60,11 @@ impl LessonState {
                 (Panes::Only(pane), pane)
             }
         };
-        let own = self.lesson().moment(session.step_index());
-        let mut own_panes = own.panes.iter();
-        let params = match own_panes.find(|other| other.id == session.pane_id(pane)) {
-            Some(counterpart) => over(&own.params, &counterpart.set),
-            None => own.params,
+        let lesson_run = self.lesson().moment(session.step_index());
+        let mut lesson_panes = lesson_run.panes.iter();
+        let params = match lesson_panes.find(|other| other.id == session.pane_id(pane)) {
+            Some(counterpart) => over(&lesson_run.params, &counterpart.set),
+            None => lesson_run.params,
         };
         let original = system.values(&params).ok()?.get(spec.name)?;
         let stops = slider.stops.iter().filter_map(|stop| spec.parse(stop).ok());
@@ -83,7 +84,7 @@ impl LessonState {
         let slider = sliders.find(|slider| slider.step == session.step_id())?;
         let step = session.current_step()?;
         let is_task = !step.options.is_empty() || step.by_code || self.content.has_goal(&step.id);
-        let is_taken = self.activity.has_stage()
+        let is_stage_busy = self.activity.has_stage()
             || self.content.is_incident()
             || self.content.has_sweep(&step.id)
             || self.content.placement() == Placement::Guest
@@ -92,7 +93,7 @@ impl LessonState {
             || self.is_voting()
             || session.is_compared()
             || session.has_edited_protocol();
-        (!is_task && !is_taken).then_some(slider)
+        (!is_task && !is_stage_busy).then_some(slider)
     }
 
     /// Whether the step's slider is away from the lesson's value, or is passing through it.

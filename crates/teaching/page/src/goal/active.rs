@@ -35,14 +35,14 @@ const SHOW_FEEDBACK_MS: u32 = 4_000;
 
 /// How long the main button is disabled when a verdict appears. Otherwise a late press of *Skip
 /// ahead* would dismiss the verdict unread.
-const VERDICT_MS: u32 = 600;
+const VERDICT_GUARD_MS: u32 = 600;
 
 /// Whose attempt is on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Author {
     /// The learner's own.
     Learner,
-    /// It came in a link, and has not been touched.
+    /// The attempt came in a link, and the learner has not changed it.
     Link,
     /// *Show me* made some of its moves, or may have done before the page was reloaded.
     Solution,
@@ -71,11 +71,11 @@ pub struct ActiveGoal {
     /// A note on the attempt that is about to begin, with its label.
     notice: Option<(&'static str, String)>,
     /// The verdict shown instead of a win that relied on recently revealed answers.
-    uncounted: Option<Verdict>,
+    practice_verdict: Option<Verdict>,
     /// The run to go back to after a puzzle.
     run_before: Option<Run>,
     /// The run that the goal began with, kept until the checker has accepted it.
-    unjudged: Option<Run>,
+    unchecked_run: Option<Run>,
     /// The address of the learner's solution from an earlier attempt.
     saved_solution: Option<String>,
     /// The feedback on a right decision, which stays while the next one is asked.
@@ -88,10 +88,10 @@ pub struct ActiveGoal {
     has_chosen: bool,
     reminder: Reminder,
     last_input: Option<Input>,
-    /// It began with the link to the learner's saved solution.
+    /// Whether the attempt began with the link to the learner's saved solution.
     is_own_link: bool,
     /// No goal of this kind has been solved on this device, so the controls are explained.
-    is_coached: bool,
+    needs_coaching: bool,
     menu: Option<(Subject, Rect)>,
     /// The last input, if it was a move that needed no menu.
     direct_move: Option<DirectMove>,
@@ -157,11 +157,11 @@ impl ActiveGoal {
             play,
             variant: None,
             notice: None,
-            uncounted: None,
+            practice_verdict: None,
             board: Board::default(),
             author,
             run_before: matches!(entry, Entry::Puzzle(_)).then(|| run.clone()),
-            unjudged: Some(run),
+            unchecked_run: Some(run),
             saved_solution,
             confirmation: None,
             verdict_at: None,
@@ -171,7 +171,7 @@ impl ActiveGoal {
             reminder: Reminder::Due,
             last_input: None,
             is_own_link,
-            is_coached: records.store().get(&coaching_key(goal.kind())).is_none(),
+            needs_coaching: records.store().get(&coaching_key(goal.kind())).is_none(),
             menu: None,
             direct_move: None,
             queued: None,
@@ -254,7 +254,7 @@ impl ActiveGoal {
 
     /// Brings the checker, the playback and the board up to date with each other.
     pub(super) fn sync(&mut self, page: &mut LessonState) {
-        let has_caught_up = !self.is_busy(page) || self.judge(page);
+        let has_caught_up = !self.is_busy(page) || self.run_checker(page);
         if self.author == Author::Learner {
             self.records
                 .report(self.shown_attempts(page).note_own(page.session()));
@@ -267,7 +267,7 @@ impl ActiveGoal {
         {
             return self.act(page, input);
         }
-        self.run_on_after_right_decision(page);
+        self.continue_after_right_decision(page);
         if let Some(destination) = self.play.take_destination() {
             self.play_to(page, destination);
         }
@@ -277,12 +277,12 @@ impl ActiveGoal {
         }
         let mut board = self.play.board(page.session());
         self.withhold_verdict(page, &mut board);
-        self.excuse_watching(&mut board);
+        self.soften_verdict_without_move(&mut board);
         self.mark_as_shared(&mut board);
         self.explain_retry(page, &mut board);
-        self.note_misses(page, &board);
+        self.record_wrong_decisions(page, &board);
         if board.verdict.is_none() {
-            self.uncounted = None;
+            self.practice_verdict = None;
         }
         let has_ended = board.verdict.is_some() && board.verdict != self.board.verdict;
         if board.feedback != self.board.feedback
@@ -308,7 +308,7 @@ impl ActiveGoal {
 
     /// Plays on after a correct decision in a goal where the learner steers the run, so that only a
     /// mistake stops them. Presenter mode keeps every pause, for the class.
-    fn run_on_after_right_decision(&mut self, page: &mut LessonState) {
+    fn continue_after_right_decision(&mut self, page: &mut LessonState) {
         if !self.goal.is_steered() || self.author != Author::Learner || page.is_presenting() {
             return;
         }
@@ -323,10 +323,10 @@ impl ActiveGoal {
     }
 
     /// Runs the checker for a while; returns whether it has caught up.
-    fn judge(&mut self, page: &mut LessonState) -> bool {
+    fn run_checker(&mut self, page: &mut LessonState) -> bool {
         if !self.is_timer_running && !page.session().needs_recording() {
             let outcome = page.playback.change(|session| self.play.update(session));
-            match (outcome, self.unjudged.take()) {
+            match (outcome, self.unchecked_run.take()) {
                 (Ok(()), _) => {}
                 // A link made before this step became a goal may contain faults that the goal
                 // forbids. Open it as an ordinary run.
@@ -369,15 +369,15 @@ impl ActiveGoal {
         self.was_link_copied = None;
         page.emit(Effect::Reveal(Region::Verdict));
         match self.goal.kind() {
-            Kind::Break => self.start_timer(page, VERDICT_MS),
+            Kind::Break => self.start_timer(page, VERDICT_GUARD_MS),
             Kind::Tune | Kind::Decide => page.ignore_late_presses(),
             _ => {}
         }
-        self.discount_repeats(page);
+        self.discount_revealed_answers(page);
         if !self.board.is_won() || self.author != Author::Learner || self.is_uncounted() {
             return;
         }
-        self.is_coached = false;
+        self.needs_coaching = false;
         let records = &self.records;
         let key = coaching_key(self.goal.kind());
         records.report(history::save(records.store(), &key, "yes"));

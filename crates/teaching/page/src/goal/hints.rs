@@ -1,4 +1,4 @@
-//! A goal's hints, which are shown one at a time.
+//! Tracks which of a goal's hints is shown. They are shown one at a time.
 
 use faultline_goals::Goal;
 

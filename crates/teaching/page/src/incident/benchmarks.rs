@@ -1,4 +1,5 @@
-//! Scoring the runs with which a response is compared.
+//! Records and scores the benchmarks: the reference runs with which a learner's response to an
+//! incident is compared.
 
 use std::task::Poll;
 
@@ -16,7 +17,7 @@ pub trait Recorder {
     fn start(&mut self, request: RecordingRequest) -> bool;
     /// Polls the recording that was started; `Ready(None)` means that it failed.
     fn poll(&mut self) -> Poll<Option<Recorded>>;
-    /// There is nothing more to record.
+    /// Tells the recorder that there is nothing more to record.
     fn finish(&mut self);
 }
 
@@ -24,7 +25,7 @@ pub trait Recorder {
 pub enum Benchmark {
     /// It has yet to be recorded.
     Waiting(Box<Session>),
-    /// It has been observed.
+    /// It has been recorded, and the incident's monitoring has been computed for it.
     Known(Box<Shift>),
     /// It could not be simulated.
     Failed,

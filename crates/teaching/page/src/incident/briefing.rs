@@ -34,9 +34,9 @@ pub fn show_cluster(page: &mut LessonState) {
 }
 
 /// Hides the stage's controls, and any other parts that would give the cause away.
-pub fn hide_parts(page: &mut LessonState, secrets: &[String]) {
+pub fn hide_parts(page: &mut LessonState, revealing_parts: &[String]) {
     let mut focus = page.session().focus();
     focus.hidden.push(CONTROLS.to_owned());
-    focus.hidden.extend_from_slice(secrets);
+    focus.hidden.extend_from_slice(revealing_parts);
     page.playback.set_focus(focus);
 }

@@ -29,13 +29,18 @@ impl IncidentConsole {
         let shift = self.shift()?;
         let now = page.session().opens_at();
         let timeline = shift.timeline(now);
-        let place = timeline
+        let index = timeline
             .iter()
             .rposition(|entry| entry.kind == EntryKind::Action)?;
-        let action = &timeline[place];
-        let since = &timeline[place + 1..];
-        let mut news: Vec<_> = since.iter().map(|entry| entry.says.clone()).collect();
-        let mut is_bad = since.iter().any(|entry| entry.kind == EntryKind::Failure);
+        let action = &timeline[index];
+        let later_entries = &timeline[index + 1..];
+        let mut news: Vec<_> = later_entries
+            .iter()
+            .map(|entry| entry.says.clone())
+            .collect();
+        let mut is_bad = later_entries
+            .iter()
+            .any(|entry| entry.kind == EntryKind::Failure);
         // The timeline lists each event only once, so check the log for a repeated failure.
         if news.is_empty() {
             news.extend(self.error_since(page.session(), action.at));

@@ -1,4 +1,4 @@
-//! Where the end of a lesson or of a path leads.
+//! Chooses the lesson or the path to suggest when a learner finishes one.
 
 use faultline_curriculum::Lesson;
 use faultline_curriculum::outline::Outline;
@@ -10,8 +10,8 @@ impl Journey<'_> {
     /// The next unfinished lesson of a path after this one, or else the first that was left out.
     pub fn unfinished_after(&self, path: &Path, lesson: &Lesson) -> Option<&'static Lesson> {
         let lessons = self.lessons(Some(path));
-        let place = lessons.iter().position(|other| other.slug == lesson.slug)?;
-        let others = lessons[place + 1..].iter().chain(&lessons[..place]);
+        let index = lessons.iter().position(|other| other.slug == lesson.slug)?;
+        let others = lessons[index + 1..].iter().chain(&lessons[..index]);
         others.copied().find(|other| !self.is_finished(other))
     }
 

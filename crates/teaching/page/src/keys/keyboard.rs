@@ -46,12 +46,12 @@ pub struct Mode {
 impl Mode {
     /// Translates a key into its action in this mode.
     pub fn meaning(self, key: &Key) -> Option<Press> {
-        let is_sign = key.name.chars().count() == 1 && key.name != " ";
-        if is_sign && !self.has_letters {
+        let is_character = key.name.chars().count() == 1 && key.name != " ";
+        if is_character && !self.has_letters {
             return None;
         }
-        if let Some(hand) = hand(key).filter(|_| self.has_vote) {
-            return Some(hand);
+        if let Some(raised_hand) = raised_hand(key).filter(|_| self.has_vote) {
+            return Some(raised_hand);
         }
         let remote = look_up(REMOTE_KEYS, &key.name).filter(|press| match press {
             Press::Resume => true,
@@ -75,7 +75,7 @@ impl Mode {
 
 /// Reads a digit key as adding a raised hand, or removing one with Shift. It uses the key's code,
 /// because Shift with a digit gives a different sign on each layout.
-fn hand(key: &Key) -> Option<Press> {
+fn raised_hand(key: &Key) -> Option<Press> {
     let digit = key
         .code
         .trim_start_matches("Digit")
@@ -98,10 +98,10 @@ impl Keyboard {
         if !(mode.has_remote || mode.has_vote) || matches!(press, Forward | Back) {
             return true;
         }
-        let is_again =
+        let is_quick_repeat =
             |(last, at_ms): (Press, f64)| last == press && key.at_ms - at_ms < DOUBLE_PRESS_MS;
         let is_double = matches!(press, Advance | Backward | Blank | Close | Onward | Reveal)
-            && self.last.is_some_and(is_again);
+            && self.last.is_some_and(is_quick_repeat);
         if key.is_held || is_double {
             return false;
         }

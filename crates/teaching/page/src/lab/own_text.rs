@@ -10,7 +10,7 @@ use faultline_run::Run;
 use super::{Refusal, active_goal};
 use crate::LessonState;
 
-const DESIGN: &str = "design";
+const DESIGN_PARAM: &str = "design";
 
 /// The names and commands that are sent with the run on the stage, each of them once.
 pub fn own_text(page: &LessonState) -> Vec<String> {
@@ -39,14 +39,14 @@ pub(super) fn anonymise_designs(page: &LessonState, run: &mut Run) -> Result<(),
         return Ok(());
     }
     let lesson = page.lesson();
-    let is_lessons = |design: &Design| {
+    let is_from_lesson = |design: &Design| {
         let mut moments = (0..lesson.steps.len()).map(|step| lesson.moment(step));
         page.content.is_course_lesson()
             && moments.any(|moment| design_in(&moment).as_ref() == Ok(design))
     };
     for text in design_texts(run) {
         let design = parse(text)?;
-        if !is_lessons(&design) {
+        if !is_from_lesson(&design) {
             *text = without_prose(&design)?.to_toml();
         }
     }
@@ -56,12 +56,12 @@ pub(super) fn anonymise_designs(page: &LessonState, run: &mut Run) -> Result<(),
 fn design_texts(run: &mut Run) -> impl Iterator<Item = &mut String> {
     let panes = run.panes.iter_mut().flat_map(|pane| &mut pane.set);
     let params = run.params.iter_mut().chain(panes);
-    params.filter_map(|(name, text)| (name == DESIGN).then_some(text))
+    params.filter_map(|(name, text)| (name == DESIGN_PARAM).then_some(text))
 }
 
 fn parse(text: &str) -> Result<Design, Refusal> {
     let run = Run {
-        params: vec![(DESIGN.to_owned(), text.to_owned())],
+        params: vec![(DESIGN_PARAM.to_owned(), text.to_owned())],
         ..Run::default()
     };
     design_in(&run).map_err(|_| Refusal::Unreadable)

@@ -7,13 +7,13 @@ use faultline_systems::{Lab, LogEntry, PlacedCommand, Values};
 use super::row::{Kinds, contains};
 
 /// The number of entries in a page.
-const PAGE: u64 = 128;
+const ENTRIES_PER_PAGE: u64 = 128;
 /// The most pages to cache.
 const PAGES_MAX: usize = 64;
 /// Entries that one frame filters and searches; what is left waits for the next.
 const ENTRIES_PER_FRAME: usize = 4_000;
 /// The most entries that a backward search examines.
-const LOOK_BACK: u64 = 50_000;
+const MAX_LOOK_BACK_ENTRIES: u64 = 50_000;
 
 /// Which rows to show.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +32,7 @@ impl Filter {
         node && self.kinds.has(entry.kind)
     }
 
-    fn is_open(&self) -> bool {
+    fn passes_everything(&self) -> bool {
         *self == Self::default()
     }
 }
@@ -90,7 +90,7 @@ impl Book {
         let run = RunKey::of(lab);
         if self.run.as_ref() != Some(&run) {
             self.run = Some(run);
-            self.forget();
+            self.clear();
         }
         self.last = lab.last_entry();
         self.first = lab
@@ -98,27 +98,27 @@ impl Book {
             .first()
             .map_or(self.last + 1, |entry| entry.id);
         self.next = self.next.max(self.first);
-        if self.filter.is_open() && self.needle.is_empty() {
+        if self.filter.passes_everything() && self.needle.is_empty() {
             return false;
         }
         let page = lab.trace(self.next, ENTRIES_PER_FRAME);
-        let whole = page.len() == ENTRIES_PER_FRAME;
+        let may_have_more = page.len() == ENTRIES_PER_FRAME;
         for entry in page {
             self.next = entry.id + 1;
             if !self.filter.passes(&entry) {
                 continue;
             }
-            if !self.filter.is_open() {
+            if !self.filter.passes_everything() {
                 self.rows.push(entry.id);
             }
             if contains(&entry, &self.needle) {
                 self.found.push(entry.id);
             }
         }
-        whole
+        may_have_more
     }
 
-    fn forget(&mut self) {
+    fn clear(&mut self) {
         self.pages.clear();
         self.rows.clear();
         self.found.clear();
@@ -149,14 +149,14 @@ impl Book {
 
     /// How many rows there are up to the cursor.
     pub fn count(&self) -> usize {
-        if self.filter.is_open() {
+        if self.filter.passes_everything() {
             return (self.last + 1).saturating_sub(self.first) as usize;
         }
-        self.seen(&self.rows).len()
+        self.visible(&self.rows).len()
     }
 
     /// The part of a list of ids that is still retained and is not after the cursor.
-    fn seen<'a>(&self, list: &'a [u64]) -> &'a [u64] {
+    fn visible<'a>(&self, list: &'a [u64]) -> &'a [u64] {
         let from = list.partition_point(|id| *id < self.first);
         let to = list.partition_point(|id| *id <= self.last);
         list.get(from..to).unwrap_or_default()
@@ -164,11 +164,11 @@ impl Book {
 
     /// The entry of a row.
     pub fn id(&self, row: usize) -> Option<u64> {
-        if self.filter.is_open() {
+        if self.filter.passes_everything() {
             let id = self.first + row as u64;
             return (id <= self.last).then_some(id);
         }
-        self.seen(&self.rows).get(row).copied()
+        self.visible(&self.rows).get(row).copied()
     }
 
     /// The row of an entry; none if it is filtered away.
@@ -176,43 +176,45 @@ impl Book {
         if !(self.first..=self.last).contains(&id) {
             return None;
         }
-        if self.filter.is_open() {
+        if self.filter.passes_everything() {
             return Some((id - self.first) as usize);
         }
-        self.seen(&self.rows).binary_search(&id).ok()
+        self.visible(&self.rows).binary_search(&id).ok()
     }
 
     /// The number of rows that match the search, and an entry's position among them.
     pub fn matches(&self, id: Option<u64>) -> (usize, Option<usize>) {
-        let found = self.seen(&self.found);
-        let place = id.and_then(|id| found.binary_search(&id).ok());
-        (found.len(), place)
+        let found = self.visible(&self.found);
+        let position = id.and_then(|id| found.binary_search(&id).ok());
+        (found.len(), position)
     }
 
     /// The nearest matching row after an entry, or before it, wrapping round at the ends.
     pub fn next_match(&self, from: Option<u64>, forward: bool) -> Option<u64> {
-        let found = self.seen(&self.found);
+        let found = self.visible(&self.found);
         let from = from.unwrap_or(if forward { 0 } else { u64::MAX });
         if forward {
             let next = found.get(found.partition_point(|id| *id <= from));
             next.or(found.first()).copied()
         } else {
-            let place = found.partition_point(|id| *id < from);
-            let before = place.checked_sub(1).and_then(|place| found.get(place));
+            let position = found.partition_point(|id| *id < from);
+            let before = position
+                .checked_sub(1)
+                .and_then(|position| found.get(position));
             before.or(found.last()).copied()
         }
     }
 
     /// The entry with this id.
     pub fn entry(&mut self, lab: &Lab, id: u64) -> Option<LogEntry> {
-        let number = id.checked_sub(1)? / PAGE;
+        let number = id.checked_sub(1)? / ENTRIES_PER_PAGE;
         let known = self.pages.get(&number).and_then(|page| find(page, id));
         if let Some(known) = known {
             return Some(known.clone());
         }
         // The last page may have grown, and an old page may have lost its first entries.
-        let mut page = lab.trace(number * PAGE + 1, PAGE as usize);
-        page.retain(|entry| (entry.id - 1) / PAGE == number);
+        let mut page = lab.trace(number * ENTRIES_PER_PAGE + 1, ENTRIES_PER_PAGE as usize);
+        page.retain(|entry| (entry.id - 1) / ENTRIES_PER_PAGE == number);
         let entry = find(&page, id).cloned();
         while self.pages.len() >= PAGES_MAX {
             self.pages.pop_first();
@@ -225,9 +227,9 @@ impl Book {
     /// way.
     pub fn latest(&self, lab: &Lab, predicate: impl Fn(&LogEntry) -> bool) -> Option<u64> {
         let mut end = self.last + 1;
-        let least = self.first.max(end.saturating_sub(LOOK_BACK));
-        while end > least {
-            let start = end.saturating_sub(ENTRIES_PER_FRAME as u64).max(least);
+        let oldest = self.first.max(end.saturating_sub(MAX_LOOK_BACK_ENTRIES));
+        while end > oldest {
+            let start = end.saturating_sub(ENTRIES_PER_FRAME as u64).max(oldest);
             let page = lab.trace(start, (end - start) as usize);
             let found = page.iter().rev().find(|entry| predicate(entry));
             if let Some(found) = found {
@@ -261,7 +263,7 @@ mod tests {
         lab
     }
 
-    fn all(book: &mut Book, lab: &Lab) {
+    fn update_fully(book: &mut Book, lab: &Lab) {
         while book.update(lab) {}
     }
 
@@ -273,7 +275,7 @@ mod tests {
     fn every_entry_is_a_row_and_is_read_by_pages() {
         let lab = lab(3_000);
         let mut book = Book::default();
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let trace = lab.trace(1, usize::MAX);
         assert_eq!(book.count(), trace.len());
         for entry in trace.iter().step_by(37) {
@@ -295,21 +297,24 @@ mod tests {
             kinds: Kinds::Messages,
         };
         book.ask(filter.clone(), "KEY_7");
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let trace = lab.trace(1, usize::MAX);
         let passing = trace.iter().filter(|entry| filter.passes(entry));
         let expected: Vec<u64> = passing.clone().map(|entry| entry.id).collect();
         assert!(expected.len() > 10);
         assert_eq!(rows(&book), expected);
-        let with = passing.filter(|entry| contains(entry, "key_7"));
-        let with: Vec<u64> = with.map(|entry| entry.id).collect();
-        assert!(with.len() > 1);
-        assert_eq!(book.matches(Some(with[1])), (with.len(), Some(1)));
-        assert_eq!(book.next_match(None, true), with.first().copied());
-        assert_eq!(book.next_match(Some(with[0]), true), Some(with[1]));
-        assert_eq!(book.next_match(Some(with[1]), false), Some(with[0]));
+        let matching = passing.filter(|entry| contains(entry, "key_7"));
+        let matching: Vec<u64> = matching.map(|entry| entry.id).collect();
+        assert!(matching.len() > 1);
+        assert_eq!(book.matches(Some(matching[1])), (matching.len(), Some(1)));
+        assert_eq!(book.next_match(None, true), matching.first().copied());
+        assert_eq!(book.next_match(Some(matching[0]), true), Some(matching[1]));
+        assert_eq!(book.next_match(Some(matching[1]), false), Some(matching[0]));
         // The search wraps round.
-        assert_eq!(book.next_match(with.last().copied(), true), Some(with[0]));
+        assert_eq!(
+            book.next_match(matching.last().copied(), true),
+            Some(matching[0])
+        );
     }
 
     #[test]
@@ -323,19 +328,19 @@ mod tests {
             },
             "",
         );
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let before = rows(&book);
         lab.seek(Time::from_nanos(1_050_000_000), u64::MAX);
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let earlier = rows(&book);
         assert!(earlier.len() < before.len());
         assert_eq!(before[..earlier.len()], earlier);
         lab.seek(Time::from_nanos(3_000_000_000), u64::MAX);
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         assert_eq!(rows(&book), before);
         lab.insert(Time::from_nanos(1_050_000_000), "crash B")
             .expect("a command");
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let kinds = Kinds::Messages;
         let trace = lab.trace(1, usize::MAX);
         let expected = trace.iter().filter(|entry| kinds.has(entry.kind));
@@ -349,7 +354,7 @@ mod tests {
     fn the_latest_of_a_kind_is_found() {
         let lab = lab(3_000);
         let mut book = Book::default();
-        all(&mut book, &lab);
+        update_fully(&mut book, &lab);
         let trace = lab.trace(1, usize::MAX);
         let sent = trace.iter().rev().find(|entry| entry.kind == "sent");
         let latest = book.latest(&lab, |entry| entry.kind == "sent");

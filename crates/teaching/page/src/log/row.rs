@@ -76,12 +76,12 @@ pub fn cells(entry: &LogEntry) -> [String; 7] {
     let micros = nanos / 1_000 % 1_000;
     let message = match (&entry.message, &entry.peer) {
         (Some(id), Some(peer)) => {
-            let way = if entry.kind == "delivered" {
+            let arrow = if entry.kind == "delivered" {
                 '←'
             } else {
                 '→'
             };
-            format!("{id} {way} {peer}")
+            format!("{id} {arrow} {peer}")
         }
         (Some(id), None) => id.to_string(),
         _ => String::new(),
@@ -120,15 +120,15 @@ pub fn pieces<'a>(text: &'a str, needle: &str) -> Vec<(&'a str, bool)> {
         return vec![(text, false)];
     }
     // Only ASCII letters change, so byte offsets stay the same.
-    let small = text.to_ascii_lowercase();
+    let lowercase = text.to_ascii_lowercase();
     let mut pieces = Vec::new();
-    let mut done = 0;
-    for (at, found) in small.match_indices(needle) {
-        pieces.push((&text[done..at], false));
-        done = at + found.len();
-        pieces.push((&text[at..done], true));
+    let mut consumed = 0;
+    for (at, found) in lowercase.match_indices(needle) {
+        pieces.push((&text[consumed..at], false));
+        consumed = at + found.len();
+        pieces.push((&text[at..consumed], true));
     }
-    pieces.push((&text[done..], false));
+    pieces.push((&text[consumed..], false));
     pieces.retain(|(text, _)| !text.is_empty());
     pieces
 }

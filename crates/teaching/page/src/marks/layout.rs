@@ -1,38 +1,38 @@
 //! Positions marks at their times, without overlapping.
 
-/// The left edge of each mark in pixels. `parts` are the marks' times as ascending fractions of the
-/// timeline, and `width` and `mark` are the widths of the timeline and of a mark. Marks that are
+/// The left edge of each mark in pixels. `fractions` are the marks' times as ascending fractions of the
+/// timeline, and `width` and `mark_width` are the widths of the timeline and of a mark. Marks that are
 /// too close are pushed apart, first to the right and then back from the end. If they do not all
 /// fit, they share the available width.
-pub fn places(parts: &[f64], width: f64, mark: f64) -> Vec<f64> {
-    let width = width.max(mark);
-    let gaps = parts.len().saturating_sub(1).max(1) as f64;
-    let apart = mark.min((width - mark) / gaps);
-    let mut order: Vec<usize> = (0..parts.len()).collect();
-    order.sort_by(|a, b| parts[*a].total_cmp(&parts[*b]));
-    let mut places = vec![0.0; parts.len()];
-    let mut free = 0.0_f64;
+pub fn places(fractions: &[f64], width: f64, mark_width: f64) -> Vec<f64> {
+    let width = width.max(mark_width);
+    let gaps = fractions.len().saturating_sub(1).max(1) as f64;
+    let spacing = mark_width.min((width - mark_width) / gaps);
+    let mut order: Vec<usize> = (0..fractions.len()).collect();
+    order.sort_by(|a, b| fractions[*a].total_cmp(&fractions[*b]));
+    let mut places = vec![0.0; fractions.len()];
+    let mut min_left = 0.0_f64;
     for &index in &order {
-        places[index] = (parts[index] * width).max(free);
-        free = places[index] + apart;
+        places[index] = (fractions[index] * width).max(min_left);
+        min_left = places[index] + spacing;
     }
-    let mut last = width - mark;
+    let mut max_left = width - mark_width;
     for &index in order.iter().rev() {
-        places[index] = places[index].min(last).max(0.0);
-        last = places[index] - apart;
+        places[index] = places[index].min(max_left).max(0.0);
+        max_left = places[index] - spacing;
     }
     places
 }
 
-/// Divides marks, given by their places in rising order, into groups that begin at least `apart`
+/// Divides marks, given by their places in rising order, into groups that begin at least `min_distance`
 /// pixels from each other. The mark `alone` joins no group.
-pub fn groups(places: &[f64], apart: f64, alone: Option<usize>) -> Vec<Vec<usize>> {
+pub fn groups(places: &[f64], min_distance: f64, alone: Option<usize>) -> Vec<Vec<usize>> {
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for (index, place) in places.iter().enumerate() {
-        let takes = |first: usize| {
-            place - places[first] < apart && alone != Some(first) && alone != Some(index)
+        let can_join = |first: usize| {
+            place - places[first] < min_distance && alone != Some(first) && alone != Some(index)
         };
-        match groups.last_mut().filter(|group| takes(group[0])) {
+        match groups.last_mut().filter(|group| can_join(group[0])) {
             Some(group) => group.push(index),
             None => groups.push(vec![index]),
         }
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn before_anything_is_measured_nothing_breaks() {
+    fn a_timeline_of_zero_width_puts_a_mark_at_its_start() {
         assert_eq!(places(&[0.5], 0.0, 24.0), [0.0]);
     }
 }

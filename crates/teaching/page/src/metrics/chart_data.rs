@@ -15,7 +15,7 @@ use super::names::{place_of, plain, titled};
 use crate::panes::{subject, titles};
 
 /// The most lines in a chart; more could not be told apart.
-const LINES: usize = 16;
+const MAX_LINES: usize = 16;
 /// Dash patterns, so that lines never differ by colour alone.
 const DASHES: [Dash; 4] = [Dash::Solid, Dash::Dashed, Dash::Dotted, Dash::Long];
 
@@ -91,8 +91,8 @@ impl Data {
     /// Builds a metric's chart from a session's samples, up to `end`.
     pub fn new(session: &Session, table: &Table, spec: &MetricSpec, end: Time) -> Self {
         let mut lines = lines(session, table, spec);
-        let left_out = lines.len().saturating_sub(LINES);
-        lines.truncate(LINES);
+        let left_out = lines.len().saturating_sub(MAX_LINES);
+        lines.truncate(MAX_LINES);
         let panes = session.pane_count();
         let mut times = Vec::new();
         let mut rows = Vec::new();

@@ -29,7 +29,7 @@ impl ActiveGoal {
         }
     }
 
-    /// Whether such a move is the last thing that a screen reader was told.
+    /// Whether a move made without a menu is the last thing that a screen reader was told.
     pub(super) fn is_direct_move_announced(&self, page: &LessonState) -> bool {
         self.direct_move.is_some()
             && page
@@ -57,7 +57,7 @@ impl ActiveGoal {
                 self.direct_move = Some(DirectMove { subject, at, words });
             }
             _ => {
-                self.stop_showing(page);
+                self.stop_solution_playback(page);
                 page.playback.pause();
                 self.menu = Some((subject, anchor));
                 page.selection.select(selected);

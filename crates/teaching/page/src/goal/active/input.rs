@@ -26,7 +26,7 @@ enum MainAction {
 
 /// The current action of a remote control, which cannot make moves.
 enum RemoteAction {
-    /// Hurries the solution along.
+    /// Speeds up the solution that is being shown.
     Hurry,
     /// Answers one decision with this command, so that the room can think about the next.
     Answer(String),
@@ -43,13 +43,13 @@ impl ActiveGoal {
         message: Message,
     ) -> Option<Message> {
         match message {
-            Message::Goal(own) => self.handle_own(page, own),
-            Message::Timer(Timer::Goal) => self.continue_showing(page),
+            Message::Goal(inner) => self.handle_goal_message(page, inner),
+            Message::Timer(Timer::Goal) => self.continue_solution_playback(page),
             Message::Press(press) => return (!self.press(page, press)).then_some(message),
             Message::Intent(Intent::Inject(command)) => self.act(page, Input::Move(command)),
             Message::Intent(Intent::Offer(selected, anchor)) => self.click(page, selected, anchor),
             Message::Intent(Intent::Select(_) | Intent::Seek(_)) => {
-                self.stop_showing(page);
+                self.stop_solution_playback(page);
                 self.close_menu(page);
                 return Some(message);
             }
@@ -67,7 +67,7 @@ impl ActiveGoal {
         None
     }
 
-    fn handle_own(&mut self, page: &mut LessonState, message: GoalMessage) {
+    fn handle_goal_message(&mut self, page: &mut LessonState, message: GoalMessage) {
         match message {
             GoalMessage::Hint => self.hints.show_next(page, &self.goal),
             GoalMessage::Restart => {
@@ -89,7 +89,7 @@ impl ActiveGoal {
         }
     }
 
-    /// Returns whether the goal has taken the key or button.
+    /// Handles a key or a button. Returns whether the goal has consumed it.
     fn press(&mut self, page: &mut LessonState, press: Press) -> bool {
         let kind = self.goal.kind();
         match press {
@@ -108,7 +108,7 @@ impl ActiveGoal {
                 self.leave(page);
             }
             Press::Play if page.playback.is_playing() => {
-                self.stop_showing(page);
+                self.stop_solution_playback(page);
                 page.playback.pause();
             }
             Press::Play
@@ -133,7 +133,7 @@ impl ActiveGoal {
                 self.shortcut(page, &["crash", "restart"]);
             }
             Press::Play | Press::Forward | Press::Back | Press::Start | Press::End => {
-                self.stop_showing(page);
+                self.stop_solution_playback(page);
                 self.close_menu(page);
                 // Looking ahead would give the next decision away.
                 return kind == Kind::Decide;
@@ -214,7 +214,7 @@ impl ActiveGoal {
     fn go_onward(&mut self, page: &mut LessonState) {
         match self.main_action(page) {
             MainAction::StopShowing => {
-                self.stop_showing(page);
+                self.stop_solution_playback(page);
                 page.playback.pause();
             }
             MainAction::Leave | MainAction::Retry if self.is_verdict_new() => {}
@@ -243,12 +243,12 @@ impl ActiveGoal {
             MainAction::Run(_) if self.is_untouched && !is_decision => true,
             _ => is_lost,
         };
-        let can_show = !self.goal.solution.is_empty() && self.author != Author::Solution;
+        let can_show_solution = !self.goal.solution.is_empty() && self.author != Author::Solution;
         match self.next_answer() {
             _ if !is_stuck => RemoteAction::Main,
             Some(offer) => RemoteAction::Answer(offer.command.clone()),
             // A decision goal needs no solution, since each answer has had its feedback.
-            None if can_show && !is_decision => RemoteAction::ShowSolution,
+            None if can_show_solution && !is_decision => RemoteAction::ShowSolution,
             None => RemoteAction::Leave,
         }
     }
@@ -271,7 +271,7 @@ impl ActiveGoal {
         }
         match self.remote_action(page) {
             RemoteAction::Hurry if page.playback.is_playing() => skip_ahead(page),
-            RemoteAction::Hurry => self.continue_showing(page),
+            RemoteAction::Hurry => self.continue_solution_playback(page),
             RemoteAction::Answer(command) => {
                 self.act(page, Input::Move(command));
                 self.note_solution_shown(page);
@@ -286,7 +286,7 @@ impl ActiveGoal {
         if self.is_double_click(page, &input) {
             return;
         }
-        self.stop_showing(page);
+        self.stop_solution_playback(page);
         self.close_menu(page);
         self.direct_move = None;
         // A setting replaces the run, so it need not wait for the checker.
@@ -344,7 +344,7 @@ impl ActiveGoal {
     }
 
     /// Ends the wait, and makes the solution's next move if one is due.
-    fn continue_showing(&mut self, page: &mut LessonState) {
+    fn continue_solution_playback(&mut self, page: &mut LessonState) {
         self.stop_timer(page);
         if self.play.is_following() && !self.is_busy(page) && !page.playback.is_playing() {
             let outcome = page
@@ -354,7 +354,7 @@ impl ActiveGoal {
         }
     }
 
-    pub(super) fn stop_showing(&mut self, page: &mut LessonState) {
+    pub(super) fn stop_solution_playback(&mut self, page: &mut LessonState) {
         self.play.stop_following();
         self.stop_timer(page);
     }

@@ -1,4 +1,5 @@
-//! Making a goal's decisions again: in a new variant, or with no credit for answers just revealed.
+//! Retrying a decision goal. The learner gets a new variant of the problem if there is one, and no
+//! credit for repeating answers that were just revealed.
 
 use faultline_attempts::Input;
 use faultline_goals::{Board, Kind, Mark, Terms, Verdict, moves_in};
@@ -23,7 +24,7 @@ fn marked(board: &Board, mark: Mark) -> Vec<usize> {
 impl ActiveGoal {
     /// Whether the attempt has won, but only with answers that were just revealed.
     pub fn is_uncounted(&self) -> bool {
-        self.uncounted.is_some()
+        self.practice_verdict.is_some()
     }
 
     /// The solution to the problem that is on the stage; empty if the course withholds it.
@@ -46,7 +47,7 @@ impl ActiveGoal {
         }
         let is_at_start = moves_in(session, &self.goal.start).is_ok_and(|moves| moves.is_empty());
         if is_at_start && !page.is_presenting() && !self.revealed(page).is_empty() {
-            self.vary(page);
+            self.switch_to_new_variant(page);
         }
         self.warn_of_wait(page);
     }
@@ -54,22 +55,23 @@ impl ActiveGoal {
     /// Begins a new attempt, at a new problem if the goal has variants.
     pub(super) fn start_again(&mut self, page: &mut LessonState) {
         self.act(page, Input::Restart);
-        self.vary(page);
+        self.switch_to_new_variant(page);
         self.warn_of_wait(page);
     }
 
     /// Switches to a new variant of the problem. If none is found the current one stays, and its
     /// revealed answers still earn no credit.
-    fn vary(&mut self, page: &mut LessonState) {
-        let seen = (self.variant.as_ref()).map_or(&self.goal.solution, |variant| &variant.solution);
-        let Ok(variant) = self
-            .goal
-            .next_variant(page.session(), self.records.now_ms(), seen)
+    fn switch_to_new_variant(&mut self, page: &mut LessonState) {
+        let seen_solution =
+            (self.variant.as_ref()).map_or(&self.goal.solution, |variant| &variant.solution);
+        let Ok(variant) =
+            self.goal
+                .next_variant(page.session(), self.records.now_ms(), seen_solution)
         else {
             return;
         };
-        let begun = (page.playback).change(|session| self.play.begin_variant(session, &variant));
-        if begun.is_ok() {
+        let result = (page.playback).change(|session| self.play.begin_variant(session, &variant));
+        if result.is_ok() {
             let words = "The rule is the same, but the answers are not.";
             self.notice = Some(("A new problem. ", words.to_owned()));
             self.variant = Some(variant);
@@ -78,8 +80,8 @@ impl ActiveGoal {
     }
 
     fn warn_of_wait(&mut self, page: &LessonState) {
-        let (rounds, spare) = self.pass_mark();
-        if let Some(wait_ms) = self.wait_ms(page, &Vec::from_iter(0..rounds), spare) {
+        let (rounds, allowed_mistakes) = self.rounds_and_allowed_mistakes();
+        if let Some(wait_ms) = self.wait_ms(page, &Vec::from_iter(0..rounds), allowed_mistakes) {
             let wait = minutes(wait_ms);
             let words = format!("You have just seen these answers, so they count again in {wait}.");
             self.notice = Some(("Practice for now. ", words));
@@ -93,7 +95,7 @@ impl ActiveGoal {
     }
 
     /// The number of decisions, and the number of mistakes allowed.
-    fn pass_mark(&self) -> (usize, usize) {
+    fn rounds_and_allowed_mistakes(&self) -> (usize, usize) {
         match &self.goal.terms {
             Terms::Decide(terms) => (terms.rounds, terms.mistakes),
             _ => (0, 0),
@@ -114,11 +116,14 @@ impl ActiveGoal {
     }
 
     pub(super) fn note_all_revealed(&self, page: &LessonState) {
-        self.note_revealed(page, &Vec::from_iter(0..self.pass_mark().0));
+        self.note_revealed(
+            page,
+            &Vec::from_iter(0..self.rounds_and_allowed_mistakes().0),
+        );
     }
 
     /// Records each new wrong decision as revealed, because its feedback gives the answer away.
-    pub(super) fn note_misses(&self, page: &LessonState, board: &Board) {
+    pub(super) fn record_wrong_decisions(&self, page: &LessonState, board: &Board) {
         if self.goal.kind() == Kind::Decide && self.author == Author::Learner {
             let mut missed = marked(board, Mark::Missed);
             let known = marked(&self.board, Mark::Missed);
@@ -136,9 +141,14 @@ impl ActiveGoal {
             && self.records.solution(slug, &self.goal.id).is_none()
     }
 
-    /// How long until no more than `spare` of these `decisions` still count as recently revealed;
+    /// How long until no more than `allowed_mistakes` of these `decisions` still count as recently revealed;
     /// `None` if there is no need to wait.
-    fn wait_ms(&self, page: &LessonState, decisions: &[usize], spare: usize) -> Option<u64> {
+    fn wait_ms(
+        &self,
+        page: &LessonState,
+        decisions: &[usize],
+        allowed_mistakes: usize,
+    ) -> Option<u64> {
         if !self.is_credit_at_stake(page) {
             return None;
         }
@@ -147,20 +157,21 @@ impl ActiveGoal {
         let wait_ms = |index: &usize| revealed.wait_ms(page.session().seed(), *index, now_ms);
         let waits: Vec<_> = decisions.iter().filter_map(wait_ms).collect();
         let is_long_enough =
-            |wait: &u64| waits.iter().filter(|other| *other > wait).count() <= spare;
+            |wait: &u64| waits.iter().filter(|other| *other > wait).count() <= allowed_mistakes;
         let shortest = waits.iter().copied().filter(is_long_enough).min();
-        shortest.filter(|_| waits.len() > spare)
+        shortest.filter(|_| waits.len() > allowed_mistakes)
     }
 
     /// Checks a win again, counting each recently revealed answer as a mistake. This happens only
     /// once, so that waiting on the verdict screen cannot make the win count.
-    pub(super) fn discount_repeats(&mut self, page: &LessonState) {
+    pub(super) fn discount_revealed_answers(&mut self, page: &LessonState) {
         if !self.board.is_won() || self.author == Author::Solution {
             return;
         }
         let wrong = marked(&self.board, Mark::Missed).len();
-        let spare = self.pass_mark().1.saturating_sub(wrong);
-        let Some(wait_ms) = self.wait_ms(page, &marked(&self.board, Mark::Met), spare) else {
+        let allowed_mistakes = self.rounds_and_allowed_mistakes().1.saturating_sub(wrong);
+        let Some(wait_ms) = self.wait_ms(page, &marked(&self.board, Mark::Met), allowed_mistakes)
+        else {
             if self.is_shared() && !self.revealed(page).is_practice(page.session()) {
                 self.note_all_revealed(page);
             }
@@ -178,7 +189,7 @@ impl ActiveGoal {
                 minutes(wait_ms)
             )
         };
-        self.uncounted = Some(Verdict::new(
+        self.practice_verdict = Some(Verdict::new(
             true,
             "Good practice, but not counted yet.".to_owned(),
             format!("You repeated an answer that you had just been shown. {advice}"),

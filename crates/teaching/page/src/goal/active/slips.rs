@@ -12,7 +12,7 @@ pub(super) enum Reminder {
     Due,
     Showing,
     /// The learner has seen it, or knows how to move.
-    Needless,
+    NotNeeded,
 }
 
 impl ActiveGoal {
@@ -39,7 +39,7 @@ impl ActiveGoal {
     }
 
     /// Rewords the verdict on a run without a move, so that it does not blame the learner.
-    pub(super) fn excuse_watching(&self, board: &mut Board) {
+    pub(super) fn soften_verdict_without_move(&self, board: &mut Board) {
         if self.lacks_move(board)
             && let Some(verdict) = board.verdict.as_mut().filter(|verdict| !verdict.is_won)
         {
@@ -104,7 +104,7 @@ impl ActiveGoal {
         let is_move = matches!(input, Input::Move(_));
         self.has_chosen = is_move || self.has_chosen && *input != Input::Restart;
         if is_move || self.reminder == Reminder::Showing {
-            self.reminder = Reminder::Needless;
+            self.reminder = Reminder::NotNeeded;
         }
         if *input == Input::Restart && self.was_only_watched() {
             self.reminder = Reminder::Due;

@@ -1,4 +1,4 @@
-//! A goal's decision, diagnosis or settings, as questions for the room.
+//! Turns a goal's decision, diagnosis or settings into questions on which a class can vote.
 
 use faultline_goals::{Kind, Offer};
 
@@ -7,13 +7,13 @@ use crate::LessonState;
 use crate::vote::{Attempt, Moment, Setting, Source, Subject};
 
 impl ActiveGoal {
-    /// Whether it waits for an answer or a diagnosis.
+    /// Whether the goal waits for an answer or a diagnosis.
     pub(in crate::goal) fn awaits_choice(&self) -> bool {
         let asks = matches!(self.goal.kind(), Kind::Decide | Kind::Diagnose);
         asks && !self.board.offers.is_empty() && !self.play.is_following()
     }
 
-    /// Whether it has settings that a class could still choose.
+    /// Whether the goal has settings that a class could still choose.
     pub(in crate::goal) fn awaits_settings(&self) -> bool {
         !self.board.dials.is_empty() && !self.board.is_won() && self.author != Author::Solution
     }
@@ -62,27 +62,27 @@ impl ActiveGoal {
         } else {
             Attempt::Begun
         };
-        let mut earlier = String::new();
+        let mut earlier_settings = String::new();
         let mut subjects = Vec::new();
-        for (place, dial) in dials.iter().enumerate() {
+        for (index, dial) in dials.iter().enumerate() {
             let label = &dial.label;
             let stops = &dial.stops;
             subjects.push(Subject {
-                key: format!("{}/{}/{}", page.lesson().slug, self.goal.id, place + 1),
-                question: format!("{earlier}What should \u{201c}{label}\u{201d} be?"),
+                key: format!("{}/{}/{}", page.lesson().slug, self.goal.id, index + 1),
+                question: format!("{earlier_settings}What should \u{201c}{label}\u{201d} be?"),
                 options: stops.iter().map(|stop| stop.label.clone()).collect(),
                 right: Vec::new(),
                 source: Source::Setting(Setting {
                     label: label.clone(),
                     commands: stops.iter().map(|stop| stop.command.clone()).collect(),
                     current: dial.chosen,
-                    place,
-                    is_last: place + 1 == dials.len(),
+                    place: index,
+                    is_last: index + 1 == dials.len(),
                     attempt,
                 }),
                 moment: Moment::Due,
             });
-            earlier += &format!(
+            earlier_settings += &format!(
                 "\u{201c}{label}\u{201d} is set to {}. ",
                 stops[dial.chosen].label
             );

@@ -10,7 +10,7 @@ use crate::{LessonState, clock};
 impl ActiveGoal {
     /// The verdict on the attempt, or else the feedback on its last decision, with its heading.
     pub fn outcome(&self) -> Option<(&str, &Verdict)> {
-        let verdict = (self.uncounted.as_ref())
+        let verdict = (self.practice_verdict.as_ref())
             .or(self.board.verdict.as_ref())
             .or(self.board.feedback.as_ref())
             .or(self.confirmation.as_ref())?;
@@ -118,9 +118,9 @@ impl ActiveGoal {
             Kind::Break if self.board.verdict.is_none() => {
                 let at = clock::milliseconds(page.session().now().as_nanos());
                 let Board { moves, offers, .. } = &self.board;
-                let made = self.direct_move.as_ref().map_or("", |last| &last.words);
+                let last_move = self.direct_move.as_ref().map_or("", |last| &last.words);
                 Some(format!(
-                    "{made}Time is paused at {at}. Moves made: {moves}. Moves possible: {}. {}",
+                    "{last_move}Time is paused at {at}. Moves made: {moves}. Moves possible: {}. {}",
                     offers.len(),
                     self.status()
                 ))
@@ -132,7 +132,7 @@ impl ActiveGoal {
         }
     }
 
-    /// The way out of a dead end: a wrong decision, or the last move spent.
+    /// Advice on what to do after a wrong decision, or once the last allowed move has been made.
     pub fn way_out(&self, page: &LessonState) -> Option<String> {
         let board = &self.board;
         if self.play.is_following() || board.verdict.is_some() {
@@ -152,22 +152,22 @@ impl ActiveGoal {
 
     /// Advice at a dead end, or for someone who has never played a goal of this kind.
     pub fn coaching(&self, page: &LessonState) -> Option<String> {
-        self.way_out(page).or_else(|| self.first_steps(page))
+        self.way_out(page).or_else(|| self.beginner_advice(page))
     }
 
-    fn first_steps(&self, page: &LessonState) -> Option<String> {
+    fn beginner_advice(&self, page: &LessonState) -> Option<String> {
         let board = &self.board;
         let is_playing = page.playback.is_playing();
-        if !self.is_coached || self.play.is_following() || board.verdict.is_some() {
+        if !self.needs_coaching || self.play.is_following() || board.verdict.is_some() {
             return None;
         }
-        let press = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
-        let has_rings = board
+        let button_name = || Some(format!("\u{201c}{}\u{201d}", board.button.as_ref()?));
+        let has_outlined_targets = board
             .offers
             .iter()
             .any(|offer| offer.subject != Subject::System);
         Some(match self.goal.kind() {
-            Kind::Decide if has_rings && board.moves == 0 => {
+            Kind::Decide if has_outlined_targets && board.moves == 0 => {
                 "Click an answer, or a node outlined in yellow.".to_owned()
             }
             Kind::Break if is_playing => {
@@ -176,21 +176,24 @@ impl ActiveGoal {
             }
             Kind::Break if board.moves > 0 && !board.offers.is_empty() => format!(
                 "Make another move, or press {}. Undo takes you back.",
-                press()?
+                button_name()?
             ),
             Kind::Break if board.moves > 0 => format!(
                 "Press {} to see what comes of it. Undo takes a move back.",
-                press()?
+                button_name()?
             ),
-            Kind::Break if has_rings => {
+            Kind::Break if has_outlined_targets => {
                 "Time waits for you. Click anything outlined in yellow to make a move.".to_owned()
             }
             Kind::Break if board.offers.is_empty() => {
-                format!("Press {}. Time stops again when you can act.", press()?)
+                format!(
+                    "Press {}. Time stops again when you can act.",
+                    button_name()?
+                )
             }
             Kind::Break => format!(
                 "Time waits for you. Make a move with a yellow button, or press {}.",
-                press()?
+                button_name()?
             ),
             _ => return None,
         })

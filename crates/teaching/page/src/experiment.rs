@@ -328,7 +328,7 @@ impl LessonState {
         if let Some(drag) = &mut self.experiment.drag
             && std::mem::replace(&mut drag.has_changed_run, true)
         {
-            self.playback.session_unseen().merge_last_changes();
+            self.playback.session_without_repaint().merge_last_changes();
         }
         // Set this now, so that *Only from now on* need not wait for a program to be recorded.
         self.experiment.last_setting = setting;

@@ -295,7 +295,7 @@ impl Activity for IncidentConsole {
         }
         if let Some(act) = self.act(Kind::Break) {
             let lead = RECORDING_LEAD.scaled(act.goal().speed);
-            page.playback.session_unseen().stream(Some(lead));
+            page.playback.session_without_repaint().stream(Some(lead));
         }
         match &mut self.shift {
             Some(shift) => shift.follow(page.session()),

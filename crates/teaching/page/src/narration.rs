@@ -9,17 +9,18 @@ use crate::LessonState;
 use crate::experiment::Report;
 use crate::keys::Press;
 
-const ELSEWHERE: &str = "The stage shows a different run from the one that this task describes.";
-const UNSOLVED: &str = "This step follows an exercise. The stage may differ from the text until \
+const OTHER_RUN_NOTICE: &str =
+    "The stage shows a different run from the one that this task describes.";
+const UNSOLVED_EXERCISE_NOTICE: &str = "This step follows an exercise. The stage may differ from the text until \
     you run your solution there.";
-const REPLACED: &str =
+const REPLACED_PROGRAM_NOTICE: &str =
     "The stage runs your program, while this text describes the lesson\u{2019}s.";
-const EDITED_PROTOCOL: &str = "The stage runs your version of the protocol, which the \
+const EDITED_PROTOCOL_NOTICE: &str = "The stage runs your version of the protocol, which the \
     lesson\u{2019}s text does not describe. Test it under Faults, or return to the step you were \
     on. Your edits are saved.";
-const CHANGED_RUN: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
+const CHANGED_RUN_NOTICE: &str = "You have changed this run, so the lesson\u{2019}s text no longer \
     describes it. Keep experimenting, or return to the step you were on.";
-const UNANSWERED: &str = "You have changed this run, and its result stays hidden because this step \
+const UNANSWERED_NOTICE: &str = "You have changed this run, and its result stays hidden because this step \
     asks you to predict one. Play it to see what happens, or return to the question.";
 
 /// The text and controls beneath the stage.
@@ -66,9 +67,9 @@ pub struct AnswerFeedback<'a> {
 /// A narration's text.
 #[derive(Debug)]
 pub enum Text<'a> {
-    /// The step's own.
+    /// The step's own narration.
     Step(&'a Step),
-    /// Only its question, beside the result of a vote.
+    /// Only the step's question, beside the result of a vote.
     Question(Vec<Inline>),
     /// A notice that replaces the step's text when the reader's changes have made it untrue.
     OffScript(&'static str),
@@ -111,7 +112,8 @@ impl LessonState {
             || !(self.walkthrough.is_changed(self.session()) || self.has_moved_slider())
     }
 
-    /// Whether the step's text has to make way, because it may no longer be true of the run.
+    /// Whether the step's text must be replaced by a notice, because the reader's changes may have
+    /// made it untrue of the run.
     pub fn is_off_script(&self) -> bool {
         let is_goal = self.activity.has_stage() || self.awaits_goal();
         !self.content.is_playground()
@@ -190,9 +192,13 @@ impl LessonState {
                 preface: None,
                 text: match self.report_on_run() {
                     Some(report) => Text::Experiment(report),
-                    None if session.has_edited_protocol() => Text::OffScript(EDITED_PROTOCOL),
-                    None if walkthrough.awaits_answer(session) => Text::OffScript(UNANSWERED),
-                    None => Text::OffScript(CHANGED_RUN),
+                    None if session.has_edited_protocol() => {
+                        Text::OffScript(EDITED_PROTOCOL_NOTICE)
+                    }
+                    None if walkthrough.awaits_answer(session) => {
+                        Text::OffScript(UNANSWERED_NOTICE)
+                    }
+                    None => Text::OffScript(CHANGED_RUN_NOTICE),
                 },
                 offers_why: false,
                 test_summary: None,
@@ -239,17 +245,17 @@ impl LessonState {
         }
         // An exercise stays in view whatever is on the stage, so say when the two differ.
         if self.shows_other_run() {
-            return Some(Preface::Mismatch(ELSEWHERE));
+            return Some(Preface::Mismatch(OTHER_RUN_NOTICE));
         }
         // While an answer plays, hide the previous question's feedback, which would be mistaken for
         // this one's.
-        let may_judge = !self.walkthrough.is_playing() && !has_vote;
-        if let Some(feedback) = self.answer_feedback(index).filter(|_| may_judge) {
+        let may_show_feedback = !self.walkthrough.is_playing() && !has_vote;
+        if let Some(feedback) = self.answer_feedback(index).filter(|_| may_show_feedback) {
             Some(Preface::Answer(feedback))
         } else if self.lacks_solution() {
-            Some(Preface::Mismatch(UNSOLVED))
+            Some(Preface::Mismatch(UNSOLVED_EXERCISE_NOTICE))
         } else if !self.lesson().steps[index].by_code && self.has_replaced_example() {
-            Some(Preface::Mismatch(REPLACED))
+            Some(Preface::Mismatch(REPLACED_PROGRAM_NOTICE))
         } else {
             None
         }
@@ -257,14 +263,14 @@ impl LessonState {
 
     /// The outcome of the question before the step at an index.
     pub fn answer_feedback(&self, index: usize) -> Option<AnswerFeedback<'_>> {
-        let before = self.lesson().steps.get(index.checked_sub(1)?)?;
-        let right = before.right()?;
+        let previous_step = self.lesson().steps.get(index.checked_sub(1)?)?;
+        let right = previous_step.right()?;
         let unquoted = right
             .strip_prefix('\u{201c}')
             .and_then(|rest| rest.strip_suffix('\u{201d}'));
         let right = direction::isolated(unquoted.unwrap_or(right));
         let is_right = self.walkthrough.is_right(self.session(), index - 1);
-        let lead = match is_right {
+        let prefix = match is_right {
             Some(true) => "Correct:",
             Some(false) => "Not quite: the answer was",
             None if self.walkthrough.shows_answer(self.session()) => "The answer was",
@@ -272,8 +278,8 @@ impl LessonState {
         };
         Some(AnswerFeedback {
             is_wrong: is_right == Some(false),
-            verdict: format!("{lead} \u{201c}{right}\u{201d}. "),
-            explanation: &before.feedback,
+            verdict: format!("{prefix} \u{201c}{right}\u{201d}. "),
+            explanation: &previous_step.feedback,
         })
     }
 
@@ -382,9 +388,9 @@ impl LessonState {
         let current = session.step_index();
         let unsolved = extras.diagnosis.as_ref().filter(|id| !session.is_done(id));
         let diagnosis = steps.iter().position(|step| Some(&step.id) == unsolved);
-        let diagnosis = diagnosis.filter(|place| *place >= current);
-        let brief = (current..steps.len()).find(|place| {
-            self.content.may_have_brief() && self.content.has_goal(&steps[*place].id)
+        let diagnosis = diagnosis.filter(|position| *position >= current);
+        let brief = (current..steps.len()).find(|position| {
+            self.content.may_have_brief() && self.content.has_goal(&steps[*position].id)
         });
         let entry = |(index, step): (usize, &Step)| {
             let is_goal = self.content.has_goal(&step.id);
@@ -393,9 +399,9 @@ impl LessonState {
                 && !steps[index - 1].options.is_empty()
                 && !is_goal
                 && !session.is_done(&steps[index - 1].id);
-            let title = if diagnosis.is_some_and(|place| index > place) {
+            let title = if diagnosis.is_some_and(|position| index > position) {
                 "After the diagnosis".to_owned()
-            } else if brief.is_some_and(|place| index > place) && !is_goal {
+            } else if brief.is_some_and(|position| index > position) && !is_goal {
                 "After your design".to_owned()
             } else if is_spoiler {
                 format!("After the question in step {index}")
@@ -424,7 +430,7 @@ pub struct StepList {
     pub offers_challenges: bool,
 }
 
-/// A step in that list.
+/// A step's entry in a [`StepList`].
 #[derive(Debug)]
 pub struct StepEntry {
     /// Its heading, or what stands in for it.

@@ -7,7 +7,7 @@ use faultline_view::arrangement::has_room_for_both;
 use faultline_view::display::Size;
 use serde::{Deserialize, Serialize};
 
-/// A tool or a text.
+/// A panel in the column beside the stage: either a tool or a text to read.
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
 pub enum Panel {
     /// Faults of machines, messages and the network.
@@ -64,7 +64,7 @@ const PINNABLE: [(Panel, &str); 8] = [
 impl Panel {
     /// The pinnable panel of a stored name.
     pub fn from_name(name: &str) -> Option<Self> {
-        let (panel, _) = PINNABLE.into_iter().find(|(_, own)| *own == name)?;
+        let (panel, _) = PINNABLE.into_iter().find(|(_, stored)| *stored == name)?;
         Some(panel)
     }
 
@@ -88,6 +88,6 @@ impl Panel {
 /// Whether a stage beside the settings shows the cluster and the results together. It may be
 /// narrower than usual, so that a change and its result are both in view on a small laptop.
 pub fn leaves_room_for_both(stage: Size) -> bool {
-    const ALLOWANCE: f32 = 185.0;
-    has_room_for_both(Size::new(stage.width + ALLOWANCE, stage.height))
+    const WIDTH_ALLOWANCE: f32 = 185.0;
+    has_room_for_both(Size::new(stage.width + WIDTH_ALLOWANCE, stage.height))
 }

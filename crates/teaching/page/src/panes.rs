@@ -6,25 +6,25 @@ use faultline_view::Label;
 
 /// A pane's title; never empty, and never the same as another's.
 pub fn title(session: &Session, pane: usize) -> Label {
-    let words = |pane: usize| match session.pane_title(pane) {
+    let title_and_term = |pane: usize| match session.pane_title(pane) {
         // A view is costly to build, but only it knows what an untitled pane is called.
         [title, _] if title.is_empty() && session.pane_count() > 1 => {
             let view = session.view(pane);
             [view.title, view.term]
         }
-        own => own,
+        given => given,
     };
-    let [title, term] = words(pane);
+    let [title, term] = title_and_term(pane);
     let others = (0..session.pane_count()).filter(|other| *other != pane);
-    let namesakes: Vec<_> = others
-        .map(words)
+    let same_titled: Vec<_> = others
+        .map(title_and_term)
         .filter(|other| other[0] == title)
         .collect();
     if title.is_empty() {
         "This run".into()
-    } else if namesakes.iter().any(|other| other[1] == term) {
+    } else if same_titled.iter().any(|other| other[1] == term) {
         format!("{title} ({} run)", ordinal(pane).to_lowercase()).into()
-    } else if namesakes.is_empty() || term.is_empty() {
+    } else if same_titled.is_empty() || term.is_empty() {
         title
     } else {
         format!("{title}, {term}").into()

@@ -22,7 +22,7 @@ use faultline_view::{View, comparison};
 use captions::Captions;
 use motion::Motion;
 use outlook::Outlook;
-use viewed::Viewed;
+use viewed::CachedSession;
 
 /// Events that one frame may process; what is left waits for the next, so that the page
 /// answers while a busy run catches up.
@@ -31,14 +31,14 @@ const EVENTS_PER_FRAME: u64 = 20_000;
 /// animation.
 pub const STEP_EVERY_MS: f64 = 500.0;
 /// A search's time budget per frame, and the number of events between checks of the clock.
-const SEARCH_MS: f64 = 8.0;
+const SEARCH_BUDGET_MS: f64 = 8.0;
 const SEARCH_EVENTS: u64 = 16;
 /// The time budget per frame for a heavy run that is catching up: nearly two frames, and well short
 /// of what browsers report as a long task.
-const CATCH_UP_MS: f64 = 28.0;
+const CATCH_UP_BUDGET_MS: f64 = 28.0;
 const CATCH_UP_EVENTS: u64 = 1_000;
 /// The time per frame for a result that nobody is waiting for.
-const BACKGROUND_MS: f64 = 5.0;
+const BACKGROUND_BUDGET_MS: f64 = 5.0;
 
 /// One animation frame.
 #[derive(Clone, Copy, Debug)]
@@ -47,13 +47,14 @@ pub struct Tick {
     pub now_ms: f64,
     /// The pane whose cluster is on the stage, for whose messages time may slow down.
     pub watched_pane: Option<usize>,
-    /// Pictures come [`STEP_EVERY_MS`] apart.
+    /// Whether motion is reduced, so that pictures come [`STEP_EVERY_MS`] apart.
     pub is_stepped: bool,
 }
 
-/// See the [module](self).
+/// A session with its playing state: the speed, any search, the captions, and the whole run's
+/// result.
 pub struct Playback {
-    session: Viewed,
+    session: CachedSession,
     motion: Motion,
     pub(crate) outlook: Outlook,
     /// The steps whose charts share a scale with those on the stage, and their results.
@@ -75,7 +76,7 @@ impl Playback {
         session.defer_seeking();
         Self {
             motion: Motion::new(session.now(), speed),
-            session: Viewed::new(session),
+            session: CachedSession::new(session),
             outlook: Outlook::default(),
             compared: Default::default(),
             search: None,
@@ -96,7 +97,7 @@ impl Playback {
 
     /// A pane's view at the cursor.
     pub fn view(&self, pane: usize) -> Rc<View> {
-        self.session.look(pane)
+        self.session.cached_view(pane)
     }
 
     /// Makes the hash ring show the reader's key, or the run's own key again for `None`.
@@ -172,10 +173,10 @@ impl Playback {
     /// ready.
     pub fn compute(&mut self, clock_ms: impl Fn() -> f64) -> bool {
         let budget_ms = match (self.outlook.is_awaited(), self.session.is_catching_up()) {
-            (true, false) => CATCH_UP_MS,
+            (true, false) => CATCH_UP_BUDGET_MS,
             // Catching up takes a share of the same frame.
-            (true, true) => CATCH_UP_MS / 2.0,
-            (false, _) => BACKGROUND_MS,
+            (true, true) => CATCH_UP_BUDGET_MS / 2.0,
+            (false, _) => BACKGROUND_BUDGET_MS,
         };
         let deadline_ms = clock_ms() + budget_ms;
         self.outlook
@@ -209,8 +210,8 @@ impl Playback {
     }
 
     /// The session, for a change that does not affect the picture, such as which steps are done.
-    pub(crate) fn session_unseen(&mut self) -> &mut Session {
-        self.session.unseen()
+    pub(crate) fn session_without_repaint(&mut self) -> &mut Session {
+        self.session.without_invalidating()
     }
 
     /// Whether time runs.
@@ -309,12 +310,12 @@ impl Playback {
         self.pause();
         let to = to.min(self.session.end()).max(self.session.beginning());
         if !self.session.needs_recording() {
-            let at_once = if self.session.lab(0).is_heavy() {
+            let max_events = if self.session.lab(0).is_heavy() {
                 CATCH_UP_EVENTS
             } else {
                 EVENTS_PER_FRAME
             };
-            self.session.seek(to, at_once);
+            self.session.seek(to, max_events);
         }
     }
 
@@ -332,10 +333,10 @@ impl Playback {
     }
 
     /// Goes forward until something is found or the timeline ends, a part of the way in each frame.
-    pub(crate) fn search(&mut self, sought: SearchGoal) {
+    pub(crate) fn search(&mut self, goal: SearchGoal) {
         self.pause();
         self.search_result = None;
-        self.search = Some(self.session.search_for(sought));
+        self.search = Some(self.session.search_for(goal));
     }
 
     /// Whether a search is under way.
@@ -372,14 +373,14 @@ impl Playback {
     pub fn advance(&mut self, tick: Tick, clock_ms: impl Fn() -> f64) {
         if self.session.is_catching_up() {
             let share = if self.is_computing() { 0.5 } else { 1.0 };
-            let deadline_ms = clock_ms() + CATCH_UP_MS * share;
+            let deadline_ms = clock_ms() + CATCH_UP_BUDGET_MS * share;
             while !self.session.settle(CATCH_UP_EVENTS).reached && clock_ms() < deadline_ms {}
             self.motion.target = self.session.now();
             self.skip_gap();
         } else if self.is_playing() {
             self.motion.advance(&mut self.session, tick);
         } else if let Some(search) = &mut self.search {
-            let deadline_ms = clock_ms() + SEARCH_MS;
+            let deadline_ms = clock_ms() + SEARCH_BUDGET_MS;
             let result = loop {
                 match self.session.search(search, SEARCH_EVENTS) {
                     SearchResult::Going if clock_ms() < deadline_ms => {}

@@ -50,7 +50,7 @@ pub enum Next {
     Any,
 }
 
-/// See the [module](self).
+/// The activity that poses one practice problem, and checks the learner's answer.
 pub struct Practice {
     problem: Rc<Problem>,
     pool: Pool<'static>,
@@ -58,7 +58,7 @@ pub struct Practice {
     solved: Vec<bool>,
     host: Rc<dyn Host>,
     answer: Option<Answer>,
-    /// The run has played to its end, so the verdict can be told.
+    /// The run has played to its end, so the verdict can be shown.
     has_verdict: bool,
 }
 
@@ -77,15 +77,15 @@ enum Credit {
     /// The presenter revealed the answer.
     Revealed,
     /// It was given before the page was left or reloaded.
-    Earlier,
+    Restored,
     /// The learner had seen this problem recently, so the answer does not count.
     Repeat,
-    /// It counts, and the kind is still open.
-    Open,
+    /// It counts, but this kind of problem is not solved yet.
+    StillUnsolved,
     /// It has solved the kind.
-    Solves,
+    SolvesKind,
     /// The kind was solved already.
-    Solved,
+    AlreadySolved,
 }
 
 /// The one-step lesson that frames a problem, for the speaker view and the record of votes.
@@ -166,7 +166,7 @@ impl Practice {
             None => return,
         };
         match value {
-            Ok(value) => self.judge(page, value),
+            Ok(value) => self.check_answer(page, value),
             Err(why) => {
                 page.status.refuse(why.to_string());
                 page.emit(Effect::Focus(Control::FirstOffer));
@@ -174,7 +174,7 @@ impl Practice {
         }
     }
 
-    fn judge(&mut self, page: &mut LessonState, value: String) {
+    fn check_answer(&mut self, page: &mut LessonState, value: String) {
         let is_right = match self.problem.is_right(&value) {
             Ok(is_right) => is_right,
             Err(why) => return page.status.refuse(format!("That is not possible: {why}.")),
@@ -207,11 +207,11 @@ impl Practice {
         if is_repeat {
             Credit::Repeat
         } else if was_solved {
-            Credit::Solved
+            Credit::AlreadySolved
         } else if record.is_solved() {
-            Credit::Solves
+            Credit::SolvesKind
         } else {
-            Credit::Open
+            Credit::StillUnsolved
         }
     }
 
@@ -221,7 +221,7 @@ impl Practice {
         let value = self.host.kept_answer().filter(|_| !page.is_presenting())?;
         Some(Answer {
             is_right: self.problem.is_right(&value).ok()?,
-            credit: Credit::Earlier,
+            credit: Credit::Restored,
             value,
         })
     }
@@ -327,7 +327,7 @@ impl Practice {
         };
         let mut options = self.problem.options.iter();
         if let Some(option) = options.find(|option| option.node.as_deref() == Some(&**name)) {
-            self.judge(page, option.value.clone());
+            self.check_answer(page, option.value.clone());
         }
     }
 

@@ -15,7 +15,7 @@ use crate::panel::Panel;
 use crate::{Effect, LessonState, Message};
 
 /// The size at which the stage is painted to see what it highlights.
-const STAGE: Size = Size {
+const STAGE_SIZE: Size = Size {
     width: 1_100.0,
     height: 420.0,
     scale: 1.0,
@@ -57,27 +57,27 @@ pub struct Unmarked {
 
 impl LessonState {
     /// Shows what the editor wants, in a lesson that differs from the open one only in its words.
-    pub fn preview(&mut self, lesson: Rc<Lesson>, extras: Extras, wanted: &Wanted) -> Vec<Effect> {
+    pub fn preview(&mut self, lesson: Rc<Lesson>, extras: Extras, request: &Wanted) -> Vec<Effect> {
         self.content.reword(Rc::clone(&lesson), extras);
         self.playback
-            .session_unseen()
+            .session_without_repaint()
             .reword(Lesson::clone(&lesson));
-        self.set_presenting(wanted.is_projected);
+        self.set_presenting(request.is_projected);
         self.panels.set_modal(None);
-        if let Some(index) = lesson.steps.iter().position(|step| step.id == wanted.step) {
+        if let Some(index) = lesson.steps.iter().position(|step| step.id == request.step) {
             let step = &lesson.steps[index];
-            let is_answered = wanted.aspect == Aspect::Feedback && !step.options.is_empty();
+            let is_answered = request.aspect == Aspect::Feedback && !step.options.is_empty();
             let index = index + usize::from(is_answered);
             if self.session().step_id() != lesson.steps[index].id || self.is_off_script() {
                 self.go_to_step(index);
-                self.take_solution_back();
+                self.restore_starter_program();
             }
             self.run_expected_solution();
             let guesses = &mut self.walkthrough.guesses;
             guesses.retain(|(id, _)| *id != step.id);
             guesses.extend(is_answered.then(|| (step.id.clone(), step.answer)));
         }
-        if wanted.aspect == Aspect::Why {
+        if request.aspect == Aspect::Why {
             self.panels.show(Panel::Why);
         } else {
             self.panels.close_if(|panel| panel == Panel::Why);
@@ -93,7 +93,8 @@ impl LessonState {
         Some(solution).filter(|code| !code.is_empty())
     }
 
-    /// Students reach a step after an exercise with a program that works, so a preview runs one.
+    /// Runs the exercise's solution in a preview of a later step, because students reach that step
+    /// with a program that works.
     fn run_expected_solution(&mut self) {
         let solution = self.expected_solution().filter(|_| self.lacks_solution());
         if let Some(solution) = solution.map(str::to_owned) {
@@ -103,7 +104,7 @@ impl LessonState {
 
     /// Restores the starter program when the exercise itself is previewed, since students reach it
     /// without the solution.
-    fn take_solution_back(&mut self) {
+    fn restore_starter_program(&mut self) {
         let session = self.session();
         let lesson = self.lesson();
         let is_exercise = session.current_step().is_some_and(|step| step.by_code);
@@ -161,14 +162,15 @@ impl LessonState {
         let paint = |marks: Vec<String>| {
             let mut lists = vec![DisplayList::new(); views.len() + 1];
             if shown != Shown::Mechanism {
-                Stage::new(views.iter().map(|view| (view, STAGE)), &marks).paint(&mut lists[1..]);
+                Stage::new(views.iter().map(|view| (view, STAGE_SIZE)), &marks)
+                    .paint(&mut lists[1..]);
             }
             if shown != Shown::Result || !followed.has_results() {
                 let focus = Focus {
                     marks,
                     ..session.focus()
                 };
-                mechanism::paint(followed, STAGE, &focus, &mut lists[0]);
+                mechanism::paint(followed, STAGE_SIZE, &focus, &mut lists[0]);
             }
             lists
         };

@@ -9,7 +9,7 @@ use faultline_storage::results::Results;
 /// A question may have only three options, so a third try would leave no choice.
 const MAX_TRIES: usize = 2;
 
-/// How a question stands.
+/// The state of a closing question after the tries so far.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub enum Verdict {
     /// Nothing has been chosen.
@@ -47,7 +47,7 @@ impl Tries {
         (self.0.len() == 1).then_some(option == question.answer)
     }
 
-    /// How the question stands.
+    /// The state of the question after these tries.
     pub fn verdict(&self, question: &Question) -> Verdict {
         match (self.0.len(), self.0.contains(&question.answer)) {
             (0, _) => Verdict::Unanswered,
@@ -90,10 +90,10 @@ pub fn reordered_with_care(question: &Question, turn: usize) -> Question {
 
 fn arranged(question: &Question, order: Vec<usize>) -> Question {
     let mut reordered = question.clone();
-    for (place, index) in order.into_iter().enumerate() {
-        reordered.options[place].clone_from(&question.options[index]);
+    for (position, index) in order.into_iter().enumerate() {
+        reordered.options[position].clone_from(&question.options[index]);
         if index == question.answer {
-            reordered.answer = place;
+            reordered.answer = position;
         }
     }
     reordered
@@ -109,8 +109,8 @@ pub fn question_ids(lesson: &LessonOutline, main_part: Option<MainPart>) -> &[St
 /// Which of these questions to ask unprompted: none if all have been answered correctly. The first
 /// `earlier` belong to an earlier part of the lesson, and are not asked a second time.
 pub fn due<'a>(ids: &'a [String], earlier: usize, results: &Results) -> &'a [String] {
-    let (asked, rest) = ids.split_at(earlier);
-    let were_answered = asked.iter().all(|id| results.answer(id).is_some());
+    let (earlier_ids, rest) = ids.split_at(earlier);
+    let were_answered = earlier_ids.iter().all(|id| results.answer(id).is_some());
     let due = if were_answered { rest } else { ids };
     if due.iter().all(|id| results.answer(id) == Some(true)) {
         &[]

@@ -17,25 +17,25 @@ pub(crate) use timeline::is_opening_setting;
 pub use timeline::{failed_commands, later_commands};
 
 /// How many parameters the tab opens on, counting one that is compared once for each run.
-const MAIN_COUNT: usize = 5;
+const MAIN_PARAM_COUNT: usize = 5;
 /// The fewest shared parameters that stay visible, however many differ between the runs.
-const SHARED_MIN: usize = 2;
+const MIN_SHARED_PARAMS: usize = 2;
 
 /// The settings of a run, or of the runs in a comparison.
 #[derive(Debug)]
 pub struct Settings {
-    /// The main ones that all runs share.
+    /// The main settings that all runs share.
     pub shared: Group,
-    /// For each run, those in which the runs differ; empty if there are none.
+    /// For each run, the settings in which the runs differ; empty if there are none.
     pub runs: Vec<Group>,
-    /// The other shared ones, which are folded away.
+    /// The other shared settings, which are folded away.
     pub more: Vec<Setting>,
 }
 
 /// Settings that change the same runs.
 #[derive(Debug)]
 pub struct Group {
-    /// Which runs those are; empty if there is only one.
+    /// Names the runs that the settings change; empty if there is only one run.
     pub title: String,
     /// Its settings.
     pub settings: Vec<Setting>,
@@ -60,11 +60,11 @@ impl Settings {
         let (featured, others) = params(session, &compared);
         let all = featured.iter().chain(&others).map(|spec| Key::Param(spec));
         let keys = all.chain(extra_keys(session, server));
-        let (own, shared): (Vec<_>, Vec<_>) = keys.partition(is_compared);
-        let room = MAIN_COUNT.saturating_sub(own.len() * session.pane_count());
+        let (differing, shared): (Vec<_>, Vec<_>) = keys.partition(is_compared);
+        let free_slots = MAIN_PARAM_COUNT.saturating_sub(differing.len() * session.pane_count());
         let is_main = |(index, key): &(usize, Key)| match key {
             Key::Param(spec) if !is_loss(session, spec) => {
-                *index < room.max(SHARED_MIN) && featured.contains(spec)
+                *index < free_slots.max(MIN_SHARED_PARAMS) && featured.contains(spec)
             }
             _ => true,
         };
@@ -75,14 +75,20 @@ impl Settings {
         };
         let run = |panes: Panes| Group {
             title: group_title(session, panes),
-            settings: own.iter().filter_map(|key| setting(*key, panes)).collect(),
+            settings: differing
+                .iter()
+                .filter_map(|key| setting(*key, panes))
+                .collect(),
         };
         Self {
             shared: Group {
                 title: group_title(session, target),
                 settings: read(main),
             },
-            runs: each_pane().filter(|_| !own.is_empty()).map(run).collect(),
+            runs: each_pane()
+                .filter(|_| !differing.is_empty())
+                .map(run)
+                .collect(),
             more: read(more),
         }
     }

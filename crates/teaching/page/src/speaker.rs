@@ -1,4 +1,5 @@
-//! The data that is sent to the speaker view. It holds no run, so this is all that it can show.
+//! The data that is sent to the speaker view. That window has no run of its own, so it can show
+//! only what is sent here.
 
 mod stopwatch;
 
@@ -22,30 +23,30 @@ use crate::vote::VoteCue;
 pub use stopwatch::Stopwatch;
 
 /// The stage in the speaker view, in pixels.
-const PICTURE: Size = Size {
+const PICTURE_SIZE: Size = Size {
     width: 1_000.0,
     height: 470.0,
     scale: 1.0,
 };
 /// The size of the mechanism or of the results, when they stand side by side.
-const HALF_PICTURE: Size = Size {
+const HALF_PICTURE_SIZE: Size = Size {
     width: 560.0,
-    ..PICTURE
+    ..PICTURE_SIZE
 };
 /// The most nodes that get a button in the speaker view.
 const NODES_MAX: usize = 9;
 const ASK_THE_ROOM: (&str, Press) = ("Ask the room (A)", Press::Vote);
-const OFF_SCRIPT: &str =
+const OFF_SCRIPT_NOTE: &str =
     "You have changed the run, so this step's text is hidden from the audience.";
 
-/// See the [module](self).
+/// Everything that the speaker view shows at one moment.
 #[derive(Deserialize, PartialEq, Serialize)]
 pub struct Cue {
     /// The lesson's title.
     pub title: String,
     /// How long it should take.
     pub minutes: u32,
-    /// Where in it the room is, such as "Step 2 of 11".
+    /// The class's position in the lesson, such as "Step 2 of 11".
     pub place: String,
     /// The current step.
     pub now: StepNotes,
@@ -155,8 +156,9 @@ impl LessonState {
             None => cue,
         };
         if let Some(words) = self.vote.forward {
-            cue.onward = Some(owned((words, Press::Advance)));
-            cue.offer = (!self.vote.is_shown).then(|| owned(("Skip the vote", Press::Reveal)));
+            cue.onward = Some(owned_button((words, Press::Advance)));
+            cue.offer =
+                (!self.vote.is_shown).then(|| owned_button(("Skip the vote", Press::Reveal)));
         }
         cue
     }
@@ -193,8 +195,8 @@ impl LessonState {
             place,
             now: notes.next().unwrap_or_default(),
             next: notes.next(),
-            onward: onward.map(owned),
-            offer: offer.map(owned),
+            onward: onward.map(owned_button),
+            offer: offer.map(owned_button),
             is_ending: true,
             ..step
         }
@@ -230,7 +232,7 @@ impl LessonState {
             .note()
             .or(self.status.refusal())
             .or(activity.as_ref().map(|cue| &*cue.status))
-            .or(self.is_off_script().then_some(OFF_SCRIPT))
+            .or(self.is_off_script().then_some(OFF_SCRIPT_NOTE))
             .or(self.exercise.summary(session));
         let mechanism = |size| {
             // A goal changes what is drawn, so this needs the stage's focus rather than the step's.
@@ -239,10 +241,13 @@ impl LessonState {
             html::element("figure class=drawing", &picture)
         };
         let stage = || match self.stage_view.shown(&self.playback) {
-            Shown::Result => html::stage(session, PICTURE),
-            Shown::Mechanism => mechanism(PICTURE),
+            Shown::Result => html::stage(session, PICTURE_SIZE),
+            Shown::Mechanism => mechanism(PICTURE_SIZE),
             Shown::Both => {
-                let halves = [mechanism(HALF_PICTURE), html::stage(session, HALF_PICTURE)];
+                let halves = [
+                    mechanism(HALF_PICTURE_SIZE),
+                    html::stage(session, HALF_PICTURE_SIZE),
+                ];
                 html::element("div class=drawing", &halves.concat())
             }
         };
@@ -276,8 +281,8 @@ impl LessonState {
             stage: (!session.needs_recording()).then(stage),
             status: status.map(str::to_owned),
             time_ns: session.now().as_nanos(),
-            onward: onward.map(owned),
-            offer: offer.map(owned),
+            onward: onward.map(owned_button),
+            offer: offer.map(owned_button),
             vote: self
                 .voting()
                 .map(|voting| voting.cue(self))
@@ -293,6 +298,6 @@ impl LessonState {
     }
 }
 
-fn owned((words, press): (&str, Press)) -> (String, Press) {
-    (words.to_owned(), press)
+fn owned_button((label, press): (&str, Press)) -> (String, Press) {
+    (label.to_owned(), press)
 }

@@ -1,7 +1,8 @@
 //! A screen reader's commentary on the run, and its timing.
 //!
-//! After every update, the run's news joins whatever else that update has announced. While time
-//! runs, each announcement gets long enough to be spoken before the next is made.
+//! After every update, the run's new events (its *news*) are added to whatever else that update has
+//! announced. While time runs, each announcement gets long enough to be spoken before the next is
+//! made.
 
 mod news;
 mod words;
@@ -17,14 +18,14 @@ use crate::panel::Panel;
 use crate::{LessonState, Message};
 use news::News;
 pub(crate) use news::kind_of;
-pub(crate) use words::{ended, stopped};
+pub(crate) use words::{stopped, with_full_stop};
 
 /// An unhurried voice takes about this long for a word.
-const WORD_MS: f64 = 300.0;
+const MS_PER_WORD: f64 = 300.0;
 /// The silence after an announcement, and the interval between polls for news.
 const GAP_MS: f64 = 1_000.0;
 /// How long a change in mid-run gets to show in the headline figure.
-const EFFECT_MS: f64 = 6_000.0;
+const EFFECT_DELAY_MS: f64 = 6_000.0;
 
 /// The state of the commentary: past announcements, and those that are still due.
 #[derive(Default)]
@@ -37,9 +38,9 @@ pub(crate) struct Speech {
     /// The cursor and fingerprint at the last poll for news.
     moment: (Time, u64),
     /// The reader has stopped or moved the cursor, and is to hear where it is.
-    owes_time: bool,
+    should_announce_time: bool,
     /// The reader has given a command at the cursor.
-    owes_news: bool,
+    should_announce_events: bool,
     /// The playing time until the headline figures are due.
     results_in_ms: Option<f64>,
     last_results: String,
@@ -81,7 +82,7 @@ impl Speech {
             }
             Message::Press(
                 Press::Play | Press::Forward | Press::Back | Press::Start | Press::End,
-            ) => self.owes_time = true,
+            ) => self.should_announce_time = true,
             _ => {}
         }
     }
@@ -98,15 +99,15 @@ impl Speech {
         let is_from_now = before.params == after.params
             && at_cursor.any(|command| !before.commands.contains(command));
         if is_from_now {
-            self.owes_news = true;
-            self.results_in_ms = Some(EFFECT_MS);
+            self.should_announce_events = true;
+            self.results_in_ms = Some(EFFECT_DELAY_MS);
         } else {
             self.news = None;
             self.results_in_ms = Some(0.0);
         }
     }
 
-    fn pass_time(&mut self, frame_ms: Option<f64>) {
+    fn advance_timers(&mut self, frame_ms: Option<f64>) {
         let last_ms = std::mem::replace(&mut self.last_frame_ms, frame_ms);
         let passed_ms = frame_ms.zip(last_ms).map_or(0.0, |(now, last)| now - last);
         self.quiet_ms -= passed_ms;
@@ -117,12 +118,12 @@ impl Speech {
 impl LessonState {
     /// Announces whatever is due at the end of an update; returns whether anything was.
     pub(crate) fn speak(&mut self) -> bool {
-        self.speech.pass_time(self.playback.last_frame_ms());
+        self.speech.advance_timers(self.playback.last_frame_ms());
         self.note_changes();
         let mut sentences = Vec::from_iter(self.take_spoken_caption());
         sentences.extend(self.commentary());
         sentences.extend(self.take_spoken_sentence());
-        sentences.extend(self.newly_opened_words());
+        sentences.extend(self.overview_if_just_opened());
         let has_spoken = !sentences.is_empty();
         if has_spoken {
             if self.status.announcement_count() != self.speech.announcements {
@@ -133,7 +134,7 @@ impl LessonState {
         let count = self.status.announcement_count();
         if std::mem::replace(&mut self.speech.announcements, count) != count {
             let words = self.status.announcement().split(' ').count();
-            self.speech.quiet_ms = words as f64 * WORD_MS + GAP_MS;
+            self.speech.quiet_ms = words as f64 * MS_PER_WORD + GAP_MS;
         }
         has_spoken
     }
@@ -142,7 +143,7 @@ impl LessonState {
     /// here, since it will be read with the latest events.
     pub(crate) fn announce_command(&mut self, at: Time, text: &str) {
         let now = self.destination();
-        self.speech.owes_news = at == now;
+        self.speech.should_announce_events = at == now;
         if at != now {
             self.status.announce(words::placed(text, at));
         }
@@ -168,7 +169,7 @@ impl LessonState {
             speech.news = None;
             speech.results_in_ms = None;
             speech.quiet_ms = 0.0;
-            speech.owes_time = false;
+            speech.should_announce_time = false;
         }
         let count = session.command_count();
         if std::mem::replace(&mut speech.command_count, count) < count {
@@ -182,17 +183,17 @@ impl LessonState {
     fn commentary(&mut self) -> Vec<String> {
         let session = self.playback.session();
         let is_playing = self.playback.is_playing();
-        self.speech.owes_time &= !is_playing;
-        let is_on_its_way =
+        self.speech.should_announce_time &= !is_playing;
+        let is_cursor_moving =
             session.needs_recording() || session.is_catching_up() || self.playback.is_searching();
-        if is_on_its_way || self.selection.popover().is_some() || self.experiment.is_dragging() {
+        if is_cursor_moving || self.selection.popover().is_some() || self.experiment.is_dragging() {
             return Vec::new();
         }
         let now = session.now();
         let pane = self.stage_view.followed(session);
-        let owes_time = std::mem::take(&mut self.speech.owes_time);
-        let owes_news = std::mem::take(&mut self.speech.owes_news);
-        let time = (owes_time && !self.activity.has_stage()).then(|| words::paused(now));
+        let should_announce_time = std::mem::take(&mut self.speech.should_announce_time);
+        let should_announce_events = std::mem::take(&mut self.speech.should_announce_events);
+        let time = (should_announce_time && !self.activity.has_stage()).then(|| words::paused(now));
         if self.withholds_commentary() {
             self.speech.news = None;
             self.speech.results_in_ms = None;
@@ -216,11 +217,12 @@ impl LessonState {
         speech.quiet_ms = GAP_MS;
         let has_moved = std::mem::replace(&mut speech.moment, moment) != moment;
         let mut sentences = Vec::new();
-        if is_playing || owes_time || owes_news || has_moved && !is_new_run {
+        if is_playing || should_announce_time || should_announce_events || has_moved && !is_new_run
+        {
             sentences = news.take(&self.playback);
         }
         let due = speech.results_in_ms.take_if(|due_ms| *due_ms <= 0.0);
-        if (due.is_some() || owes_time) && !self.activity.has_stage() {
+        if (due.is_some() || should_announce_time) && !self.activity.has_stage() {
             sentences.extend(time);
             let results = words::results(&self.playback);
             if !results.is_empty() && (due.is_some() || results != speech.last_results) {
@@ -247,7 +249,7 @@ impl LessonState {
         (is_asking || self.is_leading_in()) && !self.is_off_script()
     }
 
-    fn newly_opened_words(&mut self) -> Option<String> {
+    fn overview_if_just_opened(&mut self) -> Option<String> {
         let is_open = self.panels.open() == Some(Panel::Words);
         let was_open = std::mem::replace(&mut self.speech.has_read_panel, is_open);
         let pane = self.stage_view.followed(self.session());

@@ -74,7 +74,8 @@ pub struct LessonState {
     pub(crate) scheduled_commands: usize,
     /// The environment that came with the latest message.
     pub(crate) environment: Environment,
-    /// The messages that the current update has yet to handle, and what it has asked for so far.
+    /// The messages that the current update has yet to handle, and the effects that it has
+    /// requested so far.
     pub(crate) inbox: VecDeque<Message>,
     pub(crate) effects: Vec<Effect>,
 }

@@ -57,7 +57,7 @@ pub use zoom::Zoom;
 /// cursor.
 const UNATTENDED_END: Time = Time::from_secs(120);
 
-/// See the [module](self).
+/// The studio's state: the design on the stage, the selection, the results and the open tools.
 pub struct Studio {
     /// The run as it was last seen, without its cursor.
     run: Run,
@@ -95,7 +95,7 @@ impl Studio {
         let design = design_of(lab.values());
         let mut library = Library::new(Rc::clone(&storage));
         library.read_list();
-        // The one that is shown is opened last.
+        // Open the design that is shown last, so that it becomes the library's current one.
         for index in (0..session.pane_count()).chain([pane]) {
             library.open(&design_of(session.lab(index).values()));
         }
@@ -171,7 +171,7 @@ impl Studio {
         self.selected
     }
 
-    /// The one that is selected, or was last.
+    /// The part or connection that is selected, or was selected last.
     pub fn last_selected(&self) -> Option<Item> {
         self.last_selected
     }
@@ -261,12 +261,12 @@ impl Studio {
     /// A pane's design. In a brief it is read from the run, because a replayed scenario overrides
     /// settings that are not part of the design.
     fn design_in(&self, session: &Session, pane: usize) -> Design {
-        let own = self
+        let from_run = self
             .rules
             .0
             .as_ref()
             .and_then(|_| design_in(&session.edits()).ok());
-        own.unwrap_or_else(|| design_of(session.lab(pane).values()))
+        from_run.unwrap_or_else(|| design_of(session.lab(pane).values()))
     }
 
     fn follow_run(&mut self, page: &mut LessonState) {

@@ -8,7 +8,7 @@ use faultline_design::Design;
 use faultline_sharing::Address;
 use faultline_storage::briefs::{BriefWork, Win};
 use faultline_storage::results::GoalResult;
-use faultline_storage::solution_shown_record::Shown;
+use faultline_storage::shown::Shown;
 
 use crate::LessonState;
 use crate::goal::{Author, Records};

@@ -6,7 +6,7 @@ use faultline_session::events::events_between;
 use faultline_sim::Time;
 use faultline_systems::Lab;
 
-use crate::speech::{ended, kind_of};
+use crate::speech::{kind_of, with_full_stop};
 
 /// The most events to simulate ahead of the cursor, in an ordinary run and in a heavy one. The
 /// page waits for them.
@@ -59,7 +59,7 @@ pub(super) fn main_events(
         if let Some(known) = candidates.iter_mut().find(|known| known.kind == kind) {
             known.count += 1;
         } else if sentence.chars().count() <= MAX_CHARS && !answer.as_ref().is_some_and(is_answer) {
-            let words = ended(&sentence);
+            let words = with_full_stop(&sentence);
             candidates.push(Candidate {
                 caption: Caption { at, words },
                 kind,

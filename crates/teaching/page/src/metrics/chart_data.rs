@@ -40,7 +40,7 @@ pub struct Data {
     pub left_out: usize,
 }
 
-/// The registry's numeric metrics.
+/// The system's metrics that have a numeric value in some pane.
 pub fn numeric(session: &Session) -> Vec<&'static MetricSpec> {
     let mut numeric = BTreeSet::new();
     for pane in 0..session.pane_count() {
@@ -70,16 +70,16 @@ pub fn worth_a_chart(session: &Session, table: &Table) -> Option<&'static Metric
     let all = numeric(session);
     let charts = session.system().charts;
     let named = |name: &&str| all.iter().find(|spec| spec.name == *name).copied();
-    let best = || charts.iter().filter_map(named);
+    let recommended = || charts.iter().filter_map(named);
     let changing = |spec: &&MetricSpec| changes(table, spec);
-    best()
+    recommended()
         .find(changing)
         .or_else(|| all.iter().copied().find(changing))
-        .or_else(|| best().next())
+        .or_else(|| recommended().next())
         .or_else(|| all.first().copied())
 }
 
-/// A line: a pane's column.
+/// One line of the chart: a column of the samples, in one pane.
 struct Line {
     pane: usize,
     column: Column,
@@ -110,13 +110,13 @@ impl Data {
         for (index, line) in lines.iter().enumerate() {
             // Panes are told apart by dash, nodes by tone, as on the stage.
             let dash = DASHES[if panes == 1 { index } else { line.pane } % DASHES.len()];
-            let drawn = chart::Line::new(
+            let chart_line = chart::Line::new(
                 &line.label,
                 Tone::Series(line.tone),
                 points(&times, &rows, index),
             );
             // A metric changes with an event, and holds until the next.
-            chart = chart.line(drawn.steps().dashed(dash));
+            chart = chart.line(chart_line.steps().dashed(dash));
         }
         for command in session.commands() {
             chart = chart.mark(seconds(command.at.as_nanos()), &command.text);
@@ -125,9 +125,9 @@ impl Data {
         for pane in 0..panes {
             if let Some(at) = table.early_end(pane).map(|at| seconds(at.as_nanos())) {
                 let subject = subject(session, pane);
-                let words = format!("{subject} ended early at {at:.1} s");
-                chart = chart.shade(Stretch::new(at, end.max(at), &words, Tone::Bad));
-                warnings.push(words);
+                let warning = format!("{subject} ended early at {at:.1} s");
+                chart = chart.shade(Stretch::new(at, end.max(at), &warning, Tone::Bad));
+                warnings.push(warning);
             }
         }
         Self {
@@ -191,16 +191,16 @@ fn lines(session: &Session, table: &Table, spec: &MetricSpec) -> Vec<Line> {
     columns
         .enumerate()
         .flat_map(|(index, (column, name))| {
-            let place = place_of(spec, name);
+            let instance = place_of(spec, name);
             let line = |(pane, title): (usize, &String)| Line {
                 pane,
                 column,
-                tone: if place.is_some() { index } else { pane } as u8,
-                label: match (&place, titles.len()) {
+                tone: if instance.is_some() { index } else { pane } as u8,
+                label: match (&instance, titles.len()) {
                     (None, 1) => "".into(),
                     (None, _) => title.as_str().into(),
-                    (Some(place), 1) => place.as_str().into(),
-                    (Some(place), _) => format!("{place}, {title}").into(),
+                    (Some(instance), 1) => instance.as_str().into(),
+                    (Some(instance), _) => format!("{instance}, {title}").into(),
                 },
             };
             titles.iter().enumerate().map(line).collect::<Vec<_>>()

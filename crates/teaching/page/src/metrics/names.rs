@@ -1,4 +1,4 @@
-//! A metric's name as people read it.
+//! Turns a metric's name into readable text.
 
 use faultline_systems::MetricSpec;
 use faultline_view::paint::node_name;
@@ -7,15 +7,17 @@ use faultline_view::paint::node_name;
 pub fn without_unit(name: &str, unit: &str) -> String {
     let unit = if unit == "%" { "percent" } else { unit };
     let words = name.replace(&format!("_{unit}_"), "_");
-    let whole = words.strip_suffix(&format!("_{unit}"));
-    whole.unwrap_or(&words).replace(['_', '.'], " ")
+    let stripped = words.strip_suffix(&format!("_{unit}"));
+    stripped.unwrap_or(&words).replace(['_', '.'], " ")
 }
 
 /// A metric's name as people read it: `keys of each node` for `node.<name>.keys`.
 pub fn plain(spec: &MetricSpec) -> String {
     let words = |part| without_unit(part, spec.unit);
     match spec.name.split_once(".<").zip(spec.name.split_once(">.")) {
-        Some(((whose, _), (_, what))) => format!("{} of each {}", words(what), words(whose)),
+        Some(((owner, _), (_, quantity))) => {
+            format!("{} of each {}", words(quantity), words(owner))
+        }
         None => words(spec.name),
     }
 }
@@ -31,8 +33,8 @@ pub fn titled(spec: &MetricSpec) -> String {
 /// The instance that a per-instance metric belongs to: "Node A" for `node.A.keys`.
 pub fn place_of(spec: &MetricSpec, name: &str) -> Option<String> {
     let mut parts = spec.name.split('.').zip(name.split('.'));
-    let found = parts.find(|(form, _)| form.starts_with('<'));
-    found.map(|(_, place)| node_name(place))
+    let found = parts.find(|(pattern, _)| pattern.starts_with('<'));
+    found.map(|(_, instance)| node_name(instance))
 }
 
 #[cfg(test)]

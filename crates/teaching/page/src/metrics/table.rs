@@ -38,7 +38,7 @@ pub fn words(text: &str) -> Vec<String> {
 }
 
 /// Whether each word begins a part of the name: "node 7" finds `node.7.active`.
-fn has(name: &str, words: &[String]) -> bool {
+fn matches_words(name: &str, words: &[String]) -> bool {
     let begins = |word: &String| {
         let mut parts = name.split(['.', '_']);
         parts.any(|part| part.to_lowercase().starts_with(word.as_str()))
@@ -54,7 +54,7 @@ pub fn chosen<R>(all: Vec<R>, name: impl Fn(&R) -> &str, words: &[String]) -> Ro
         all: all.len(),
     };
     for row in all {
-        if has(name(&row), words) {
+        if matches_words(name(&row), words) {
             rows.found += 1;
             if rows.rows.len() < ROWS_MAX {
                 rows.rows.push(row);
@@ -69,8 +69,8 @@ pub fn measures(session: &Session, words: &[String]) -> Rows<Measure> {
     let panes = 0..session.pane_count();
     let metrics: Vec<Metrics> = panes.map(|pane| session.lab(pane).metrics()).collect();
     let mut names: Vec<(usize, &Label)> = Vec::new();
-    for (pane, own) in metrics.iter().enumerate() {
-        for (index, (name, _)) in own.iter().enumerate() {
+    for (pane, pane_metrics) in metrics.iter().enumerate() {
+        for (index, (name, _)) in pane_metrics.iter().enumerate() {
             let known = |earlier| value(earlier, index, name).is_some();
             if !metrics[..pane].iter().any(known) {
                 names.push((index, name));
@@ -81,7 +81,9 @@ pub fn measures(session: &Session, words: &[String]) -> Rows<Measure> {
     let specs = session.system().metrics;
     let measure = |(index, name): (usize, &Label)| {
         let spec = specs.iter().find(|spec| spec.describes(name));
-        let values = metrics.iter().map(|own| value(own, index, name).map(text));
+        let values = metrics
+            .iter()
+            .map(|pane_metrics| value(pane_metrics, index, name).map(text));
         Measure {
             unit: spec.map_or("", |spec| spec.unit),
             help: spec.map_or("", |spec| spec.help),
@@ -96,9 +98,9 @@ pub fn measures(session: &Session, words: &[String]) -> Rows<Measure> {
     }
 }
 
-/// Finds a metric by name. It tries `place` first, because most have the same index in every pane.
-fn value<'a>(metrics: &'a Metrics, place: usize, name: &Label) -> Option<&'a MetricValue> {
-    let here = metrics.get(place).filter(|(other, _)| other == name);
+/// Finds a metric by name. It tries `index` first, because most have the same index in every pane.
+fn value<'a>(metrics: &'a Metrics, index: usize, name: &Label) -> Option<&'a MetricValue> {
+    let here = metrics.get(index).filter(|(other, _)| other == name);
     let found = here.or_else(|| metrics.iter().find(|(other, _)| other == name));
     found.map(|(_, value)| value)
 }
@@ -130,7 +132,7 @@ mod tests {
 
     #[test]
     fn a_figure_is_found_by_the_beginnings_of_its_words() {
-        let found = |name, typed| has(name, &words(typed));
+        let found = |name, typed| matches_words(name, &words(typed));
         assert!(found("node.7.share_percent", ""));
         assert!(found("node.7.share_percent", "node 7"));
         assert!(found("node.7.share_percent", "Share, 7"));
@@ -140,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn of_many_figures_the_first_are_shown_and_all_are_counted() {
+    fn only_the_first_matches_are_shown_but_all_are_counted() {
         let all: Vec<String> = (1..=1000)
             .map(|node| format!("node.{node}.active"))
             .collect();

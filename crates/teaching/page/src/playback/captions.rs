@@ -5,7 +5,7 @@ use faultline_sim::{Span, Time};
 
 /// The time to notice a caption, and to read each of its characters, as subtitles allow.
 const NOTICE_MS: f64 = 400.0;
-const CHARACTER_MS: f64 = 50.0;
+const MS_PER_CHARACTER: f64 = 50.0;
 
 /// A step's captions, and the reader's place among them.
 #[derive(Default)]
@@ -38,7 +38,7 @@ impl Captions {
         self.shown
     }
 
-    /// The latest to have appeared.
+    /// The text of the latest caption to have appeared.
     pub fn current(&self) -> Option<&str> {
         Some(&self.all[..self.shown].last()?.words)
     }
@@ -54,7 +54,8 @@ impl Captions {
         // Captions with the same time are shown one after another.
         let shown = (self.shown + usize::from(self.is_read())).clamp(passed, due);
         if std::mem::replace(&mut self.shown, shown) != shown {
-            let reading_ms = |words: &str| NOTICE_MS + words.chars().count() as f64 * CHARACTER_MS;
+            let reading_ms =
+                |words: &str| NOTICE_MS + words.chars().count() as f64 * MS_PER_CHARACTER;
             self.unread_ms = self.current().map_or(0.0, reading_ms);
         }
     }

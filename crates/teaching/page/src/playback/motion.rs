@@ -11,7 +11,7 @@ use super::{EVENTS_PER_FRAME, STEP_EVERY_MS, Tick};
 /// sleeping device.
 const MAX_GAP_MS: f64 = 100.0;
 
-/// How time runs.
+/// The playback's speed, destination and pacing.
 pub(super) struct Motion {
     pub is_playing: bool,
     pub speed: f64,
@@ -53,18 +53,18 @@ impl Motion {
 
     /// Moves the cursor by the time since the last frame, as far as a frame allows.
     pub fn advance(&mut self, session: &mut Session, tick: Tick) {
-        let longest = if tick.is_stepped {
+        let max_gap_ms = if tick.is_stepped {
             STEP_EVERY_MS + MAX_GAP_MS
         } else {
             MAX_GAP_MS
         };
         let gap_ms = self
             .last_frame_ms
-            .map_or(0.0, |last| (tick.now_ms - last).clamp(0.0, longest));
+            .map_or(0.0, |last| (tick.now_ms - last).clamp(0.0, max_gap_ms));
         self.last_frame_ms = Some(tick.now_ms);
         // A run that is still being recorded waits where its tape ends.
-        let known = Some(session.recorded_until()).filter(|known| *known < session.end());
-        let until = self.until.min(known.unwrap_or(Time::MAX));
+        let tape_end = Some(session.recorded_until()).filter(|tape_end| *tape_end < session.end());
+        let until = self.until.min(tape_end.unwrap_or(Time::MAX));
         let until = until.min(
             self.captions
                 .pace(session.now(), self.until, gap_ms, self.speed),

@@ -10,7 +10,7 @@ use faultline_sim::Time;
 use crate::panes;
 
 /// The number of events between checks of the clock.
-const SLICE_EVENTS: u64 = 250;
+const EVENTS_PER_SLICE: u64 = 250;
 
 /// The outcomes of the runs before and after a change, and their summary. It is empty while the
 /// stage shows results only up to the cursor.
@@ -62,7 +62,7 @@ impl Outlook {
         self.freshness != Freshness::Current && self.summarise.is_some()
     }
 
-    /// Whether the reader is waiting for that work.
+    /// Whether the reader is waiting for the result, because they have changed the run.
     pub fn is_awaited(&self) -> bool {
         self.freshness == Freshness::Changed
     }
@@ -128,7 +128,7 @@ impl Outlook {
                 if !std::mem::take(&mut is_first_slice) && !has_time() {
                     return false;
                 }
-                outcome.advance(SLICE_EVENTS);
+                outcome.advance(EVENTS_PER_SLICE);
             }
         }
         self.freshness = Freshness::Current;

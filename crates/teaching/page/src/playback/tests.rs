@@ -18,7 +18,7 @@ fn catch_up(playback: &mut Playback) -> u32 {
     let mut frames = 0;
     while playback.session().is_catching_up() {
         assert_eq!(playback.session().now(), CURSOR);
-        playback.advance(tick, || clock.replace(clock.get() + CATCH_UP_MS));
+        playback.advance(tick, || clock.replace(clock.get() + CATCH_UP_BUDGET_MS));
         frames += 1;
     }
     frames

@@ -11,14 +11,14 @@ use crate::stage::ring::MovedKey;
 
 /// A session that caches its panes' views until it may have changed. The stage and the panels show
 /// the same moment, so they can share them.
-pub struct Viewed {
+pub struct CachedSession {
     session: Session,
     /// The cached views, with their panes.
     views: RefCell<Vec<(usize, Rc<View>)>>,
     moved_key: RefCell<Option<MovedKey>>,
 }
 
-impl Viewed {
+impl CachedSession {
     pub fn new(session: Session) -> Self {
         Self {
             session,
@@ -28,7 +28,7 @@ impl Viewed {
     }
 
     /// The session, for a change that affects no view.
-    pub fn unseen(&mut self) -> &mut Session {
+    pub fn without_invalidating(&mut self) -> &mut Session {
         &mut self.session
     }
 
@@ -49,7 +49,7 @@ impl Viewed {
     }
 
     /// A pane's view at the cursor.
-    pub fn look(&self, pane: usize) -> Rc<View> {
+    pub fn cached_view(&self, pane: usize) -> Rc<View> {
         let mut views = self.views.borrow_mut();
         if let Some((_, view)) = views.iter().find(|(of, _)| *of == pane) {
             return Rc::clone(view);
@@ -60,7 +60,7 @@ impl Viewed {
     }
 }
 
-impl Deref for Viewed {
+impl Deref for CachedSession {
     type Target = Session;
 
     fn deref(&self) -> &Session {
@@ -68,7 +68,7 @@ impl Deref for Viewed {
     }
 }
 
-impl DerefMut for Viewed {
+impl DerefMut for CachedSession {
     fn deref_mut(&mut self) -> &mut Session {
         self.views.get_mut().clear();
         &mut self.session

@@ -41,15 +41,15 @@ impl<'a> Pool<'a> {
     }
 
     /// Draws a kind, unless the pool is empty.
-    pub fn pick(&self, store: &dyn Store, dice: &mut Stream) -> Option<(&'a Topic, &'a Kind)> {
-        let tickets = self
+    pub fn pick(&self, store: &dyn Store, rng: &mut Stream) -> Option<(&'a Topic, &'a Kind)> {
+        let weighted = self
             .kinds()
             .zip(self.solved(store))
             .flat_map(|(kind, is_solved)| {
                 std::iter::repeat_n(kind, if is_solved { 1 } else { UNSOLVED_WEIGHT })
             });
-        let tickets: Vec<_> = tickets.collect();
-        (!tickets.is_empty()).then(|| tickets[dice.index(tickets.len())])
+        let weighted: Vec<_> = weighted.collect();
+        (!weighted.is_empty()).then(|| weighted[rng.index(weighted.len())])
     }
 }
 
@@ -61,7 +61,7 @@ pub fn mix<'a>(topics: &'a [Topic], journey: &Journey) -> Pool<'a> {
     }))
 }
 
-/// Such as "2 of 3 kinds solved".
+/// The learner's progress as text, such as "2 of 3 kinds solved".
 pub fn standing(solved: &[bool]) -> String {
     let count = solved.iter().filter(|is_solved| **is_solved).count();
     format!("{count} of {} solved", pluralise(solved.len(), "kind"))
@@ -76,7 +76,7 @@ pub fn fresh(
     system: &'static SystemInfo,
     current: Option<&Problem>,
     store: &dyn Store,
-    dice: &mut Stream,
+    rng: &mut Stream,
 ) -> Result<Problem, ProblemError> {
     let record = Record::read(store, &topic.lesson, &kind.id);
     let is_fresh = |problem: &Problem| {
@@ -85,12 +85,12 @@ pub fn fresh(
     };
     let mut best = Err(ProblemError::Impossible);
     for _ in 0..MAX_SEEDS {
-        match topic.draw(kind, system, dice.range(1, MAX_SEED)) {
+        match topic.draw(kind, system, rng.range(1, MAX_SEED)) {
             Ok(problem) if is_fresh(&problem) => return Ok(problem),
             // Lint checks only a sample of seeds, so a rare seed may give an invalid problem. Skip
             // it.
             Err(_) if best.is_ok() => {}
-            drawn => best = drawn,
+            result => best = result,
         }
     }
     best

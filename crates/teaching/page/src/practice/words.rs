@@ -41,17 +41,17 @@ impl Practice {
             working: highlighted.unwrap_or([&problem.working, "", ""]),
             progress: match answer.credit {
                 Credit::Repeat => Some("You have answered this one before, so it does not count."),
-                Credit::Open if answer.is_right => {
+                Credit::StillUnsolved if answer.is_right => {
                     Some("Get the next one of this kind right to solve it.")
                 }
-                Credit::Solves => Some("That is two in a row, so you have solved this kind."),
+                Credit::SolvesKind => Some("That is two in a row, so you have solved this kind."),
                 _ => None,
             },
         })
     }
 }
 
-/// All of it, for a screen reader.
+/// The whole feedback as one text, for a screen reader.
 impl fmt::Display for Feedback<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let working = self.working.concat();

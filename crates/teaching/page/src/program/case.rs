@@ -4,7 +4,7 @@ use faultline_curriculum::suite::{Feedback, Verdict};
 use faultline_view::arrangement::Shown;
 
 /// The note on a case that passes, so that it is not mistaken for the whole suite.
-const ONE_CASE: &str = "That is only one case; Run tests checks them all.";
+const PASSED_CASE_NOTE: &str = "That is only one case; Run tests checks them all.";
 
 /// A run that has failed a test.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,7 +45,7 @@ pub struct Evidence {
     pub marks: Vec<String>,
     /// Whether it names a node, whose state is then worth seeing.
     pub has_node: bool,
-    /// The whole of it as the engine wrote it, for the debugger.
+    /// All of the evidence, in JSON as the engine wrote it, for the debugger.
     pub json: String,
 }
 
@@ -67,20 +67,20 @@ impl TestCase {
 
     /// The heading above the stage.
     pub fn heading(&self) -> String {
-        let lead = match self.verdict() {
+        let prefix = match self.verdict() {
             None => "Checking",
             Some(Verdict::Passed) => "This case now passes",
             Some(Verdict::Undecided) => "Undecided",
             Some(Verdict::Failed) => "Failed",
         };
-        format!("{lead}: {}", self.title)
+        format!("{prefix}: {}", self.title)
     }
 
     /// The text beneath the heading.
     pub fn finding(&self) -> &str {
         match &self.result {
             None => "Running this case with your latest program\u{2026}",
-            Some(result) if result.verdict == Verdict::Passed => ONE_CASE,
+            Some(result) if result.verdict == Verdict::Passed => PASSED_CASE_NOTE,
             Some(result) => &result.found,
         }
     }

@@ -28,7 +28,7 @@ pub fn of_selection(session: &Session, selected: &Selected, text: &str) -> Optio
         }
         Selection::Mark(_) | Selection::None => return None,
     };
-    let line = follow(line, session.played_code(), text);
+    let line = track_line(line, session.played_code(), text);
     Some(Origin { line, note })
 }
 
@@ -44,16 +44,16 @@ pub fn tip(session: &Session) -> Option<&'static str> {
 
 /// Finds a line of the program that ran in the edited text. Lines with the same text are matched
 /// in order, unless one of them has been added or removed.
-fn follow(line: u32, ran: &str, edited: &str) -> Option<u32> {
-    let wanted = ran.lines().nth(line.checked_sub(1)? as usize)?.trim();
-    let places = |text: &str| -> Vec<u32> {
+fn track_line(line: u32, ran: &str, edited: &str) -> Option<u32> {
+    let line_text = ran.lines().nth(line.checked_sub(1)? as usize)?.trim();
+    let matching_lines = |text: &str| -> Vec<u32> {
         let same = (1..)
             .zip(text.lines())
-            .filter(|(_, source)| source.trim() == wanted);
+            .filter(|(_, source)| source.trim() == line_text);
         same.map(|(number, _)| number).collect()
     };
-    let before = places(ran);
-    let after = places(edited);
+    let before = matching_lines(ran);
+    let after = matching_lines(edited);
     let index = before.iter().position(|number| *number == line)?;
     (before.len() == after.len()).then(|| after[index])
 }
@@ -65,9 +65,12 @@ mod tests {
     #[test]
     fn a_line_is_followed_through_edits_to_other_lines() {
         let ran = "send()\nwait()\nsend()\n";
-        assert_eq!(follow(3, ran, ran), Some(3));
-        assert_eq!(follow(3, ran, "# new\nsend()\nif a:\n  send()"), Some(4));
-        assert_eq!(follow(3, ran, "wait()\nsend()"), None);
-        assert_eq!(follow(2, ran, "send()\nwait(1)\nsend()"), None);
+        assert_eq!(track_line(3, ran, ran), Some(3));
+        assert_eq!(
+            track_line(3, ran, "# new\nsend()\nif a:\n  send()"),
+            Some(4)
+        );
+        assert_eq!(track_line(3, ran, "wait()\nsend()"), None);
+        assert_eq!(track_line(2, ran, "send()\nwait(1)\nsend()"), None);
     }
 }

@@ -8,7 +8,7 @@ use super::{Key, Setting, latency};
 
 /// Parameters that have no effect in some configurations. Each entry is a system, those parameters,
 /// another parameter, and the values of that one for which they are ignored.
-const UNUSED: &[(&str, &[&str], &str, &[&str])] = &[
+const IGNORED_PARAMS: &[(&str, &[&str], &str, &[&str])] = &[
     (
         "sharding",
         &["virtual_nodes"],
@@ -53,7 +53,7 @@ const UNUSED: &[(&str, &[&str], &str, &[&str])] = &[
 
 /// The parameters, by system, that schedule a fault of their own. A value such as "No crash" does
 /// not rule out faults on the timeline, so these need a caveat.
-const SCHEDULES: &[(&str, &str)] = &[
+const FAULT_SCHEDULING_PARAMS: &[(&str, &str)] = &[
     ("breaker", "outage"),
     ("bully", "trouble"),
     ("kv", "partition"),
@@ -71,7 +71,9 @@ impl Setting {
         let Key::Param(spec) = self.key else {
             return None;
         };
-        if SCHEDULES.contains(&(session.system().name, spec.name)) && session.has_commands() {
+        if FAULT_SCHEDULING_PARAMS.contains(&(session.system().name, spec.name))
+            && session.has_commands()
+        {
             return Some("In addition to the events on the timeline.".to_owned());
         }
         let panes = (0..session.pane_count()).filter(|pane| self.panes.contain(*pane));
@@ -87,7 +89,7 @@ impl Setting {
 }
 
 fn why_unused(lab: &Lab, param: &str) -> Option<String> {
-    let (.., other, values) = UNUSED
+    let (.., other, values) = IGNORED_PARAMS
         .iter()
         .find(|(system, params, ..)| *system == lab.info().name && params.contains(&param))?;
     let (spec, value) = lab.values().iter().find(|(spec, _)| spec.name == *other)?;
@@ -107,7 +109,7 @@ mod tests {
     #[test]
     fn a_parameter_that_is_called_unused_changes_nothing() {
         let mut used = Vec::new();
-        for (system, params, other, values) in UNUSED {
+        for (system, params, other, values) in IGNORED_PARAMS {
             let system = find(system).unwrap();
             for (param, value) in params
                 .iter()
@@ -132,7 +134,7 @@ mod tests {
 
     #[test]
     fn every_schedule_is_a_parameter() {
-        for (system, param) in SCHEDULES {
+        for (system, param) in FAULT_SCHEDULING_PARAMS {
             assert!(
                 find(system).unwrap().default_values().get(param).is_some(),
                 "{param}"

@@ -38,11 +38,11 @@ pub(super) fn caveat(lab: &Lab) -> Option<String> {
     });
     let in_force = commands.iter().rfind(|command| command.at <= lab.now());
     let command = in_force.or(commands.first())?;
-    let (least, most) = bounds(&command.text)?;
-    let range = if least == most {
-        least.to_owned()
+    let (min, max) = bounds(&command.text)?;
+    let range = if min == max {
+        min.to_owned()
     } else {
-        format!("{least} to {most}")
+        format!("{min} to {max}")
     };
     Some(format!(
         "The timeline makes it {range} ms from {}.",
@@ -57,6 +57,6 @@ fn bounds(command: &str) -> Option<(&str, &str)> {
 }
 
 fn constant(command: &str) -> Option<Span> {
-    let (least, _) = bounds(command).filter(|(least, most)| least == most)?;
-    format!("{least}ms").parse().ok()
+    let (min, _) = bounds(command).filter(|(min, max)| min == max)?;
+    format!("{min}ms").parse().ok()
 }

@@ -44,8 +44,8 @@ static SIZE: ParamSpec = ParamSpec {
 };
 
 /// Where the sliders of a size and of a percentage stop.
-const SIZES: &[f64] = &[0.1, 0.25, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 4.0, 6.0, 8.0];
-const PERCENTAGES: &[f64] = &[
+const SIZE_STOPS: &[f64] = &[0.1, 0.25, 0.5, 0.75, 1.0, 1.5, 2.0, 3.0, 4.0, 6.0, 8.0];
+const PERCENTAGE_STOPS: &[f64] = &[
     0.0, 1.0, 2.0, 5.0, 10.0, 20.0, 30.0, 40.0, 50.0, 60.0, 70.0, 80.0, 90.0, 100.0,
 ];
 
@@ -263,8 +263,10 @@ impl Setting {
     pub fn track(&self) -> Track {
         let spec = self.key.spec();
         let listed = match (self.key, spec.kind) {
-            (Key::Size(_), _) => SIZES,
-            (_, ParamKind::Float { max, .. }) if spec.unit == "%" && max <= 100.0 => PERCENTAGES,
+            (Key::Size(_), _) => SIZE_STOPS,
+            (_, ParamKind::Float { max, .. }) if spec.unit == "%" && max <= 100.0 => {
+                PERCENTAGE_STOPS
+            }
             _ => return Track::of(&spec.kind),
         };
         let allowed = listed
@@ -275,20 +277,20 @@ impl Setting {
 
     /// The intent that applies a typed or chosen value from the start of the run.
     pub fn set(&self, text: &str) -> Intent {
-        Intent::Adjust(self.complete(Change::typed(self.key, self.panes, self.value, text)))
+        Intent::Adjust(self.finish_change(Change::typed(self.key, self.panes, self.value, text)))
     }
 
     /// Like `set`, but for a value that is already parsed.
     pub fn set_to(&self, value: Value) -> Intent {
-        Intent::Adjust(self.complete(Change::to(self.key, self.panes, value)))
+        Intent::Adjust(self.finish_change(Change::to(self.key, self.panes, value)))
     }
 
     /// Like `set_to`, but in the middle of a slider's drag.
     pub fn slide(&self, value: Value) -> Intent {
-        Intent::Slide(self.complete(Change::to(self.key, self.panes, value)))
+        Intent::Slide(self.finish_change(Change::to(self.key, self.panes, value)))
     }
 
-    fn complete(&self, change: Change) -> Box<Change> {
+    fn finish_change(&self, change: Change) -> Box<Change> {
         // An upcoming change to the same value would become redundant.
         let repeated = self
             .upcoming

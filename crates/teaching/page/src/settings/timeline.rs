@@ -46,11 +46,11 @@ pub fn failed_commands(session: &Session) -> Vec<String> {
             sentences.push(format!("{subject}: {why}."));
             continue;
         }
-        let meant = session.panes_of(command.id).unwrap_or_default();
-        for pane in (0..session.pane_count()).filter(|pane| meant.contain(*pane)) {
+        let target_panes = session.panes_of(command.id).unwrap_or_default();
+        for pane in (0..session.pane_count()).filter(|pane| target_panes.contain(*pane)) {
             let lab = session.lab(pane);
             let why = match session.id_in_pane(command.id, pane) {
-                Some(id) => lab.command(id).and_then(|own| own.refused),
+                Some(id) => lab.command(id).and_then(|placed| placed.refused),
                 None => Some("it does not fit that cluster".to_owned()),
             };
             let run = panes::ordinal(pane).to_lowercase();

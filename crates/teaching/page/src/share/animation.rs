@@ -9,7 +9,8 @@ use faultline_view::display::{DisplayList, Size};
 use super::image::Subject;
 use crate::playback::{Playback, Tick};
 
-/// The shape of a slide, and wide enough for a cluster beside its results.
+/// The size of a frame. It has the shape of a slide, and is wide enough for a cluster beside its
+/// results.
 pub const SIZE: Size = Size {
     width: 1120.0,
     height: 630.0,
@@ -17,13 +18,13 @@ pub const SIZE: Size = Size {
 };
 const FRAME_MS: u16 = 50;
 /// The last frame stays for this long, so that the result can be read before the loop restarts.
-const HOLD_MS: u16 = 2_500;
+const LAST_FRAME_MS: u16 = 2_500;
 /// The speed is adjusted so that playing takes between these times, without slow motion.
-const SHORTEST_SECONDS: f64 = 2.0;
-const LONGEST_SECONDS: f64 = 10.0;
+const MIN_PLAY_SECONDS: f64 = 2.0;
+const MAX_PLAY_SECONDS: f64 = 10.0;
 /// Slow motion ends after this long, which limits the size of the file.
-const SLOW_MOTION_MS: f64 = 15_000.0;
-const REWIND_EVENTS: u64 = 2_000;
+const MAX_SLOW_MOTION_MS: f64 = 15_000.0;
+const REWIND_EVENTS_PER_CALL: u64 = 2_000;
 
 /// One picture of an animation.
 pub struct Frame {
@@ -33,11 +34,11 @@ pub struct Frame {
     pub duration_ms: u16,
 }
 
-/// See the [module](self).
+/// An animation that is being produced, one frame at a time.
 pub struct Animation {
     playback: Playback,
     subject: Subject,
-    /// A step's highlights are about its result, so they wait for the last frame.
+    /// The step's highlights. They are about its result, so they are shown only in the last frame.
     marks: Vec<String>,
     from: Time,
     to: Time,
@@ -65,7 +66,7 @@ impl Animation {
         let speed = speed
             .or(session.lesson().map(|lesson| lesson.speed))
             .unwrap_or(1.0)
-            .clamp(seconds / LONGEST_SECONDS, seconds / SHORTEST_SECONDS);
+            .clamp(seconds / MAX_PLAY_SECONDS, seconds / MIN_PLAY_SECONDS);
         let mut playback = Playback::new(session.duplicate(), speed);
         playback.seek(from);
         Ok(Self {
@@ -82,7 +83,7 @@ impl Animation {
     pub fn advance(&mut self) -> Option<Frame> {
         if !self.playback.session().is_settled() {
             self.playback
-                .change(|session| session.settle(REWIND_EVENTS));
+                .change(|session| session.settle(REWIND_EVENTS_PER_CALL));
             return None;
         }
         if self.elapsed_ms == 0.0 {
@@ -90,7 +91,8 @@ impl Animation {
         }
         let followed = self.playback.session().followed_pane();
         let watched = self.subject.pane.or(self.subject.cluster);
-        let may_slow_down = self.subject.shown != Shown::Result && self.elapsed_ms < SLOW_MOTION_MS;
+        let may_slow_down =
+            self.subject.shown != Shown::Result && self.elapsed_ms < MAX_SLOW_MOTION_MS;
         let tick = Tick {
             now_ms: self.elapsed_ms,
             watched_pane: may_slow_down.then_some(watched.unwrap_or(followed)),
@@ -104,7 +106,11 @@ impl Animation {
         }
         Some(Frame {
             picture: self.subject.paint(self.playback.session(), SIZE),
-            duration_ms: if self.is_over() { HOLD_MS } else { FRAME_MS },
+            duration_ms: if self.is_over() {
+                LAST_FRAME_MS
+            } else {
+                FRAME_MS
+            },
         })
     }
 

@@ -1,4 +1,5 @@
-//! Frames as a looping GIF, each of which holds only what has changed since the one before.
+//! Encodes frames as a looping GIF. Each frame holds only the pixels that have changed since the
+//! one before.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -101,7 +102,7 @@ fn palette(runs: &[(Pixel, usize)]) -> (Vec<u8>, BTreeMap<Pixel, u8>) {
     }
     let mut colours = Vec::from_iter(counts);
     colours.sort_by_key(|(_, count)| Reverse(*count));
-    let kept: Vec<_> = colours
+    let commonest: Vec<_> = colours
         .iter()
         .take(MAX_COLOURS)
         .map(|(pixel, _)| *pixel)
@@ -109,11 +110,11 @@ fn palette(runs: &[(Pixel, usize)]) -> (Vec<u8>, BTreeMap<Pixel, u8>) {
     let mut indices = BTreeMap::from([(UNCHANGED, 0)]);
     for (pixel, _) in colours {
         let nearest = (1..=u8::MAX)
-            .zip(&kept)
+            .zip(&commonest)
             .min_by_key(|(_, other)| distance(pixel, **other));
         indices.extend(nearest.map(|(index, _)| (pixel, index)));
     }
-    let entries = [UNCHANGED].into_iter().chain(kept);
+    let entries = [UNCHANGED].into_iter().chain(commonest);
     let bytes = entries.flat_map(|[red, green, blue, _]| [red, green, blue]);
     (bytes.collect(), indices)
 }

@@ -19,7 +19,7 @@ use crate::{LessonState, clock, panes};
 
 const MARGIN: f32 = 16.0;
 /// The height of a title, and of the row with the time and the legend.
-const LINE: f32 = 26.0;
+const LINE_HEIGHT: f32 = 26.0;
 const CLOCK_WIDTH: f32 = 90.0;
 
 /// The contents of an image.
@@ -64,7 +64,7 @@ impl Subject {
         }
     }
 
-    /// Paints it as it is at the cursor.
+    /// Paints the image as it is at the cursor.
     pub fn paint(&self, session: &Session, size: Size) -> DisplayList {
         let views = self.views(session);
         let focus = &self.focus;
@@ -73,34 +73,38 @@ impl Subject {
         } else {
             Shown::Mechanism
         };
-        let stage = Size::new(size.width - 2.0 * MARGIN, size.height - 2.0 * MARGIN - LINE);
+        let stage = Size::new(
+            size.width - 2.0 * MARGIN,
+            size.height - 2.0 * MARGIN - LINE_HEIGHT,
+        );
         let is_stacked = session.lesson().is_some_and(|lesson| lesson.stacked);
-        let places = Arrangement::new(stage, shown, views.len(), is_stacked);
+        let layout = Arrangement::new(stage, shown, views.len(), is_stacked);
         let mut sheet = Sheet::default();
-        if let Some((pane, place)) = self.pane.or(self.cluster).zip(places.mechanism) {
-            sheet.cluster(&session.view(pane), title(session, pane), place, focus);
-            sheet.results(&views, &places.results, focus);
+        if let Some((pane, rect)) = self.pane.or(self.cluster).zip(layout.mechanism) {
+            sheet.cluster(&session.view(pane), title(session, pane), rect, focus);
+            sheet.results(&views, &layout.results, focus);
         } else if shown == Shown::Mechanism {
             // Clusters share the width as results do.
             let columns = Arrangement::new(stage, Shown::Result, views.len(), false).results;
-            for ((pane, view), place) in self.panes(session).zip(&views).zip(columns) {
-                sheet.cluster(view, title(session, pane), place, focus);
+            for ((pane, view), rect) in self.panes(session).zip(&views).zip(columns) {
+                sheet.cluster(view, title(session, pane), rect, focus);
             }
         } else if shown == Shown::Both && views.len() > 1 {
             // Each pane gets a row, with its cluster beside its results. The results carry the
             // title.
-            for (view, row) in views.iter().zip(&places.results) {
-                let width = places.mechanism.map_or(0.0, |place| place.width);
+            for (view, row) in views.iter().zip(&layout.results) {
+                let width = layout.mechanism.map_or(0.0, |rect| rect.width);
                 sheet.cluster(view, None, Rect::new(0.0, row.y, width, row.height), focus);
             }
-            sheet.results(&views, &places.results, focus);
+            sheet.results(&views, &layout.results, focus);
         } else {
-            if let Some(place) = places.mechanism {
-                sheet.cluster(&views[0], None, place, focus);
+            if let Some(rect) = layout.mechanism {
+                sheet.cluster(&views[0], None, rect, focus);
             }
-            sheet.results(&views, &places.results, focus);
+            sheet.results(&views, &layout.results, focus);
         }
-        let (left, right) = Rect::new(0.0, stage.height, stage.width, LINE).split_left(CLOCK_WIDTH);
+        let (left, right) =
+            Rect::new(0.0, stage.height, stage.width, LINE_HEIGHT).split_left(CLOCK_WIDTH);
         sheet.words(clock::seconds(session.now().as_nanos()).into(), left);
         if let Some(legend) = legend(&views[0]).filter(|_| shown != Shown::Mechanism) {
             sheet.panel(&legend, right);
@@ -108,18 +112,18 @@ impl Subject {
         sheet.0
     }
 
-    /// The same as a stand-alone SVG, with its text alternative.
+    /// The image as a stand-alone SVG, with its text alternative.
     pub fn svg(&self, session: &Session, size: Size, theme: &Theme) -> String {
         let describe = |view: &View| match self.shown {
             Shown::Mechanism => sentences::mechanism(view),
             _ => sentences::view(view),
         };
         let description: Vec<_> = self.views(session).iter().flat_map(describe).collect();
-        let words = Description {
+        let alt_text = Description {
             title: &panes::titles(session)[self.panes(session)].join("; "),
             description: &description.join(" "),
         };
-        svg::write(&self.paint(session, size), size, theme, words)
+        svg::write(&self.paint(session, size), size, theme, alt_text)
     }
 
     /// In the studio, each design with its settings and results, as a stand-alone SVG.
@@ -141,11 +145,11 @@ impl Subject {
             let Some(summary) = &self.summary else {
                 return at_cursor;
             };
-            let whole = summary.results(pane, &at_cursor, session.now().as_secs_f64());
+            let whole_run = summary.results(pane, &at_cursor, session.now().as_secs_f64());
             View {
-                headline: whole.headline,
-                legend: whole.legend,
-                stage: whole.stage,
+                headline: whole_run.headline,
+                legend: whole_run.legend,
+                stage: whole_run.stage,
                 ..summary.mechanism(pane, &at_cursor).unwrap_or(at_cursor)
             }
         };
@@ -158,8 +162,8 @@ fn title(session: &Session, pane: usize) -> Option<Label> {
     (session.pane_count() > 1).then(|| panes::title(session, pane))
 }
 
-fn size_of(place: &Rect) -> Size {
-    Size::new(place.width, place.height)
+fn size_of(rect: &Rect) -> Size {
+    Size::new(rect.width, rect.height)
 }
 
 /// An image that is being drawn. Positions are measured from inside its margin.
@@ -167,41 +171,41 @@ fn size_of(place: &Rect) -> Size {
 struct Sheet(DisplayList);
 
 impl Sheet {
-    fn cluster(&mut self, view: &View, title: Option<Label>, mut place: Rect, focus: &Focus) {
+    fn cluster(&mut self, view: &View, title: Option<Label>, mut rect: Rect, focus: &Focus) {
         if let Some(title) = title {
-            let (top, rest) = place.split_top(LINE);
+            let (top, rest) = rect.split_top(LINE_HEIGHT);
             self.words(title, top);
-            place = rest;
+            rect = rest;
         }
         let mut list = DisplayList::new();
-        mechanism::paint(view, size_of(&place), focus, &mut list);
-        self.add(&list, place);
+        mechanism::paint(view, size_of(&rect), focus, &mut list);
+        self.add(&list, rect);
     }
 
     /// Paints the panes' results together, so that they have the same scales.
-    fn results(&mut self, views: &[View], places: &[Rect], focus: &Focus) {
-        if places.is_empty() {
+    fn results(&mut self, views: &[View], rects: &[Rect], focus: &Focus) {
+        if rects.is_empty() {
             return;
         }
         let mut lists: Vec<_> = views.iter().map(|_| DisplayList::new()).collect();
-        Stage::new(views.iter().zip(places.iter().map(size_of)), &focus.marks).paint(&mut lists);
-        for (list, place) in lists.iter().zip(places) {
-            self.add(list, *place);
+        Stage::new(views.iter().zip(rects.iter().map(size_of)), &focus.marks).paint(&mut lists);
+        for (list, rect) in lists.iter().zip(rects) {
+            self.add(list, *rect);
         }
     }
 
-    fn words(&mut self, words: Label, place: Rect) {
-        self.panel(&Picture::new(text(words)).into(), place);
+    fn words(&mut self, words: Label, rect: Rect) {
+        self.panel(&Picture::new(text(words)).into(), rect);
     }
 
-    fn panel(&mut self, panel: &Panel, place: Rect) {
+    fn panel(&mut self, panel: &Panel, rect: Rect) {
         let mut list = DisplayList::new();
-        paint_untitled(panel, size_of(&place), &mut list);
-        self.add(&list, place);
+        paint_untitled(panel, size_of(&rect), &mut list);
+        self.add(&list, rect);
     }
 
-    fn add(&mut self, list: &DisplayList, place: Rect) {
-        let origin = Point::new(place.x + MARGIN, place.y + MARGIN);
+    fn add(&mut self, list: &DisplayList, rect: Rect) {
+        let origin = Point::new(rect.x + MARGIN, rect.y + MARGIN);
         self.0.add_list(list, origin, 1.0, 0.0);
     }
 }

@@ -29,11 +29,11 @@ pub struct Exhibit<'a> {
 pub struct Shelf<'a> {
     /// The heading.
     pub title: &'a str,
-    /// At least one.
+    /// The playgrounds; there is at least one.
     pub exhibits: Vec<Exhibit<'a>>,
 }
 
-const fn key(
+const fn key_topic(
     system: &'static str,
     lesson: &'static str,
     title: &'static str,
@@ -47,44 +47,44 @@ const fn key(
     }
 }
 
-const KEYS: [Exhibit<'static>; 7] = [
-    key(
+const KEY_TOPIC_EXHIBITS: [Exhibit<'static>; 7] = [
+    key_topic(
         "service",
         "03-balancing",
         "Load balancing",
         "Raise the load or switch the policy, and see whose queue grows.",
     ),
-    key(
+    key_topic(
         "rate-limit",
         "04-rate-limiting",
         "Rate limiting",
         "Send a burst of requests, and see which ones each limiter lets through.",
     ),
-    key(
+    key_topic(
         "sharding",
         "05-sharding",
         "Consistent hashing",
         "Add or remove a node, and count the keys that have to move.",
     ),
-    key(
+    key_topic(
         "quorum",
         "06-quorums",
         "Quorums",
         "Choose how many replicas must answer, and catch a stale read.",
     ),
-    key(
+    key_topic(
         "gossip",
         "08-gossip",
         "Gossip",
         "Grow the cluster or lose messages, and time how fast an update spreads.",
     ),
-    key(
+    key_topic(
         "bully",
         "09-bully",
         "Leader election",
         "Crash the leader or split the network, and see who takes over.",
     ),
-    key(
+    key_topic(
         "breaker",
         "10-breaker",
         "Circuit breaker",
@@ -100,17 +100,22 @@ pub fn arrange<'a>(course: &'a Course, systems: &'a [System]) -> Vec<Shelf<'a>> 
             .syllabus()
             .filter(move |lesson| lesson.opening.system == system)
     };
-    let keys = KEYS.into_iter().filter_map(|key| {
-        let lesson = lessons_on(key.system)
-            .find(|lesson| key.lesson == Some(&lesson.slug))
-            .or_else(|| lessons_on(key.system).next())?;
+    let key_topics = KEY_TOPIC_EXHIBITS.into_iter().filter_map(|key_topic| {
+        let lesson = lessons_on(key_topic.system)
+            .find(|lesson| key_topic.lesson == Some(&lesson.slug))
+            .or_else(|| lessons_on(key_topic.system).next())?;
         let lesson = Some(lesson.slug.as_str());
-        Some(Exhibit { lesson, ..key })
+        Some(Exhibit {
+            lesson,
+            ..key_topic
+        })
     });
-    let keys: Vec<_> = keys.collect();
+    let key_topics: Vec<_> = key_topics.collect();
     let mut unplaced: Vec<_> = systems
         .iter()
-        .filter(|(name, ..)| name != STUDIO && keys.iter().all(|key| key.system != name))
+        .filter(|(name, ..)| {
+            name != STUDIO && key_topics.iter().all(|key_topic| key_topic.system != name)
+        })
         .map(|(system, title, line)| Exhibit {
             system,
             title,
@@ -120,7 +125,7 @@ pub fn arrange<'a>(course: &'a Course, systems: &'a [System]) -> Vec<Shelf<'a>> 
         .collect();
     let mut shelves = vec![Shelf {
         title: KEY_TOPICS,
-        exhibits: keys,
+        exhibits: key_topics,
     }];
     for track in &course.tracks {
         let exhibits = course.lessons_of(track).filter_map(|lesson| {

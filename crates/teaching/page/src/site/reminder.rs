@@ -6,16 +6,16 @@ use faultline_storage::{PREFIX, Store, progress};
 
 // The reminder's storage keys. They describe only this browser, so they lack the `faultline.`
 // prefix that would put them into backups.
-const BACKED_UP: &str = "faultline-backup.work";
-const SAVED_AT: &str = "faultline-backup.saved";
-const DECLINED_AT: &str = "faultline-backup.declined";
+const BACKED_UP_HASH_KEY: &str = "faultline-backup.work";
+const SAVED_AT_KEY: &str = "faultline-backup.saved";
+const DECLINED_AT_KEY: &str = "faultline-backup.declined";
 
 const MINUTES_AFTER_SAVING: u64 = 30;
 const MINUTES_AFTER_DECLINING: u64 = 24 * 60;
 
 /// The key prefixes of a learner's own writing, as opposed to progress and scores.
-const WRITING: [&str; 6] = ["code.", "copy.", "history.", "ran.", "stories.", "studio."];
-const RESULTS: [&str; 7] = [
+const WRITING_PREFIXES: [&str; 6] = ["code.", "copy.", "history.", "ran.", "stories.", "studio."];
+const RESULT_PREFIXES: [&str; 7] = [
     "brief.",
     "wins.",
     "progress",
@@ -34,22 +34,22 @@ pub enum Occasion {
     Work,
 }
 
-fn is_among(kinds: &[&str], key: &str) -> bool {
+fn has_prefix_among(prefixes: &[&str], key: &str) -> bool {
     key.strip_prefix(PREFIX)
-        .is_some_and(|name| kinds.iter().any(|kind| name.starts_with(kind)))
+        .is_some_and(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)))
 }
 
 /// Whether a key of the store holds something that the learner has written.
 pub fn is_writing(key: &str) -> bool {
-    is_among(&WRITING, key)
+    has_prefix_among(&WRITING_PREFIXES, key)
 }
 
 fn is_work(key: &str) -> bool {
-    is_writing(key) || is_among(&RESULTS, key)
+    is_writing(key) || has_prefix_among(&RESULT_PREFIXES, key)
 }
 
 /// A hash of all saved work, if there is any. Settings are not work.
-fn work(store: &dyn Store) -> Option<u64> {
+fn work_hash(store: &dyn Store) -> Option<u64> {
     let hash = |key: String| {
         let text = store.get(&key).filter(|text| !text.is_empty())?;
         let mut hasher = DefaultHasher::new();
@@ -67,14 +67,15 @@ fn work(store: &dyn Store) -> Option<u64> {
 pub fn is_due(store: &dyn Store, minute: u64, occasion: Occasion) -> bool {
     let number = |key| store.get(key)?.parse::<u64>().ok();
     let is_within = |key, minutes| number(key).is_some_and(|at| minute.abs_diff(at) < minutes);
-    let is_too_soon = is_within(DECLINED_AT, MINUTES_AFTER_DECLINING)
-        || (occasion == Occasion::Work && is_within(SAVED_AT, MINUTES_AFTER_SAVING));
+    let is_too_soon = is_within(DECLINED_AT_KEY, MINUTES_AFTER_DECLINING)
+        || (occasion == Occasion::Work && is_within(SAVED_AT_KEY, MINUTES_AFTER_SAVING));
     !is_too_soon && has_new_work(store)
 }
 
 /// Whether there is work that the last backup lacks.
 pub fn has_new_work(store: &dyn Store) -> bool {
-    work(store).is_some_and(|work| store.get(BACKED_UP) != Some(work.to_string()))
+    work_hash(store)
+        .is_some_and(|work_hash| store.get(BACKED_UP_HASH_KEY) != Some(work_hash.to_string()))
 }
 
 /// Whether there is work other than completed steps.
@@ -84,17 +85,21 @@ pub fn has_more_than_progress(store: &dyn Store) -> bool {
 
 /// Records that a backup has all the work there is at this minute.
 pub fn note_backup(store: &dyn Store, minute: u64) {
-    store.remove(DECLINED_AT);
-    note(store, SAVED_AT, minute);
-    note(store, BACKED_UP, work(store).unwrap_or_default());
+    store.remove(DECLINED_AT_KEY);
+    save_number(store, SAVED_AT_KEY, minute);
+    save_number(
+        store,
+        BACKED_UP_HASH_KEY,
+        work_hash(store).unwrap_or_default(),
+    );
 }
 
 /// Records that the learner has turned an offer down.
 pub fn decline(store: &dyn Store, minute: u64) {
-    note(store, DECLINED_AT, minute);
+    save_number(store, DECLINED_AT_KEY, minute);
 }
 
-fn note(store: &dyn Store, key: &str, number: u64) {
+fn save_number(store: &dyn Store, key: &str, number: u64) {
     // If the store is full, the offer merely comes back sooner.
     let _ = store.set(key, &number.to_string());
 }

@@ -12,7 +12,7 @@ pub enum Choice {
     Light,
     /// Dark.
     Dark,
-    /// For a room: the strongest contrast, and larger letters.
+    /// For a lecture room: the strongest contrast, and larger letters.
     Projector,
 }
 

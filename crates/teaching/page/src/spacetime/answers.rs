@@ -5,7 +5,7 @@ use faultline_linearizability::{Action, Operation};
 use crate::clock;
 
 /// The most characters of a value that are shown.
-const VALUE_CHARS: usize = 24;
+const MAX_VALUE_CHARS: usize = 24;
 
 /// Describes an operation's response, such as "4.2 s: client read value_3".
 pub fn told(operation: &Operation, name: &str) -> String {
@@ -14,7 +14,7 @@ pub fn told(operation: &Operation, name: &str) -> String {
         Action::Read { result: None } => "read nothing".to_owned(),
         Action::Read {
             result: Some(value),
-        } => format!("read {}", brief(value)),
+        } => format!("read {}", quoted_end(value)),
         Action::Write { .. } | Action::Append { .. } => "completed a write".to_owned(),
         Action::Cas { changed, .. } => {
             if *changed {
@@ -28,12 +28,12 @@ pub fn told(operation: &Operation, name: &str) -> String {
 }
 
 /// Quotes a value, or only its end if it is long or has several lines.
-fn brief(value: &str) -> String {
+fn quoted_end(value: &str) -> String {
     let last = value.trim_end().rsplit('\n').next().unwrap_or_default();
     let count = last.chars().count();
     let end: String = last
         .chars()
-        .skip(count.saturating_sub(VALUE_CHARS))
+        .skip(count.saturating_sub(MAX_VALUE_CHARS))
         .collect();
     if end.len() == value.trim_end().len() {
         format!("“{end}”")
@@ -48,9 +48,12 @@ mod tests {
 
     #[test]
     fn a_long_value_is_shortened_to_its_end() {
-        assert_eq!(brief("value_3"), "“value_3”");
-        assert_eq!(brief("text 1\ntext 2\n"), "“…text 2”");
-        assert_eq!(brief(&"x".repeat(30)), format!("“…{}”", "x".repeat(24)));
-        assert_eq!(brief(""), "“”");
+        assert_eq!(quoted_end("value_3"), "“value_3”");
+        assert_eq!(quoted_end("text 1\ntext 2\n"), "“…text 2”");
+        assert_eq!(
+            quoted_end(&"x".repeat(30)),
+            format!("“…{}”", "x".repeat(24))
+        );
+        assert_eq!(quoted_end(""), "“”");
     }
 }

@@ -1,12 +1,12 @@
 //! Which part of the run the diagram shows. Times are nanoseconds.
 
 /// The shortest window, at the highest zoom.
-const SHORTEST_NS: u64 = 20_000;
+const MIN_WINDOW_NS: u64 = 20_000;
 /// How long something stays in sight while the window follows time.
 const VISIBLE_SECONDS: f64 = 6.0;
 /// The cursor's position in a window that follows it, from 0 to 1. This leaves room ahead for
 /// messages in flight.
-const CURSOR_AT: f64 = 0.78;
+const CURSOR_FRACTION: f64 = 0.78;
 /// The share of the window that is left as a margin beside a revealed period.
 const MARGIN: f64 = 0.15;
 
@@ -26,7 +26,7 @@ impl Camera {
     pub fn new(speed: f64) -> Self {
         Self {
             from: 0,
-            length: ((speed * VISIBLE_SECONDS * 1e9) as u64).max(SHORTEST_NS),
+            length: ((speed * VISIBLE_SECONDS * 1e9) as u64).max(MIN_WINDOW_NS),
             follows: true,
             saw_cursor: true,
         }
@@ -34,14 +34,14 @@ impl Camera {
 
     /// The window's start and end, given the cursor and the end of the run.
     pub fn window(&mut self, cursor: u64, end: u64) -> (u64, u64) {
-        self.length = self.length.clamp(SHORTEST_NS.min(end.max(1)), end.max(1));
+        self.length = self.length.clamp(MIN_WINDOW_NS.min(end.max(1)), end.max(1));
         let inside = cursor >= self.from && cursor - self.from <= self.length;
         // The cursor has just left the window, and the reader was watching it, so follow it.
         if self.saw_cursor && !inside {
             self.follows = true;
         }
         if self.follows {
-            let before = (self.length as f64 * CURSOR_AT) as u64;
+            let before = (self.length as f64 * CURSOR_FRACTION) as u64;
             self.from = cursor.saturating_sub(before);
         }
         self.from = self.from.min(end.max(1) - self.length);
@@ -71,7 +71,7 @@ impl Camera {
 
     /// Shows the whole run.
     pub fn whole(&mut self, end: u64) {
-        self.hold(0, end);
+        self.set_fixed_window(0, end);
     }
 
     /// Shows `factor` times as much time, keeping the moment `about` in place. Without one, the
@@ -85,26 +85,26 @@ impl Camera {
         });
         let share = middle.saturating_sub(self.from) as f64 / self.length.max(1) as f64;
         let length = (self.length as f64 * factor) as u64;
-        let length = length.clamp(SHORTEST_NS.min(end.max(1)), end.max(1));
+        let length = length.clamp(MIN_WINDOW_NS.min(end.max(1)), end.max(1));
         let before = (length as f64 * share.clamp(0.0, 1.0)) as u64;
-        self.hold(middle.saturating_sub(before), length);
+        self.set_fixed_window(middle.saturating_sub(before), length);
         self.follows = follows;
     }
 
     /// Moves by a fraction of the window, to later times if positive.
-    pub fn pan(&mut self, part: f64) {
-        let by = (self.length as f64 * part.abs()) as u64;
-        let from = if part < 0.0 {
+    pub fn pan(&mut self, fraction: f64) {
+        let by = (self.length as f64 * fraction.abs()) as u64;
+        let from = if fraction < 0.0 {
             self.from.saturating_sub(by)
         } else {
             self.from.saturating_add(by)
         };
-        self.hold(from, self.length);
+        self.set_fixed_window(from, self.length);
     }
 
     /// Moves so that the window begins there.
     pub fn begin_at(&mut self, from: u64) {
-        self.hold(from, self.length);
+        self.set_fixed_window(from, self.length);
     }
 
     /// Moves only as far as is needed to see all of a stretch, or its beginning.
@@ -112,20 +112,20 @@ impl Camera {
         let margin = (self.length as f64 * MARGIN) as u64;
         let last = self.from + self.length;
         if from < self.from || from > last {
-            self.hold(from.saturating_sub(margin * 2), self.length);
+            self.set_fixed_window(from.saturating_sub(margin * 2), self.length);
         } else if to > last && to - from < self.length {
             let begin = (to + margin).saturating_sub(self.length);
-            self.hold(begin.min(from), self.length);
+            self.set_fixed_window(begin.min(from), self.length);
         }
     }
 
     /// Zooms to a period, with a suitable margin on each side.
     pub fn close_to(&mut self, from: u64, to: u64) {
         let length = to - from;
-        self.hold(from.saturating_sub(length * 2), length * 5);
+        self.set_fixed_window(from.saturating_sub(length * 2), length * 5);
     }
 
-    fn hold(&mut self, from: u64, length: u64) {
+    fn set_fixed_window(&mut self, from: u64, length: u64) {
         self.from = from;
         self.length = length;
         self.follows = false;
@@ -184,7 +184,7 @@ mod tests {
         for _ in 0..100 {
             camera.zoom(0.5, None, 10 * SECOND, END);
         }
-        assert_eq!(camera.length(), SHORTEST_NS);
+        assert_eq!(camera.length(), MIN_WINDOW_NS);
         for _ in 0..100 {
             camera.zoom(2.0, None, 10 * SECOND, END);
         }

@@ -5,22 +5,22 @@
 #[derive(Debug, Default)]
 pub struct Stopwatch {
     lesson: String,
-    begun_ms: u64,
+    started_ms: u64,
 }
 
 impl Stopwatch {
     /// Reads what [`Self::saved`] wrote.
     pub fn resume(saved: &str) -> Option<Self> {
-        let (begun_ms, lesson) = saved.split_once(' ')?;
+        let (started_ms, lesson) = saved.split_once(' ')?;
         Some(Self {
             lesson: lesson.to_owned(),
-            begun_ms: begun_ms.parse().ok()?,
+            started_ms: started_ms.parse().ok()?,
         })
     }
 
-    /// As a line of text.
+    /// Serialises the stopwatch as a line of text.
     pub fn saved(&self) -> String {
-        format!("{} {}", self.begun_ms, self.lesson)
+        format!("{} {}", self.started_ms, self.lesson)
     }
 
     /// Starts again if this is another lesson, and returns whether it is.
@@ -28,18 +28,18 @@ impl Stopwatch {
         let is_new = self.lesson != lesson;
         if is_new {
             self.lesson = lesson.to_owned();
-            self.begun_ms = now_ms;
+            self.started_ms = now_ms;
         }
         is_new
     }
 
     /// Starts again.
     pub fn reset(&mut self, now_ms: u64) {
-        self.begun_ms = now_ms;
+        self.started_ms = now_ms;
     }
 
     /// The whole seconds since it started.
     pub fn seconds(&self, now_ms: u64) -> u64 {
-        now_ms.saturating_sub(self.begun_ms) / 1_000
+        now_ms.saturating_sub(self.started_ms) / 1_000
     }
 }

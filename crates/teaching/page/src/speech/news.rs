@@ -11,7 +11,7 @@ use super::words;
 use crate::playback::Playback;
 
 /// How many of the latest events are considered.
-const CONSIDERED: usize = 128;
+const RECENT_EVENTS: usize = 128;
 /// The most events in one announcement, and the most of those that are commands.
 const EVENTS_MAX: usize = 4;
 const COMMANDS_MAX: usize = 2;
@@ -58,23 +58,25 @@ impl News {
         let session = playback.session();
         let lab = session.lab(self.pane);
         let leaders = leaders(playback, self.pane);
-        let winner = leaders.iter().find(|name| !self.leaders.contains(name));
-        let winner = winner.map(|name| node_name(name) + " ");
+        let new_leader = leaders.iter().find(|name| !self.leaders.contains(name));
+        let new_leader = new_leader.map(|name| node_name(name) + " ");
         self.leaders = leaders;
 
-        let events = lab.latest_events(CONSIDERED);
+        let events = lab.latest_events(RECENT_EVENTS);
         let commands: Vec<Time> = lab.commands().iter().map(|command| command.at).collect();
-        let mut items = self.sift(&events, &commands, !playback.is_playing());
-        shorten(&mut items, &events);
+        let mut items = self.drop_repetitions(&events, &commands, !playback.is_playing());
+        limit_length(&mut items, &events);
         self.until = session.now();
         let at_cursor = events.iter().take_while(|(at, _)| *at >= self.until);
         self.considered = at_cursor.map(|(_, sentence)| sentence.clone()).collect();
 
         let mut sentences: Vec<String> = items.into_iter().map(|item| item.sentence).collect();
         // Announce a new leader even if the event that said so was filtered out.
-        if let Some(winner) = winner {
-            let latest = events.iter().find(|(_, words)| words.starts_with(&winner));
-            if latest.is_none_or(|(_, words)| !sentences.contains(words)) {
+        if let Some(new_leader) = new_leader {
+            let latest = events
+                .iter()
+                .find(|(_, event)| event.starts_with(&new_leader));
+            if latest.is_none_or(|(_, event)| !sentences.contains(event)) {
                 sentences.push(words::leaders(&self.leaders));
             }
         }
@@ -86,7 +88,12 @@ impl News {
     }
 
     /// Leaves out repetitions. At a pause, the last event is always announced.
-    fn sift(&mut self, events: &[(Time, String)], commands: &[Time], is_paused: bool) -> Vec<Item> {
+    fn drop_repetitions(
+        &mut self,
+        events: &[(Time, String)],
+        commands: &[Time],
+        is_paused: bool,
+    ) -> Vec<Item> {
         let mut items = Vec::<Item>::new();
         for (age, (at, sentence)) in events.iter().enumerate().rev() {
             if *at < self.until || *at == self.until && self.considered.contains(sentence) {
@@ -111,7 +118,7 @@ impl News {
             let is_command = earlier.count() < commands.iter().filter(|other| *other == at).count();
             if is_command || is_first || replaces || is_paused && age == 0 {
                 items.push(Item {
-                    sentence: words::ended(sentence),
+                    sentence: words::with_full_stop(sentence),
                     kind,
                     is_command,
                 });
@@ -122,20 +129,20 @@ impl News {
 }
 
 /// Drops surplus commands first, then the commonest kinds of event, and of equals the oldest.
-fn shorten(items: &mut Vec<Item>, events: &[(Time, String)]) {
+fn limit_length(items: &mut Vec<Item>, events: &[(Time, String)]) {
     if items.len() <= EVENTS_MAX {
         return;
     }
     let kinds: Vec<String> = events.iter().map(|(_, words)| kind_of(words)).collect();
     while items.len() > EVENTS_MAX {
         let has_surplus = items.iter().filter(|item| item.is_command).count() > COMMANDS_MAX;
-        let dullness = |index: &usize| {
+        let drop_priority = |index: &usize| {
             let item = &items[*index];
             let frequency = kinds.iter().filter(|kind| **kind == item.kind).count();
             (item.is_command == has_surplus, frequency)
         };
-        let dullest = (0..items.len()).rev().max_by_key(dullness);
-        items.remove(dullest.unwrap_or(0));
+        let least_important = (0..items.len()).rev().max_by_key(drop_priority);
+        items.remove(least_important.unwrap_or(0));
     }
 }
 

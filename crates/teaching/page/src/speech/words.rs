@@ -88,7 +88,7 @@ pub(super) fn placed(command: &str, at: Time) -> String {
 }
 
 /// Adds a full stop if a protocol's author left it out, so that two events do not run together.
-pub(crate) fn ended(sentence: &str) -> String {
+pub(crate) fn with_full_stop(sentence: &str) -> String {
     let has_stop = sentence.trim_end_matches('”').ends_with(['.', '!', '?']);
     format!("{sentence}{}", if has_stop { "" } else { "." })
 }

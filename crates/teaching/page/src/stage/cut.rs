@@ -35,16 +35,17 @@ pub fn is_on_node(list: &DisplayList, at: Point) -> bool {
     nodes.any(|node| node.bounds.distance(at) <= 0.0)
 }
 
-/// Whether a stroke passes between two of these places, rather than only pointing between them.
-pub fn separates(stroke: &Line, places: &[Point]) -> bool {
+/// Whether a stroke crosses the link between two of these nodes, rather than only pointing between
+/// them.
+pub fn separates(stroke: &Line, nodes: &[Point]) -> bool {
     let side = |left: bool| {
-        places
+        nodes
             .iter()
             .filter(move |place| stroke.is_left(**place) == left)
     };
     let crosses = |from: Point, to: Point| {
         let link = Line { from, to };
-        places.len() > DENSE_NODES || link.is_left(stroke.from) != link.is_left(stroke.to)
+        nodes.len() > DENSE_NODES || link.is_left(stroke.from) != link.is_left(stroke.to)
     };
     side(true).any(|from| side(false).any(|to| crosses(*from, *to)))
 }

@@ -1,5 +1,6 @@
-//! The key that the reader moves round a hash ring. Looking at another key changes only the picture,
-//! so it is no command: the lesson keeps its step, and the timeline and Undo stay as they are.
+//! The key that the reader moves round a hash ring. Looking at another key changes only the
+//! picture, so it is not a command: the lesson keeps its step, and the timeline and Undo stay as
+//! they are.
 
 use std::f32::consts::TAU;
 
@@ -58,11 +59,11 @@ fn lookups(session: &Session) -> Vec<String> {
 }
 
 impl LessonState {
-    pub(crate) fn move_key(&mut self, pane: usize, wanted: &KeyMove) {
-        let Some(found) = self.playback.view(pane).mechanism.find_key(wanted) else {
+    pub(crate) fn move_key(&mut self, pane: usize, key_move: &KeyMove) {
+        let Some(found) = self.playback.view(pane).mechanism.find_key(key_move) else {
             // A learner's hash function runs only inside the run, so look the key up with a
             // command. The command also explains why a key is invalid.
-            if let KeyMove::Named(name) = wanted {
+            if let KeyMove::Named(name) = key_move {
                 self.inject(&format!("{LOCATE} {name}"));
             }
             return;
@@ -70,7 +71,7 @@ impl LessonState {
         self.dismiss_popover();
         self.status.clear_refusal();
         self.playback.show_key(Some(found.name));
-        if !matches!(wanted, KeyMove::To(_)) {
+        if !matches!(key_move, KeyMove::To(_)) {
             self.status.announce(found.summary);
         }
     }

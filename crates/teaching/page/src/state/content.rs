@@ -77,7 +77,7 @@ impl Content {
         annotations.is_some_and(|annotations| annotations.adds_question(step))
     }
 
-    /// The code of the edited copy that it is, if it is one.
+    /// If the lesson is an edited copy, the code of its link.
     pub fn copy(&self) -> Option<&str> {
         self.extras.copy.as_deref()
     }

@@ -1,4 +1,4 @@
-//! Where the reader has opened the editor.
+//! The state of the code editor: whether it is open, and at which step it was last opened or run.
 
 #[derive(Debug, Default)]
 pub(crate) struct EditorState {

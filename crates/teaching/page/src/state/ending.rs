@@ -6,9 +6,9 @@ use faultline_curriculum::question::Question;
 /// A slide that the class sees at the end of a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Slide {
-    /// The questions are on their way.
+    /// The closing questions are still loading.
     Loading,
-    /// One of them.
+    /// A closing question.
     Question(ClosingQuestion),
     /// The lesson's recap.
     Recap {
@@ -72,7 +72,7 @@ impl RecapPage {
 #[derive(Debug, Default, PartialEq)]
 enum Download {
     #[default]
-    NotAsked,
+    NotRequested,
     Pending,
     Failed,
     Ready,
@@ -92,7 +92,7 @@ pub(crate) struct Ending {
 }
 
 impl Ending {
-    /// Takes up the vote on a closing question that an earlier release saved.
+    /// Restores the vote on a closing question, from the text that an earlier release saved.
     pub fn resume(slug: &str, saved: &str) -> Option<Self> {
         let mut words = saved.strip_prefix(slug)?.strip_prefix(" ?")?.split(' ');
         let index = words.next()?.parse().ok()?;
@@ -118,7 +118,7 @@ impl Ending {
 
     /// Returns whether the questions are to be fetched now.
     pub fn request(&mut self) -> bool {
-        let is_due = self.download == Download::NotAsked;
+        let is_due = self.download == Download::NotRequested;
         if is_due {
             self.download = Download::Pending;
         }
@@ -143,7 +143,7 @@ impl Ending {
         }
     }
 
-    /// Whether the room has been through all the questions up to a limit.
+    /// Whether the class has been through all the questions up to a limit.
     pub fn is_past(&self, limit: Option<usize>) -> bool {
         let loaded = (self.download == Download::Ready).then_some(self.questions.len());
         limit.or(loaded).is_some_and(|count| self.index >= count)
@@ -196,7 +196,7 @@ impl Ending {
     /// be retried.
     pub fn go_backward(&mut self) -> bool {
         if self.download == Download::Failed {
-            self.download = Download::NotAsked;
+            self.download = Download::NotRequested;
         }
         if self.count() == 0 || self.open_question() == Some(0) {
             return false;

@@ -9,7 +9,7 @@ use crate::program::case::{CaseResult, TestCase};
 
 #[derive(Default)]
 pub(crate) struct ExerciseState {
-    /// How the tests of the exercise that was open last stand.
+    /// The test results of the exercise that was open last.
     tested: Tested,
     /// The case that was put on the stage last, with its run.
     case: Option<(Run, TestCase)>,
@@ -35,7 +35,7 @@ impl ExerciseState {
     /// The test case on the stage. Changing the program keeps the case but clears its result.
     pub fn case(&self, session: &Session) -> Option<TestCase> {
         let (run, case) = self.case.as_ref()?;
-        let mut case = (conditions(session) == *run).then(|| case.clone())?;
+        let mut case = (run_conditions(session) == *run).then(|| case.clone())?;
         case.result.take_if(|result| result.code != session.code());
         Some(case)
     }
@@ -51,7 +51,7 @@ impl ExerciseState {
     }
 
     pub fn set_case(&mut self, session: &Session, case: TestCase) {
-        self.case = Some((conditions(session), case));
+        self.case = Some((run_conditions(session), case));
         self.graded = None;
     }
 
@@ -84,7 +84,7 @@ impl ExerciseState {
 }
 
 /// The run without its cursor and its program.
-fn conditions(session: &Session) -> Run {
+fn run_conditions(session: &Session) -> Run {
     Run {
         at: 0,
         code: String::new(),

@@ -20,7 +20,7 @@ pub enum Modal {
     WhatIf,
 }
 
-/// See the module.
+/// The open panel, the pinned panel and the open dialog.
 #[derive(Debug, Default)]
 pub struct Panels {
     open: Option<Panel>,

@@ -1,6 +1,7 @@
 //! Presenter mode's state between key presses.
 
-/// Something that the room needs time to read.
+/// A point in a presentation that the class needs time to read, so that a hasty key press must not
+/// pass it.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Stop {
     /// The question of the step at an index.
@@ -15,7 +16,8 @@ pub(crate) enum Stop {
     Closing(usize),
 }
 
-/// See the module.
+/// The state of presenter mode: whether the screen is blank, and what the class is currently
+/// reading.
 #[derive(Debug, Default)]
 pub struct Presenter {
     is_blank: bool,

@@ -19,7 +19,7 @@ pub struct Popover {
     pub(crate) resume_until: Option<Time>,
 }
 
-/// See the module.
+/// The selected item, the stage's open menu, and the panes that changes go to.
 #[derive(Debug)]
 pub struct SelectionState {
     selected: Selected,

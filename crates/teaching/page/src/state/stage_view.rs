@@ -6,7 +6,8 @@ use faultline_view::arrangement::Shown;
 
 use crate::playback::Playback;
 
-/// The reader's choices, and what else decides the view.
+/// The inputs that decide which view the stage shows: the reader's choices, the step and the
+/// available space.
 #[derive(Debug, Default)]
 pub struct StageView {
     has_room: bool,
@@ -29,7 +30,7 @@ pub enum ViewChoice {
 }
 
 impl StageView {
-    /// Whether the stage is large enough for both.
+    /// Whether the stage is large enough to show the mechanism and the results together.
     pub fn has_room(&self) -> bool {
         self.has_room
     }
@@ -64,7 +65,7 @@ impl StageView {
         })
     }
 
-    /// Whether the other panes' mechanisms stand beside that one.
+    /// Whether the other panes' mechanisms are shown beside the followed pane's.
     pub fn shows_every_pane(&self) -> bool {
         self.shows_every_pane
     }
@@ -113,7 +114,7 @@ impl StageView {
         });
     }
 
-    /// Makes sure that the mechanism is visible.
+    /// Switches to watching the run, which makes sure that the mechanism is visible.
     pub(crate) fn watch(&mut self) {
         self.is_live = true;
         self.chosen.take_if(|shown| *shown == Shown::Result);

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-/// See the module.
+/// The latest refusal, and the latest announcement for screen readers.
 #[derive(Debug, Default)]
 pub struct Status {
     refusal: Option<String>,

@@ -9,8 +9,8 @@ use faultline_systems::{Lab, PlacedCommand};
 use super::words::{only_in, setting_text};
 
 /// The number of events in one slice, which is a few milliseconds of work.
-const SLICE_EVENTS: u64 = 8_000;
-const NEAR: Span = Span::from_secs(1);
+const EVENTS_PER_SLICE: u64 = 8_000;
+const NEAR_SPAN: Span = Span::from_secs(1);
 
 /// A setting of a part or a connection, by its name.
 pub(super) type SettingId = (Item, &'static str);
@@ -57,40 +57,40 @@ impl Baseline {
         &self.lab
     }
 
-    /// Takes over another run's commands, apart from those for machines that it lacks.
+    /// Copies another run's commands, apart from those for machines that the baseline lacks.
     pub fn copy_faults(&mut self, other: &Lab) {
-        let mut wanted = other.commands();
-        let count = wanted.len();
-        wanted.retain(|command| self.lab.normal_form(&command.text).is_ok());
-        self.lacks_faults = wanted.len() < count;
-        let own = self.lab.commands();
+        let mut target = other.commands();
+        let count = target.len();
+        target.retain(|command| self.lab.normal_form(&command.text).is_ok());
+        self.lacks_faults = target.len() < count;
+        let current = self.lab.commands();
         let is_same = |(a, b): &(&PlacedCommand, &PlacedCommand)| a.at == b.at && a.text == b.text;
-        let shared = own.iter().zip(&wanted).take_while(is_same).count();
+        let shared = current.iter().zip(&target).take_while(is_same).count();
         // Rewind to the first changed command, or the lab would recompute everything after it in
         // one go.
-        let changed = own[shared..]
+        let changed = current[shared..]
             .iter()
-            .chain(&wanted[shared..])
+            .chain(&target[shared..])
             .map(|command| command.at)
             .min();
         if let Some(at) = changed.filter(|at| *at < self.lab.now()) {
             self.lab.seek(at, 0);
         }
-        for command in &own[shared..] {
+        for command in &current[shared..] {
             self.lab.remove(command.id);
         }
-        for command in &wanted[shared..] {
+        for command in &target[shared..] {
             let _ = self.lab.insert(command.at, &command.text);
         }
     }
 
     /// Simulates one slice towards a time, and returns whether it has been reached.
     pub fn approach(&mut self, to: Time) -> bool {
-        self.lab.seek(to, SLICE_EVENTS).reached
+        self.lab.seek(to, EVENTS_PER_SLICE).reached
     }
 
     pub fn is_near(&self, time: Time) -> bool {
-        self.lab.now() + NEAR >= time
+        self.lab.now() + NEAR_SPAN >= time
     }
 }
 

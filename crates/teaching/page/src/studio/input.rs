@@ -216,7 +216,7 @@ impl Studio {
             self.edited_panes(session)
         };
         if self.rules.is_free() && session.now() + AFTERMATH > session.end() {
-            page.playback.session_unseen().extend();
+            page.playback.session_without_repaint().extend();
         }
         page.selection.set_target(panes);
         self.remark = None;

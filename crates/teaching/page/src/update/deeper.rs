@@ -42,7 +42,7 @@ impl LessonState {
         let before = steps[..index].last();
         if self.offers_deeper() && before.is_none_or(|step| self.session().is_done(&step.id)) {
             self.playback
-                .session_unseen()
+                .session_without_repaint()
                 .mark_done([&*steps[index].id]);
         }
     }

@@ -40,8 +40,10 @@ impl LessonState {
         if tested.step != self.session().step_index() {
             return;
         }
-        self.walkthrough
-            .tested(self.playback.session_unseen(), tested.passed.clone());
+        self.walkthrough.tested(
+            self.playback.session_without_repaint(),
+            tested.passed.clone(),
+        );
         if tested.passed.is_some() {
             self.save_progress();
         }

@@ -137,7 +137,10 @@ impl LessonState {
                     || self.has_moved_slider())
         };
         if !is_busy && self.selection.popover().is_none() && may_arrive() {
-            match self.walkthrough.arrive(self.playback.session_unseen()) {
+            match self
+                .walkthrough
+                .arrive(self.playback.session_without_repaint())
+            {
                 Arrival::Waiting => {}
                 Arrival::Failed => self.stage_view.set_live(false),
                 Arrival::Done => {

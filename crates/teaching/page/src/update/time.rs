@@ -97,7 +97,9 @@ impl LessonState {
         let is_waiting = self.session().needs_recording();
         if !self.is_leading_in() || is_waiting && to.as_nanos() > self.lesson().opening.at {
             self.playback.hold();
-            self.playback.session_unseen().seek_when_recorded(to);
+            self.playback
+                .session_without_repaint()
+                .seek_when_recorded(to);
         }
         self.playback.seek(to);
     }

@@ -371,7 +371,7 @@ impl Studio {
 
 impl Activity for Studio {
     fn handle(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
-        self.take(page, message)
+        self.handle_message(page, message)
     }
 
     fn sync(&mut self, page: &mut LessonState) {

@@ -1,4 +1,5 @@
-//! The home page's tour: which ideas a course offers, and one of them live on the stage.
+//! The home page's tour: which lessons it shows, and the live demonstration of one of them on the
+//! stage.
 
 use faultline_curriculum::Course;
 use faultline_curriculum::outline::Outline;
@@ -14,12 +15,12 @@ use crate::playback::{HasPlayback, Playback};
 /// The demonstration that a visit begins with, if the course has it.
 const FIRST_SYSTEM: &str = "bully";
 
-/// The slugs of the lessons on a course's tour: those that it features, or else the seven ideas if
-/// it has them all.
+/// The slugs of the lessons on a course's tour: those that it features, or else the seven lessons
+/// with demonstrations if it has them all.
 pub fn lessons<'a>(course: &Course, outline: &'a Outline) -> Vec<&'a str> {
-    let ideas = DEMOS.iter().map(|demo| demo.lesson);
-    if outline.featured.is_empty() && ideas.clone().all(|slug| course.lesson(slug).is_some()) {
-        ideas.collect()
+    let demo_slugs = DEMOS.iter().map(|demo| demo.lesson);
+    if outline.featured.is_empty() && demo_slugs.clone().all(|slug| course.lesson(slug).is_some()) {
+        demo_slugs.collect()
     } else {
         outline.featured.iter().map(String::as_str).collect()
     }
@@ -56,18 +57,18 @@ pub fn open(demo: &Demo, system: &'static SystemInfo) -> Result<Session, RunErro
 pub struct LiveDemo {
     demo: &'static Demo,
     playback: Playback,
-    latest: Option<Latest>,
+    latest: Option<LatestMove>,
 }
 
 /// The visitor's latest move.
-struct Latest {
-    made: Move,
+struct LatestMove {
+    action: Move,
     before: Lab,
     answer: Option<String>,
 }
 
 impl LiveDemo {
-    /// It is paused until [`play`](Self::play) or the first move.
+    /// Creates a demonstration, which is paused until [`play`](Self::play) or the first move.
     pub fn new(demo: &'static Demo, session: Session) -> Self {
         let mut playback = Playback::new(session, demo.speed);
         let hidden = demo.hidden.iter().chain(&[CONTROLS]);
@@ -88,7 +89,7 @@ impl LiveDemo {
     /// The sentence that introduces the stage, or else says what the visitor did last.
     pub fn caption(&self) -> &str {
         let latest = self.latest.as_ref();
-        latest.map_or(self.demo.introduction, |latest| &latest.made.report)
+        latest.map_or(self.demo.introduction, |latest| &latest.action.report)
     }
 
     /// A sentence on the effect of the visitor's latest move, once the stage has shown it.
@@ -103,13 +104,13 @@ impl LiveDemo {
 
     /// Makes the move on the button.
     pub fn press(&mut self) {
-        self.make(self.suggestion());
+        self.apply_move(self.suggestion());
     }
 
     /// Makes the move for a node, if it has one.
     pub fn click(&mut self, node: &str) {
         if let Some(chosen) = self.demo.move_on(self.lab(), node) {
-            self.make(chosen);
+            self.apply_move(chosen);
         }
     }
 
@@ -131,7 +132,7 @@ impl LiveDemo {
         if let (Some(latest), Some(answerer)) = (&mut self.latest, answerer)
             && latest.answer.is_none()
         {
-            latest.answer = answerer(self.demo, &latest.made, &latest.before, lab);
+            latest.answer = answerer(self.demo, &latest.action, &latest.before, lab);
         }
     }
 
@@ -139,12 +140,12 @@ impl LiveDemo {
         self.playback.session().lab(0)
     }
 
-    fn make(&mut self, made: Move) {
+    fn apply_move(&mut self, action: Move) {
         let before = self.lab().untraced();
-        let insert = |session: &mut Session| session.insert(session.now(), &made.command);
+        let insert = |session: &mut Session| session.insert(session.now(), &action.command);
         if self.playback.change(insert).is_ok() {
-            self.latest = Some(Latest {
-                made,
+            self.latest = Some(LatestMove {
+                action,
                 before,
                 answer: None,
             });

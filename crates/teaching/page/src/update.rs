@@ -55,8 +55,8 @@ impl LessonState {
             .is_some_and(is_unknown)
             .then_some(Effect::Notify(Notice::UnknownStep));
 
-        let known = environment.progress.of(&lesson.slug);
-        session.mark_done(known.done.iter().map(String::as_str));
+        let progress = environment.progress.of(&lesson.slug);
+        session.mark_done(progress.done.iter().map(String::as_str));
         let mut walkthrough = Walkthrough::default();
         walkthrough.presenting = is_presenting;
         walkthrough.set_option_order(extras.order.clone());
@@ -65,11 +65,11 @@ impl LessonState {
         let starts_over = session.step_index() == 0
             && extras
                 .main_part
-                .is_some_and(|main| main_steps_done(&known, &lesson, main.steps) == main.steps);
-        let is_through = starts_over || known.steps_done(&lesson) + 1 >= lesson.steps.len();
+                .is_some_and(|main| main_steps_done(&progress, &lesson, main.steps) == main.steps);
+        let has_finished = starts_over || progress.steps_done(&lesson) + 1 >= lesson.steps.len();
         // A copy may have other options, so it neither takes nor saves predictions.
-        if !is_through && lesson.story.is_none() && extras.copy.is_none() {
-            walkthrough.guesses = known.guesses;
+        if !has_finished && lesson.story.is_none() && extras.copy.is_none() {
+            walkthrough.guesses = progress.guesses;
         }
         if let Some(vote) = &opening.saved_vote {
             walkthrough.resume_vote(&session, vote);
@@ -90,7 +90,7 @@ impl LessonState {
 
         // A link opens paused at the moment that it captured.
         let is_link = address.has_codes();
-        let stands_still =
+        let opens_paused =
             is_link || named_step.is_some() || has_sweep || environment.reduces_motion;
         let placement = match &opening.guest {
             Some(guest) => guest.placement(),
@@ -115,7 +115,7 @@ impl LessonState {
             presenter: Default::default(),
             vote: Default::default(),
             ending: ending.unwrap_or_default(),
-            lead_in: if stands_still || opening.has_read_still {
+            lead_in: if opens_paused || opening.has_read_still {
                 LeadIn::Over
             } else {
                 LeadIn::Due
@@ -184,19 +184,21 @@ impl LessonState {
 
     fn drain_inbox(&mut self) -> Vec<Effect> {
         let mut looks_different = false;
-        let mut has_news = false;
+        let mut has_change_to_report = false;
         let step = self.session().step_index();
         while let Some(message) = self.next_message() {
             // Plain playback needs no update of the speaker view, which polls often enough.
-            let merely_plays = matches!(message, Message::Changed) && self.playback.is_playing();
+            let is_plain_playback =
+                matches!(message, Message::Changed) && self.playback.is_playing();
             looks_different |= self
                 .safeguard(message)
                 .is_none_or(|message| self.dispatch(message));
-            if !merely_plays {
-                has_news = true;
+            if !is_plain_playback {
+                has_change_to_report = true;
                 self.check_fingerprints();
             }
-            // A move that the room has chosen is made before the phones hear of it.
+            // Sync the vote only once a move that the class has chosen has been made, so that the
+            // phones are told of it afterwards.
             if !matches!(self.inbox.front(), Some(Message::Intent(_))) {
                 self.with_voting(|voting, page| voting.sync(page));
             }
@@ -211,7 +213,7 @@ impl LessonState {
         self.load_ending_if_wanted();
         self.watch_for_stop();
         self.save_bookmark();
-        if has_news {
+        if has_change_to_report {
             self.emit(Effect::UpdateSpeakerView);
             let vote = self.walkthrough.saved_vote(self.session());
             self.emit(Effect::SaveVote(vote));
@@ -237,7 +239,7 @@ impl LessonState {
         self.speech.observe(&message, self.playback.session());
         match message {
             Message::Press(press) => self.press(press),
-            Message::Intent(intent) => self.intend(intent),
+            Message::Intent(intent) => self.handle_intent(intent),
             Message::SkipAhead => {
                 // On a busy device the step may have ended before its button was replaced, and the
                 // press must not take the next one.

@@ -64,7 +64,7 @@ impl Rival {
         })
     }
 
-    /// The notice about it, given its time in words.
+    /// The notice about the other version, given its date as text.
     pub fn words(&self, date: &str) -> String {
         let opening = self
             .arrived_by

@@ -29,7 +29,7 @@ pub use tally::{Outcome, Tally, Turnout};
 
 /// The interface through which the page takes a class's votes.
 pub trait Voting {
-    /// Returns whether it has taken a key or a button.
+    /// Handles a key or a button, and returns whether the vote has consumed it.
     fn press(&mut self, page: &mut LessonState, press: Press) -> bool;
     /// Takes the live room's status, in JSON.
     fn hear(&mut self, status: &str);
@@ -60,14 +60,14 @@ pub(crate) struct VoteSlot {
     is_requested: bool,
     /// Presses that are held until the voting code loads, because without it they could give an
     /// answer away.
-    held: Option<Vec<Press>>,
+    queued_presses: Option<Vec<Press>>,
     /// The forward button's label, while the vote controls it.
     pub forward: Option<&'static str>,
     /// A vote has begun, and its answer is still to come.
     pub is_under_way: bool,
     /// A vote or its result is on the screen.
     pub is_shown: bool,
-    /// That vote is on the presenter's own question.
+    /// The vote on the screen is on the presenter's own question.
     pub is_own: bool,
 }
 
@@ -95,7 +95,7 @@ impl LessonState {
     /// Loads the voting code, and holds every press until it has loaded.
     pub(crate) fn await_voting(&mut self) {
         if matches!(self.content.placement(), Placement::Page | Placement::Guest) {
-            self.vote.held.get_or_insert_default();
+            self.vote.queued_presses.get_or_insert_default();
             self.request_voting();
         }
     }
@@ -109,9 +109,10 @@ impl LessonState {
     pub(crate) fn install_voting(&mut self, voting: Option<Box<dyn Voting>>) {
         self.vote.is_requested = voting.is_some();
         self.vote.loaded = voting;
-        match self.vote.held.take() {
-            Some(held) if self.vote.is_requested => {
-                self.inbox.extend(held.into_iter().map(Message::Press));
+        match self.vote.queued_presses.take() {
+            Some(queued_presses) if self.vote.is_requested => {
+                self.inbox
+                    .extend(queued_presses.into_iter().map(Message::Press));
             }
             Some(_) => self
                 .status
@@ -132,13 +133,15 @@ impl LessonState {
         ) {
             self.await_voting();
         }
-        let held = self.vote.held.as_mut();
-        held.map(|held| held.push(press)).is_some()
+        let queued_presses = self.vote.queued_presses.as_mut();
+        queued_presses
+            .map(|queued_presses| queued_presses.push(press))
+            .is_some()
     }
 
     /// Whether digits are votes, rather than the keys of panels.
     pub(crate) fn counts_digits(&self) -> bool {
-        self.vote.is_shown || self.vote.held.is_some() || self.shows_ending()
+        self.vote.is_shown || self.vote.queued_presses.is_some() || self.shows_ending()
     }
 
     pub(crate) fn with_voting<T>(

@@ -1,4 +1,4 @@
-//! Where a text is stored until it is applied or discarded.
+//! Stores a draft, the text of a design that is being typed, until it is applied or discarded.
 //!
 //! One draft comes back under *Edit as text*. Any other, such as a second tab's or a file that is
 //! being corrected, is listed among the designs. A draft only ever replaces its own last version.
@@ -8,9 +8,9 @@ use faultline_storage::{Full, Store, history};
 
 use super::library::Storage;
 
-/// See the module.
+/// Where in the browser's storage a draft is kept.
 #[derive(Default, PartialEq)]
-pub(super) enum Place {
+pub(super) enum DraftLocation {
     #[default]
     Nowhere,
     /// Under *Edit as text*, unless another tab has since replaced this text.
@@ -19,7 +19,7 @@ pub(super) enum Place {
     Listed(String),
 }
 
-impl Place {
+impl DraftLocation {
     /// Stores the next version. If that fails, the last one stays.
     pub fn save(
         &mut self,

@@ -46,7 +46,7 @@ impl Studio {
             && (is_fork || !self.library.has_entry())
             && !matches!(edit, Edit::Retitle(_))
         {
-            design = self.library.with_free_title(design);
+            design = self.library.with_unique_title(design);
         }
         match *edit {
             Edit::Rename(part, _) => self.rename(page, &design, part)?,
@@ -82,15 +82,15 @@ impl Studio {
                     .map_or(Control::SelectedItem, |_| Control::Inspector),
             ));
         } else if let Edit::Remove(item) = *edit {
-            let gone = before
+            let removed = before
                 .parts
                 .iter()
                 .filter(|part| design.find(&part.name).is_none());
-            let gone: Vec<_> = gone.map(Part::label).collect();
-            if gone.len() > usize::from(matches!(item, Item::Part(_))) {
+            let removed: Vec<_> = removed.map(Part::label).collect();
+            if removed.len() > usize::from(matches!(item, Item::Part(_))) {
                 self.add_remark(&format!(
                     "That removed {}. You can undo it.",
-                    listed(gone, "and")
+                    listed(removed, "and")
                 ));
             }
             page.status
@@ -115,7 +115,7 @@ impl Studio {
     /// Saves an edited design in place of its last version, or else beside it.
     fn save(&mut self, design: &Design, is_separate: bool) {
         if is_separate {
-            return self.library.save_apart(design);
+            return self.library.save_separately(design);
         }
         let was_outdated = self.library.is_outdated();
         self.library.save(design);
@@ -128,16 +128,16 @@ impl Studio {
         }
     }
 
-    pub(crate) fn add_remark(&mut self, words: &str) {
+    pub(crate) fn add_remark(&mut self, remark: &str) {
         self.remark = Some(match &self.remark {
-            Some(earlier) => format!("{earlier} {words}"),
-            None => words.to_owned(),
+            Some(earlier) => format!("{earlier} {remark}"),
+            None => remark.to_owned(),
         });
     }
 
     /// The design after an edit, and the part that it adds.
     fn edited(&self, edit: &Edit) -> Result<(Design, Option<usize>), Box<dyn Error>> {
-        let is_meant = |kind: Kind| match self.selected {
+        let targets_selection = |kind: Kind| match self.selected {
             Some(Item::Connection(_)) => true,
             Some(Item::Part(part)) => {
                 self.rules.is_free()
@@ -147,7 +147,7 @@ impl Studio {
             _ => false,
         };
         if let Edit::Add(kind, None) = edit
-            && is_meant(*kind)
+            && targets_selection(*kind)
             && let Ok(added) = self
                 .rules
                 .apply(&self.design, &Edit::Add(*kind, self.selected))
@@ -191,11 +191,11 @@ impl Studio {
             || design.connections != self.design.connections
             || design.site() != self.design.site()
         {
-            let kept = self
+            let existing = self
                 .baseline
                 .take()
                 .filter(|baseline| baseline.is_before(setting));
-            self.baseline = kept.or(Some(before));
+            self.baseline = existing.or(Some(before));
         }
         self.remark = faults::describe_dropped(&dropped);
         Ok(())
@@ -245,7 +245,8 @@ impl Studio {
         self.select(page, self.selected);
     }
 
-    /// A file that is not a valid design goes to the text editor, where it can be corrected.
+    /// Opens a design from a file. A file that is not a valid design goes to the text editor, where
+    /// it can be corrected.
     pub(super) fn open(&mut self, page: &mut LessonState, file: &[u8]) {
         match Design::read(file) {
             Ok(design) => {
@@ -289,10 +290,10 @@ impl Studio {
         if self.library.is_own() {
             self.library.save(&self.design);
         }
-        let copy = self.library.with_free_title(self.design.clone());
+        let copy = self.library.with_unique_title(self.design.clone());
         let outcome = self.rerun(page, &copy, None);
         if page.status.report(outcome).is_some() {
-            self.library.save_apart(&copy);
+            self.library.save_separately(&copy);
             self.library.read_list();
         }
     }
@@ -309,7 +310,7 @@ impl Studio {
                 || design.title != self.design.title
                 || self.is_shown_beside(page.session(), self.pane));
         if is_separate || (is_changed && !self.library.has_entry()) {
-            design = self.library.with_free_title(design);
+            design = self.library.with_unique_title(design);
         }
         let outcome = if !is_edit {
             self.start(page, &design)
@@ -336,14 +337,19 @@ fn rerun_in_brief(
     brief: &Brief,
     [old, new]: [&Design; 2],
 ) -> Result<(), RunError> {
-    let mut kept = session.edits();
-    let own = brief.run(new);
-    kept.params.retain(|(name, _)| name != "design");
-    kept.params.insert(0, ("design".to_owned(), new.to_toml()));
-    if own.commands == brief.run(old).commands && session.go_to(&kept).is_ok() {
+    let mut current_run = session.edits();
+    let brief_run = brief.run(new);
+    current_run.params.retain(|(name, _)| name != "design");
+    current_run
+        .params
+        .insert(0, ("design".to_owned(), new.to_toml()));
+    if brief_run.commands == brief.run(old).commands && session.go_to(&current_run).is_ok() {
         return Ok(());
     }
-    session.go_to(&Run { at: kept.at, ..own })
+    session.go_to(&Run {
+        at: current_run.at,
+        ..brief_run
+    })
 }
 
 /// A run in which each pane has one of these designs, and no parameter overrides their settings.

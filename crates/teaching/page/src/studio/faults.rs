@@ -27,9 +27,9 @@ pub fn machine_faults(part: &Part, lab: &Lab) -> Vec<MachineFault> {
         } else {
             ("Crash", "crash")
         };
-        let shown = if name == part.id() { &part.name } else { &name };
+        let display_name = if name == part.id() { &part.name } else { &name };
         Some(MachineFault {
-            label: format!("{label} {shown}"),
+            label: format!("{label} {display_name}"),
             command: format!("{verb} {name}"),
             is_down,
         })
@@ -61,7 +61,7 @@ pub(super) fn rename(run: &mut Run, pane: usize, old: &Part, new: &Part) {
             Some("slow-part" | "lose-replies" | "power-cut" | "power-on") => &part_first,
             _ => &machines,
         };
-        let text = with_names(&command.text, names);
+        let text = replace_names(&command.text, names);
         if run.panes.len() < 2 || text == command.text {
             run.commands.push(TimedCommand { text, ..command });
             continue;
@@ -77,7 +77,7 @@ pub(super) fn rename(run: &mut Run, pane: usize, old: &Part, new: &Part) {
     }
 }
 
-fn with_names(command: &str, names: &[(String, String)]) -> String {
+fn replace_names(command: &str, names: &[(String, String)]) -> String {
     const SEPARATORS: [char; 5] = [' ', ',', '|', '>', '.'];
     // Leave zone commands alone: a zone's letter must not be renamed, even if a part has that name.
     if command.contains("-zone ") || command.contains(" zone ") {
@@ -125,7 +125,7 @@ mod tests {
             ("drop A1.17", "drop Orders1.17"),
             ("crash crash", "crash Gate"),
         ] {
-            assert_eq!(with_names(before, &names), after);
+            assert_eq!(replace_names(before, &names), after);
         }
     }
 }

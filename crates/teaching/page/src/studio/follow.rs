@@ -8,13 +8,13 @@ use faultline_systems::Lab;
 /// The reader's action in the panel.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FollowIntent {
-    /// Follows this instead.
+    /// Follows this request or case instead.
     Choose(Subject),
     /// Follows the request whose number has been typed.
     Number(String),
     /// Moves the cursor to a step's moment.
     Seek(Time),
-    /// Closes the panel, which is left to its owner.
+    /// Closes the panel. The panel's owner handles this, not [`Following::update`].
     Close,
 }
 
@@ -64,7 +64,7 @@ impl Following {
         self.follower.subject()
     }
 
-    /// The report on it, once the work is done.
+    /// The report on the followed request, once the work is done.
     pub fn report(&self) -> Option<&Report> {
         self.follower.result()?.ok()
     }
@@ -84,7 +84,7 @@ impl Following {
             Subject::Case(category, _) => Some(category),
             Subject::Request(_) => None,
         };
-        let shown = self
+        let request_id = self
             .report()
             .map_or(RequestId(1), |report| report.request.id);
         Category::ALL
@@ -97,7 +97,7 @@ impl Following {
                     Some(category) == current,
                 )
             })
-            .chain([("By number", Subject::Request(shown), current.is_none())])
+            .chain([("By number", Subject::Request(request_id), current.is_none())])
             .collect()
     }
 

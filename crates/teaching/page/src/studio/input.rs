@@ -14,15 +14,19 @@ use crate::state::ViewChoice;
 use crate::{Control, Effect, LessonState, Message, Timer};
 
 /// The timeline goes on for at least this long after a new fault, so that its effects are seen.
-const AFTERMATH: Span = Span::from_secs(15);
-const AUTOMATIC_LAYOUT: &str =
+const MIN_TIME_AFTER_FAULT: Span = Span::from_secs(15);
+const AUTOMATIC_LAYOUT_REMARK: &str =
     "The layout is automatic. To put a part elsewhere, remove it and add it there.";
 
 impl Studio {
-    /// Returns the message if the page is to handle it.
-    pub(super) fn take(&mut self, page: &mut LessonState, message: Message) -> Option<Message> {
+    /// Handles a message, and returns it if the page is to handle it as well or instead.
+    pub(super) fn handle_message(
+        &mut self,
+        page: &mut LessonState,
+        message: Message,
+    ) -> Option<Message> {
         match message {
-            Message::Studio(own) => self.update(page, *own),
+            Message::Studio(inner) => self.update(page, *inner),
             Message::Press(press) => return self.press(page, press),
             Message::Timer(Timer::Goal) => {
                 self.following
@@ -32,7 +36,8 @@ impl Studio {
             }
             Message::Intent(Intent::Inject(ref text) | Intent::Place { ref text, .. }) => {
                 self.prepare_fault(page, text);
-                if matches!(message, Message::Intent(Intent::Inject(_))) && is_sudden(text) {
+                if matches!(message, Message::Intent(Intent::Inject(_))) && can_start_failover(text)
+                {
                     self.pace.slow_down(&mut page.playback);
                 }
                 return Some(message);
@@ -64,7 +69,7 @@ impl Studio {
                 let fault = faults
                     .into_iter()
                     .find(|fault| fault.is_down == (press == Press::Restart))?;
-                return self.take(page, Intent::Inject(fault.command).into());
+                return self.handle_message(page, Intent::Inject(fault.command).into());
             }
             (Press::Undo | Press::Redo, _) => {
                 self.undo_or_redo(page, press);
@@ -110,9 +115,9 @@ impl Studio {
                     self.edit(page, &Edit::Add(kind, place));
                 }
             }
-            StudioMessage::DragPlaced => self.remark = Some(AUTOMATIC_LAYOUT.to_owned()),
+            StudioMessage::DragPlaced => self.remark = Some(AUTOMATIC_LAYOUT_REMARK.to_owned()),
             StudioMessage::InjectAll(commands) => self.inject_all(page, &commands),
-            StudioMessage::Room(size) => self.board.room = Some(size).filter(is_shown),
+            StudioMessage::Room(size) => self.board.available = Some(size).filter(is_shown),
             StudioMessage::Canvas(size) => self.board.canvas = Some(size).filter(is_shown),
             StudioMessage::Zoom(zoom) => self.board.zoom(&self.design, zoom),
             StudioMessage::Follow(_) if page.session().is_catching_up() => {}
@@ -195,7 +200,7 @@ impl Studio {
             };
             run.place(command);
         }
-        if commands.iter().any(|text| is_sudden(text)) {
+        if commands.iter().any(|text| can_start_failover(text)) {
             self.pace.slow_down(&mut page.playback);
         }
         let outcome = page.playback.change(|session| session.go_to(&run));
@@ -215,7 +220,7 @@ impl Studio {
         } else {
             self.edited_panes(session)
         };
-        if self.rules.is_free() && session.now() + AFTERMATH > session.end() {
+        if self.rules.is_free() && session.now() + MIN_TIME_AFTER_FAULT > session.end() {
             page.playback.session_without_repaint().extend();
         }
         page.selection.set_target(panes);
@@ -224,7 +229,7 @@ impl Studio {
 }
 
 /// Whether a command can start a failover.
-fn is_sudden(command: &str) -> bool {
+fn can_start_failover(command: &str) -> bool {
     ["crash ", "lose-zone ", "isolate-zone "]
         .iter()
         .any(|verb| command.starts_with(verb))

@@ -21,24 +21,24 @@ pub trait Storage {
 
 /// A line of the list.
 pub struct Entry {
-    /// As it is stored.
+    /// The entry as it is stored.
     pub saved: SavedDesign,
-    /// None for a draft, or if this release cannot read it.
+    /// The parsed design; `None` for a draft, or if this release cannot read it.
     pub design: Option<Design>,
 }
 
-/// See the [module](self).
+/// The saved designs, and which of them is on the stage.
 pub struct Library {
     storage: Rc<dyn Storage>,
     /// The key of the design on the stage.
-    shown: String,
+    shown_key: String,
     /// The key of the stored entry that the next save replaces.
-    replaced: Option<String>,
+    replaced_key: Option<String>,
     /// The keys of the designs that have been on the stage, and whether each is the reader's work.
     seen: BTreeMap<String, bool>,
     /// Pairs of design keys that Undo may move between, each with whether the two are versions of
     /// one design.
-    steps: BTreeMap<[String; 2], bool>,
+    transitions: BTreeMap<[String; 2], bool>,
     has_failed: bool,
     entries: Vec<Entry>,
     deleted: Option<SavedDesign>,
@@ -48,10 +48,10 @@ impl Library {
     pub(super) fn new(storage: Rc<dyn Storage>) -> Self {
         Self {
             storage,
-            shown: String::new(),
-            replaced: None,
+            shown_key: String::new(),
+            replaced_key: None,
             seen: BTreeMap::new(),
-            steps: BTreeMap::new(),
+            transitions: BTreeMap::new(),
             has_failed: false,
             entries: Vec::new(),
             deleted: None,
@@ -75,12 +75,12 @@ impl Library {
 
     /// Whether an entry is the design on the stage.
     pub fn is_open(&self, entry: &Entry) -> bool {
-        self.shown == entry.saved.key
+        self.shown_key == entry.saved.key
     }
 
     /// Whether the design on the stage is the reader's work, rather than something just opened.
     pub fn is_own(&self) -> bool {
-        self.seen.get(&self.shown) == Some(&true)
+        self.seen.get(&self.shown_key) == Some(&true)
     }
 
     /// Whether saving the reader's design on the stage has failed.
@@ -95,20 +95,20 @@ impl Library {
 
     /// Whether the design on the stage has an entry for its next version to replace.
     pub(super) fn has_entry(&self) -> bool {
-        let key = self.replaced.as_ref();
+        let key = self.replaced_key.as_ref();
         key.is_some_and(|key| self.storage.store().get(key).is_some())
     }
 
     /// Whether the design on the stage had an entry that another tab has since replaced or deleted.
     pub(super) fn is_outdated(&self) -> bool {
-        self.replaced.is_some() && !self.has_entry()
+        self.replaced_key.is_some() && !self.has_entry()
     }
 
-    /// Turns to another design.
+    /// Makes another design the one on the stage, without saving it.
     pub(super) fn open(&mut self, design: &Design) {
         let key = studio::key(&design.to_toml());
         let is_saved = self.storage.store().get(&key).is_some();
-        self.replaced = is_saved.then(|| key.clone());
+        self.replaced_key = is_saved.then(|| key.clone());
         self.has_failed = false;
         self.seen.insert(key.clone(), is_saved);
         self.move_to(key, false);
@@ -119,23 +119,23 @@ impl Library {
         let text = design.to_toml();
         let store = self.storage.store();
         let key = studio::key(&text);
-        let replaced = &mut self.replaced;
+        let replaced_key = &mut self.replaced_key;
         let was_stored = store.get(&key).is_some();
         // An edit may happen to match another saved design, which the next save must not replace.
-        let is_foreign = was_stored && replaced.as_ref() != Some(&key);
-        let outcome = studio::save(store, &text, self.storage.now_ms(), replaced.as_deref());
+        let is_foreign = was_stored && replaced_key.as_ref() != Some(&key);
+        let outcome = studio::save(store, &text, self.storage.now_ms(), replaced_key.as_deref());
         self.has_failed = outcome.is_err() && !was_stored;
         if !self.has_failed {
-            *replaced = (!is_foreign).then(|| key.clone());
+            *replaced_key = (!is_foreign).then(|| key.clone());
         }
         self.seen.insert(key.clone(), true);
         self.move_to(key, true);
     }
 
     /// Saves a design so that neither it nor its next version replaces any other.
-    pub(super) fn save_apart(&mut self, design: &Design) {
+    pub(super) fn save_separately(&mut self, design: &Design) {
         self.open(design);
-        self.replaced = None;
+        self.replaced_key = None;
         self.save(design);
     }
 
@@ -144,11 +144,12 @@ impl Library {
     /// pane.
     pub(super) fn follow(&mut self, design: &Design, is_fork: bool) {
         let key = studio::key(&design.to_toml());
-        if key == self.shown {
+        if key == self.shown_key {
             return;
         }
         let is_own = self.seen.get(&key).copied();
-        let is_edit = is_own.is_none() || self.steps.get(&self.step_to(&key)) == Some(&true);
+        let is_edit =
+            is_own.is_none() || self.transitions.get(&self.transition_to(&key)) == Some(&true);
         if is_fork || !is_edit || is_own == Some(false) {
             self.open(design);
         }
@@ -157,19 +158,19 @@ impl Library {
         }
     }
 
-    fn step_to(&self, key: &str) -> [String; 2] {
-        let shown = self.shown.as_str();
-        [shown.min(key), shown.max(key)].map(str::to_owned)
+    fn transition_to(&self, key: &str) -> [String; 2] {
+        let shown_key = self.shown_key.as_str();
+        [shown_key.min(key), shown_key.max(key)].map(str::to_owned)
     }
 
     fn move_to(&mut self, key: String, is_edit: bool) {
-        let step = self.step_to(&key);
-        *self.steps.entry(step).or_insert(true) &= is_edit;
-        self.shown = key;
+        let transition = self.transition_to(&key);
+        *self.transitions.entry(transition).or_insert(true) &= is_edit;
+        self.shown_key = key;
     }
 
     /// Numbers a design's title if an example or a saved design has it already.
-    pub(super) fn with_free_title(&mut self, design: Design) -> Design {
+    pub(super) fn with_unique_title(&mut self, design: Design) -> Design {
         self.read_list();
         let saved = self
             .entries
@@ -208,14 +209,15 @@ impl Library {
     }
 
     /// Deletes an entry, which may make room for the design on the stage.
-    pub(super) fn delete(&mut self, key: &str, shown: &Design) {
+    pub(super) fn delete(&mut self, key: &str, shown_design: &Design) {
         if let Some(entry) = self.entries.iter().find(|entry| entry.saved.key == key) {
             self.deleted = Some(entry.saved.clone());
             self.storage.store().remove(key);
-            self.replaced.take_if(|replaced| replaced == key);
+            self.replaced_key
+                .take_if(|replaced_key| replaced_key == key);
         }
         if self.has_failed() {
-            self.save(shown);
+            self.save(shown_design);
         }
         self.read_list();
     }

@@ -56,7 +56,7 @@ pub enum StudioMessage {
     DragPlaced,
     /// These commands are to happen together at the cursor, and be undone in one step.
     InjectAll(Vec<String>),
-    /// The room for the picture has this size.
+    /// The space available for the picture has this size.
     Room(Size),
     /// The picture itself has this size, which is larger if it scrolls.
     Canvas(Size),
@@ -64,7 +64,7 @@ pub enum StudioMessage {
     Zoom(Zoom),
     /// A request or an anomaly is to be followed.
     Follow(Subject),
-    /// The panel that follows it was used.
+    /// The panel that follows a request was used.
     Following(FollowIntent),
     /// *Test my design* was pressed, or *Stop*.
     Test,

@@ -10,9 +10,9 @@ use faultline_systems::{Lab, Scene};
 use super::MachineFault;
 
 /// How many times slower a part can be made: enough to notice, and enough to exhaust a pool.
-const SLOWDOWNS: [f64; 2] = [5.0, 40.0];
+const SLOWDOWN_FACTORS: [f64; 2] = [5.0, 40.0];
 
-/// The faults of one thing.
+/// The fault buttons of one part, connection or zone, or of the whole site.
 #[derive(Clone, PartialEq)]
 pub struct Outages {
     /// If it is a zone, its name and a list of its machines.
@@ -101,7 +101,7 @@ impl Buttons<'_> {
             }
         }
         if factors.is_empty() {
-            SLOWDOWNS.into()
+            SLOWDOWN_FACTORS.into()
         } else {
             factors
         }

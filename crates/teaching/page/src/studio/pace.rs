@@ -6,7 +6,7 @@ use faultline_sim::{Span, Time};
 
 use crate::playback::Playback;
 
-const SLOW: f64 = 0.25;
+const SLOW_SPEED: f64 = 0.25;
 const SLOW_PERIOD: Span = Span::from_millis(2_500);
 
 /// The period that is playing slowly.
@@ -19,13 +19,13 @@ impl Pace {
         if self.0.is_some() || playback.speed() == 1.0 {
             let now = playback.session().now();
             self.0 = Some(now..now + SLOW_PERIOD);
-            playback.set_speed(SLOW);
+            playback.set_speed(SLOW_SPEED);
         }
     }
 
     /// Returns to full speed once the cursor has left the period.
     pub fn follow(&mut self, playback: &mut Playback) {
-        if playback.speed() != SLOW {
+        if playback.speed() != SLOW_SPEED {
             self.0 = None;
         } else if self
             .0

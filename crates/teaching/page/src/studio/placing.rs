@@ -8,24 +8,24 @@ use super::zoom::{Scale, Zoom, is_clearer_below};
 use super::{Edit, EditRules};
 
 /// How far from a connection a click still hits it, and how far a dropped part does.
-const CLICK_REACH: f32 = 10.0;
-const DROP_REACH: f32 = 40.0;
+const MAX_CLICK_DISTANCE: f32 = 10.0;
+const MAX_DROP_DISTANCE: f32 = 40.0;
 /// The size below which the stage counts as a phone's. The picture then keeps this height and
 /// scrolls, or its layout would turn sideways when a sheet opens.
-const PHONE: Size = Size::new(500.0, 290.0);
+const PHONE_SIZE: Size = Size::new(500.0, 290.0);
 /// A design with no more parts than this needs no zoom.
-const SMALL_DESIGN: usize = 5;
+const SMALL_DESIGN_MAX_PARTS: usize = 5;
 
 /// The stage's size in the picture's units, and what is being dragged over it.
 #[derive(Default)]
 pub struct Board {
-    pub(super) room: Option<Size>,
+    pub(super) available: Option<Size>,
     pub(super) canvas: Option<Size>,
     pub(super) scale: Scale,
     /// Where the dragged part may go.
-    places: Option<Vec<Item>>,
-    /// The item that it is over.
-    under: Option<Item>,
+    drop_targets: Option<Vec<Item>>,
+    /// The item that the dragged part is over.
+    hovered: Option<Item>,
 }
 
 impl Board {
@@ -36,82 +36,93 @@ impl Board {
 
     /// The width and the height that the picture needs, where that is more than there is room for.
     pub fn overflow(&self, design: &Design) -> [Option<f32>; 2] {
-        self.sizes(design).map_or([None; 2], |(legible, room)| {
-            self.scale.overflow(legible, room)
-        })
+        self.sizes(design)
+            .map_or([None; 2], |(legible, available)| {
+                self.scale.overflow(legible, available)
+            })
     }
 
     /// The smallest size at which the design is legible, and the size available.
     fn sizes(&self, design: &Design) -> Option<(Size, Size)> {
-        let room = self.room?;
-        let mut legible = picture::needed(design, room);
-        if legible != room && room.width < PHONE.width && room.height < PHONE.height {
-            legible = picture::needed(design, Size::new(room.width, PHONE.height));
+        let available = self.available?;
+        let mut legible = picture::needed(design, available);
+        if legible != available
+            && available.width < PHONE_SIZE.width
+            && available.height < PHONE_SIZE.height
+        {
+            legible = picture::needed(design, Size::new(available.width, PHONE_SIZE.height));
         }
-        Some((legible, room))
+        Some((legible, available))
     }
 
     /// The zoom buttons, each with whether it would change anything. A small design has none.
     pub fn zooms(&self, design: &Design) -> Option<[(Zoom, bool); 3]> {
-        let is_small = design.parts.len() <= SMALL_DESIGN && self.scale == Scale::default();
-        let (legible, room) = (!is_small).then(|| self.sizes(design))??;
+        let is_small =
+            design.parts.len() <= SMALL_DESIGN_MAX_PARTS && self.scale == Scale::default();
+        let (legible, available) = (!is_small).then(|| self.sizes(design))??;
         Some(
             [Zoom::Out, Zoom::In, Zoom::Fit]
-                .map(|zoom| (zoom, self.scale.after(zoom, legible, room).is_some())),
+                .map(|zoom| (zoom, self.scale.after(zoom, legible, available).is_some())),
         )
     }
 
     /// Whether the whole design is in view and legible, with no zoom to undo.
     pub fn fits_unzoomed(&self, design: &Design) -> bool {
         self.scale == Scale::default()
-            && self
-                .sizes(design)
-                .is_none_or(|(legible, room)| self.scale.overflow(legible, room) == [None; 2])
+            && self.sizes(design).is_none_or(|(legible, available)| {
+                self.scale.overflow(legible, available) == [None; 2]
+            })
     }
 
     /// Whether the zoom buttons go at the bottom. This does not depend on the zoom, so they stay
     /// under the pointer.
     pub fn has_zooms_below(&self, design: &Design) -> bool {
-        self.room.is_some_and(|room| {
-            let layout = Layout::new(design, room);
+        self.available.is_some_and(|available| {
+            let layout = Layout::new(design, available);
             let cards: Vec<_> = (0..design.parts.len())
                 .map(|part| layout.part(part))
                 .collect();
-            is_clearer_below(&cards, room)
+            is_clearer_below(&cards, available)
         })
     }
 
     pub(super) fn zoom(&mut self, design: &Design, zoom: Zoom) {
         let after = self
             .sizes(design)
-            .and_then(|(legible, room)| self.scale.after(zoom, legible, room));
+            .and_then(|(legible, available)| self.scale.after(zoom, legible, available));
         self.scale = after.unwrap_or(self.scale);
     }
 
     pub(super) fn is_narrow(&self) -> bool {
-        self.room.is_some_and(|room| room.width < PHONE.width)
+        self.available
+            .is_some_and(|available| available.width < PHONE_SIZE.width)
     }
 
     /// Whether a design is legible beside another.
     pub(super) fn fits_in_half(&self, design: &Design) -> bool {
-        let room = self.room.filter(|room| room.width >= PHONE.width);
-        let half = room.map(|room| Size::new(room.width / 2.0, room.height));
+        let available = self
+            .available
+            .filter(|available| available.width >= PHONE_SIZE.width);
+        let half = available.map(|available| Size::new(available.width / 2.0, available.height));
         half.is_some_and(|half| picture::needed(design, half) == half)
     }
 
     /// While a part is being dragged, whether it may go here.
     pub fn accepts(&self, item: Item) -> Option<bool> {
-        self.places.as_ref().map(|places| places.contains(&item))
+        self.drop_targets
+            .as_ref()
+            .map(|drop_targets| drop_targets.contains(&item))
     }
 
-    /// Where it would go if it were dropped now.
+    /// Where the dragged part would go if it were dropped now.
     pub fn drop_place(&self) -> Option<Item> {
-        self.under.filter(|item| self.accepts(*item) == Some(true))
+        self.hovered
+            .filter(|item| self.accepts(*item) == Some(true))
     }
 
     pub(super) fn connection_at(&self, design: &Design, at: Point) -> Option<Item> {
         let (connection, distance) = self.layout(design)?.1.nearest_connection(at)?;
-        (distance <= CLICK_REACH).then_some(Item::Connection(connection))
+        (distance <= MAX_CLICK_DISTANCE).then_some(Item::Connection(connection))
     }
 
     pub(super) fn drag(
@@ -121,13 +132,13 @@ impl Board {
         kind: Kind,
         at: Option<Point>,
     ) {
-        self.places.get_or_insert_with(|| {
+        self.drop_targets.get_or_insert_with(|| {
             items(design)
                 .into_iter()
                 .filter(|item| rules.allows(design, &Edit::Add(kind, Some(*item))))
                 .collect()
         });
-        self.under = at.and_then(|at| self.item_under(design, at));
+        self.hovered = at.and_then(|at| self.item_under(design, at));
     }
 
     /// Ends a drag, and returns the item under it. That item may refuse the part; it is returned
@@ -140,8 +151,8 @@ impl Board {
         at: Option<Point>,
     ) -> Option<Item> {
         self.drag(design, rules, kind, at);
-        self.places = None;
-        self.under.take()
+        self.drop_targets = None;
+        self.hovered.take()
     }
 
     fn item_under(&self, design: &Design, at: Point) -> Option<Item> {
@@ -150,7 +161,7 @@ impl Board {
             .find(|part| Bounds::Rect(layout.part(*part)).distance(at) == 0.0);
         let connection = layout
             .nearest_connection(at)
-            .filter(|(_, distance)| *distance <= DROP_REACH);
+            .filter(|(_, distance)| *distance <= MAX_DROP_DISTANCE);
         part.map(Item::Part)
             .filter(|part| self.accepts(*part) == Some(true))
             .or(connection.map(|(index, _)| Item::Connection(index)))

@@ -18,7 +18,7 @@ use super::outages::{self, Outages};
 use super::{Edit, placing};
 
 /// The share of requests that become payments when a design without any gains a provider.
-const FIRST_PAYMENTS: &str = "10";
+const INITIAL_PAYMENTS_PERCENT: &str = "10";
 
 /// The most that may be done to a connection.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -31,7 +31,7 @@ pub enum Offer {
     Nothing,
 }
 
-/// See the module.
+/// The rules for editing a design: those of a brief, or none in the free studio.
 #[derive(Clone, Default)]
 pub struct EditRules(pub(super) Option<Rc<Brief>>);
 
@@ -279,10 +279,10 @@ fn add_freely(
         Some(place) => design.insert(kind, place)?,
         None => design.add(kind)?,
     };
-    let paying = (kind == Kind::Outside)
+    let with_traffic = (kind == Kind::Outside)
         .then(|| with_payments(&edited, part))
         .flatten();
-    Ok((paying.unwrap_or(edited), part))
+    Ok((with_traffic.unwrap_or(edited), part))
 }
 
 /// The design with some payments for a provider that would otherwise stand idle.
@@ -296,7 +296,7 @@ fn with_payments(design: &Design, provider: usize) -> Option<Design> {
     if groups().any(|group| design.values(group).int("payments") > 0) {
         return None;
     }
-    groups().find_map(|group| design.set(group, "payments", FIRST_PAYMENTS).ok())
+    groups().find_map(|group| design.set(group, "payments", INITIAL_PAYMENTS_PERCENT).ok())
 }
 
 /// Adjusts an autoscaler's other two counts after one has changed, to keep minimum ≤ initial ≤

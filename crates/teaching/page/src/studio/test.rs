@@ -10,7 +10,7 @@ use super::Studio;
 use crate::marks::label;
 use crate::{LessonState, clock};
 
-/// How a test stands.
+/// The progress of a test, or its result.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Test {
     findings: Box<Findings>,
@@ -34,7 +34,7 @@ impl Test {
                 "Looking for faults that lose a write or duplicate a payment\u{2026} {} so far.",
                 counted(explored.runs, "run", "runs")
             ),
-            (Some(found), true) => describe(found),
+            (Some(found), true) => describe_counterexample(found),
             (None, true) => self.findings.heading(),
         }
     }
@@ -153,7 +153,7 @@ impl Studio {
     }
 }
 
-fn describe(found: &Counterexample) -> String {
+fn describe_counterexample(found: &Counterexample) -> String {
     let fault = |(at, text): &(u64, String)| {
         format!(
             "\u{201c}{}\u{201d} at {}",

@@ -8,10 +8,10 @@ use faultline_design::{Design, DesignError};
 use faultline_run::format::text::decode;
 use faultline_storage::studio::{DRAFT, draft_key};
 
-use super::draft::Place;
+use super::draft::DraftLocation;
 use super::library::Storage;
 
-/// See the module.
+/// The state of the dialog in which a design is edited as text.
 pub struct TextEditor {
     storage: Rc<dyn Storage>,
     /// The buffer that *Edit as text* shows.
@@ -28,7 +28,7 @@ struct Buffer {
     is_edited: bool,
     is_unsaved: bool,
     error: Option<DesignError>,
-    place: Place,
+    location: DraftLocation,
 }
 
 impl Buffer {
@@ -40,11 +40,11 @@ impl Buffer {
         }
     }
 
-    fn stored(text: String, place: Place) -> Self {
+    fn stored(text: String, location: DraftLocation) -> Self {
         Self {
             text,
             is_edited: true,
-            place,
+            location,
             ..Self::default()
         }
     }
@@ -80,7 +80,7 @@ impl TextEditor {
 
     /// Whether it is kept in the list of designs, rather than under *Edit as text*.
     pub fn is_listed(&self) -> bool {
-        matches!(self.shown().place, Place::Listed(_))
+        matches!(self.shown().location, DraftLocation::Listed(_))
     }
 
     /// Why its latest changes are not stored, if they are not.
@@ -121,7 +121,7 @@ impl TextEditor {
             return;
         }
         match self.storage.store().get(DRAFT) {
-            Some(draft) => self.main = Buffer::stored(draft.clone(), Place::Main(draft)),
+            Some(draft) => self.main = Buffer::stored(draft.clone(), DraftLocation::Main(draft)),
             None if self.is_of(design) => {}
             None => self.main = Buffer::of(design),
         }
@@ -142,15 +142,18 @@ impl TextEditor {
 
     /// Shows a draft from the list.
     pub(super) fn resume(&mut self, text: String) {
-        let place = Place::Listed(draft_key(&text));
-        self.other = (place != self.main.place).then(|| Buffer::stored(text, place));
+        let location = DraftLocation::Listed(draft_key(&text));
+        self.other = (location != self.main.location).then(|| Buffer::stored(text, location));
     }
 
     pub(super) fn set_text(&mut self, text: String) {
         let is_main = self.other.is_none();
         let buffer = self.other.as_mut().unwrap_or(&mut self.main);
         buffer.is_unsaved = text.len() > FILE_BYTES_MAX
-            || buffer.place.save(&*self.storage, &text, is_main).is_err();
+            || buffer
+                .location
+                .save(&*self.storage, &text, is_main)
+                .is_err();
         buffer.text = text;
         buffer.is_edited = true;
     }
@@ -167,7 +170,7 @@ impl TextEditor {
     pub(super) fn note_applied(&mut self, design: &Design, is_saved: bool) {
         let mut applied = self.take_shown();
         if is_saved {
-            applied.place.clear(self.storage.store());
+            applied.location.clear(self.storage.store());
         }
         // The title may have gained a number, which the text lacks.
         if !self.main.is_edited && Design::parse(&applied.text).as_ref() == Ok(design) {
@@ -181,7 +184,7 @@ impl TextEditor {
     /// Discards the text and shows the design instead. An earlier draft stays hidden, or a second
     /// click would discard that too.
     pub(super) fn discard(&mut self, design: &Design) {
-        self.take_shown().place.clear(self.storage.store());
+        self.take_shown().location.clear(self.storage.store());
         if self.main.is_edited {
             self.other = Some(Buffer::of(design));
         } else {

@@ -32,7 +32,7 @@ pub fn choice_help(name: &str) -> Option<&'static str> {
 /// Such as "Instances set to 3".
 pub(super) fn setting_text(spec: &ParamSpec, value: Value) -> String {
     // Such a label begins a sentence, which its value completes.
-    let link = if [" when", " worker is", " calls", " disk every"]
+    let connective = if [" when", " worker is", " calls", " disk every"]
         .iter()
         .any(|end| spec.label.ends_with(end))
     {
@@ -40,7 +40,7 @@ pub(super) fn setting_text(spec: &ParamSpec, value: Value) -> String {
     } else {
         " set to"
     };
-    format!("{}{link} {}", spec.label, value_text(spec, value))
+    format!("{}{connective} {}", spec.label, value_text(spec, value))
 }
 
 /// The labels of the parts that one design has and another lacks.

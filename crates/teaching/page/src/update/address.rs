@@ -8,8 +8,8 @@ use crate::{Effect, LessonState, Timer};
 
 /// The interval between writes of the address. Browsers refuse frequent writes, and while time runs
 /// each costs a frame.
-const AFTER_MS: u32 = 700;
-const WHILE_PLAYING_MS: u32 = 9_000;
+const WRITE_DELAY_MS: u32 = 700;
+const WRITE_DELAY_WHILE_PLAYING_MS: u32 = 9_000;
 
 /// The fragment, with its `#`, that holds the run as it is now.
 ///
@@ -50,7 +50,11 @@ impl LessonState {
         }
         self.is_address_due = true;
         self.scheduled_commands = commands;
-        let after_ms = if can_wait { WHILE_PLAYING_MS } else { AFTER_MS };
+        let after_ms = if can_wait {
+            WRITE_DELAY_WHILE_PLAYING_MS
+        } else {
+            WRITE_DELAY_MS
+        };
         self.emit(Effect::StartTimer(Timer::Address, after_ms));
     }
 

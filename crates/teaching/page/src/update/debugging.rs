@@ -15,10 +15,10 @@ impl LessonState {
     /// The test's case that is on the stage with the learner's program.
     pub fn test_case(&self) -> Option<TestCase> {
         let graded = self.exercise.graded(self.session());
-        let runs_stand_in = graded.is_some_and(|graded| graded.has_error);
+        let runs_substitute = graded.is_some_and(|graded| graded.has_error);
         self.exercise
             .case(self.session())
-            .filter(|_| !runs_stand_in)
+            .filter(|_| !runs_substitute)
     }
 
     pub(super) fn show_failed_test(&mut self, run: &Run, case: TestCase) {
@@ -56,8 +56,8 @@ impl LessonState {
 
     fn stage_case(&mut self, case: TestCase) {
         self.stage_view.begin_step();
-        let words = format!("The stage shows a test. {}.", case.heading());
-        self.status.announce(words);
+        let announcement = format!("The stage shows a test. {}.", case.heading());
+        self.status.announce(announcement);
         self.exercise.set_case(self.playback.session(), case);
         self.mark_stage_for_step();
     }
@@ -100,8 +100,8 @@ impl LessonState {
 
     fn announce_case(&mut self) {
         if let Some(case) = self.test_case() {
-            let words = format!("{}. {}", case.heading(), case.finding());
-            self.status.announce(words);
+            let announcement = format!("{}. {}", case.heading(), case.finding());
+            self.status.announce(announcement);
         }
     }
 

@@ -1,4 +1,5 @@
-//! The end of a lesson: a learner's page, and leading a room through the questions and the recap.
+//! Handles the end of a lesson: the end page that a learner sees, and the slides of closing
+//! questions and recap that a presenter shows.
 
 use crate::keys::Press;
 use crate::state::{Modal, Placement, RecapPage, Slide};

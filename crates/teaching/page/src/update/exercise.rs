@@ -70,13 +70,13 @@ impl LessonState {
     pub(super) fn note_program_seen(&mut self, code: &str) {
         let lesson = self.lesson();
         let mut progress = self.environment.progress.of(&lesson.slug);
-        let known = progress.viewed.len();
+        let viewed_before = progress.viewed.len();
         for step in lesson.steps.iter().filter(|step| step.by_code) {
             if lesson.solution(Some(step)).trim() == code.trim() {
                 progress.view_solution(&step.id);
             }
         }
-        if self.content.is_course_lesson() && progress.viewed.len() > known {
+        if self.content.is_course_lesson() && progress.viewed.len() > viewed_before {
             self.emit(Effect::SaveProgress(progress));
         }
     }

@@ -28,14 +28,14 @@ impl LessonState {
         }
     }
 
-    pub(super) fn intend(&mut self, intent: Intent) {
+    pub(super) fn handle_intent(&mut self, intent: Intent) {
         match intent {
             Intent::Select(selected) => self.select(selected),
             Intent::Offer(selected, anchor) => self.open_popover(selected, None, anchor),
             Intent::Prompt(command, anchor) => {
                 self.open_popover(Selected::default(), Some(command), anchor);
             }
-            Intent::MoveKey(pane, wanted) => self.move_key(pane, &wanted),
+            Intent::MoveKey(pane, key_move) => self.move_key(pane, &key_move),
             Intent::Cut(is_partitioning) => {
                 self.playback.pause();
                 self.selection.set_partitioning(is_partitioning);

@@ -1,5 +1,5 @@
-//! A press that was aimed at *Skip ahead* must not land on the button that has just replaced it, or
-//! an explanation would go unread.
+//! Ignores late presses. A press that was aimed at *Skip ahead* must not land on the button that
+//! has just replaced it, or an explanation would go unread.
 
 use crate::intent::Intent;
 use crate::keys::Press;
@@ -23,7 +23,7 @@ impl LessonState {
     }
 
     /// Returns whether the message is a late press, which is to be ignored.
-    pub(super) fn takes_late_press(&mut self, message: &Message) -> bool {
+    pub(super) fn swallows_late_press(&mut self, message: &Message) -> bool {
         match message {
             Message::Press(Press::Onward | Press::Advance) | Message::Answer(_) => {
                 self.is_button_new

@@ -61,7 +61,7 @@ impl LessonState {
             LeadIn::Paused if self.playback.is_playing() => self.watch_lead_in(),
             LeadIn::Over => {}
             _ if self.playback.is_playing() || self.selection.popover().is_some() => {}
-            LeadIn::Playing | LeadIn::Paused => self.rest_lead_in(),
+            LeadIn::Playing | LeadIn::Paused => self.on_lead_in_stopped(),
         }
     }
 
@@ -75,7 +75,7 @@ impl LessonState {
     }
 
     /// Handles playback stopping, whether at the lead-in's end or where the reader paused it.
-    fn rest_lead_in(&mut self) {
+    fn on_lead_in_stopped(&mut self) {
         let now = self.session().now();
         let opening = self.opens_at();
         let has_played = self.lead_in == LeadIn::Playing

@@ -148,7 +148,12 @@ impl LessonState {
         }
     }
 
-    fn undo_or_redo(&mut self, change: fn(&mut Session) -> bool, done: &str, nothing: &str) {
+    fn undo_or_redo(
+        &mut self,
+        change: fn(&mut Session) -> bool,
+        done_message: &str,
+        empty_message: &str,
+    ) {
         // Undo and redo are ignored during a vote, since they might reveal the answer.
         if self.walkthrough.is_voting(self.session()) && !self.is_off_script() {
             return;
@@ -161,8 +166,11 @@ impl LessonState {
         if self.session().step_index() != step {
             self.activity.enter(Entry::Link);
         }
-        self.status
-            .announce(if has_changed { done } else { nothing });
+        self.status.announce(if has_changed {
+            done_message
+        } else {
+            empty_message
+        });
     }
 
     fn compare(&mut self) {

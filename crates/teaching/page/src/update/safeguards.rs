@@ -8,23 +8,23 @@ use crate::keys::Press;
 use crate::state::Stop;
 use crate::{Effect, LessonState, Message, Timer};
 
-/// How long presses are ignored after a question or a goal appears. One that soon was meant to skip
-/// the preceding playback.
+/// How long presses are ignored after a question or a goal appears. A press that comes so soon was
+/// meant to skip the preceding playback.
 const SETTLE_MS: u32 = 800;
 
-const KEEPS_ANSWER: &str = "That could give the answer away. Page ↓ continues.";
+const SPOILER_WARNING: &str = "That could give the answer away. Page ↓ continues.";
 
 impl LessonState {
     /// Returns the message, unless it is withheld or has been dealt with.
     pub(super) fn safeguard(&mut self, message: Message) -> Option<Message> {
-        if self.takes_late_press(&message) {
+        if self.swallows_late_press(&message) {
             return None;
         }
         let Message::Press(press) = message else {
             return Some(message);
         };
         self.presenter.set_note(None);
-        if self.is_presenting() && self.is_unseen(press) || self.press_in_vote(press) {
+        if self.is_presenting() && self.is_blind_press(press) || self.press_in_vote(press) {
             return None;
         }
         // If the vote did not consume *Reveal*, treat it as an ordinary press of the forward
@@ -33,20 +33,20 @@ impl LessonState {
             Press::Reveal => Press::Advance,
             press => press,
         };
-        let is_taken = self.is_presenting() && self.takes_before_room(press)
+        let is_consumed = self.is_presenting() && self.intercept_presenter_press(press)
             || self.shows_end_page() && self.press_on_end_page(press);
-        (!is_taken).then_some(press.into())
+        (!is_consumed).then_some(press.into())
     }
 
     /// Whether the presenter cannot have seen what the press would act on.
-    fn is_unseen(&mut self, press: Press) -> bool {
+    fn is_blind_press(&mut self, press: Press) -> bool {
         if self.presenter.is_blank() {
             // Nobody could see what the key did, so it only brings the picture back.
             self.presenter.set_blank(false);
             return true;
         }
-        let leads_on = matches!(press, Press::Advance | Press::Onward);
-        if leads_on && self.presenter.is_stop_new() {
+        let is_forward = matches!(press, Press::Advance | Press::Onward);
+        if is_forward && self.presenter.is_stop_new() {
             // Opening a vote gives nothing away, but a second hasty press must not close it.
             let opens_vote = self.vote.forward.is_some() && !self.is_voting();
             return !opens_vote;
@@ -55,7 +55,7 @@ impl LessonState {
         false
     }
 
-    fn takes_before_room(&mut self, press: Press) -> bool {
+    fn intercept_presenter_press(&mut self, press: Press) -> bool {
         use Press::{Compare, Join, Play, Redo, Undo};
         if self.shows_ending() {
             return self.press_in_ending(press);
@@ -63,9 +63,9 @@ impl LessonState {
         let stop = self.stop();
         match press {
             Compare | Join | Redo | Undo if stop.is_some() && !self.activity.has_stage() => {
-                self.tell_presenter(KEEPS_ANSWER)
+                self.tell_presenter(SPOILER_WARNING)
             }
-            Play if stop == Some(Stop::Decision) => self.tell_presenter(KEEPS_ANSWER),
+            Play if stop == Some(Stop::Decision) => self.tell_presenter(SPOILER_WARNING),
             _ => return self.moves_within_horizon(press),
         }
         true
@@ -81,7 +81,7 @@ impl LessonState {
             return false;
         };
         match press {
-            _ if self.session().now() >= horizon => self.tell_presenter(KEEPS_ANSWER),
+            _ if self.session().now() >= horizon => self.tell_presenter(SPOILER_WARNING),
             Play => {
                 self.close_popover();
                 self.stage_view.set_live(true);
@@ -94,7 +94,7 @@ impl LessonState {
                     self.playback.seek(horizon);
                 }
             }
-            _ => self.tell_presenter(KEEPS_ANSWER),
+            _ => self.tell_presenter(SPOILER_WARNING),
         }
         true
     }

@@ -183,12 +183,12 @@ fn without_cursor(session: &Session) -> Run {
 }
 
 /// Whether a system's network loses messages even without a command.
-fn has_own_loss(session: &Session, panes: Panes) -> bool {
-    let bare = Run {
+fn has_built_in_loss(session: &Session, panes: Panes) -> bool {
+    let without_commands = Run {
         commands: Vec::new(),
         ..session.edits()
     };
-    let labs = session.labs_of(&bare).unwrap_or_default();
+    let labs = session.labs_of(&without_commands).unwrap_or_default();
     let mut changed = labs
         .iter()
         .enumerate()
@@ -245,7 +245,7 @@ fn with_value_from_start(
     match key {
         Key::Param(spec) => run.set(panes, &[(spec.name.to_owned(), value)]),
         Key::Size(_) if value == "1" => {}
-        Key::Loss if value == "0" && !has_own_loss(session, panes) => {}
+        Key::Loss if value == "0" && !has_built_in_loss(session, panes) => {}
         _ => run.place(TimedCommand {
             panes,
             ..TimedCommand::new(0, format!("{prefix}{value}"))

@@ -1,4 +1,4 @@
-//! How the lesson goes on: from the moment of one step to that of the next, and back.
+//! Moves the lesson from one step to the next and back, and saves the reader's progress.
 
 use faultline_curriculum::plain;
 use faultline_reader::walkthrough::{Arrival, Onward};
@@ -66,7 +66,7 @@ impl LessonState {
         self.go_to_step(self.session().step_index().saturating_sub(back));
     }
 
-    /// An answer was chosen: the run shows whether it is right.
+    /// Records the reader's answer, and plays the step, which shows whether it is right.
     pub(super) fn answer(&mut self, option: usize) {
         self.walkthrough.answer(self.playback.session(), option);
         if let Some(step) = self.lesson().steps.get(self.session().step_index())
@@ -152,7 +152,7 @@ impl LessonState {
         self.mark_stage_for_step();
     }
 
-    /// The lesson has gone on to its next step.
+    /// Sets the page up for the step that the lesson has just reached.
     pub(super) fn begin_step(&mut self) {
         self.stage_view.begin_step();
         self.activity.enter(Entry::Step);
@@ -211,11 +211,11 @@ impl LessonState {
         }
         // Whoever has edited the protocol or added a fault needs to see all that it affects. After
         // a change of setting, the picture stays as it was, so that the two can be compared.
-        let experiments = self.is_off_script()
+        let is_experimenting = self.is_off_script()
             && !self.content.is_incident()
             && self.shows_tools()
             && !self.has_only_other_settings();
-        if experiments || self.session().has_edited_protocol() {
+        if is_experimenting || self.session().has_edited_protocol() {
             focus.hidden.clear();
         } else if self.is_off_script() {
             // A reader who has made a fault during a question must be able to repair it.
@@ -227,36 +227,40 @@ impl LessonState {
 
     /// Whether the run's commands, apart from settings, are the step's own, perhaps on other nodes.
     fn has_only_other_settings(&self) -> bool {
-        let own = self.lesson().moment(self.session().step_index()).commands;
+        let step_commands = self.lesson().moment(self.session().step_index()).commands;
         let commands = self.session().edits().commands;
         let is_event = |command: &&TimedCommand| !is_opening_setting(self.session(), command);
         let mut events = commands.iter().filter(is_event);
-        let essence = |command: &TimedCommand| {
+        let time_and_verb = |command: &TimedCommand| {
             let verb = command.text.split(' ').next().map(str::to_owned);
             (command.at, verb)
         };
-        events.all(|command| own.iter().any(|other| essence(other) == essence(command)))
+        events.all(|command| {
+            step_commands
+                .iter()
+                .any(|other| time_and_verb(other) == time_and_verb(command))
+        })
     }
 
     fn announce_step(&mut self) {
         let steps = &self.lesson().steps;
         let index = self.session().step_index();
-        let mut words = self.content.place(index) + ". ";
+        let mut announcement = self.content.place(index) + ". ";
         if self.walkthrough.shows_answer(self.session())
             && let Some(before) = steps[..index].last()
             && let Some(right) = before.right()
         {
-            words += &format!("The answer was {right}. {} ", plain(&before.feedback));
+            announcement += &format!("The answer was {right}. {} ", plain(&before.feedback));
         }
         if let Some(step) = steps.get(index) {
-            words += &plain(&step.say);
+            announcement += &plain(&step.say);
         }
-        self.status.announce(words);
+        self.status.announce(announcement);
     }
 
     pub(super) fn save_bookmark(&mut self) {
         let index = self.session().step_index();
-        let is_own = self.content.is_course_lesson()
+        let is_own_progress = self.content.is_course_lesson()
             && self.content.copy().is_none()
             && self.content.placement() == Placement::Page
             && !self.is_presenting();
@@ -264,7 +268,7 @@ impl LessonState {
         if let Some(step) = self.content.lesson().steps.get(index)
             && step.id == self.session().step_id()
             && std::mem::replace(&mut self.bookmarked, index) != index
-            && is_own
+            && is_own_progress
         {
             self.emit(Effect::SaveBookmark(step.id.clone()));
         }

@@ -11,7 +11,7 @@ use crate::state::{Placement, ViewChoice};
 
 /// A protocol's playground stops at this multiple of its run's length, until the reader extends it,
 /// because each extension records the whole run again.
-const PROTOCOL_LENGTHS_MAX: f64 = 4.0;
+const MAX_PROTOCOL_DURATION_FACTOR: f64 = 4.0;
 
 impl LessonState {
     /// Reacts to any change of the run, its cursor or its playback.
@@ -108,8 +108,8 @@ impl LessonState {
     /// would change the result that the reader is comparing, plays again.
     fn keep_playground_running(&mut self) {
         let may_grow = |session: &Session| {
-            let most = Time::ZERO + session.duration().scaled(PROTOCOL_LENGTHS_MAX);
-            session.system().protocol.is_none() || session.end() < most
+            let max_end = Time::ZERO + session.duration().scaled(MAX_PROTOCOL_DURATION_FACTOR);
+            session.system().protocol.is_none() || session.end() < max_end
         };
         let is_playground = self.content.is_playground() && !self.activity.has_stage();
         if !is_playground || !self.playback.take_played_out() {

@@ -79,7 +79,8 @@ impl LessonState {
         }
     }
 
-    /// Tools left open from an earlier step would hide an exercise's tests or a step's chart.
+    /// Closes tool panels left open from an earlier step, if they would hide an exercise's tests or
+    /// a step's chart.
     pub(super) fn make_room_for_step(&mut self) {
         let session = self.session();
         let needs_room = self.lesson().is_coding_step(session.step_index())

@@ -4,13 +4,13 @@ use faultline_view::plural::pluralise;
 use serde::{Deserialize, Serialize};
 
 use super::poll::{Phase, Poll, letter, letters, percent, total};
-use super::tally::{fields, tied};
+use super::tally::{tied, typed_totals};
 use super::{Lecture, OwnQuestion, Room, Subject, Turnout};
 use crate::LessonState;
 
 /// Peer instruction's rule of thumb: a discussion helps when at least this percentage are right.
-const DISCUSS_FROM: u32 = 30;
-const DISCUSS_UP_TO: u32 = 70;
+const DISCUSS_MIN_PERCENT: u32 = 30;
+const DISCUSS_MAX_PERCENT: u32 = 70;
 
 /// The votes in the speaker view.
 #[derive(Debug, Default, Deserialize, PartialEq, Serialize)]
@@ -21,7 +21,7 @@ pub struct VoteCue {
     pub own: Option<OwnQuestion>,
     /// Whether the room is open in another tab.
     pub is_elsewhere: bool,
-    /// If a live room is open: whether all is well with it, and how it stands in words.
+    /// If a live room is open: whether it is working, and its status as text.
     pub room: Option<(bool, String)>,
     /// Whether the code for joining covers the lesson.
     pub shows_code: bool,
@@ -32,7 +32,7 @@ pub struct VoteCue {
 /// The current state of a vote, for the speaker.
 #[derive(Debug, Deserialize, PartialEq, Serialize)]
 pub struct Split {
-    /// How far it has come.
+    /// The vote's phase, as text.
     pub status: String,
     /// How many have voted.
     pub turnout: Turnout,
@@ -42,7 +42,7 @@ pub struct Split {
     pub options: Vec<String>,
     /// The votes for each option in the current round.
     pub votes: Vec<u32>,
-    /// Those of the first round, if this is the second.
+    /// The votes of the first round, if this is the second.
     pub earlier: Option<Vec<u32>>,
     /// The totals, while they can be typed.
     pub typed: Option<Vec<u16>>,
@@ -70,14 +70,14 @@ impl VoteCue {
             split: lecture.subject(page).and_then(split),
             own: lecture.own_question().cloned(),
             is_elsewhere: lecture.is_elsewhere,
-            room: room.map(|room| connection(room, lecture.record.late())),
+            room: room.map(|room| connection_status(room, lecture.record.late())),
             shows_code: lecture.shows_code,
             has_results: lecture.record.polls.iter().any(Poll::has_votes),
         }
     }
 }
 
-fn connection(room: &Room, late: u32) -> (bool, String) {
+fn connection_status(room: &Room, late: u32) -> (bool, String) {
     let (state, device) = match &room.problem {
         Some(problem) => return (false, problem.clone()),
         None if !room.connected => return (false, "Connecting to the room\u{2026}".to_owned()),
@@ -153,7 +153,7 @@ impl Split {
             options: poll.options.clone(),
             votes,
             earlier,
-            typed: fields(poll, room),
+            typed: typed_totals(poll, room),
             hands: total(&poll.rounds[usize::from(is_second)].hands),
             right: poll.right.clone(),
             tied: tied(poll),
@@ -172,18 +172,18 @@ fn share_right(poll: &Poll, votes: &[u32]) -> Option<u32> {
 }
 
 fn advice(share_right: u32, votes: &[u32]) -> (&'static str, String) {
-    if share_right > DISCUSS_UP_TO {
+    if share_right > DISCUSS_MAX_PERCENT {
         let reason = "you could go straight to the answer.";
         return ("Most are right:", reason.to_owned());
     }
-    if share_right < DISCUSS_FROM {
+    if share_right < DISCUSS_MIN_PERCENT {
         let reason = "give a hint before they discuss it.";
         return ("Few are right:", reason.to_owned());
     }
     // An option is a contender if it has at least half as many votes as the favourite.
-    let most = votes.iter().copied().max().unwrap_or_default();
+    let max_votes = votes.iter().copied().max().unwrap_or_default();
     let popular: Vec<usize> = (0..votes.len())
-        .filter(|index| votes[*index] * 2 >= most)
+        .filter(|index| votes[*index] * 2 >= max_votes)
         .collect();
     let split = match popular[..] {
         [only] => format!("the room leans towards {}", letter(only)),
@@ -191,6 +191,6 @@ fn advice(share_right: u32, votes: &[u32]) -> (&'static str, String) {
     };
     (
         "Worth discussing:",
-        format!("{split}. Above {DISCUSS_UP_TO}%, you could go straight to the answer."),
+        format!("{split}. Above {DISCUSS_MAX_PERCENT}%, you could go straight to the answer."),
     )
 }

@@ -8,14 +8,14 @@ use crate::intent::Intent;
 use crate::keys::Press;
 use crate::{Control, Effect, LessonState};
 
-const KEEPS_VOTE: &str =
+const VOTE_IN_PROGRESS_NOTE: &str =
     "A vote is under way. Page ↓ continues, Shift+Enter goes to the answer, and Esc suspends it.";
-const SUSPENDED: &str =
+const SUSPENDED_NOTE: &str =
     "The vote is suspended, with its answers. Press A at its step to resume it.";
-const CUT_OFF: &str = "The phones are cut off, so answers may be waiting. Press again to close the vote without them.";
+const CUT_OFF_WARNING: &str = "The phones are cut off, so answers may be waiting. Press again to close the vote without them.";
 
 impl Lecture {
-    /// Returns whether the press is dealt with.
+    /// Handles a press, and returns whether it was consumed.
     pub(super) fn take_press(&mut self, page: &mut LessonState, press: Press) -> bool {
         match press {
             Press::Present | Press::Resume | Press::Speaker => return false,
@@ -60,16 +60,17 @@ impl Lecture {
             Some(subject) => subject.moment == Moment::Playing,
             None => page.awaits_goal(),
         };
-        let is_taken = subject.is_some_and(|subject| self.press_at_question(page, &subject, press))
+        let is_consumed = subject
+            .is_some_and(|subject| self.press_at_question(page, &subject, press))
             || (press == Press::OwnQuestion || press == Press::Vote && !is_between)
                 && self.ask_aloud(page);
-        if is_taken
+        if is_consumed
             && page.presenter.note().is_none()
             && let Some(tally) = Tally::of(self, page)
         {
             page.status.announce(tally.spoken());
         }
-        is_taken
+        is_consumed
     }
 
     fn press_at_question(
@@ -80,7 +81,7 @@ impl Lecture {
     ) -> bool {
         let index = self.record.find(subject);
         let under_way = index.filter(|index| self.record.polls[*index].phase != Phase::Revealed);
-        let leads_on = matches!(press, Press::Onward | Press::Advance | Press::Reveal);
+        let is_forward = matches!(press, Press::Onward | Press::Advance | Press::Reveal);
         match (under_way, subject.moment) {
             (Some(index), Moment::Due) if self.record.polls[index].is_suspended => {
                 self.press_at_suspended(page, subject, index, press)
@@ -89,10 +90,10 @@ impl Lecture {
                 self.warns_before_closing(page, index, press)
                     || self.press_in_vote(page, subject, index, press)
             }
-            (Some(index), Moment::SetAside) => count(&mut self.record.polls[index], press),
+            (Some(index), Moment::SetAside) => count_hands(&mut self.record.polls[index], press),
             (None, Moment::Due) => self.press_before_vote(page, subject, press),
             // Consume the press, or a goal would queue it and apply it to its next move.
-            (_, Moment::Playing) => leads_on && index.is_some() && subject.is_decision(),
+            (_, Moment::Playing) => is_forward && index.is_some() && subject.is_decision(),
             (_, Moment::Answered) => match (&subject.source, index) {
                 (Source::Own, Some(index)) => self.press_at_own_result(page, index, press),
                 (Source::Setting(setting), _) => self.press_at_chosen_setting(page, setting, press),
@@ -160,7 +161,7 @@ impl Lecture {
         let warns = closes && !self.has_warned && self.is_cut_off(&self.record.polls[index]);
         if warns {
             self.has_warned = true;
-            page.tell_presenter(CUT_OFF);
+            page.tell_presenter(CUT_OFF_WARNING);
         }
         warns
     }
@@ -181,27 +182,27 @@ impl Lecture {
             Press::Vote => page.emit(Effect::Focus(Control::Page)),
             Press::Hand(choice, _) if poll.phase == Phase::Tied => {
                 if poll.leaders().contains(&choice) {
-                    play(page, subject, poll, choice);
+                    play_choice(page, subject, poll, choice);
                 }
             }
             Press::Backward => {
-                return poll.go_backward() || self.put_away(page, subject, index, press);
+                return poll.go_backward() || self.cancel_or_suspend(page, subject, index, press);
             }
             Press::Close if page.has_something_open() => return false,
             // The closing questions keep their place, so the presenter can look at the stage.
             Press::Close if subject.source == Source::Closing && poll.has_votes() => return false,
-            Press::Close => return self.put_away(page, subject, index, press),
+            Press::Close => return self.cancel_or_suspend(page, subject, index, press),
             Press::Join | Press::Solve | Press::Undo if poll.has_votes() => {
-                page.tell_presenter(KEEPS_VOTE);
+                page.tell_presenter(VOTE_IN_PROGRESS_NOTE);
             }
-            _ => return count(poll, press),
+            _ => return count_hands(poll, press),
         }
         true
     }
 
     /// Cancels a vote that has no ballots, and suspends any other. Returns false if the lesson
     /// should also go back a step.
-    fn put_away(
+    fn cancel_or_suspend(
         &mut self,
         page: &mut LessonState,
         subject: &Subject,
@@ -218,12 +219,12 @@ impl Lecture {
         }
         self.record.polls[index].is_suspended = true;
         self.follow(page, subject);
-        page.tell_presenter(SUSPENDED);
+        page.tell_presenter(SUSPENDED_NOTE);
         is_own || press != Press::Backward
     }
 }
 
-/// Makes room for a vote.
+/// Ends the lead-in and closes any panel, so that a vote has the screen.
 fn clear_screen(page: &mut LessonState) {
     if page.withholds_result() {
         page.finish_lead_in();
@@ -234,7 +235,7 @@ fn clear_screen(page: &mut LessonState) {
 }
 
 /// Applies a raised hand or a typed total to the poll, and returns whether the press was one.
-fn count(poll: &mut Poll, press: Press) -> bool {
+fn count_hands(poll: &mut Poll, press: Press) -> bool {
     let (Press::Hand(choice, _) | Press::Hands(choice, _)) = press else {
         return false;
     };
@@ -265,7 +266,7 @@ fn reveal(page: &mut LessonState, subject: &Subject, poll: &mut Poll) -> bool {
     let is_move = !subject.commands().is_empty();
     match poll.leaders()[..] {
         [_, _, ..] if is_move && poll.phase != Phase::Tied => poll.phase = Phase::Tied,
-        [first, ..] if is_move => play(page, subject, poll, first),
+        [first, ..] if is_move => play_choice(page, subject, poll, first),
         _ => {
             poll.phase = Phase::Revealed;
             return subject.source == Source::Own;
@@ -274,7 +275,7 @@ fn reveal(page: &mut LessonState, subject: &Subject, poll: &mut Poll) -> bool {
     true
 }
 
-fn play(page: &mut LessonState, subject: &Subject, poll: &mut Poll, choice: usize) {
+fn play_choice(page: &mut LessonState, subject: &Subject, poll: &mut Poll, choice: usize) {
     let Some(command) = subject.commands().get(choice) else {
         return;
     };

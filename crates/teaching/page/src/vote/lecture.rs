@@ -39,7 +39,7 @@ pub struct Lecture {
     /// How many votes have come too late since the presenter's last press.
     newly_late: u32,
     /// The room has reported its votes since the page opened.
-    has_heard_room: bool,
+    has_room_reported: bool,
     /// The presenter has been offered the other tab's room, or has moved it there.
     knows_of_room: bool,
     has_resumed: bool,
@@ -50,7 +50,7 @@ pub struct Lecture {
 }
 
 impl Lecture {
-    /// Takes up what [`Browser::save`] kept last.
+    /// Creates a lecture, restoring the record that [`Browser::save`] saved last.
     pub fn new(browser: Rc<dyn Browser>, saved: Option<&str>) -> Self {
         let record = saved.map(Record::parse).unwrap_or_default();
         Self {
@@ -62,7 +62,7 @@ impl Lecture {
             is_elsewhere: false,
             has_warned: false,
             newly_late: 0,
-            has_heard_room: false,
+            has_room_reported: false,
             knows_of_room: false,
             has_resumed: false,
             was_playing: false,
@@ -138,7 +138,9 @@ impl Lecture {
         }
         match self.latest(subject) {
             Some(poll) if poll.is_suspended => page.is_presenting().then_some("Resume the vote"),
-            Some(poll) if poll.phase != Phase::Revealed => Some(next_stage(poll, subject)),
+            Some(poll) if poll.phase != Phase::Revealed => {
+                Some(forward_label_in_vote(poll, subject))
+            }
             _ => self
                 .opens_by_remote(page, subject)
                 .then_some("Open the vote"),
@@ -159,7 +161,7 @@ impl Lecture {
         }
     }
 
-    /// Takes over the hands of a vote that an earlier release was counting in this tab.
+    /// Imports the raised hands of a vote that an earlier release was counting in this tab.
     fn adopt_hands(&mut self, page: &mut LessonState, subject: &Subject) {
         let hands = match (&subject.source, page.walkthrough.shown_vote(page.session())) {
             (Source::Prediction(_), Some((vote, _))) => {
@@ -247,7 +249,7 @@ impl Lecture {
 }
 
 /// The forward button's label during a vote.
-fn next_stage(poll: &Poll, subject: &Subject) -> &'static str {
+fn forward_label_in_vote(poll: &Poll, subject: &Subject) -> &'static str {
     let is_first = !poll.is_second;
     match poll.phase {
         Phase::Tied if subject.is_steered() => "Play the first tied answer",
@@ -287,7 +289,7 @@ impl Voting for Lecture {
         self.knows_of_room |= room.is_some();
         let before = self.record.late();
         self.record.set_room(room, &self.browser.today());
-        if std::mem::replace(&mut self.has_heard_room, self.record.room.is_some()) {
+        if std::mem::replace(&mut self.has_room_reported, self.record.room.is_some()) {
             self.newly_late = (self.newly_late + self.record.late()).saturating_sub(before);
         }
     }
@@ -362,7 +364,7 @@ impl Voting for Lecture {
     }
 }
 
-/// The room stays open between lessons, but has no question.
+/// Clears the live room's question, because the room stays open between lessons.
 impl Drop for Lecture {
     fn drop(&mut self) {
         if self.record.room.is_some() {

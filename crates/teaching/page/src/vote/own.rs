@@ -36,14 +36,14 @@ impl OwnQuestion {
 
     /// The options to offer: all four if none has text, and otherwise those up to the last that has
     /// text or is right.
-    fn offered(&self) -> Vec<String> {
+    fn offered_options(&self) -> Vec<String> {
         let has_text = |words: &String| !words.trim().is_empty();
         let count = match self.options.iter().rposition(has_text) {
             Some(last) => last.max(self.right().unwrap_or_default()).max(1) + 1,
             None => self.options.len(),
         };
         let option = |(index, words): (usize, &String)| {
-            tidied(words, Self::OPTION_MAX).unwrap_or_else(|| format!("Option {}", letter(index)))
+            trimmed(words, Self::OPTION_MAX).unwrap_or_else(|| format!("Option {}", letter(index)))
         };
         self.options[..count]
             .iter()
@@ -53,32 +53,32 @@ impl OwnQuestion {
     }
 }
 
-/// None if the text is blank.
-fn tidied(text: &str, most: usize) -> Option<String> {
-    let text: String = text.trim().chars().take(most).collect();
+/// Trims a text and cuts it to `max_chars`; `None` if it is blank.
+fn trimmed(text: &str, max_chars: usize) -> Option<String> {
+    let text: String = text.trim().chars().take(max_chars).collect();
     (!text.is_empty()).then_some(text)
 }
 
-/// The latest such question, and where it was on the screen.
+/// The presenter's latest question, and the step at which it was on the screen.
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-pub(super) struct Asked {
+pub(super) struct PosedQuestion {
     question: OwnQuestion,
     lesson: String,
     step: usize,
     is_shown: bool,
 }
 
-impl Asked {
+impl PosedQuestion {
     fn is_here(&self, page: &LessonState) -> bool {
         self.lesson == page.lesson().slug && self.step == page.session().step_index()
     }
 
     fn subject(&self) -> Subject {
-        let text = tidied(&self.question.text, OwnQuestion::TEXT_MAX);
+        let text = trimmed(&self.question.text, OwnQuestion::TEXT_MAX);
         Subject {
             key: format!("{}/own-question", self.lesson),
             question: text.unwrap_or_else(|| "Which do you choose?".to_owned()),
-            options: self.question.offered(),
+            options: self.question.offered_options(),
             right: Vec::from_iter(self.question.right()),
             source: Source::Own,
             moment: Moment::Due,
@@ -150,15 +150,15 @@ impl Lecture {
     pub(super) fn ask_typed(&mut self, page: &mut LessonState, question: OwnQuestion) {
         let current = self
             .own_subject()
-            .filter(|subject| subject.options == question.offered())
+            .filter(|subject| subject.options == question.offered_options())
             .and_then(|subject| self.record.find(&subject));
         // Once the result is shown, changing the text starts a new question.
-        let asked = self
+        let current_text = self
             .record
             .own
             .as_ref()
             .map_or("", |own| own.question.text.trim());
-        let is_other = !asked.is_empty() && asked != question.text.trim();
+        let is_other = !current_text.is_empty() && current_text != question.text.trim();
         let current =
             current.filter(|index| !is_other || self.record.polls[*index].phase != Phase::Revealed);
         match (current, &mut self.record.own) {
@@ -172,7 +172,7 @@ impl Lecture {
     }
 
     fn ask_own(&mut self, page: &mut LessonState, question: OwnQuestion) {
-        let own = Asked {
+        let own = PosedQuestion {
             question,
             lesson: page.lesson().slug.clone(),
             step: page.session().step_index(),
@@ -184,7 +184,8 @@ impl Lecture {
         page.emit(Effect::Focus(Control::Page));
     }
 
-    /// Returns whether the press is dealt with.
+    /// Handles a press while the result of the presenter's own question is shown, and returns
+    /// whether it was consumed.
     pub(super) fn press_at_own_result(
         &mut self,
         page: &LessonState,

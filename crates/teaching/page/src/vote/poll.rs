@@ -1,4 +1,4 @@
-//! One asking of a question, with its two rounds.
+//! A poll: one occasion on which a question is put to the class, with its two rounds of voting.
 
 use faultline_view::plural::pluralise;
 use serde::{Deserialize, Serialize};
@@ -26,16 +26,16 @@ pub(super) fn late_votes(count: u32) -> Option<String> {
 
 /// Such as "A, B and C".
 pub(super) fn letters(indexes: &[usize]) -> String {
-    let mut words = String::new();
-    for (place, index) in indexes.iter().enumerate() {
-        words += match place {
+    let mut text = String::new();
+    for (position, index) in indexes.iter().enumerate() {
+        text += match position {
             0 => "",
-            _ if place + 1 == indexes.len() => " and ",
+            _ if position + 1 == indexes.len() => " and ",
             _ => ", ",
         };
-        words.push(letter(*index));
+        text.push(letter(*index));
     }
-    words
+    text
 }
 
 #[derive(Clone, Copy, Debug, Deserialize, Eq, PartialEq, Serialize)]
@@ -96,7 +96,7 @@ pub(super) fn total(votes: &[u16]) -> u32 {
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
 pub(super) struct Poll {
-    /// The question's key, `#` and the number of this asking.
+    /// The question's key, then `#` and a number that tells its polls apart.
     pub id: String,
     /// The code of the live room in which it was asked.
     pub room: Option<String>,
@@ -110,7 +110,7 @@ pub(super) struct Poll {
     pub late: [u32; 2],
     pub is_second: bool,
     pub phase: Phase,
-    /// It is off the screen and the phones, until the presenter resumes it.
+    /// The poll is off the screen and the phones, until the presenter resumes it.
     #[serde(default)]
     pub is_suspended: bool,
     /// The option that was made a goal's move.
@@ -125,7 +125,7 @@ impl Poll {
     }
 
     /// Whether it has a count for each option, which damaged storage might not.
-    pub fn is_whole(&self) -> bool {
+    pub fn is_well_formed(&self) -> bool {
         let options = self.options.len();
         let fits = |round: &Round| round.phones.len() == options && round.typed.len() == options;
         self.rounds.iter().all(fits)
@@ -168,9 +168,13 @@ impl Poll {
     /// The options with the most votes in that round; none without votes.
     pub fn leaders(&self) -> Vec<usize> {
         let votes = self.last_round().votes();
-        let most = votes.iter().copied().max().filter(|most| *most > 0);
+        let max_votes = votes
+            .iter()
+            .copied()
+            .max()
+            .filter(|max_votes| *max_votes > 0);
         (0..votes.len())
-            .filter(|index| Some(votes[*index]) == most)
+            .filter(|index| Some(votes[*index]) == max_votes)
             .collect()
     }
 
@@ -182,7 +186,8 @@ impl Poll {
         self.phase = Phase::Open;
     }
 
-    /// Whether the next thing is the answer.
+    /// Whether the forward button should now go to the answer, rather than to another phase of the
+    /// vote.
     pub fn is_answer_due(&self, subject: &Subject) -> bool {
         match self.phase {
             // A setting without votes has no value to apply, and going on would show the solution.

@@ -3,7 +3,7 @@
 use faultline_exports::csv::{Cell, row};
 use serde::{Deserialize, Serialize};
 
-use super::own::Asked;
+use super::own::PosedQuestion;
 use super::poll::{Phase, Poll, Round, letter, total};
 use super::{Room, Subject};
 
@@ -13,14 +13,14 @@ const COLUMNS: [&str; 14] = [
 ];
 /// How many columns the CSV had in release 0.5.0. Votes saved by that release still download with
 /// those columns.
-const EARLIER_COLUMNS: usize = 12;
+const LEGACY_COLUMN_COUNT: usize = 12;
 
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub(super) struct Record {
     pub polls: Vec<Poll>,
     pub room: Option<Room>,
     pub place: Option<Place>,
-    pub own: Option<Asked>,
+    pub own: Option<PosedQuestion>,
 }
 
 /// The state of a presentation that the address lacks, for a reload to restore.
@@ -35,7 +35,7 @@ pub(super) struct Place {
 impl Record {
     pub fn parse(json: &str) -> Self {
         let mut record: Self = serde_json::from_str(json).unwrap_or_default();
-        record.polls.retain(Poll::is_whole);
+        record.polls.retain(Poll::is_well_formed);
         record
     }
 
@@ -93,21 +93,23 @@ impl Record {
         };
         let counts = std::mem::take(&mut room.questions).into_iter();
         let polls = counts.map(|count| count.into_poll(&room.code, date));
-        for heard in polls.filter(Poll::is_whole) {
-            let is_same = |poll: &&mut Poll| poll.id == heard.id && poll.room == heard.room;
+        for reported in polls.filter(Poll::is_well_formed) {
+            let is_same = |poll: &&mut Poll| poll.id == reported.id && poll.room == reported.room;
             match self.polls.iter_mut().find(is_same) {
-                Some(poll) if poll.options == heard.options => {
+                Some(poll) if poll.options == reported.options => {
                     // Another tab may have taken the vote further.
                     if is_new {
-                        poll.is_second = heard.is_second;
-                        poll.phase = heard.phase;
+                        poll.is_second = reported.is_second;
+                        poll.phase = reported.phase;
                     }
-                    poll.late = heard.late;
-                    for (round, heard) in poll.rounds.iter_mut().zip(heard.rounds) {
-                        round.phones = heard.phones;
+                    poll.late = reported.late;
+                    for (round, reported) in poll.rounds.iter_mut().zip(reported.rounds) {
+                        round.phones = reported.phones;
                     }
                 }
-                None if heard.has_votes() || heard.late != [0; 2] => self.polls.push(heard),
+                None if reported.has_votes() || reported.late != [0; 2] => {
+                    self.polls.push(reported)
+                }
                 _ => {}
             }
         }
@@ -123,11 +125,11 @@ impl Record {
     /// A row for each option of each round in which anybody voted.
     pub fn csv(&self) -> String {
         let mut out = String::new();
-        let is_earlier = |poll: &Poll| {
+        let is_legacy = |poll: &Poll| {
             poll.date.is_none() && poll.rounds.iter().all(|round| round.hands.is_empty())
         };
-        let width = if !self.polls.is_empty() && self.polls.iter().all(is_earlier) {
-            EARLIER_COLUMNS
+        let width = if !self.polls.is_empty() && self.polls.iter().all(is_legacy) {
+            LEGACY_COLUMN_COUNT
         } else {
             COLUMNS.len()
         };

@@ -16,12 +16,12 @@ pub(crate) struct Setting {
     /// The index of the value that the run has.
     pub current: usize,
     /// Its index among the goal's settings.
-    pub place: usize,
+    pub position: usize,
     pub is_last: bool,
     pub attempt: Attempt,
 }
 
-/// How far the goal has come.
+/// The state of the attempt at the goal.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Attempt {
     Fresh,
@@ -61,7 +61,7 @@ impl Lecture {
 
     /// Gives the settings before this one the class's values again, in a goal that has restarted.
     pub(super) fn restore_earlier_settings(&self, page: &mut LessonState, subject: &Subject) {
-        let place = subject.setting().map_or(0, |setting| setting.place);
+        let position = subject.setting().map_or(0, |setting| setting.position);
         let choice = |earlier: &Subject| {
             let played = self.record.polls[self.record.find(earlier)?].played?;
             let setting = earlier
@@ -69,7 +69,7 @@ impl Lecture {
                 .filter(|setting| setting.current != played)?;
             Some(Intent::Inject(setting.commands.get(played)?.clone()).into())
         };
-        let earlier = page.activity.questions().iter().take(place);
+        let earlier = page.activity.questions().iter().take(position);
         let choices: Vec<_> = earlier.filter_map(choice).collect();
         page.inbox.extend(choices);
     }
@@ -81,12 +81,14 @@ impl Lecture {
         setting: &Setting,
         press: Press,
     ) -> bool {
-        let place = match press {
-            Press::Onward | Press::Advance | Press::Vote if !setting.is_last => setting.place + 1,
+        let position = match press {
+            Press::Onward | Press::Advance | Press::Vote if !setting.is_last => {
+                setting.position + 1
+            }
             Press::Vote if setting.attempt != Attempt::Solved => 0,
             _ => return false,
         };
-        let Some(next) = page.activity.questions().get(place).cloned() else {
+        let Some(next) = page.activity.questions().get(position).cloned() else {
             return false;
         };
         self.begin(page, &next);

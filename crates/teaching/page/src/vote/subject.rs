@@ -37,7 +37,7 @@ pub(crate) enum Source {
 
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub(crate) enum Moment {
-    /// It waits for its answer.
+    /// The question is waiting for its answer.
     Due,
     /// The presenter has changed the run, and will come back to it.
     SetAside,

@@ -87,7 +87,7 @@ impl Tally {
             status,
             is_discussion: poll.phase == Phase::Discuss,
             turnout: Turnout::projected(poll, room),
-            typed: fields(poll, room).filter(|_| !page.environment.screens.has_speaker),
+            typed: typed_totals(poll, room).filter(|_| !page.environment.screens.has_speaker),
             tied: tied(poll),
             outcome: is_answered.then(|| Outcome {
                 rounds: rounds(poll),
@@ -119,7 +119,7 @@ impl Turnout {
     /// The turnout for the projector. It is hidden while totals are being typed, since a running
     /// sum would reveal each one.
     fn projected(poll: &Poll, room: Option<&Room>) -> Self {
-        let is_partial = fields(poll, room).is_some_and(|totals| totals.contains(&0));
+        let is_partial = typed_totals(poll, room).is_some_and(|totals| totals.contains(&0));
         if is_partial && poll.phase != Phase::Discuss {
             return Self {
                 figure: String::new(),
@@ -163,12 +163,12 @@ fn warning(poll: &Poll, room: &Room) -> Option<String> {
     if poll.phase != Phase::Open && room.unconfirmed.contains(&poll.id) {
         return Some("Connection lost: votes may be missing".to_owned());
     }
-    let trouble = room.warning().map(str::to_owned);
-    trouble.or_else(|| late_votes(poll.late_on_screen()))
+    let connection_warning = room.warning().map(str::to_owned);
+    connection_warning.or_else(|| late_votes(poll.late_on_screen()))
 }
 
 /// The totals, while they can be typed.
-pub(super) fn fields(poll: &Poll, room: Option<&Room>) -> Option<Vec<u16>> {
+pub(super) fn typed_totals(poll: &Poll, room: Option<&Room>) -> Option<Vec<u16>> {
     let is_counting = !matches!(poll.phase, Phase::Tied | Phase::Revealed);
     (is_counting && (poll.round().is_typed || room.is_none())).then(|| poll.round().typed.clone())
 }

@@ -16,9 +16,9 @@ fn changed_run() -> Tab {
     tab
 }
 
-fn writings(tab: &Tab) -> usize {
-    let is_writing = |effect: &&Effect| matches!(effect, Effect::WriteAddress(_));
-    tab.effects.iter().filter(is_writing).count()
+fn address_writes(tab: &Tab) -> usize {
+    let is_write = |effect: &&Effect| matches!(effect, Effect::WriteAddress(_));
+    tab.effects.iter().filter(is_write).count()
 }
 
 #[test]
@@ -36,18 +36,18 @@ fn the_address_is_written_once_time_stops_and_seldom_while_it_runs() {
     for _ in 0..5 {
         tab.press("ArrowRight").wait(300);
     }
-    assert_eq!(writings(&tab), 0);
-    assert_eq!(writings(tab.wait(500)), 1);
+    assert_eq!(address_writes(&tab), 0);
+    assert_eq!(address_writes(tab.wait(500)), 1);
 
     let mut playground = Tab::just_opened("#/bully");
-    assert_eq!(writings(playground.wait(20_000)), 2);
+    assert_eq!(address_writes(playground.wait(20_000)), 2);
 }
 
 #[test]
 fn an_embedded_stage_keeps_its_address_and_has_no_goals() {
     let run = &COURSE.lesson("06-quorums").unwrap().opening;
     let mut tab = Tab::open(&Address::of_run(run, true).unwrap().to_string());
-    assert_eq!(writings(tab.press("ArrowLeft").rest()), 0);
+    assert_eq!(address_writes(tab.press("ArrowLeft").rest()), 0);
     assert!(!tab.state.content().has_goal("in-both"));
 }
 
@@ -72,9 +72,9 @@ fn a_link_from_before_fingerprints_says_that_it_may_differ() {
 /// Copies of an address that differ in one character each: changed to another that it may have,
 /// changed to one that it may not, and missing.
 fn damaged(address: &str) -> impl Iterator<Item = String> {
-    address.char_indices().flat_map(move |(place, old)| {
-        let before = &address[..place];
-        let after = &address[place + old.len_utf8()..];
+    address.char_indices().flat_map(move |(offset, old)| {
+        let before = &address[..offset];
+        let after = &address[offset + old.len_utf8()..];
         let other = if old == 'a' { "b" } else { "a" };
         [other, "\u{fffd}", ""].map(|new| format!("#{before}{new}{after}"))
     })

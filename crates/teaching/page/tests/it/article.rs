@@ -11,12 +11,12 @@ use crate::support::{Tab, assert_says};
 const SLUG: &str = "06-quorums";
 const GOAL: &str = "in-both";
 
-fn framed() -> Tab {
+fn open_in_article() -> Tab {
     Tab::open(&Address::of_goal_in_article(SLUG, GOAL))
 }
 
 /// For each request to close the frame, whether it followed a win.
-fn returns(tab: &Tab) -> Vec<bool> {
+fn close_requests(tab: &Tab) -> Vec<bool> {
     let outcome = |effect: &Effect| match effect {
         Effect::ReturnToArticle { is_won } => Some(*is_won),
         _ => None,
@@ -26,12 +26,12 @@ fn returns(tab: &Tab) -> Vec<bool> {
 
 #[test]
 fn a_win_is_kept_and_leads_back_to_the_article() {
-    let mut tab = framed();
+    let mut tab = open_in_article();
     tab.choose("drop Alice.3");
     assert_says(tab.finish_goal(), "Solved in 1 move.");
     assert_eq!(tab.goal().main_button(&tab.state), "Back to the article");
     tab.wait(1_000).send(Press::Onward);
-    assert_eq!(returns(&tab), [true]);
+    assert_eq!(close_requests(&tab), [true]);
     assert_eq!(tab.session().step_id(), GOAL);
     let result = tab.device.result(SLUG, GOAL);
     assert!(matches!(result, Some(GoalResult::Solved { .. })));
@@ -42,23 +42,23 @@ fn a_win_is_kept_and_leads_back_to_the_article() {
 
 #[test]
 fn leaving_it_does_not_count_as_skipping_the_goal() {
-    let mut tab = framed();
+    let mut tab = open_in_article();
     tab.send(GoalMessage::Skip).press("Escape");
-    assert_eq!(returns(&tab), [false, false]);
+    assert_eq!(close_requests(&tab), [false, false]);
     assert_eq!(tab.device.result(SLUG, GOAL), None);
 }
 
 #[test]
 fn escape_closes_what_is_open_before_it_closes_the_frame() {
-    let mut tab = framed();
+    let mut tab = open_in_article();
     assert!(tab.click("Alice.2").goal().menu().is_some());
-    assert_eq!(returns(tab.press("Escape")), [false; 0]);
-    assert_eq!(returns(tab.press("Escape")), [false]);
+    assert_eq!(close_requests(tab.press("Escape")), [false; 0]);
+    assert_eq!(close_requests(tab.press("Escape")), [false]);
 }
 
 #[test]
 fn no_key_leads_to_another_step_or_starts_a_presentation() {
-    let mut tab = framed();
+    let mut tab = open_in_article();
     for press in [
         Press::Backward,
         Press::Again,

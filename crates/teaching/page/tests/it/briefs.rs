@@ -20,7 +20,7 @@ use proptest::prelude::{prop, proptest};
 use crate::support::{Device, Tab, assert_says, opening};
 
 const SLUG: &str = "81-launch-day";
-const LAUNCH: &str = "#/81-launch-day?step=design";
+const LAUNCH_BRIEF: &str = "#/81-launch-day?step=design";
 
 /// Opens an address with reduced motion, so that nothing plays by itself.
 fn open_on(device: &Rc<Device>, address: &str) -> Tab {
@@ -57,7 +57,7 @@ impl Tab {
         self.press("Enter").rest().brief().report().unwrap().outcome
     }
 
-    fn ticks(&self) -> usize {
+    fn met_promises(&self) -> usize {
         let lines = self.brief().checklist();
         let (_budget, promises) = lines.split_last().unwrap();
         promises
@@ -69,7 +69,7 @@ impl Tab {
 
 #[test]
 fn a_beginner_wins_the_first_brief_by_following_its_prompts() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     let debrief = tab.state.step_list().entries.pop().unwrap();
     assert_eq!(debrief.title, "After your design");
     for _ in 0..10 {
@@ -93,7 +93,7 @@ fn a_beginner_wins_the_first_brief_by_following_its_prompts() {
 
 #[test]
 fn a_win_is_announced_first_and_leaves_the_design_in_view() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     let heading = |tab: &Tab| tab.brief().checklist_heading();
     let task = heading(&tab);
     tab.scale_to(3).test_design();
@@ -108,12 +108,12 @@ fn a_win_is_announced_first_and_leaves_the_design_in_view() {
 
 #[test]
 fn a_win_is_saved_before_its_replay_ends() {
-    let mut tab = Tab::open(LAUNCH);
+    let mut tab = Tab::open(LAUNCH_BRIEF);
     tab.rest().scale_to(3).rest().press("Enter");
     tab.wait_until(|tab| tab.brief().verdict_at().is_some());
     assert!(!tab.brief().is_solved());
     assert!(tab.device.result(SLUG, "design").unwrap().is_solved());
-    assert!(open_on(&tab.device, LAUNCH).brief().is_solved());
+    assert!(open_on(&tab.device, LAUNCH_BRIEF).brief().is_solved());
     assert!(tab.scale_to(2).brief().is_solved());
 }
 
@@ -129,7 +129,7 @@ fn a_brief_offers_zones_and_outages_only_if_it_uses_them() {
             .map(|fault| fault.command)
             .collect()
     };
-    assert!(outages(&open(LAUNCH)).is_empty());
+    assert!(outages(&open(LAUNCH_BRIEF)).is_empty());
     let mut tab = open("#/95-you-may-also-like?step=design");
     assert_eq!(outages(tab.seek(0)), ["slow-part Recommendations 20"]);
     // The brief's own slowdown has begun by then, so the button repairs it.
@@ -167,7 +167,7 @@ fn an_autoscaled_design_has_no_price_until_it_is_tested() {
 
 #[test]
 fn only_what_the_brief_allows_can_be_done() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     let starter = tab.design();
     let shop = tab.shop();
     assert_eq!(tab.brief().studio().rules().kinds(), [Kind::Balancer]);
@@ -185,16 +185,16 @@ fn only_what_the_brief_allows_can_be_done() {
 
 #[test]
 fn an_edit_cancels_the_test_and_takes_the_ticks_away() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     assert!(matches!(tab.test_design(), Outcome::Broken(_)));
-    assert_eq!(tab.ticks(), 0);
+    assert_eq!(tab.met_promises(), 0);
     tab.scale_to(2).press("Enter");
     assert!(tab.brief().progress().is_some());
     assert_eq!(tab.scale_to(3).rest().brief().report(), None);
     assert_eq!(tab.test_design(), Outcome::Won);
-    assert!(tab.ticks() > 0);
+    assert!(tab.met_promises() > 0);
     let figure = tab.brief().checklist().remove(0).shows;
-    assert_eq!(tab.scale_to(2).ticks(), 0);
+    assert_eq!(tab.scale_to(2).met_promises(), 0);
     assert_eq!(tab.brief().checklist()[0].shows, figure);
     assert!(tab.press("z").brief().is_won());
     tab.press("z z z z z");
@@ -226,18 +226,21 @@ fn the_request_to_follow_comes_from_the_clients_whose_promise_was_broken() {
 
 #[test]
 fn the_design_outlasts_a_reload_leaving_and_starting_again() {
-    let mut tab = open(LAUNCH);
-    let own = tab.scale_to(2).design();
-    for address in [&tab.address, LAUNCH] {
+    let mut tab = open(LAUNCH_BRIEF);
+    let learner_design = tab.scale_to(2).design();
+    for address in [&tab.address, LAUNCH_BRIEF] {
         let again = open_on(&tab.device, address);
-        assert_eq!(again.design(), own);
+        assert_eq!(again.design(), learner_design);
         assert_eq!(again.brief().author(), Author::Learner);
     }
-    assert_eq!(tab.go_on().press("Backspace").rest().design(), own);
+    assert_eq!(
+        tab.go_on().press("Backspace").rest().design(),
+        learner_design
+    );
     assert_eq!(tab.device.result(SLUG, "design"), Some(GoalResult::Skipped));
-    assert_ne!(tab.send(GoalMessage::Restart).design(), own);
+    assert_ne!(tab.send(GoalMessage::Restart).design(), learner_design);
     tab.press("z");
-    assert_eq!(open_on(&tab.device, LAUNCH).design(), own);
+    assert_eq!(open_on(&tab.device, LAUNCH_BRIEF).design(), learner_design);
     assert_eq!(studio::list(&*tab.device), []);
 }
 
@@ -252,7 +255,7 @@ proptest! {
         let draft = || BriefWork::of(&*device, SLUG, "design").draft();
         // Each tab, with the version that it last read or wrote.
         let opened = || {
-            let tab = open_on(&device, LAUNCH);
+            let tab = open_on(&device, LAUNCH_BRIEF);
             (tab.design().to_toml(), tab)
         };
         let mut tabs = [opened(), opened()];
@@ -289,7 +292,7 @@ proptest! {
 
 #[test]
 fn an_earlier_win_is_listed_and_can_be_restored() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     assert_eq!(tab.scale_to(4).test_design(), Outcome::Won);
     assert_says(tab.brief().invitation().unwrap(), "cheaper");
     let task = tab.brief().next_task().unwrap();
@@ -298,7 +301,7 @@ fn an_earlier_win_is_listed_and_can_be_restored() {
         "{task}"
     );
     let first = tab.design();
-    let mut tab = open_on(&tab.device, LAUNCH);
+    let mut tab = open_on(&tab.device, LAUNCH_BRIEF);
     assert_eq!(tab.brief().scores()[0].name, "This design");
     assert_eq!(tab.scale_to(3).test_design(), Outcome::Won);
     assert_says(tab.brief().invitation().unwrap(), "your cheapest");
@@ -311,26 +314,29 @@ fn an_earlier_win_is_listed_and_can_be_restored() {
 
 #[test]
 fn a_link_proves_its_result_and_leaves_the_readers_work_alone() {
-    let mut author = open(LAUNCH);
+    let mut author = open(LAUNCH_BRIEF);
     author.scale_to(3).test_design();
     let link = author.device.solution(SLUG, "design").unwrap();
-    let mut reader = open(LAUNCH);
-    let own = reader.scale_to(2).design();
+    let mut reader = open(LAUNCH_BRIEF);
+    let learner_design = reader.scale_to(2).design();
     let mut tab = open_on(&reader.device, &link);
     assert_eq!(tab.brief().scores(), author.brief().scores());
     assert_says(tab.announcement(), "shared in a link");
     tab.scale_to(4).test_design();
     assert_eq!(tab.device.result(SLUG, "design"), None);
-    assert_eq!(open_on(&tab.device, LAUNCH).design(), own);
-    assert_eq!(tab.send(GoalMessage::Restart).press("z").design(), own);
+    assert_eq!(open_on(&tab.device, LAUNCH_BRIEF).design(), learner_design);
+    assert_eq!(
+        tab.send(GoalMessage::Restart).press("z").design(),
+        learner_design
+    );
 
     let draft = author.scale_to(5).design();
     assert_eq!(open_on(&author.device, &link).press("z").design(), draft);
 }
 
 #[test]
-fn a_link_with_other_physics_is_refused() {
-    let tab = open(LAUNCH);
+fn a_link_that_changes_a_fixed_setting_is_refused() {
+    let tab = open(LAUNCH_BRIEF);
     let design = tab.design().set(tab.shop(), "service_time", "1ms").unwrap();
     let link = Address::of_run(&tab.brief().brief().run(&design), false).unwrap();
     let tab = open(&link.to_string());
@@ -339,7 +345,7 @@ fn a_link_with_other_physics_is_refused() {
 
 #[test]
 fn show_me_earns_no_credit_even_after_a_reload() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     assert_says(tab.press("h").announcement(), "Hint: ");
     assert_says(
         tab.press("d").rest().announcement(),
@@ -361,7 +367,7 @@ fn show_me_earns_no_credit_even_after_a_reload() {
 
 #[test]
 fn a_remote_control_tests_shows_the_solution_and_goes_on() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     tab.press("f").rest();
     assert!(tab.press("PageDown").rest().brief().failure().is_some());
     assert!(tab.press("PageDown").rest().brief().is_won());
@@ -425,7 +431,7 @@ fn a_connection_offers_only_what_can_be_done_to_it() {
     let has = |tab: &Tab, offer| {
         (0..tab.design().connections.len()).any(|index| tab.brief().studio().offer(index) == offer)
     };
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     assert!(has(&tab, Offer::Part) && tab.brief().studio().used_up().is_empty());
     assert_eq!(tab.scale_to(2).brief().studio().used_up(), [Kind::Balancer]);
     assert!(!has(&tab, Offer::Part) && !has(&tab, Offer::Settings));
@@ -437,7 +443,7 @@ fn a_connection_offers_only_what_can_be_done_to_it() {
 
 #[test]
 fn a_balancer_is_named_and_explained_in_plain_words() {
-    let mut tab = open(LAUNCH);
+    let mut tab = open(LAUNCH_BRIEF);
     let design = tab.scale_to(2).rest().design();
     let part = design.parts_of(Kind::Balancer).next().unwrap();
     let faults = machine_faults(&design.parts[part], tab.session().lab(0));

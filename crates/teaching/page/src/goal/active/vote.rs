@@ -76,7 +76,7 @@ impl ActiveGoal {
                     label: label.clone(),
                     commands: stops.iter().map(|stop| stop.command.clone()).collect(),
                     current: dial.chosen,
-                    place: index,
+                    position: index,
                     is_last: index + 1 == dials.len(),
                     attempt,
                 }),

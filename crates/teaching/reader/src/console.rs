@@ -46,7 +46,7 @@ const ENTRIES_MAX: usize = 200;
 /// A line of input and its output.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Entry {
-    /// As typed.
+    /// The input, as it was typed.
     pub line: String,
     /// The output so far.
     pub text: String,
@@ -67,13 +67,13 @@ pub struct Console {
     reader: Reader,
     entries: Vec<Entry>,
     /// Queued lines of input.
-    waiting: VecDeque<String>,
+    queued_lines: VecDeque<String>,
     /// The remaining tasks of the current line; `a && b` has two.
     tasks: VecDeque<Task>,
     running: Option<Running>,
     open_outcomes: OpenOutcomes,
     /// The commands that stop the scripts that were left running.
-    stops: Vec<String>,
+    stop_commands: Vec<String>,
     /// The screen of the visualiser that was left running.
     visualiser: Option<Read>,
     /// The run on the stage is a script's finished experiment.
@@ -84,7 +84,7 @@ pub struct Console {
 enum Task {
     Segment(Segment),
     /// Checks that the session is now that of this lesson or system.
-    Arrive(String),
+    CheckSession(String),
     Stage(Cluster),
     /// Runs a guide's line whose cluster has been prepared.
     Run(CommandLine),
@@ -131,7 +131,7 @@ impl Console {
 
     /// Queues one or more lines of input. [`Console::turn`] runs them.
     pub fn enter(&mut self, text: &str) {
-        self.waiting.extend(text.lines().map(str::to_owned));
+        self.queued_lines.extend(text.lines().map(str::to_owned));
     }
 
     /// The lines entered so far, with their output.
@@ -141,7 +141,7 @@ impl Console {
 
     /// Whether a command line is running or queued, in which case time should advance.
     pub fn is_busy(&self) -> bool {
-        self.running.is_some() || !self.tasks.is_empty() || !self.waiting.is_empty()
+        self.running.is_some() || !self.tasks.is_empty() || !self.queued_lines.is_empty()
     }
 
     /// Whether time has to pass for the console to make progress. An experiment is staged at its
@@ -160,7 +160,7 @@ impl Console {
 
     /// The lines that wait behind the command that is running.
     pub fn queued(&self) -> impl Iterator<Item = &str> {
-        let lines = self.waiting.iter().map(String::as_str);
+        let lines = self.queued_lines.iter().map(String::as_str);
         lines.filter(|line| !line.trim().is_empty() && !line.trim_start().starts_with('#'))
     }
 
@@ -185,7 +185,7 @@ impl Console {
             return is_new;
         }
         let decided = self.open_outcomes.take_decided(session);
-        decided.iter().for_each(|text| self.say(text));
+        decided.iter().for_each(|text| self.print(text));
         is_new || !decided.is_empty()
     }
 
@@ -194,16 +194,16 @@ impl Console {
             return false;
         };
         let is_background = self.detaches_background && running.background.is_some();
-        let detaches = self.detaches || is_background || !self.waiting.is_empty();
+        let detaches = self.detaches || is_background || !self.queued_lines.is_empty();
         let (text, is_over) = running.read(session, detaches);
         let text = format!("{}{text}", running.before).trim_end().to_owned();
         let is_new = is_over || entry.text != text;
         entry.text = text;
         if is_over {
             if let Activity::Prints(Prints::Live(_, Some(stop))) = &running.prints
-                && !self.stops.contains(stop)
+                && !self.stop_commands.contains(stop)
             {
-                self.stops.push(stop.clone());
+                self.stop_commands.push(stop.clone());
             }
             if let Activity::Prints(Prints::Live(read, _)) = &running.prints
                 && running.stays_in_sight
@@ -232,7 +232,7 @@ impl Console {
     /// Whether [`Console::turn`] has queued work to start.
     pub fn has_next(&self) -> bool {
         let is_open = self.entries.last().is_some_and(|entry| !entry.is_over);
-        self.running.is_none() && (is_open || !self.waiting.is_empty())
+        self.running.is_none() && (is_open || !self.queued_lines.is_empty())
     }
 
     /// Runs queued input until a command takes time or needs
@@ -242,14 +242,14 @@ impl Console {
         while self.has_next() {
             if let Some(task) = self.tasks.pop_front() {
                 self.perform(task, session, course);
-                if matches!(self.tasks.front(), Some(Task::Arrive(_))) {
+                if matches!(self.tasks.front(), Some(Task::CheckSession(_))) {
                     return;
                 }
                 self.read(session);
             } else if let Some(entry) = self.entries.last_mut().filter(|entry| !entry.is_over) {
                 entry.is_over = true;
-            } else if let Some(line) = self.waiting.pop_front() {
-                self.take(&line);
+            } else if let Some(line) = self.queued_lines.pop_front() {
+                self.accept_line(&line);
             }
         }
     }
@@ -263,7 +263,10 @@ impl Console {
             entry.is_over = true;
             entry.line.clone()
         });
-        let lines: Vec<String> = last.into_iter().chain(self.waiting.drain(..)).collect();
+        let lines: Vec<String> = last
+            .into_iter()
+            .chain(self.queued_lines.drain(..))
+            .collect();
         lines.join("\n")
     }
 
@@ -271,7 +274,7 @@ impl Console {
     pub fn interrupt(&mut self, session: &mut Session) {
         self.reader = Reader::default();
         let discarded = self.queued().count() as u64;
-        self.waiting.clear();
+        self.queued_lines.clear();
         self.tasks.clear();
         if let Some(running) = &self.running {
             let mut note = String::new();
@@ -298,11 +301,11 @@ impl Console {
         }
     }
 
-    /// Takes in a line; none of its commands runs before the line is complete.
-    fn take(&mut self, line: &str) {
-        let is_rest = self.reader.is_within_line();
+    /// Parses a line into tasks. None of its commands runs before the line is complete.
+    fn accept_line(&mut self, line: &str) {
+        let is_continuation = self.reader.is_within_line();
         let is_fence = line.trim_start().starts_with("```");
-        if (line.trim().is_empty() || is_fence) && !is_rest {
+        if (line.trim().is_empty() || is_fence) && !is_continuation {
             return;
         }
         if self.entries.len() == ENTRIES_MAX {
@@ -314,7 +317,7 @@ impl Console {
             .into_iter()
             .map(Task::Segment)
             .collect();
-        match self.entries.last_mut().filter(|_| is_rest) {
+        match self.entries.last_mut().filter(|_| is_continuation) {
             Some(entry) => {
                 entry.line.push('\n');
                 entry.line.push_str(line);
@@ -330,7 +333,7 @@ impl Console {
     fn perform(&mut self, task: Task, session: &mut Session, course: &Course) {
         match task {
             Task::Segment(segment) => self.begin(&segment, session, course),
-            Task::Arrive(name) => self.arrive(&name, session),
+            Task::CheckSession(name) => self.check_session_opened(&name, session),
             Task::Stage(cluster) => self.stage(&cluster, session),
             Task::Run(line) => self.run_line(&line, session, course),
             Task::Watch(read) => self.watch(read, session),
@@ -341,16 +344,16 @@ impl Console {
     fn begin(&mut self, segment: &Segment, session: &mut Session, course: &Course) {
         let line = match segment {
             Segment::Line(line) => line,
-            Segment::File => return self.say(shell::NO_FILE_WRITTEN),
+            Segment::File => return self.print(shell::NO_FILE_WRITTEN),
             Segment::Pipe(rest) => {
-                return self.say(&format!(
+                return self.print(&format!(
                     "Ignored {}: pipes are not simulated.",
                     excerpt(rest)
                 ));
             }
         };
         match &*line.program {
-            "help" => return self.say(&help(session)),
+            "help" => return self.print(&help(session)),
             "clear" => {
                 // The rest of `clear && status` needs an entry for its output.
                 let current = self.entries.pop().filter(|_| !self.tasks.is_empty());
@@ -358,9 +361,9 @@ impl Console {
                 return;
             }
             "exit" if !Self::has_program_to_exit(session) => {
-                return self.say("The run is unchanged. Close this panel, or keep typing.");
+                return self.print("The run is unchanged. Close this panel, or keep typing.");
             }
-            "^C" if !self.stops.is_empty() || self.visualiser.is_some() => {
+            "^C" if !self.stop_commands.is_empty() || self.visualiser.is_some() => {
                 return self.stop_scripts(session);
             }
             "sleep" => {
@@ -375,7 +378,7 @@ impl Console {
                     Some(Ok(span)) if span <= Span::from_secs(600) => {
                         self.run(session, Vec::new(), Activity::Sleeps(span));
                     }
-                    _ => self.say("sleep needs a time such as 5 or 500ms, at most 600s"),
+                    _ => self.print("sleep needs a time such as 5 or 500ms, at most 600s"),
                 };
             }
             _ => {}
@@ -388,7 +391,7 @@ impl Console {
 
     fn run_line(&mut self, line: &CommandLine, session: &mut Session, course: &Course) {
         if let Err(why) = self.dispatch(line, session, course) {
-            self.say(&why.to_string());
+            self.print(&why.to_string());
         }
     }
 
@@ -420,7 +423,7 @@ impl Console {
             self.tasks.push_front(Task::Run(line.clone()));
             self.go_to(lesson);
         } else if let Some(answer) = panes::each(session, |lab| shell::answer(lab, line)) {
-            self.say(&answer);
+            self.print(&answer);
         } else {
             let steps = guides::MODULES.iter().flat_map(|module| module.steps);
             let scripts = steps.map(|step| step.program);
@@ -429,7 +432,7 @@ impl Console {
                 verbs.chain(OWN.iter().copied()).chain(scripts),
             );
             let program = excerpt(&line.program);
-            self.say(&format!(
+            self.print(&format!(
                 "{program}: command not found{hint}; type help to list the commands"
             ));
         }
@@ -444,16 +447,16 @@ impl Console {
     ) -> Result<bool, CommandError> {
         let script = lab(session).script_for(line);
         if let Some(script) = script {
-            self.say(&shell::ignored(&script.ignored(line)?));
-            self.say(&network::check_request(lab(session), line)?);
+            self.print(&shell::ignored(&script.ignored(line)?));
+            self.print(&network::check_request(lab(session), line)?);
         }
         cluster::grow(session, line)?;
         let Some(typed) = lab(session).typed(line).transpose()? else {
             return Ok(false);
         };
-        let refused = |why: RunError| CommandError(why.to_string());
+        let to_command_error = |why: RunError| CommandError(why.to_string());
         for (name, value) in &typed.set {
-            session.set(name, value).map_err(refused)?;
+            session.set(name, value).map_err(to_command_error)?;
         }
         let is_own_command = script.is_none() && typed.commands == [line.text.as_str()];
         let note = match typed.prints {
@@ -466,7 +469,7 @@ impl Console {
             }
             _ => panes::focus(session, script.map_or(&[], |script| script.overrides)),
         };
-        self.say(&note.map_err(refused)?);
+        self.print(&note.map_err(to_command_error)?);
         self.place(session, &typed.commands, typed.prints);
         if let Some(running) = &mut self.running {
             running.reads_every_pane = is_own_command;
@@ -489,17 +492,17 @@ impl Console {
             .iter()
             .find(|lesson| Some(lesson.number) == number);
         match lesson {
-            None => self.say("open needs the number of a lesson, such as open 1"),
+            None => self.print("open needs the number of a lesson, such as open 1"),
             Some(lesson) if session.lesson().map(|here| &here.slug) == Some(&lesson.slug) => {
-                self.say(&format!("\"{}\" is open.", lesson.title));
+                self.print(&format!("\"{}\" is open.", lesson.title));
             }
             Some(lesson) => self.go_to(lesson),
         }
     }
 
     fn go_to(&mut self, lesson: &Lesson) {
-        self.say(&format!("Opening the lesson \"{}\".", lesson.title));
-        self.leave_for(&lesson.slug);
+        self.print(&format!("Opening the lesson \"{}\".", lesson.title));
+        self.request_session(&lesson.slug);
     }
 
     /// Places commands at the present moment.
@@ -517,8 +520,8 @@ impl Console {
         }
         match placed {
             Ok(()) => self.run(session, ids, Activity::Prints(prints)),
-            Err(RunError::Command { why, .. }) => self.say(&why.to_string()),
-            Err(why) => self.say(&why.to_string()),
+            Err(RunError::Command { why, .. }) => self.print(&why.to_string()),
+            Err(why) => self.print(&why.to_string()),
         }
     }
 
@@ -538,11 +541,14 @@ impl Console {
         });
     }
 
-    fn say(&mut self, text: &str) {
+    fn print(&mut self, text: &str) {
         if text.is_empty() {
             return;
         }
-        let entry = self.entries.last_mut().expect("what is answered was typed");
+        let entry = self
+            .entries
+            .last_mut()
+            .expect("output always follows a line of input");
         if !entry.text.is_empty() {
             entry.text.push('\n');
         }

@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 /// Pixels between columns, and between rows.
 const GAP: (f32, f32) = (32.0, 16.0);
 /// The height of the line that names a pane above its mechanism.
-const TITLE: f32 = 26.0;
+const TITLE_HEIGHT: f32 = 26.0;
 
 /// The screens for which a figure is laid out.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -48,7 +48,7 @@ impl Width {
     }
 }
 
-/// See the [module](self).
+/// A figure in an article: its run, and which parts of that run are drawn.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct Figure {
@@ -61,7 +61,7 @@ pub struct Figure {
     pub param: String,
     /// The panes whose mechanisms are drawn.
     pub mechanisms: Vec<usize>,
-    /// Whether each has its pane's title above it.
+    /// Whether each mechanism has its pane's title above it.
     pub has_titles: bool,
     /// Whether the results of all panes are drawn beneath them.
     pub has_results: bool,
@@ -157,7 +157,7 @@ impl Figure {
             is_stacked: self.is_stacked || width == Width::Narrow,
         };
         let [mechanism_height, result_height] = self.heights[width as usize];
-        let title = if self.has_titles { TITLE } else { 0.0 };
+        let title = if self.has_titles { TITLE_HEIGHT } else { 0.0 };
         let cells = sheet.cells(self.mechanisms.len(), title + mechanism_height);
         let mut list = DisplayList::new();
         for (pane, cell) in self.mechanisms.iter().zip(cells) {
@@ -216,13 +216,13 @@ pub fn shapes(list: &DisplayList) -> String {
             _ => None,
         });
     let size = Size::new(0.0, 0.0);
-    let [whole, empty] = [list, &DisplayList::new()]
+    let [document_svg, empty] = [list, &DisplayList::new()]
         .map(|list| svg::write(list, size, &Theme::LIGHT, Description::default()));
     // Strip the surrounding SVG document, which is the part that an empty picture has too.
     let end_of = |document: &str| document.rfind("</svg>").unwrap_or(document.len());
-    let mut shapes = String::with_capacity(whole.len());
+    let mut shapes = String::with_capacity(document_svg.len());
     // Words are escaped, so every `<` begins a tag.
-    for piece in whole[end_of(&empty)..end_of(&whole)].split_inclusive("<text") {
+    for piece in document_svg[end_of(&empty)..end_of(&document_svg)].split_inclusive("<text") {
         shapes.push_str(piece);
         if texts.next() == Some(true) {
             shapes.push_str(" class=\"on\"");
@@ -243,7 +243,7 @@ struct Sheet {
 }
 
 impl Sheet {
-    /// Makes room for some panes beneath everything so far.
+    /// Reserves `count` cells beneath everything so far, and returns their rectangles.
     fn cells(&mut self, count: usize, height: f32) -> Vec<Rect> {
         let columns = if self.is_stacked { 1 } else { count.max(1) };
         let pitch = (self.size.width + GAP.0) / columns as f32;

@@ -17,22 +17,22 @@ use faultline_view::theme::Theme;
 use faultline_view::{Panel, sentences};
 
 /// The picture's size in pixels, chosen so that its text is about 8 points at the width of a page.
-const PICTURE: Size = Size {
+const PICTURE_SIZE: Size = Size {
     width: 920.0,
     height: 600.0,
     scale: 1.0,
 };
 
 /// The most lines of a program that fit on the first page.
-const PROGRAM_LINES: usize = 10;
+const MAX_PROGRAM_LINES: usize = 10;
 
 /// [`worksheet`] for a site whose address is not known.
 pub fn sheet(lesson: &Lesson, session: &Session) -> String {
     worksheet(lesson, session, "")
 }
 
-/// For the class: a session's stage, the lesson's address on a site, and the questions with room
-/// for answers.
+/// The worksheet for a class: a session's stage, the lesson's address on a site, and the questions
+/// with room for answers.
 pub fn worksheet(lesson: &Lesson, session: &Session, site: &str) -> String {
     worksheet_with_goals(lesson, session, site, &[])
 }
@@ -44,7 +44,7 @@ pub fn worksheet_with_goals(
     site: &str,
     goals: &[String],
 ) -> String {
-    let picture = html::stage(session, PICTURE) + &legend(session);
+    let picture = html::stage(session, PICTURE_SIZE) + &legend(session);
     pages(lesson, &escaped(&caption(lesson, site)), &picture, goals)
 }
 
@@ -75,9 +75,9 @@ pub fn edited_worksheet(
     let picture = if session.step_index() > 0 {
         String::new()
     } else if shown == Shown::Result && session.view(0).has_results() {
-        html::stage(session, PICTURE) + &legend(session)
+        html::stage(session, PICTURE_SIZE) + &legend(session)
     } else {
-        let size = Size::new(PICTURE.width, PICTURE.height * 0.8);
+        let size = Size::new(PICTURE_SIZE.width, PICTURE_SIZE.height * 0.8);
         html::mechanism(session, session.followed_pane(), size)
     };
     pages(lesson, &caption, &picture, goals)
@@ -86,7 +86,7 @@ pub fn edited_worksheet(
 /// A worksheet with a caption and a picture, both in HTML.
 fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> String {
     let code = &lesson.opening.code;
-    let program = (1..=PROGRAM_LINES)
+    let program = (1..=MAX_PROGRAM_LINES)
         .contains(&code.lines().count())
         .then(|| Block::Code(code.clone()));
     let promise = match lesson.subtitle.as_str() {
@@ -137,7 +137,10 @@ fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> Str
                     escaped(&plain_question(&step.say))
                 };
                 let task = "Tick your prediction before you run it. What happened, and why?";
-                (with_setting(lesson, index, text, picture), task.to_owned())
+                (
+                    with_other_run_warning(lesson, index, text, picture),
+                    task.to_owned(),
+                )
             }
             _ if !shows_narration => continue,
             "" => (inlines(&step.say), "In your own words:".to_owned()),
@@ -146,7 +149,10 @@ fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> Str
                 format!("Press “{}”. What do you see?", isolated(label)),
             ),
         };
-        let options = step.options.iter().map(|text| element("li", &quoted(text)));
+        let options = step
+            .options
+            .iter()
+            .map(|text| element("li", &isolated_html(text)));
         let step = [
             heading(lesson, index, is_titled),
             element("p", &text),
@@ -164,7 +170,12 @@ fn pages(lesson: &Lesson, caption: &str, picture: &str, goals: &[String]) -> Str
 }
 
 /// Warns that a question is not about the worksheet's picture, which could suggest a wrong answer.
-fn with_setting(lesson: &Lesson, index: usize, question: String, picture: &str) -> String {
+fn with_other_run_warning(
+    lesson: &Lesson,
+    index: usize,
+    question: String,
+    picture: &str,
+) -> String {
     let changes_run = |step: &Step| step.action.run.is_some() || !step.action.set.is_empty();
     if !lesson.steps[..index].iter().any(changes_run) {
         return question;
@@ -185,18 +196,22 @@ fn caption(lesson: &Lesson, site: &str) -> String {
     }
 }
 
-/// For the instructor: each step with its answer and the reasons, the solution, and the notes.
+/// The answer key for the instructor: each step with its answer and the reasons, the solution, and
+/// the notes.
 pub fn key(lesson: &Lesson) -> String {
     key_with_goals(lesson, &[])
 }
 
 /// [`key`], with the hints and a solution for each of these goals.
 pub fn key_with_goals(lesson: &Lesson, goals: &[Goal]) -> String {
-    let mut parts = vec![element("h1", &format!("Key: {}", quoted(&lesson.title)))];
+    let mut parts = vec![element(
+        "h1",
+        &format!("Key: {}", isolated_html(&lesson.title)),
+    )];
     for (index, step) in lesson.steps.iter().enumerate() {
         let right = step
             .right()
-            .map(|right| format!("Answer: {}", quoted(right)));
+            .map(|right| format!("Answer: {}", isolated_html(right)));
         let goal = goals.iter().find(|goal| goal.id == step.id);
         let step = [
             heading(lesson, index, true),
@@ -249,13 +264,16 @@ pub fn printed_questions(questions: &[Question], goals: &[Goal]) -> String {
 pub fn closing_questions(questions: &[Question], with_answers: bool) -> String {
     let question = |(closing, number): (&Question, usize)| {
         let rest = if with_answers {
-            let right = format!("Answer: {}", quoted(&closing.options[closing.answer]));
+            let right = format!(
+                "Answer: {}",
+                isolated_html(&closing.options[closing.answer])
+            );
             element("p class=right", &right) + &element("p", &escaped(&closing.why))
         } else {
             let options = closing
                 .options
                 .iter()
-                .map(|text| element("li", &quoted(text)));
+                .map(|text| element("li", &isolated_html(text)));
             element("ul class=boxes", &options.collect::<String>())
         };
         let heading = element("h2", &format!("Check yourself: question {number}"));
@@ -276,7 +294,7 @@ fn solution(goal: &Goal) -> String {
     let hints = goal
         .hints
         .iter()
-        .map(|hint| element("p", &format!("Hint: {}", quoted(hint))));
+        .map(|hint| element("p", &format!("Hint: {}", isolated_html(hint))));
     let script = goal.solution.join("; ");
     let moves = match script
         .strip_prefix("design ")
@@ -300,7 +318,7 @@ fn legend(session: &Session) -> String {
         session.view(0).legend,
         space().wide(1.0),
     ])));
-    let size = Size::new(PICTURE.width, 30.0);
+    let size = Size::new(PICTURE_SIZE.width, 30.0);
     let mut list = DisplayList::new();
     paint_untitled(&panel, size, &mut list);
     let words = Description {
@@ -317,7 +335,7 @@ fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
     let number = index + 1;
     let event = &lesson.steps[index].event;
     if with_event && *event != lesson.title {
-        element("h2", &format!("Step {number}. {}", quoted(event)))
+        element("h2", &format!("Step {number}. {}", isolated_html(event)))
     } else {
         element("h2", &format!("Step {number}."))
     }
@@ -325,7 +343,7 @@ fn heading(lesson: &Lesson, index: usize, with_event: bool) -> String {
 
 /// An author's text as HTML, isolated so that its direction cannot reorder the fixed words or the
 /// tick box before it.
-fn quoted(text: &str) -> String {
+fn isolated_html(text: &str) -> String {
     escaped(&isolated(text))
 }
 

@@ -11,13 +11,13 @@ use faultline_systems::{Interest, Pace};
 /// Real seconds that a message in slow motion takes.
 const FLIGHT_SECONDS: f64 = 0.6;
 /// The most credit, in real seconds of delay, which is also the credit at the start.
-const CREDIT_MAX: f64 = 3.0;
+const MAX_CREDIT: f64 = 3.0;
 /// The credit needed to start slowing down for routine traffic: enough for a request and its reply.
-const CREDIT_TO_FOLLOW: f64 = 2.0;
+const CREDIT_TO_SLOW_ROUTINE: f64 = 2.0;
 /// Notable messages may overdraw the credit down to this.
-const OVERDRAFT: f64 = -10.0;
+const MIN_CREDIT: f64 = -10.0;
 /// The credit that a second at full speed earns.
-const EARNED: f64 = 0.5;
+const CREDIT_PER_SECOND: f64 = 0.5;
 /// The most events at which one frame stops to reconsider its speed.
 const POLLS_PER_FRAME: u32 = 64;
 
@@ -32,7 +32,7 @@ pub struct Pacer {
 impl Default for Pacer {
     fn default() -> Self {
         Self {
-            credit: CREDIT_MAX,
+            credit: MAX_CREDIT,
             follows_routine: true,
             is_slow: false,
         }
@@ -63,45 +63,46 @@ impl Pacer {
     /// Plays one frame. It stops at every event, so that a message that is sent and delivered
     /// within one frame's time is not missed.
     pub fn advance(&mut self, session: &mut Session, frame: Frame) {
-        let mut left = frame.seconds;
+        let mut seconds_left = frame.seconds;
         for poll in 1..=POLLS_PER_FRAME {
             let now = session.now();
             let lab = session.lab(frame.pane);
             let speed = self.speed(lab.pace(), frame.speed);
-            let reach = (now + Span::from_nanos((left * speed * 1e9) as u64)).min(frame.until);
-            let event = lab.next_time().filter(|at| now < *at && *at < reach);
+            let frame_end =
+                (now + Span::from_nanos((seconds_left * speed * 1e9) as u64)).min(frame.until);
+            let event = lab.next_time().filter(|at| now < *at && *at < frame_end);
             let event = event.filter(|_| poll < POLLS_PER_FRAME);
-            let spent = event.map_or(left, |at| at.since(now).as_secs_f64() / speed);
+            let spent = event.map_or(seconds_left, |at| at.since(now).as_secs_f64() / speed);
             self.is_slow = speed < frame.speed;
             self.credit += if self.is_slow {
                 -spent * (1.0 - speed / frame.speed)
             } else {
-                spent * EARNED
+                spent * CREDIT_PER_SECOND
             };
-            self.credit = self.credit.min(CREDIT_MAX);
-            let progress = session.seek(event.unwrap_or(reach), frame.max_events);
-            left = (left - spent).max(0.0);
+            self.credit = self.credit.min(MAX_CREDIT);
+            let progress = session.seek(event.unwrap_or(frame_end), frame.max_events);
+            seconds_left = (seconds_left - spent).max(0.0);
             if event.is_none() || !progress.reached {
                 return;
             }
         }
     }
 
-    fn speed(&mut self, pace: Option<Pace>, full: f64) -> f64 {
+    fn speed(&mut self, pace: Option<Pace>, full_speed: f64) -> f64 {
         let needed = if self.follows_routine {
             0.0
         } else {
-            CREDIT_TO_FOLLOW
+            CREDIT_TO_SLOW_ROUTINE
         };
         self.follows_routine = self.credit > needed;
         let is_followed = |pace: &Pace| match pace.interest {
-            Interest::Notable => self.credit > OVERDRAFT,
+            Interest::Notable => self.credit > MIN_CREDIT,
             Interest::Routine => self.follows_routine,
             Interest::None => false,
         };
         let slow = |pace: Pace| pace.flight.as_secs_f64() / FLIGHT_SECONDS;
         let slow = pace.filter(is_followed).map(slow);
         slow.filter(|slow| *slow > 0.0)
-            .map_or(full, |slow| slow.min(full))
+            .map_or(full_speed, |slow| slow.min(full_speed))
     }
 }

@@ -213,13 +213,13 @@ impl Query {
     }
 
     /// How well a text's word matches one of the query's. The last may be half typed.
-    fn fit(&self, index: usize, word: &str) -> f32 {
-        let own = self.stems[index].as_str();
+    fn match_score(&self, index: usize, word: &str) -> f32 {
+        let stem = self.stems[index].as_str();
         // A half-typed word may also be longer than the stem that it should match, as "lineariza"
         // is longer than "lineariz".
-        let is_prefix = word.starts_with(own)
-            || word.len() >= 5 && own.starts_with(word) && own.len() <= word.len() + 4;
-        if word == own {
+        let is_prefix = word.starts_with(stem)
+            || word.len() >= 5 && stem.starts_with(word) && stem.len() <= word.len() + 4;
+        if word == stem {
             1.0
         } else if is_prefix && index + 1 == self.stems.len() {
             PREFIX_SCORE
@@ -228,8 +228,11 @@ impl Query {
         }
     }
 
-    fn fit_in(&self, index: usize, passage: &Passage) -> f32 {
-        let fits = passage.stems.iter().map(|word| self.fit(index, word));
+    fn passage_score(&self, index: usize, passage: &Passage) -> f32 {
+        let fits = passage
+            .stems
+            .iter()
+            .map(|word| self.match_score(index, word));
         fits.fold(0.0, f32::max)
     }
 
@@ -238,8 +241,10 @@ impl Query {
         for index in 0..self.stems.len() {
             let found = passages
                 .iter()
-                .map(|passage| self.fit_in(index, passage) * passage.field.weight());
-            let (best, sum) = found.fold((0.0, 0.0), |(best, sum), fit| (fit.max(best), sum + fit));
+                .map(|passage| self.passage_score(index, passage) * passage.field.weight());
+            let (best, sum) = found.fold((0.0, 0.0), |(best, sum), match_score| {
+                (match_score.max(best), sum + match_score)
+            });
             if best == 0.0 {
                 return None;
             }
@@ -248,22 +253,23 @@ impl Query {
         }
         let rank = |passage: &Passage| {
             let words: f32 = (0..self.stems.len())
-                .map(|index| self.fit_in(index, passage))
+                .map(|index| self.passage_score(index, passage))
                 .sum();
             let in_a_row = f32::from(has_phrase(&passage.stems, &self.stems));
             (words + in_a_row) * passage.field.weight()
         };
         score += passages.iter().map(rank).fold(0.0, f32::max);
         // For the excerpt, prefer a text with all the query's words to a title with only one.
-        let reason = |passage: &Passage| {
-            let has_all = (0..self.stems.len()).all(|index| self.fit_in(index, passage) > 0.0);
+        let excerpt_rank = |passage: &Passage| {
+            let has_all =
+                (0..self.stems.len()).all(|index| self.passage_score(index, passage) > 0.0);
             rank(passage) + if has_all { 1e3 } else { 0.0 }
         };
         // Of equal passages, `max_by` takes the last.
         let best = passages
             .iter()
             .rev()
-            .max_by(|a, b| reason(a).total_cmp(&reason(b)))?;
+            .max_by(|a, b| excerpt_rank(a).total_cmp(&excerpt_rank(b)))?;
         (!self.stems.is_empty()).then(|| Hit {
             slug,
             field: best.field,
@@ -281,7 +287,7 @@ impl Query {
         for (word, stem) in words {
             let start = end + passage.text[end..].find(word).unwrap_or_default();
             end = start + word.len();
-            if (0..self.stems.len()).any(|index| self.fit(index, stem) > 0.0) {
+            if (0..self.stems.len()).any(|index| self.match_score(index, stem) > 0.0) {
                 found.push(start..end);
             }
         }

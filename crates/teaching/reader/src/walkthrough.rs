@@ -44,7 +44,7 @@ pub enum Arrival {
     Done,
 }
 
-/// See the [module](self).
+/// A reader's position in a lesson: their answers, the step that is playing, and any vote.
 #[derive(Clone, Debug, Default)]
 pub struct Walkthrough {
     /// Answers given: the step's id, and the option's index in the order in which they were written.
@@ -156,12 +156,12 @@ impl Walkthrough {
         self.is_demonstrating = false;
     }
 
-    /// The reader has changed the run by hand.
+    /// Records that the reader has changed the run by hand.
     pub fn intervene(&mut self) {
         self.went_back = false;
     }
 
-    /// The session has been brought back to the moment of a step.
+    /// Records that the session has been brought back to the moment of a step.
     pub fn go_back(&mut self) {
         self.stop();
         self.played = None;

@@ -11,10 +11,10 @@ use crate::{Announcement, Command, Receipt, Refusal, Request, Room};
 #[derive(Clone, Debug, Default)]
 pub struct Host {
     room: Room,
-    changes: u64,
-    /// The value of `changes` at the last commit; `None` before the first.
-    stored: Option<u64>,
-    waiting: BTreeSet<String>,
+    change_count: u64,
+    /// The value of `change_count` at the last commit; `None` before the first.
+    stored_change_count: Option<u64>,
+    awaiting_receipt: BTreeSet<String>,
     commit: Option<(u64, Outgoing)>,
 }
 
@@ -28,14 +28,14 @@ pub struct Outgoing {
 }
 
 impl Host {
-    /// Carries on from a snapshot.
+    /// Restores a host from a snapshot.
     ///
     /// # Errors
     /// The text is not a snapshot.
     pub fn restore(snapshot: &str) -> serde_json::Result<Self> {
         Ok(Self {
             room: serde_json::from_str(snapshot)?,
-            stored: Some(0),
+            stored_change_count: Some(0),
             ..Self::default()
         })
     }
@@ -50,39 +50,39 @@ impl Host {
     /// # Errors
     /// The question cannot be shown on phones, which then show no question.
     pub fn apply(&mut self, command: Command) -> Result<(), Refusal> {
-        self.changes += 1;
+        self.change_count += 1;
         self.room.apply(command)
     }
 
     /// Takes a request, which the caller has authenticated as this device's.
     pub fn receive(&mut self, device: &str, request: Request, now_ms: u64) {
-        self.changes += u64::from(self.room.receive(device, request, now_ms));
-        self.waiting.insert(device.to_owned());
+        self.change_count += u64::from(self.room.receive(device, request, now_ms));
+        self.awaiting_receipt.insert(device.to_owned());
     }
 
     /// Returns the snapshot to store, if anything has changed. If storing fails, begin again later
     /// without finishing: devices repeat their requests.
     pub fn begin_commit(&mut self) -> Option<String> {
-        let answer = |device: String| {
+        let with_receipt = |device: String| {
             let receipt = self.room.receipt(&device);
             (device, receipt)
         };
         let outgoing = Outgoing {
             announcement: self.room.announcement(),
-            receipts: mem::take(&mut self.waiting)
+            receipts: mem::take(&mut self.awaiting_receipt)
                 .into_iter()
-                .map(answer)
+                .map(with_receipt)
                 .collect(),
         };
-        self.commit = Some((self.changes, outgoing));
-        (self.stored != Some(self.changes))
+        self.commit = Some((self.change_count, outgoing));
+        (self.stored_change_count != Some(self.change_count))
             .then(|| serde_json::to_string(&self.room).expect("a room is plain data"))
     }
 
     /// Notes that the snapshot is stored, and releases the messages that describe it.
     pub fn finish_commit(&mut self) -> Option<Outgoing> {
-        let (changes, outgoing) = self.commit.take()?;
-        self.stored = Some(changes);
+        let (change_count, outgoing) = self.commit.take()?;
+        self.stored_change_count = Some(change_count);
         Some(outgoing)
     }
 }

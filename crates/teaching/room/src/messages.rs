@@ -24,7 +24,7 @@ pub enum Command {
         /// Whether to turn them away.
         locked: bool,
     },
-    /// For the lab.
+    /// Passes a command on to the lab.
     Lab {
         /// The lab's command.
         command: lab::Command,

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
-const OPTIONS: RangeInclusive<usize> = 2..=12;
+const OPTION_COUNT_RANGE: RangeInclusive<usize> = 2..=12;
 /// The most bytes in a question's text and options. It leaves room for the rest of an announcement
 /// within the message size limit.
 const TEXT_BYTES_MAX: usize = 8_000;
@@ -29,9 +29,9 @@ pub enum Phase {
 pub struct Question {
     /// The page's name for it, which students never receive.
     pub key: String,
-    /// Plain text.
+    /// The question, in plain text.
     pub text: String,
-    /// Plain text too.
+    /// The options, in plain text.
     pub options: Vec<String>,
     /// 1 or 2.
     pub round: u8,
@@ -52,7 +52,7 @@ impl Question {
     /// Validates the question, and clears any public fields that would give the answer away early.
     pub(crate) fn checked(mut self) -> Result<Self, Refusal> {
         let bytes = self.text.len() + self.options.iter().map(String::len).sum::<usize>();
-        if !OPTIONS.contains(&self.options.len()) {
+        if !OPTION_COUNT_RANGE.contains(&self.options.len()) {
             return Err(Refusal::Options(self.options.len()));
         }
         if bytes > TEXT_BYTES_MAX {
@@ -84,10 +84,10 @@ impl Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Options(count) => {
-                let (least, most) = OPTIONS.into_inner();
+                let (min, max) = OPTION_COUNT_RANGE.into_inner();
                 write!(
                     f,
-                    "Phones can show {least} to {most} options, but this question has {count}."
+                    "Phones can show {min} to {max} options, but this question has {count}."
                 )
             }
             Self::Length(bytes) => write!(

@@ -19,7 +19,7 @@ pub const PRESENT_FOR_MS: u64 = 15 * 60 * 1_000;
 pub struct Room {
     revision: u64,
     title: String,
-    asked: Vec<Asked>,
+    asked: Vec<AskedQuestion>,
     current: Option<usize>,
     devices: BTreeMap<String, Device>,
     locked: bool,
@@ -27,7 +27,7 @@ pub struct Room {
 }
 
 #[derive(Clone, Debug, Deserialize, PartialEq, Serialize)]
-struct Asked {
+struct AskedQuestion {
     title: String,
     question: Question,
 }
@@ -83,7 +83,7 @@ pub struct Overview<'a> {
     pub locked: bool,
     /// The current question's key.
     pub current: Option<&'a str>,
-    /// In the order in which they were first asked.
+    /// The questions, in the order in which they were first asked.
     pub questions: Vec<Tally<'a>>,
 }
 
@@ -92,10 +92,10 @@ pub struct Overview<'a> {
 pub struct Tally<'a> {
     /// Its lesson's title.
     pub title: &'a str,
-    /// As it was last shown.
+    /// The question as it was last shown.
     #[serde(flatten)]
     pub question: &'a Question,
-    /// By round and option.
+    /// The number of votes, by round and option.
     pub votes: [Vec<u32>; 2],
     /// By round, how many devices' last votes came too late to count.
     pub late: [usize; 2],
@@ -112,11 +112,11 @@ impl Room {
                 self.lab.apply(command);
             }
         }
-        self.revise(&before);
+        self.bump_revision_if_changed(&before);
         result
     }
 
-    fn revise(&mut self, before: &Announcement) {
+    fn bump_revision_if_changed(&mut self, before: &Announcement) {
         self.revision += u64::from(self.announcement() != *before);
     }
 
@@ -133,14 +133,14 @@ impl Room {
             return Ok(());
         };
         // Match on the options too: if the lesson has been edited, the old votes do not apply.
-        let is_same = |Asked { question: old, .. }: &Asked| {
+        let is_same = |AskedQuestion { question: old, .. }: &AskedQuestion| {
             old.key == question.key && old.options == question.options
         };
         let known = self.asked.iter().position(is_same);
         self.current = known.or(Some(self.asked.len()));
         match known {
             Some(id) => self.asked[id].question = question,
-            None => self.asked.push(Asked { title, question }),
+            None => self.asked.push(AskedQuestion { title, question }),
         }
         Ok(())
     }
@@ -169,12 +169,13 @@ impl Room {
             device.lab_sequence = lab.sequence;
             let before = self.announcement();
             self.lab.receive(name, lab.report, now_ms);
-            self.revise(&before);
+            self.bump_revision_if_changed(&before);
         }
         has_changed
     }
 
-    /// None if the ballot is for a question, a round or an option that does not exist.
+    /// Whether a ballot is in time or late; `None` if it is for a question, a round or an option
+    /// that does not exist.
     fn timing(&self, ballot: Ballot) -> Option<Timing> {
         let question = &self.asked.get(ballot.question)?.question;
         if !matches!(ballot.round, 1 | 2) || usize::from(ballot.choice) >= question.options.len() {
@@ -227,9 +228,9 @@ impl Room {
 
     /// The receipt for a device, with the room's record of it.
     pub fn receipt(&self, name: &str) -> Receipt {
-        let stranger = Device::default();
+        let unknown_device = Device::default();
         let known = self.devices.get(name);
-        let device = known.unwrap_or(&stranger);
+        let device = known.unwrap_or(&unknown_device);
         let choices = self.current.and_then(|id| device.choices.get(&id));
         Receipt {
             admitted: known.is_some(),
@@ -257,7 +258,7 @@ impl Room {
     }
 
     fn tally(&self, id: usize) -> Tally<'_> {
-        let Asked { title, question } = &self.asked[id];
+        let AskedQuestion { title, question } = &self.asked[id];
         let votes = [0, 1].map(|round| {
             let mut totals = vec![0; question.options.len()];
             let choice = |device: &Device| device.choices.get(&id)?[round];

@@ -168,8 +168,8 @@ fn try_fit_to_cluster(
     if system.takes_design() {
         return Ok(adjusted);
     }
-    let mut after = PaneRun::all(system, run)?;
-    for (old, new) in PaneRun::all(system, authored)?.iter().zip(&mut after) {
+    let mut new_panes = PaneRun::all(system, run)?;
+    for (old, new) in PaneRun::all(system, authored)?.iter().zip(&mut new_panes) {
         if old.values == new.values {
             continue;
         }
@@ -177,10 +177,10 @@ fn try_fit_to_cluster(
         if !old.commands.is_empty()
             && Cluster::start(old).names.len() != Cluster::start(new).names.len()
         {
-            new.commands = Origin::whole(old).commands_for(old, new, &mut adjusted);
+            new.commands = Origin::unchanged(old).commands_for(old, new, &mut adjusted);
         }
     }
-    store(system, &after, run)?;
+    store(system, &new_panes, run)?;
     Ok(adjusted)
 }
 

@@ -24,7 +24,7 @@ impl Session {
     pub fn insert_in(&mut self, panes: Panes, at: Time, text: &str) -> Result<u64, RunError> {
         check_command(at, text)?;
         self.check_panes(panes)?;
-        self.check_room()?;
+        self.check_command_limit()?;
         let before = self.edits();
         let id = self.next_id;
         let cursor = self.target();
@@ -76,12 +76,16 @@ impl Session {
         let (index, command) = self.plan_edit(panes, id, at, text)?;
         let before = self.edits();
         let cursor = self.target();
-        let whole = self.placed[index].panes == command.panes;
-        let id = if whole { id } else { self.next_id };
+        let edits_all_its_panes = self.placed[index].panes == command.panes;
+        let id = if edits_all_its_panes {
+            id
+        } else {
+            self.next_id
+        };
         self.rewind_for(at);
         let placed = place(&mut self.panes, id, &command).map_err(|(_, error)| error)?;
-        self.next_id += u64::from(!whole);
-        self.take_off(index, command.panes);
+        self.next_id += u64::from(!edits_all_its_panes);
+        self.remove_from_panes(index, command.panes);
         keep_in_order(&mut self.placed, placed);
         self.return_to(cursor);
         self.remember(before);
@@ -129,14 +133,14 @@ impl Session {
     /// # Errors
     /// An unknown id.
     pub fn remove_in(&mut self, panes: Panes, id: u64) -> Result<(), RunError> {
-        let (index, here) = self.find(panes, id)?;
+        let (index, target_panes) = self.find(panes, id)?;
         let before = self.edits();
         let cursor = self.target();
-        self.take_off(index, here);
+        self.remove_from_panes(index, target_panes);
         while let Err(BuildError::Command(refusal)) =
             self.setup.build(&self.run, &self.edits().commands, 0)
         {
-            self.take_off(refusal.index, Panes::Only(refusal.pane));
+            self.remove_from_panes(refusal.index, Panes::Only(refusal.pane));
         }
         self.return_to(cursor);
         self.remember(before);
@@ -215,9 +219,9 @@ impl Session {
             return false;
         };
         let now = self.edits();
-        let done = self.swap(&before);
+        let is_restored = self.swap(&before);
         self.redo.push(now);
-        done
+        is_restored
     }
 
     /// Redoes the last undone change; false if there is none.
@@ -226,25 +230,25 @@ impl Session {
             return false;
         };
         let now = self.edits();
-        let done = self.swap(&after);
+        let is_restored = self.swap(&after);
         self.undo.push(now);
-        done
+        is_restored
     }
 
     /// Switches to a run from the undo or redo history.
     pub(crate) fn swap(&mut self, run: &Run) -> bool {
         let cursor = self.target();
-        let moves = self.run.step != run.step;
+        let changes_step = self.run.step != run.step;
         // A run from the history was valid, so it can be restored.
-        let done = self.restore(run).is_ok();
+        let is_restored = self.restore(run).is_ok();
         self.run.step.clone_from(&run.step);
         self.forget_pending_seek();
-        self.return_to(if moves {
+        self.return_to(if changes_step {
             Time::from_nanos(run.at)
         } else {
             cursor
         });
-        done
+        is_restored
     }
 
     /// Merges the last two changes into one undo step, so that a drag is undone as a whole.
@@ -266,7 +270,7 @@ impl Session {
     }
 
     /// Checks that a link has room for one more command.
-    fn check_room(&self) -> Result<(), RunError> {
+    fn check_command_limit(&self) -> Result<(), RunError> {
         if self.placed.len() < MAX_COMMANDS {
             return Ok(());
         }
@@ -303,9 +307,9 @@ impl Session {
     pub fn factory(&self) -> impl Fn(u64) -> Result<Vec<Lab>, RunError> + use<> {
         let setup = self.setup.clone();
         let run = self.edits();
-        let own = run.seed;
+        let session_seed = run.seed;
         move |seed| {
-            if !run.code.is_empty() && seed != own {
+            if !run.code.is_empty() && seed != session_seed {
                 return Err(RunError::OtherSeeds);
             }
             let run = Run {
@@ -371,9 +375,9 @@ impl Session {
                 ..self.setup.normal_form(run)?
             })
         };
-        let goes_on = start(&self.run)? == start(target)?;
+        let has_same_settings = start(&self.run)? == start(target)?;
         // Interdependent commands may be refused one by one, but are accepted after a restart.
-        if !goes_on || self.replay_commands(&target.commands).is_err() {
+        if !has_same_settings || self.replay_commands(&target.commands).is_err() {
             self.restart(target)?;
         }
         Ok(())
@@ -396,7 +400,7 @@ impl Session {
             last -= 1;
         }
         for index in (first..now.len() - last).rev() {
-            self.take_off(index, Panes::All);
+            self.remove_from_panes(index, Panes::All);
         }
         for command in &new[..new.len() - last] {
             self.rewind_for(Time::from_nanos(command.at));
@@ -408,14 +412,14 @@ impl Session {
     }
 
     /// Removes a command from some panes. Each remaining pane gets its own copy.
-    fn take_off(&mut self, index: usize, panes: Panes) {
+    fn remove_from_panes(&mut self, index: usize, panes: Panes) {
         let placed = self.placed.remove(index);
         self.rewind_for(placed.at);
         let ids = placed.in_panes.iter().enumerate();
         let taken: Vec<_> = ids
             .map(|(pane, id)| id.filter(|_| panes.contain(pane)))
             .collect();
-        let mut place = index;
+        let mut insert_at = index;
         for others in self.others(placed.panes, panes) {
             let in_panes = placed.in_panes.iter().enumerate();
             let in_panes: Vec<_> = in_panes
@@ -423,21 +427,21 @@ impl Session {
                 .collect();
             if in_panes.iter().any(Option::is_some) {
                 // The first remaining copy keeps the command's id.
-                let id = if place == index {
+                let id = if insert_at == index {
                     placed.id
                 } else {
                     self.next_id
                 };
-                self.next_id += u64::from(place > index);
-                let kept = Placed {
+                self.next_id += u64::from(insert_at > index);
+                let remaining_copy = Placed {
                     id,
                     at: placed.at,
                     text: placed.text.clone(),
                     panes: others,
                     in_panes,
                 };
-                self.placed.insert(place, kept);
-                place += 1;
+                self.placed.insert(insert_at, remaining_copy);
+                insert_at += 1;
             }
         }
         take_out(&mut self.panes, &taken);
@@ -461,12 +465,12 @@ impl Session {
 
     /// The index of the command with this id, and which of `panes` have that command.
     fn find(&self, panes: Panes, id: u64) -> Result<(usize, Panes), RunError> {
-        let nothing = RunError::NoCommand { id };
+        let not_found = RunError::NoCommand { id };
         let index = self.placed.iter().position(|placed| placed.id == id);
-        let index = index.ok_or_else(|| nothing.clone())?;
-        let here = self.placed[index].panes.and(panes).ok_or(nothing)?;
-        self.check_panes(here)?;
-        Ok((index, here))
+        let index = index.ok_or_else(|| not_found.clone())?;
+        let target_panes = self.placed[index].panes.and(panes).ok_or(not_found)?;
+        self.check_panes(target_panes)?;
+        Ok((index, target_panes))
     }
 }
 

@@ -14,7 +14,7 @@ use faultline_systems::{Lab, ParamKind, ParamSpec, Values};
 use crate::{Session, SessionPane, Setup, fork, place_on};
 
 /// Each part of a streamed recording is this many times as long as all that came before it.
-const GROWTH: f64 = 4.0;
+const GROWTH_FACTOR: f64 = 4.0;
 
 /// The most recent recording.
 #[derive(Clone)]
@@ -117,8 +117,8 @@ impl Session {
 
     /// A request to record up to `until`; none if the run has no program or is recorded that far.
     pub fn recording(&self, until: Time) -> Option<RecordingRequest> {
-        let known = self.run.code.is_empty() || self.is_recorded(until);
-        (!known).then(|| self.recorded_as(until))
+        let is_unneeded = self.run.code.is_empty() || self.is_recorded(until);
+        (!is_unneeded).then(|| self.recorded_as(until))
     }
 
     /// The page's next recording request. It covers the whole timeline, and at least reaches the
@@ -127,7 +127,12 @@ impl Session {
     pub fn wanted_recording(&self) -> Option<RecordingRequest> {
         let part = match (self.lead, &self.played) {
             (Some(lead), Some(played)) if !self.needs_recording() => {
-                played.until + played.until.since(played.from).max(lead).scaled(GROWTH)
+                played.until
+                    + played
+                        .until
+                        .since(played.from)
+                        .max(lead)
+                        .scaled(GROWTH_FACTOR)
             }
             (Some(lead), _) => self.opens_at() + lead,
             (None, _) => Time::MAX,
@@ -166,9 +171,11 @@ impl Session {
             let has_main = |name: &String| name == FunctionSpec::MAIN.name();
             tape.functions.iter().any(has_main) || !tape.commands.is_empty()
         };
-        let nothing =
+        let is_unused =
             |tape: &Rc<Tape>| tape.each.is_empty() && tape.turns.is_empty() && !drives(tape);
-        !self.run.code.is_empty() && !self.needs_recording() && self.setup.tapes.iter().all(nothing)
+        !self.run.code.is_empty()
+            && !self.needs_recording()
+            && self.setup.tapes.iter().all(is_unused)
     }
 
     /// A choice that would make the run call a program: the parameter, and the value's name and
@@ -311,17 +318,17 @@ impl Session {
             return true;
         }
         let before = self.undo.pop();
-        let is_back = before.is_some_and(|before| self.swap(&before));
+        let is_reverted = before.is_some_and(|before| self.swap(&before));
         // The change may have extended the timeline as well.
         if let Some(played) = self
             .played
             .as_ref()
-            .filter(|played| is_back && !played.has_failed)
+            .filter(|played| is_reverted && !played.has_failed)
         {
             self.extended = self.extended.min(played.until);
             self.opening = None;
         }
-        is_back
+        is_reverted
     }
 }
 
@@ -331,7 +338,7 @@ impl Setup {
         let code = self.info.code.as_ref();
         if run.code.is_empty() {
             return match code.and_then(|code| Some((code, (code.needs)(values)?))) {
-                Some((code, function)) => Err(self.lacks(code, function, values)),
+                Some((code, function)) => Err(self.missing_program_error(code, function, values)),
                 None => Ok((self.info.start)(values, run.seed)),
             };
         }
@@ -353,7 +360,12 @@ impl Setup {
 
     /// The error for a missing program. It names the first parameter whose removal would make the
     /// program unnecessary.
-    fn lacks(&self, code: &CodeSpec, function: &'static str, values: &Values) -> RunError {
+    fn missing_program_error(
+        &self,
+        code: &CodeSpec,
+        function: &'static str,
+        values: &Values,
+    ) -> RunError {
         let mut usages = code.functions.iter().map(|spec| (spec.name(), spec.usage));
         let usage = usages.find(|(name, _)| *name == function);
         let params = values.differences();

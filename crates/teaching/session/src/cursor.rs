@@ -1,4 +1,4 @@
-//! Moving the cursor: all panes stand at the same time.
+//! Moves the cursor, which keeps all panes at the same time.
 //!
 //! Events have one order over all panes: by time, then by pane, then as the pane has them. A
 //! session has always processed a prefix of that order; a step lengthens or shortens it by one.
@@ -67,25 +67,25 @@ impl Session {
         };
         let to = to.min(self.failed_at().unwrap_or(Time::MAX));
         self.within_instant = false;
-        let share = (max_events / self.panes.len() as u64).max(1);
-        let mut all = Progress {
+        let events_per_pane = (max_events / self.panes.len() as u64).max(1);
+        let mut total = Progress {
             events: 0,
             reached: true,
         };
         for pane in &mut self.panes {
             let progress = if pane.lab.is_heavy() {
-                pane.lab.skip_to(to, share)
+                pane.lab.skip_to(to, events_per_pane)
             } else {
-                pane.lab.seek(to, share)
+                pane.lab.seek(to, events_per_pane)
             };
-            all.events += progress.events;
-            all.reached &= progress.reached;
+            total.events += progress.events;
+            total.reached &= progress.reached;
         }
-        if all.reached {
+        if total.reached {
             self.wanted = None;
             self.defers_once = false;
         }
-        all
+        total
     }
 
     /// Whether the cursor has reached its seek target.
@@ -109,9 +109,9 @@ impl Session {
     /// heavy.
     #[doc(hidden)]
     pub fn deferring<R>(&mut self, change: impl FnOnce(&mut Self) -> R) -> R {
-        let always = std::mem::replace(&mut self.defers_seeking, true);
+        let was_deferring = std::mem::replace(&mut self.defers_seeking, true);
         let result = change(self);
-        self.defers_seeking = always;
+        self.defers_seeking = was_deferring;
         self.defers_once = !self.is_settled();
         result
     }

@@ -29,11 +29,11 @@ impl Session {
             return Vec::new();
         };
         let ends = [first, second].map(|pane| pane.lab.early_end());
-        let is_whole = |name: &str| !ends.iter().flatten().any(|end| end.cuts_short(name));
+        let is_complete = |name: &str| !ends.iter().flatten().any(|end| end.cuts_short(name));
         let first = first.lab.metrics();
         let second = second.lab.metrics();
-        let of = |metrics: &Metrics, place: usize, name: &Label| {
-            let here = metrics.get(place).filter(|(other, _)| other == name);
+        let value_of = |metrics: &Metrics, hint: usize, name: &Label| {
+            let here = metrics.get(hint).filter(|(other, _)| other == name);
             let found = here.or_else(|| metrics.iter().find(|(other, _)| other == name));
             found.map(|(_, value)| value.clone())
         };
@@ -56,18 +56,18 @@ impl Session {
         names
             .into_iter()
             .enumerate()
-            .map(|(place, name)| {
+            .map(|(hint, name)| {
                 let spec = specs.iter().find(|spec| spec.describes(name));
-                let first = of(&first, place, name);
-                let second = of(&second, place, name);
+                let first = value_of(&first, hint, name);
+                let second = value_of(&second, hint, name);
                 Difference {
                     name: name.clone(),
                     unit: spec.map_or("", |spec| spec.unit),
                     by: first
                         .as_ref()
                         .zip(second.as_ref())
-                        .and_then(by)
-                        .filter(|_| is_whole(name)),
+                        .and_then(subtract)
+                        .filter(|_| is_complete(name)),
                     first,
                     second,
                 }
@@ -76,7 +76,7 @@ impl Session {
     }
 }
 
-fn by(values: (&MetricValue, &MetricValue)) -> Option<MetricValue> {
+fn subtract(values: (&MetricValue, &MetricValue)) -> Option<MetricValue> {
     use MetricValue::{Float, Int};
     let measure = |value: &MetricValue| match value {
         Int(count) => Some(*count as f64),
@@ -96,9 +96,9 @@ mod tests {
     #[test]
     fn only_numeric_metrics_have_a_difference() {
         use MetricValue::{Float, Int, Text};
-        assert_eq!(by((&Int(3), &Int(1))), Some(Int(-2)));
-        assert_eq!(by((&Int(3), &Float(3.5))), Some(Float(0.5)));
-        assert_eq!(by((&Int(i64::MIN), &Int(1))), None);
-        assert_eq!(by((&Int(3), &Text("A".into()))), None);
+        assert_eq!(subtract((&Int(3), &Int(1))), Some(Int(-2)));
+        assert_eq!(subtract((&Int(3), &Float(3.5))), Some(Float(0.5)));
+        assert_eq!(subtract((&Int(i64::MIN), &Int(1))), None);
+        assert_eq!(subtract((&Int(3), &Text("A".into()))), None);
     }
 }

@@ -29,10 +29,10 @@ impl Session {
 
     /// The undisturbed run with a counterexample's faults, at the moment of the violation.
     pub fn disturbed(&self, pane: usize, found: &Counterexample) -> Run {
-        let calm = self.undisturbed(pane).panes.swap_remove(0);
+        let fault_free = self.undisturbed(pane).panes.swap_remove(0);
         let mut run = Run {
             seed: found.seed,
-            params: calm.params,
+            params: fault_free.params,
             panes: Vec::new(),
             commands: Vec::new(),
             at: found.at,
@@ -40,7 +40,7 @@ impl Session {
             step: String::new(),
             ..self.edits()
         };
-        for (at, text) in calm.commands.iter().chain(&found.commands) {
+        for (at, text) in fault_free.commands.iter().chain(&found.commands) {
             run.place(TimedCommand::new(*at, text));
         }
         run

@@ -1,9 +1,10 @@
-//! The events of a stretch of a run, in the system's own sentences.
+//! Lists the events in an interval of a run, in the system's own sentences.
 
 use faultline_sim::{Span, Time};
 use faultline_systems::Lab;
 
-/// A system remembers only its latest events, so the stretch is read in slices.
+/// The number of slices in which the interval is read, because a system remembers only its latest
+/// events.
 const SLICES: u64 = 24;
 const EVENTS_PER_SLICE: usize = 32;
 

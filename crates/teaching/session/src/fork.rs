@@ -42,11 +42,14 @@ impl Session {
         let before = self.edits();
         let cursor = self.target();
         // Cloning the pane's lab avoids simulating its history again.
-        let SessionPane { pane: own, lab } = self.panes.swap_remove(pane);
+        let SessionPane {
+            pane: original,
+            lab,
+        } = self.panes.swap_remove(pane);
         let twin = |(id, title): (&str, &str)| Pane {
             id: id.to_owned(),
             title: title.to_owned(),
-            set: own.set.clone(),
+            set: original.set.clone(),
             ..Pane::default()
         };
         let twins = TWINS.map(twin);

@@ -203,8 +203,8 @@ impl Session {
     /// The run as a value, as a link stores it.
     pub fn run(&self) -> Run {
         // Until its program is recorded, the cursor is at zero rather than where the run opens.
-        let here = || (self.now(), self.steps_within_instant());
-        let (at, steps) = self.opening.unwrap_or_else(here);
+        let cursor = || (self.now(), self.steps_within_instant());
+        let (at, steps) = self.opening.unwrap_or_else(cursor);
         Run {
             at: at.as_nanos(),
             steps,
@@ -230,12 +230,12 @@ impl Session {
         let in_panes: Vec<_> = self.panes.iter().map(|pane| pane.lab.commands()).collect();
         let refused = |placed: &Placed| {
             let both = in_panes.iter().zip(&placed.in_panes);
-            let mut answers = both.filter_map(|(commands, id)| {
-                let own = commands.iter().find(|command| Some(command.id) == *id)?;
-                Some(own.refused.clone())
+            let mut refusals = both.filter_map(|(commands, id)| {
+                let in_pane = commands.iter().find(|command| Some(command.id) == *id)?;
+                Some(in_pane.refused.clone())
             });
-            let first = answers.next()??;
-            answers.all(|other| other.is_some()).then_some(first)
+            let first = refusals.next()??;
+            refusals.all(|other| other.is_some()).then_some(first)
         };
         let plain = |placed: &Placed| PlacedCommand {
             id: placed.id,
@@ -312,7 +312,7 @@ impl Session {
         let [title, term] = match self.pane_title(pane) {
             _ if self.panes.len() == 1 => Default::default(),
             [title, _] if title.is_empty() => [view.title, view.term],
-            own => own,
+            given => given,
         };
         View {
             title,
@@ -323,10 +323,10 @@ impl Session {
 
     /// The run's intended length, as set by the lesson or else by the system.
     pub fn duration(&self) -> Span {
-        let own = self
+        let lesson_duration = self
             .lesson()
             .and_then(|lesson| lesson.duration.parse().ok());
-        own.unwrap_or(self.setup.info.duration)
+        lesson_duration.unwrap_or(self.setup.info.duration)
     }
 
     /// How many checkpoints the panes have together, and how many bytes those hold.
@@ -469,10 +469,10 @@ impl Setup {
         let params = self.values(&run.params)?.differences();
         // Parse the reduced parameters again: once a default is no longer explicit, a pane's preset
         // can override it.
-        let all = self.values(&params)?;
+        let run_values = self.values(&params)?;
         let pane = |pane: &Pane| -> Result<Pane, RunError> {
-            let own = self.values(&over(&run.params, &pane.set))?;
-            let set = own.differences_from(&all);
+            let pane_values = self.values(&over(&run.params, &pane.set))?;
+            let set = pane_values.differences_from(&run_values);
             Ok(Pane {
                 set,
                 ..pane.clone()
@@ -537,8 +537,8 @@ impl From<RunError> for BuildError {
 }
 
 impl From<BuildError> for RunError {
-    fn from(unbuilt: BuildError) -> Self {
-        match unbuilt {
+    fn from(build_error: BuildError) -> Self {
+        match build_error {
             BuildError::Command(refusal) => refusal.error,
             BuildError::Other(error) => error,
         }

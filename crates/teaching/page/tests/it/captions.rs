@@ -25,12 +25,12 @@ fn key_lessons() -> impl Iterator<Item = &'static Lesson> {
     lessons.filter(|lesson| KEY_LESSONS.contains(&lesson.number))
 }
 
-/// A text that stood beneath the stage.
+/// A text that was displayed beneath the stage.
 #[derive(Debug)]
-struct Seen {
+struct DisplayedText {
     words: String,
     since: Time,
-    for_ms: u32,
+    duration_ms: u32,
 }
 
 /// Presses the step's button, or gives its first answer.
@@ -44,42 +44,42 @@ fn start(tab: &mut Tab) -> &mut Tab {
 }
 
 /// Watches a playing step to its end, and returns what was seen and heard meanwhile.
-fn watch(tab: &mut Tab) -> (Vec<Seen>, Vec<String>) {
-    let mut seen = Vec::<Seen>::new();
-    let mut heard = Vec::new();
+fn watch(tab: &mut Tab) -> (Vec<DisplayedText>, Vec<String>) {
+    let mut seen = Vec::<DisplayedText>::new();
+    let mut announced = Vec::new();
     let mut announcements = None;
     while tab.state.walkthrough().is_playing() {
         let words = tab.text();
         let since = tab.session().now();
         if seen.last().is_none_or(|last| last.words != words) {
-            let for_ms = 0;
-            seen.push(Seen {
+            let duration_ms = 0;
+            seen.push(DisplayedText {
                 words,
                 since,
-                for_ms,
+                duration_ms,
             });
         }
         let count = Some(tab.state.status().announcement_count());
         if std::mem::replace(&mut announcements, count) != count {
-            heard.push(tab.announcement().to_owned());
+            announced.push(tab.announcement().to_owned());
         }
         tab.wait(100);
-        seen.last_mut().unwrap().for_ms += 100;
+        seen.last_mut().unwrap().duration_ms += 100;
     }
-    (seen, heard)
+    (seen, announced)
 }
 
 #[test]
 fn every_playing_step_of_a_key_lesson_has_captions_of_its_own() {
     for lesson in key_lessons() {
-        let written = captions_of(&FILES, lesson);
+        let authored = captions_of(&FILES, lesson);
         for step in &lesson.steps {
             let plays = step
                 .action
                 .play
                 .parse()
                 .is_ok_and(|span: Span| span > Span::ZERO);
-            let has_captions = written.iter().any(|written| written.step == step.id);
+            let has_captions = authored.iter().any(|authored| authored.step == step.id);
             assert_eq!(plays, has_captions, "{} {}", lesson.slug, step.id);
         }
     }
@@ -88,26 +88,29 @@ fn every_playing_step_of_a_key_lesson_has_captions_of_its_own() {
 #[test]
 fn each_caption_waits_for_its_moment_stays_to_be_read_and_is_heard_once() {
     let lesson = COURSE.lesson("10-breaker").unwrap();
-    let mut written = captions_of(&FILES, lesson).into_iter();
-    let captions = written
-        .find(|written| written.step == "storm")
+    let mut authored = captions_of(&FILES, lesson).into_iter();
+    let captions = authored
+        .find(|authored| authored.step == "storm")
         .unwrap()
         .captions;
-    let (seen, heard) = watch(start(&mut Tab::open(STORM)));
+    let (seen, announced) = watch(start(&mut Tab::open(STORM)));
     assert_eq!(seen.len(), captions.len(), "{seen:#?}");
     for (index, (seen, caption)) in seen.iter().zip(&captions).enumerate() {
         assert_eq!(seen.words, caption.words);
         assert!(index == 0 || seen.since == caption.at, "{seen:?}");
-        assert!(seen.for_ms as usize >= 50 * seen.words.len(), "{seen:?}");
+        assert!(
+            seen.duration_ms as usize >= 50 * seen.words.len(),
+            "{seen:?}"
+        );
     }
     assert!(
-        heard.iter().eq(seen.iter().map(|seen| &seen.words)),
-        "{heard:#?}"
+        announced.iter().eq(seen.iter().map(|seen| &seen.words)),
+        "{announced:#?}"
     );
 }
 
 #[test]
-fn a_playing_step_keeps_the_room_of_its_heading() {
+fn a_playing_step_reserves_space_for_its_heading() {
     let mut tab = Tab::open(STORM);
     let heading = tab.heading();
     assert_ne!(start(&mut tab).heading(), heading);
@@ -135,11 +138,12 @@ fn a_caption_follows_the_cursor_and_goes_with_its_step_or_its_run() {
 fn a_step_without_captions_shows_events_of_its_run_once_they_have_happened() {
     let mut checked = 0;
     for lesson in COURSE.lessons.iter().filter(|lesson| lesson.code.is_none()) {
-        let written = captions_of(&FILES, lesson);
+        let authored = captions_of(&FILES, lesson);
         for pair in lesson.steps.windows(2) {
             let step = &pair[0];
             let answer = pair[1].right();
-            if step.action.play.is_empty() || written.iter().any(|written| written.step == step.id)
+            if step.action.play.is_empty()
+                || authored.iter().any(|authored| authored.step == step.id)
             {
                 continue;
             }
@@ -157,7 +161,7 @@ fn a_step_without_captions_shows_events_of_its_run_once_they_have_happened() {
             events.retain(|(_, sentence)| !sentence.starts_with("Messages now take"));
             let (seen, _) = watch(&mut tab);
             assert!(seen.len() <= 4, "{seen:#?}");
-            for Seen { words, since, .. } in &seen {
+            for DisplayedText { words, since, .. } in &seen {
                 let event = words.trim_start_matches("This is a new run.").trim();
                 if event.is_empty() || event.ends_with('?') || events.is_empty() {
                     continue;
@@ -202,9 +206,9 @@ fn a_copy_keeps_a_steps_captions_only_while_it_leads_to_the_same_step() {
         let address = editor.edits().to_address().unwrap();
         start(&mut Tab::open(&format!("{address}&step=fail-fast"))).text()
     };
-    let written = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
-    assert_eq!(first_words("outage"), written);
-    assert_ne!(first_words("open"), written);
+    let authored = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
+    assert_eq!(first_words("outage"), authored);
+    assert_ne!(first_words("open"), authored);
 }
 
 #[test]
@@ -218,9 +222,9 @@ fn a_translated_step_plays_without_captions() {
         let address = editor.edits().to_address().unwrap();
         start(&mut Tab::open(&format!("{address}&step=fail-fast"))).text()
     };
-    let written = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
-    assert_eq!(first_words("en-GB"), written);
-    assert_ne!(first_words("de"), written);
+    let authored = start(&mut Tab::open("#/10-breaker?step=fail-fast")).text();
+    assert_eq!(first_words("en-GB"), authored);
+    assert_ne!(first_words("de"), authored);
 }
 
 #[test]
@@ -254,7 +258,7 @@ fn a_system_beside_its_chart_is_legible_in_the_narrowest_stage_that_has_both() {
     let mut screen = SCREENS[0];
     let fits = |width: &f32| leaves_room_for_both(Size::new(*width, screen.height));
     screen.widths.0 = (0..u16::MAX).map(f32::from).find(fits).unwrap();
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for lesson in key_lessons() {
         let steps = lesson.steps.iter();
         for step in steps.filter(|step| step.staging.view == Shown::Both) {
@@ -262,11 +266,11 @@ fn a_system_beside_its_chart_is_legible_in_the_narrowest_stage_that_has_both() {
             let views = screens::views(tab.session());
             for canvas in screen.paint(tab.session(), &views, Shown::Both) {
                 let found = legibility::faults(&canvas.list, canvas.size).into_iter();
-                faults.extend(found.map(|fault| format!("{} {}: {fault}", lesson.slug, step.id)));
+                problems.extend(found.map(|fault| format!("{} {}: {fault}", lesson.slug, step.id)));
             }
         }
     }
-    assert!(faults.is_empty(), "{faults:#?}");
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 /// For each chart of each pane, its title and the share of its height that the value 1 takes.
@@ -299,9 +303,9 @@ fn a_key_lesson_draws_a_chart_on_one_scale_in_all_panes_and_in_consecutive_steps
                 previous.clear();
                 continue;
             }
-            let own = scales(&Tab::open(&format!("#/{}?step={}", lesson.slug, step.id)));
-            for (title, share) in &own {
-                let others = own.iter().chain(&previous);
+            let current = scales(&Tab::open(&format!("#/{}?step={}", lesson.slug, step.id)));
+            for (title, share) in &current {
+                let others = current.iter().chain(&previous);
                 for (_, other) in others.filter(|(other, _)| other == title) {
                     assert!((share / other - 1.0).abs() < 0.01, "{} {title}", step.id);
                 }
@@ -309,7 +313,7 @@ fn a_key_lesson_draws_a_chart_on_one_scale_in_all_panes_and_in_consecutive_steps
                     compared.push(step.id.as_str());
                 }
             }
-            previous = own;
+            previous = current;
         }
     }
     assert!(compared.contains(&"recovered"), "{compared:?}");

@@ -82,14 +82,14 @@ fn a_copy_that_skips_the_closing_steps_still_finishes_its_lesson() {
 
 fn preview(tab: &mut Tab, editor: &Editor, aspect: Aspect) {
     let copy = copy_of(editor.edits());
-    let wanted = Wanted {
+    let request = Wanted {
         address: String::new(),
         step: editor.previewed_step().id.clone(),
         aspect,
         is_projected: false,
     };
     tab.state
-        .preview(Rc::new(copy.lesson), copy.extras, &wanted);
+        .preview(Rc::new(copy.lesson), copy.extras, &request);
 }
 
 #[test]
@@ -150,7 +150,7 @@ fn gossip(entries: &str) -> Edits {
 }
 
 #[test]
-fn a_playing_step_is_headed_only_by_what_is_true_of_it() {
+fn a_playing_steps_heading_is_neutral_unless_it_describes_what_plays() {
     const NEUTRAL: &str = "Playing on to the next step\u{2026}";
     let added = |after: &str, at: &str, params: &str| {
         format!(

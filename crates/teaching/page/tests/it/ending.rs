@@ -1,4 +1,4 @@
-//! The closing questions and the recap before a room.
+//! The closing questions and the recap in presenter mode.
 
 use faultline_page::Message;
 use faultline_page::keys::Press;
@@ -22,12 +22,12 @@ fn question(tab: &Tab) -> ClosingQuestion {
 fn the_speaker_takes_a_vote_and_alone_knows_the_answer() {
     let mut tab = at_closing_question("a c d 1");
     tab.send(Message::SpeakerPress(Press::Hands(1, 30)));
-    let asked = question(&tab);
+    let slide_question = question(&tab);
     let cue = tab.state.cue(true);
     let votes = tab.votes();
     assert_eq!(votes[..2], [1, 30]);
-    assert_eq!(asked.answer, None);
-    assert_eq!(cue.place, asked.caption());
+    assert_eq!(slide_question.answer, None);
+    assert_eq!(cue.place, slide_question.caption());
 
     tab.send(Message::SpeakerPress(Press::Reveal));
     let result = tab.press("1").state.tally().unwrap().outcome.unwrap();
@@ -38,11 +38,14 @@ fn the_speaker_takes_a_vote_and_alone_knows_the_answer() {
 #[test]
 fn hands_survive_going_back_escape_and_a_reload() {
     let mut tab = at_closing_question("PageDown PageDown a 2 2");
-    let standing = |tab: &Tab| (question(tab).place.0, tab.votes()[1]);
+    let position_and_votes = |tab: &Tab| (question(tab).place.0, tab.votes()[1]);
     assert_eq!(question(tab.press("PageUp").rest()).place.0, 0);
-    assert_eq!(standing(tab.press("PageDown PageDown a").rest()), (1, 2));
-    assert_eq!(standing(tab.press("Escape PageDown")), (1, 2));
-    assert_eq!(standing(&tab.reload()), (1, 2));
+    assert_eq!(
+        position_and_votes(tab.press("PageDown PageDown a").rest()),
+        (1, 2)
+    );
+    assert_eq!(position_and_votes(tab.press("Escape PageDown")), (1, 2));
+    assert_eq!(position_and_votes(&tab.reload()), (1, 2));
 }
 
 #[test]

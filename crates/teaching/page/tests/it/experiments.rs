@@ -112,7 +112,7 @@ fn a_screen_reader_hears_the_sentence_once_when_the_gesture_ends() {
 }
 
 #[test]
-fn the_run_before_a_change_is_no_part_of_a_link() {
+fn a_link_does_not_include_the_run_before_a_change() {
     let mut tab = Tab::paused(GOSSIP);
     let copy = tab.adjust("fanout", "3").reload();
     assert_eq!(copy.moment(), tab.moment());

@@ -18,7 +18,7 @@ fn systems(course: &Course) -> Vec<System> {
         .collect()
 }
 
-fn only(slugs: &[&str]) -> Course {
+fn course_with(slugs: &[&str]) -> Course {
     let mut course = COURSE.clone();
     course
         .lessons
@@ -36,7 +36,11 @@ fn pictures<'a>(shelf: &Shelf<'a>) -> Vec<&'a str> {
 
 #[test]
 fn every_system_but_the_studio_is_shown_once_with_a_line() {
-    for course in [COURSE.clone(), only(&["01-nodes", "47-paxos"]), only(&[])] {
+    for course in [
+        COURSE.clone(),
+        course_with(&["01-nodes", "47-paxos"]),
+        course_with(&[]),
+    ] {
         let systems = systems(&course);
         let shelves = arrange(&course, &systems);
         let exhibits = shelves.iter().flat_map(|shelf| &shelf.exhibits);
@@ -71,13 +75,13 @@ fn our_course_begins_with_the_key_topics_and_has_a_picture_for_every_system() {
 
 #[test]
 fn another_course_begins_with_its_own_systems_and_borrows_only_its_own_pictures() {
-    let course = only(&["01-nodes", "47-paxos"]);
+    let course = course_with(&["01-nodes", "47-paxos"]);
     let all = systems(&course);
     let shelves = arrange(&course, &all);
     let borrowed: Vec<_> = shelves.iter().map(pictures).collect();
     assert_eq!(borrowed, [vec!["01-nodes"], vec!["47-paxos"], vec![]]);
 
-    let course = only(&["47-paxos"]);
+    let course = course_with(&["47-paxos"]);
     let all = systems(&course);
     assert_eq!(arrange(&course, &all)[0].exhibits[0].system, "paxos");
 }

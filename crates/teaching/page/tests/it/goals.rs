@@ -1,4 +1,4 @@
-//! Playing goals, and what is kept of them.
+//! Playing goals, and saving their results.
 
 use faultline_course::Address;
 use faultline_page::goal::{Author, GoalMessage};
@@ -210,7 +210,7 @@ fn a_puzzle_is_solved_and_leads_back_to_the_run_that_it_interrupted() {
 }
 
 #[test]
-fn goals_load_only_once_the_reader_sets_out_and_get_another_chance() {
+fn goals_load_only_once_the_reader_starts_and_a_failed_load_is_retried() {
     let mut tab = Tab::open("#/06-quorums");
     assert!(!tab.effects.contains(&Effect::LoadGoals));
     assert!(tab.press("Enter").effects.contains(&Effect::LoadGoals));
@@ -301,7 +301,7 @@ fn a_solution_is_marked_as_shared_on_other_devices_only() {
 }
 
 #[test]
-fn among_seeds_a_win_replays_the_run_with_the_least_to_spare() {
+fn a_win_over_several_seeds_replays_the_run_closest_to_failing() {
     let mut tab = Tab::open("#/08-gossip?step=budget");
     let first = tab.session().seed();
     assert_says(tab.choose("anti_entropy=15s").finish_goal(), "Solved");

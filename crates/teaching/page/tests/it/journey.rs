@@ -36,12 +36,12 @@ fn continue_returns_to_a_step_that_was_only_jumped_to() {
     let mut tab = Tab::open(BULLY);
     assert_eq!(continues_at(&tab), "#/01-nodes");
     tab.send(Intent::Step(4)).rest();
-    let there = format!("{BULLY}?step={}", tab.session().step_id());
-    assert_eq!(continues_at(&tab), there);
+    let step_address = format!("{BULLY}?step={}", tab.session().step_id());
+    assert_eq!(continues_at(&tab), step_address);
     // Neither visiting the first step nor presenting the lesson moves the bookmark.
     assert_eq!(
         continues_at(tab.visit(BULLY).press("f").send(Intent::Step(1))),
-        there
+        step_address
     );
     let other = "#/05-sharding?step=four";
     assert_eq!(continues_at(&tab.visit(other)), other);
@@ -114,7 +114,7 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
         "1386b63", "84052046", "d0ac6bed", "01aeb788", "cc79062b", "b49450f4",
     ]
     .map(|release| pinned(&format!("{release}/steps.txt")));
-    let mut forgiven = Vec::new();
+    let mut unseen_but_finished = Vec::new();
     for line in releases.iter().flat_map(|text| text.lines()) {
         let words: Vec<_> = line
             .split(' ')
@@ -128,7 +128,8 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             let journey = journey(&progress, "");
             if journey.is_finished(lesson) {
                 let unseen = main.iter().filter(|step| left.contains(&&*step.id));
-                forgiven.extend(unseen.map(|step| format!("{} {}", lesson.slug, step.id)));
+                unseen_but_finished
+                    .extend(unseen.map(|step| format!("{} {}", lesson.slug, step.id)));
             } else {
                 let address = journey.resume(lesson);
                 let id = address.split_once('=').map_or(&*main[0].id, |(_, id)| id);
@@ -139,7 +140,7 @@ fn released_progress_finishes_a_lesson_neither_too_early_nor_too_late() {
             }
         }
     }
-    assert!(forgiven.is_empty(), "{forgiven:?}");
+    assert!(unseen_but_finished.is_empty(), "{unseen_but_finished:?}");
 }
 
 #[test]
@@ -157,10 +158,10 @@ fn released_progress_continues_at_a_step_that_has_moved_earlier() {
 fn progress_through(lessons: &[(&str, usize)]) -> Progress {
     let mut progress = Progress::default();
     for (slug, steps) in lessons {
-        let mut own = progress.of(slug);
+        let mut lesson_progress = progress.of(slug);
         let done = lesson(slug).steps.iter().take(*steps);
-        own.done = done.map(|step| step.id.clone()).collect();
-        progress.set(slug, own);
+        lesson_progress.done = done.map(|step| step.id.clone()).collect();
+        progress.set(slug, lesson_progress);
     }
     progress
 }

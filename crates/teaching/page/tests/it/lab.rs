@@ -84,7 +84,7 @@ fn a_brief_reports_its_broken_promise() {
 }
 
 #[test]
-fn the_recap_is_a_place_and_a_playground_is_not() {
+fn a_snapshot_reports_the_recap_but_not_a_playground() {
     let mut tab = Tab::open(LAST_STEP);
     assert_eq!(snapshot(&tab).step, "patience");
     assert_eq!(snapshot(tab.press("Enter").rest()).step, ENDING);
@@ -137,7 +137,7 @@ fn only_the_run_in_a_link_is_replayed() {
 }
 
 /// The same design, with a name in its title, its note and a comment on every line.
-fn signed(run: &Run) -> Run {
+fn with_student_name(run: &Run) -> Run {
     let mut design = design_in(run).unwrap();
     design.title = "Alice's shop".into();
     design.note = "By Alice".into();
@@ -152,7 +152,7 @@ fn signed(run: &Run) -> Run {
 #[test]
 fn a_design_is_sent_without_its_title_note_and_comments() {
     let plain = Run::of_system("studio", 1);
-    let sent = run_in(&send(&signed(&plain)).unwrap().link);
+    let sent = run_in(&send(&with_student_name(&plain)).unwrap().link);
     assert!(!format!("{sent:?}").contains("Alice"), "{sent:?}");
     let [sent, plain] = [sent, plain].map(|run| design_in(&run).unwrap());
     assert_eq!(
@@ -162,7 +162,7 @@ fn a_design_is_sent_without_its_title_note_and_comments() {
 }
 
 #[test]
-fn an_answer_to_a_brief_is_sent_without_them_too_and_opens_at_the_brief() {
+fn an_answer_to_a_brief_is_sent_without_its_prose_and_opens_at_the_brief() {
     let open = |address: &str| {
         let device = Rc::default();
         let mut tab = Tab::start(opening(address, &device), device, true);
@@ -170,7 +170,7 @@ fn an_answer_to_a_brief_is_sent_without_them_too_and_opens_at_the_brief() {
         tab
     };
     let starter = open("#/81-launch-day?step=design").session().run();
-    let student = open(&link_to(&signed(&starter)));
+    let student = open(&link_to(&with_student_name(&starter)));
     assert!(format!("{:?}", student.session().run()).contains("Alice"));
     let replay = SentRun::of(&student.state).unwrap().replay(None).unwrap();
     let instructor = open(&replay.to_string());
@@ -195,7 +195,9 @@ fn prose_that_was_typed_or_opened_in_the_studio_is_nowhere_in_the_sent_link() {
                 opening.guest = Some(Box::new(Studio::new(&opening.session, device.clone())));
             }
             let mut tab = Tab::start(opening, device, true);
-            let (_, text) = signed(&tab.rest().session().run()).params.remove(0);
+            let (_, text) = with_student_name(&tab.rest().session().run())
+                .params
+                .remove(0);
             if is_typed {
                 tab.send(StudioMessage::ShowDialog(Some(StudioDialog::Text)))
                     .send(StudioMessage::Type(text))
@@ -220,7 +222,7 @@ fn a_design_in_a_link_to_any_step_is_sent_without_its_prose() {
         for (index, step) in lesson.steps.iter().enumerate() {
             let run = Run {
                 step: step.id.clone(),
-                ..signed(&lesson.moment(index))
+                ..with_student_name(&lesson.moment(index))
             };
             let device = Rc::default();
             let tab = Tab::start(opening(&link_to(&run), &device), device, true);
@@ -240,7 +242,7 @@ fn a_student_is_shown_the_names_and_commands_that_are_sent() {
 
     let run = Run::of_system("studio", 1);
     let page = LessonState::open(
-        opening(&link_to(&signed(&run)), &Default::default()),
+        opening(&link_to(&with_student_name(&run)), &Default::default()),
         Default::default(),
     );
     let parts = design_in(&run).unwrap().parts;

@@ -49,7 +49,7 @@ fn reading_a_text_leaves_the_pinned_panel_pinned() {
 }
 
 #[test]
-fn escape_puts_away_one_thing_at_a_time() {
+fn escape_closes_one_thing_at_a_time() {
     let mut tab = Tab::present(QUESTION);
     tab.press("a m").click("1");
     let is_open = |tab: &Tab| {

@@ -32,7 +32,7 @@ struct Site {
     device: Rc<Device>,
     requests: RefCell<Vec<Next>>,
     /// Set by a test whose tab stays open from one page to the next.
-    kept: Option<RefCell<Option<String>>>,
+    saved_answer: Option<RefCell<Option<String>>>,
 }
 
 impl Host for Site {
@@ -47,13 +47,13 @@ impl Host for Site {
     fn copy_link(&self) {}
 
     fn keep_answer(&self, value: &str) {
-        if let Some(kept) = &self.kept {
-            kept.replace(Some(value.to_owned()));
+        if let Some(saved_answer) = &self.saved_answer {
+            saved_answer.replace(Some(value.to_owned()));
         }
     }
 
     fn kept_answer(&self) -> Option<String> {
-        self.kept.as_ref()?.borrow().clone()
+        self.saved_answer.as_ref()?.borrow().clone()
     }
 
     fn draw(&self, next: Next) {
@@ -147,7 +147,7 @@ fn a_usual_mistake_is_named_once_the_run_has_played_and_leads_to_a_similar_probl
 }
 
 #[test]
-fn a_text_that_is_no_number_does_not_use_up_the_try() {
+fn an_answer_that_is_not_a_number_does_not_use_up_the_try() {
     let site = Rc::<Site>::default();
     let (mut tab, _) = open(&site, BURST, 1);
     for (text, refusal) in [("", "Type your answer"), ("7 or 8", "one number")] {
@@ -160,7 +160,7 @@ fn a_text_that_is_no_number_does_not_use_up_the_try() {
 #[test]
 fn coming_back_to_an_answered_problem_shows_its_feedback() {
     let site = Rc::new(Site {
-        kept: Some(RefCell::default()),
+        saved_answer: Some(RefCell::default()),
         ..Site::default()
     });
     open(&site, BURST, 1).0.send(answer_with("999"));
@@ -210,8 +210,8 @@ fn unsolved_kinds_come_up_more_often_and_problems_are_not_repeated() {
         answer_right(&site, seed);
     }
     let (store, pool) = (&*site.device, Pool::of([kind(BURST).0]));
-    let mut dice = Stream::derive(1, Purpose::Workload, 0);
-    let picks = std::iter::repeat_with(|| pool.pick(store, &mut dice).unwrap().1);
+    let mut rng = Stream::derive(1, Purpose::Workload, 0);
+    let picks = std::iter::repeat_with(|| pool.pick(store, &mut rng).unwrap().1);
     let solved = picks.take(1_000).filter(|kind| kind.id == BURST.1).count();
     let expected = 1_000 / (1 + 4 * (pool.solved(store).len() - 1));
     assert!(solved.abs_diff(expected) < 35, "{solved}");
@@ -219,7 +219,7 @@ fn unsolved_kinds_come_up_more_often_and_problems_are_not_repeated() {
     let system = faultline_systems::find("rate-limit").unwrap();
     let mut record = Record::default();
     for _ in 0..40 {
-        let problem = choosing::fresh(kind(BURST), system, None, store, &mut dice).unwrap();
+        let problem = choosing::fresh(kind(BURST), system, None, store, &mut rng).unwrap();
         assert!(!record.has_seen(problem.fingerprint()));
         record.note(problem.fingerprint(), true);
         record.save(store, BURST.0, BURST.1).unwrap();

@@ -17,7 +17,7 @@ fn two_keys_lead_through_the_lesson() {
 }
 
 #[test]
-fn leaving_full_screen_ends_it_unless_there_is_a_speaker_view() {
+fn leaving_full_screen_ends_presenter_mode_unless_there_is_a_speaker_view() {
     for has_speaker in [true, false] {
         let mut tab = Tab::present(SHARDING);
         tab.environment.screens.has_speaker = has_speaker;

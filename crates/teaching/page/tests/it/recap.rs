@@ -9,13 +9,13 @@ use faultline_page::{Control, Message};
 use crate::support::{COURSE, ROADMAP, Tab, assert_says};
 
 #[test]
-fn exactly_what_follows_a_marker_waits_for_the_last_recap() {
+fn the_main_parts_recap_omits_exactly_the_text_after_each_marker() {
     let text = |blocks: &[Block]| Vec::from_iter(blocks.iter().map(Block::plain)).join("\n");
     for (slug, main_part) in &ROADMAP.main_parts {
         let lesson = COURSE.lesson(slug).unwrap();
         assert_eq!(points(lesson, None), lesson.remember, "{slug}");
-        let whole = text(&lesson.remember);
-        let expected: Vec<_> = whole
+        let full_recap = text(&lesson.remember);
+        let expected: Vec<_> = full_recap
             .lines()
             .filter_map(|line| line.split("Going deeper:").next())
             .filter(|line| !line.is_empty())
@@ -26,7 +26,7 @@ fn exactly_what_follows_a_marker_waits_for_the_last_recap() {
 }
 
 #[test]
-fn a_term_of_the_optional_steps_waits_too() {
+fn the_main_parts_recap_omits_terms_of_the_optional_steps() {
     let lesson = COURSE.lesson("10-breaker").unwrap();
     let has = |part, name: &str| terms(lesson, part).iter().any(|term| term.name == name);
     let main_part = ROADMAP.main_part(&lesson.slug);

@@ -1,4 +1,5 @@
-//! The lesson page's part in the lectures of earlier releases. See `tests/compat/README.md`.
+//! Tests that the lesson page still reads the votes and students' runs that earlier releases saved.
+//! See `tests/compat/README.md`.
 
 use faultline_page::keys::Press;
 use faultline_page::lab::SentRun;

@@ -117,7 +117,7 @@ fn a_gif_loops_and_decodes_to_its_frames() {
     options.set_color_output(gif::ColorOutput::RGBA);
     let mut decoder = options.read_info(&file[..]).unwrap();
     let mut screen = vec![[0; 4]; usize::from(SIDE * SIDE)];
-    for (wanted, tolerance) in frames {
+    for (expected, tolerance) in frames {
         let frame = decoder.read_next_frame().unwrap().unwrap();
         assert_eq!(frame.delay, 5);
         let band = screen[usize::from(frame.top * SIDE)..].iter_mut();
@@ -126,8 +126,8 @@ fn a_gif_loops_and_decodes_to_its_frames() {
                 *old = *new;
             }
         }
-        let mut channels = screen.as_flattened().iter().zip(wanted);
-        assert!(channels.all(|(found, wanted)| found.abs_diff(*wanted) <= tolerance));
+        let mut channels = screen.as_flattened().iter().zip(expected);
+        assert!(channels.all(|(found, expected)| found.abs_diff(*expected) <= tolerance));
     }
     assert_eq!(decoder.repeat(), gif::Repeat::Infinite);
 }

@@ -8,7 +8,11 @@ use faultline_page::keys::Press;
 use crate::support::{COURSE, QUESTION, ROUTING, SHARDING, Tab, assert_says};
 
 /// Performs an action, waits for `seconds`, and returns every announcement since.
-fn hear(tab: &mut Tab, seconds: u32, act: impl FnOnce(&mut Tab) -> &mut Tab) -> Vec<String> {
+fn announcements_after(
+    tab: &mut Tab,
+    seconds: u32,
+    act: impl FnOnce(&mut Tab) -> &mut Tab,
+) -> Vec<String> {
     let mut count = tab.state.status().announcement_count();
     let mut heard = Vec::new();
     act(tab);
@@ -35,12 +39,12 @@ fn scenario(system: &str, title: &str) -> Tab {
 #[test]
 fn a_crash_is_followed_by_the_winner_and_then_by_silence() {
     let mut tab = scenario("bully", "A healthy cluster");
-    let heard = hear(tab.wait(500), 20, |tab| tab.choose("crash 5"));
+    let heard = announcements_after(tab.wait(500), 20, |tab| tab.choose("crash 5"));
     assert_says(&heard[0], "Node 5 crashes.");
     assert_says(heard.join(" "), "Node 4 becomes the leader");
-    assert_eq!(hear(&mut tab, 30, |tab| tab), [""; 0]);
+    assert_eq!(announcements_after(&mut tab, 30, |tab| tab), [""; 0]);
 
-    let heard = hear(&mut tab, 20, |tab| tab.choose("crash 4"));
+    let heard = announcements_after(&mut tab, 20, |tab| tab.choose("crash 4"));
     assert_says(heard.join(" "), "Node 3 becomes the leader");
 }
 
@@ -50,12 +54,12 @@ fn faults_at_one_paused_moment_are_each_announced_once() {
     tab.wait(2_000).send(Press::Play);
     for node in [5, 4] {
         let text = format!("crash {node}");
-        let heard = hear(&mut tab, 1, |tab| {
+        let heard = announcements_after(&mut tab, 1, |tab| {
             tab.send(Intent::Place { at: None, text })
         });
         assert_eq!(heard, [format!("Node {node} crashes."), tab.sentence()]);
     }
-    let heard = hear(&mut tab, 1, |tab| tab.press("z"));
+    let heard = announcements_after(&mut tab, 1, |tab| tab.press("z"));
     assert_eq!(heard, ["Undone.".to_owned(), tab.sentence()]);
     assert_says(tab.press("End").announcement(), "Node 4 becomes the leader");
 }
@@ -63,10 +67,12 @@ fn faults_at_one_paused_moment_are_each_announced_once() {
 #[test]
 fn a_goal_names_the_winner_by_its_next_pause() {
     let mut tab = Tab::open("#/09-bully?step=pings");
-    let mut heard = hear(&mut tab, 1, |tab| tab.choose("crash 3"));
+    let mut heard = announcements_after(&mut tab, 1, |tab| tab.choose("crash 3"));
     assert_says(&heard[0], "Node 3 crashes. Time is paused");
     while tab.metric(tab.session().pane_id(0), "leader") != "2" {
-        heard.extend(hear(&mut tab, 20, |tab| tab.send(Press::Onward)));
+        heard.extend(announcements_after(&mut tab, 20, |tab| {
+            tab.send(Press::Onward)
+        }));
         assert_eq!(tab.verdict(), "");
     }
     assert_says(heard.join(" "), "Node 2 becomes the leader");
@@ -76,18 +82,18 @@ fn a_goal_names_the_winner_by_its_next_pause() {
 fn a_pending_question_is_not_given_away() {
     let mut tab = Tab::open(QUESTION);
     for key in ["ArrowRight", "Home", "End"] {
-        let heard = hear(&mut tab, 1, |tab| tab.press(key));
+        let heard = announcements_after(&mut tab, 1, |tab| tab.press(key));
         let now = faultline_page::clock::spoken(tab.session().now().as_nanos());
         assert_eq!(heard, [format!("Time is paused at {now}.")]);
     }
-    let heard = hear(&mut tab, 1, |tab| tab.choose("crash 1"));
+    let heard = announcements_after(&mut tab, 1, |tab| tab.choose("crash 1"));
     assert_says(&heard[0], "Node 1 crashes.");
 }
 
 #[test]
 fn a_goal_that_asks_for_decisions_has_no_commentary() {
     let mut tab = Tab::open(ROUTING);
-    let heard = hear(&mut tab, 30, |tab| tab.press("d")).join(" ");
+    let heard = announcements_after(&mut tab, 30, |tab| tab.press("d")).join(" ");
     assert_says(&heard, "Which server gets request 2");
     let events = playground::latest_events(tab.session(), 100);
     assert!(!events.is_empty());
@@ -101,13 +107,13 @@ fn a_new_setting_is_followed_by_each_runs_result_unless_it_is_refused() {
     let mut tab = Tab::open(SHARDING);
     let mut set = |keys: &str| {
         let message = Intent::Set("keys".to_owned(), keys.to_owned());
-        hear(&mut tab, 3, |tab| tab.send(message)).join(" ")
+        announcements_after(&mut tab, 3, |tab| tab.send(message)).join(" ")
     };
     let heard = set("500");
     assert_eq!(heard.matches("of the keys move").count(), 2, "{heard}");
     assert_eq!(set("many"), "");
     // A jump of the cursor still gives each headline figure.
-    let heard = hear(&mut tab, 3, |tab| tab.press("End")).join(" ");
+    let heard = announcements_after(&mut tab, 3, |tab| tab.press("End")).join(" ");
     assert_eq!(heard.matches("of 500 keys moved").count(), 2, "{heard}");
     assert_says(heard, "%, or ");
 }
@@ -117,9 +123,12 @@ fn in_words_is_spoken_whenever_it_opens() {
     let mut tab = scenario("bully", "A healthy cluster");
     tab.wait(2_000).send(Press::Play);
     for _ in 0..2 {
-        let heard = hear(&mut tab, 1, |tab| tab.press("w"));
+        let heard = announcements_after(&mut tab, 1, |tab| tab.press("w"));
         assert_says(heard.join(" "), "Node 5 is the leader.");
-        assert_eq!(hear(&mut tab, 1, |tab| tab.press("w")), [""; 0]);
+        assert_eq!(
+            announcements_after(&mut tab, 1, |tab| tab.press("w")),
+            [""; 0]
+        );
     }
 }
 
@@ -156,7 +165,7 @@ fn each_key_idea_announces_the_consequence_of_its_fault() {
         ("breaker", "The server hangs", "so the breaker closes."),
         ("raft", "The leader crashes", "Node 3 wins a majority"),
     ] {
-        let heard = hear(&mut scenario(system, title), 40, |tab| tab).join(" ");
+        let heard = announcements_after(&mut scenario(system, title), 40, |tab| tab).join(" ");
         assert_says(&heard, consequence);
         assert!(
             !heard.contains("is now the leader"),
@@ -195,10 +204,12 @@ fn every_playground_speaks_sparingly_and_in_sentences() {
             if tab.effects.contains(&Effect::Record) {
                 continue;
             }
-            let mut heard = hear(&mut tab, 30, |tab| tab);
+            let mut heard = announcements_after(&mut tab, 30, |tab| tab);
             let words = heard.join(" ").split(' ').count();
             assert!(heard.len() <= 8 && words <= 140, "{title}: {heard:#?}");
-            heard.extend(hear(&mut tab, 0, |tab| tab.send(Press::Play)));
+            heard.extend(announcements_after(&mut tab, 0, |tab| {
+                tab.send(Press::Play)
+            }));
             let heard = heard.join(" ");
             assert_says(&heard, "Time is paused at");
             let mut sentences = heard.split(". ");

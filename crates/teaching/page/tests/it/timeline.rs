@@ -11,7 +11,7 @@ use faultline_view::picture::Stage;
 use crate::support::{SHARDING, Tab, assert_says};
 
 /// The run at its cursor, and the results of its two panes as they are painted.
-fn shown(tab: &Tab) -> ((u64, u64), [DisplayList; 2]) {
+fn snapshot(tab: &Tab) -> ((u64, u64), [DisplayList; 2]) {
     let views = [0, 1].map(|pane| tab.state.playback().view(pane));
     let panes = views.iter().map(|view| (&**view, Size::new(600.0, 380.0)));
     let mut lists = [DisplayList::new(), DisplayList::new()];
@@ -24,7 +24,7 @@ fn the_picture_changes_with_the_events_and_back() {
     let mut tab = Tab::open(SHARDING);
     // Seek to a time when keys are moving, so that each event changes the picture.
     tab.seek(1_060);
-    let mut step = |key| shown(tab.press(key).rest());
+    let mut step = |key| snapshot(tab.press(key).rest());
     let forward: Vec<_> = (0..11).map(|_| step("ArrowRight")).collect();
     assert!(forward.iter().any(|(_, lists)| *lists != forward[0].1));
     for passed in forward.iter().rev().skip(1) {
@@ -35,20 +35,20 @@ fn the_picture_changes_with_the_events_and_back() {
 #[test]
 fn a_moved_command_is_another_run_until_that_is_undone() {
     let mut tab = Tab::open(SHARDING);
-    let before = shown(&tab);
+    let before = snapshot(&tab);
     for _ in 0..2 {
         let PlacedCommand { id, at, text, .. } = tab.session().commands().pop().unwrap();
         let at = at.as_nanos() - 100_000_000;
         tab.send(Intent::Edit { id, at, text }).rest();
         assert_ne!(tab.moment(), before.0);
     }
-    assert!(shown(tab.press("z z").rest()) == before);
+    assert!(snapshot(tab.press("z z").rest()) == before);
 }
 
 #[test]
 fn a_change_to_a_message_leaves_the_cursor_alone_and_can_be_undone() {
     let mut tab = Tab::open(SHARDING);
-    let before = shown(tab.seek(900));
+    let before = snapshot(tab.seek(900));
     let window = Window {
         from: Time::ZERO,
         to: tab.session().now(),
@@ -72,6 +72,6 @@ fn a_change_to_a_message_leaves_the_cursor_alone_and_can_be_undone() {
         let (now, fingerprint) = tab.moment();
         let (then, unchanged) = before.0;
         assert!(now == then && fingerprint != unchanged, "{verb}");
-        assert!(shown(tab.press("z").rest()) == before, "{verb}");
+        assert!(snapshot(tab.press("z").rest()) == before, "{verb}");
     }
 }

@@ -48,7 +48,7 @@ fn a_playground_opens_on_its_settings_where_they_fit_beside_the_stage() {
 }
 
 #[test]
-fn a_text_gives_the_column_back_to_the_tool_that_had_it() {
+fn closing_a_text_panel_reopens_the_tool_that_it_replaced() {
     let mut tab = Tab::open(SHARDING);
     assert_eq!(
         tab.press("1 w w").state.panels().open(),
@@ -116,7 +116,7 @@ fn both_views_are_legible_on_the_narrowest_stage_that_has_them() {
     let fits = |width: &f32| leaves_room_for_both(Size::new(*width, screen.height));
     screen.widths.0 = (0..u16::MAX).map(f32::from).find(fits).unwrap();
     assert!(screen.widths.0 <= 898.0, "a window of 1280 px has room");
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     let names = [
         "service",
         "rate-limit",
@@ -132,8 +132,8 @@ fn both_views_are_legible_on_the_narrowest_stage_that_has_them() {
         let session = tab.press("k").seek(8_000).session();
         for canvas in screen.paint(session, &screens::views(session), Shown::Both) {
             let found = legibility::faults(&canvas.list, canvas.size);
-            faults.extend(found.iter().map(|fault| format!("{name}: {fault}")));
+            problems.extend(found.iter().map(|fault| format!("{name}: {fault}")));
         }
     }
-    assert!(faults.is_empty(), "{faults:#?}");
+    assert!(problems.is_empty(), "{problems:#?}");
 }

@@ -13,7 +13,7 @@ use crate::support::COURSE;
 
 const FRAME_MS: f64 = 100.0;
 /// A visitor waits no longer than this for an answer.
-const PATIENCE_FRAMES: usize = 150;
+const MAX_WAIT_FRAMES: usize = 150;
 
 struct Visit {
     live: LiveDemo,
@@ -50,7 +50,7 @@ impl Visit {
 
     /// The words beneath the stage, once the latest move has been answered.
     fn words(&mut self) -> String {
-        for _ in 0..PATIENCE_FRAMES {
+        for _ in 0..MAX_WAIT_FRAMES {
             if let Some(answer) = self.live.answer() {
                 return format!("{} {answer}", self.live.caption()).replace('\u{a0}', " ");
             }
@@ -156,7 +156,7 @@ fn a_demonstration_plays_on_past_the_end_of_its_timeline() {
 
 #[test]
 fn every_demonstration_is_legible_on_a_phone_and_a_laptop() {
-    let mut faults = Vec::new();
+    let mut problems = Vec::new();
     for demo in &DEMOS {
         let mut visit = Visit::of(demo);
         for presses in 0..4 {
@@ -166,12 +166,12 @@ fn every_demonstration_is_legible_on_a_phone_and_a_laptop() {
                 mechanism::paint(&playback.view(0), size, playback.focus(), &mut list);
                 let found = legibility::faults(&list, size).into_iter();
                 let place = format!("{} at {}, after {presses}", demo.system, size.width);
-                faults.extend(found.map(|fault| format!("{place}: {fault}")));
+                problems.extend(found.map(|fault| format!("{place}: {fault}")));
             }
             visit.press();
         }
     }
-    assert_eq!(faults, [""; 0]);
+    assert_eq!(problems, [""; 0]);
 }
 
 #[test]
@@ -190,8 +190,8 @@ fn a_course_of_other_lessons_gets_its_featured_ones_or_no_tour() {
     assert_eq!(first(&partial, &plain), None);
 
     let featured = ["17-agreement", "06-quorums"];
-    let own = Outline::new(featured.map(str::to_owned).into(), Vec::new());
-    assert_eq!(tour::lessons(&partial, &own), featured);
-    assert_eq!(first(&partial, &own), Some("quorum"));
+    let outline_with_featured = Outline::new(featured.map(str::to_owned).into(), Vec::new());
+    assert_eq!(tour::lessons(&partial, &outline_with_featured), featured);
+    assert_eq!(first(&partial, &outline_with_featured), Some("quorum"));
     assert_eq!(tour::demo_of(&partial, "17-agreement"), None);
 }

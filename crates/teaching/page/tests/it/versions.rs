@@ -20,15 +20,15 @@ fn copy(title: &str, kind: &str, changed_ms: u64, unedited: Option<Origin>) -> (
     (saved, edits)
 }
 
-fn words(rival: Option<Rival>) -> String {
+fn notice_text(rival: Option<Rival>) -> String {
     rival
         .map(|rival| rival.words(&format!("day {}", rival.saved.changed_ms)))
         .unwrap_or_default()
 }
 
-fn on_opening(copies: &[(Saved, Edits)], index: usize, by: Option<Origin>) -> String {
+fn on_opening(copies: &[(Saved, Edits)], index: usize, opened_by: Option<Origin>) -> String {
     let (saved, edits) = &copies[index];
-    words(Rival::of(copies, Some(saved), edits, by))
+    notice_text(Rival::of(copies, Some(saved), edits, opened_by))
 }
 
 #[test]
@@ -52,7 +52,7 @@ fn an_opened_file_and_the_own_copy_each_name_the_other() {
 fn an_old_link_and_a_newer_backup_name_the_copy_that_was_here() {
     let copies = [copy("Mine", "", 1, None)];
     let (_, linked) = copy("Old", "", 0, None);
-    let notice = words(Rival::of(&copies, None, &linked, Some(Origin::Link)));
+    let notice = notice_text(Rival::of(&copies, None, &linked, Some(Origin::Link)));
     assert!(
         notice.starts_with("This version came from a link.") && notice.contains("your default")
     );
@@ -74,8 +74,8 @@ fn only_the_copy_that_links_lead_to_is_called_the_default() {
         copy("Last year", "", 1, None),
         copy("Old", "", 7, Some(Origin::File)),
     ];
-    for (index, by) in [(2, None), (3, Some(Origin::File))] {
-        let notice = on_opening(&copies, index, by);
+    for (index, opened_by) in [(2, None), (3, Some(Origin::File))] {
+        let notice = on_opening(&copies, index, opened_by);
         assert!(
             notice.contains("a different version") && !notice.contains("default"),
             "{notice}"
@@ -92,13 +92,13 @@ fn nothing_is_said_when_no_version_could_be_mistaken() {
         copy("Epidemics", STORY, 6, Some(Origin::File)),
         copy("Opened before the last edit", "", 4, Some(Origin::File)),
     ];
-    for (index, by) in [
+    for (index, opened_by) in [
         (0, None),
         (0, Some(Origin::Link)),
         (1, None),
         (3, Some(Origin::File)),
     ] {
-        assert_eq!(on_opening(&copies, index, by), "", "{index}");
+        assert_eq!(on_opening(&copies, index, opened_by), "", "{index}");
     }
     let blank = Edits::of("08-gossip");
     assert_eq!(Rival::of(&copies, None, &blank, None), None);

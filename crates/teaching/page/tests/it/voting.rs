@@ -13,12 +13,12 @@ use serde_json::{Value, json};
 use crate::support::{BULLY, LAST_STEP, QUESTION, ROUTING, Tab, assert_says, at_closing_question};
 
 /// A decision goal in which Raft ignores the learner's answers. It denies the first two votes.
-const GRANTING: &str = "#/17-agreement?step=restriction";
+const VOTE_GRANTING_GOAL: &str = "#/17-agreement?step=restriction";
 
 fn every_kind_of_question() -> [Tab; 3] {
     [
         Tab::present(QUESTION),
-        Tab::present(GRANTING),
+        Tab::present(VOTE_GRANTING_GOAL),
         at_closing_question("Tab"),
     ]
 }
@@ -124,7 +124,7 @@ fn typed_totals_stay_private_and_a_second_vote_keeps_the_first() {
 }
 
 #[test]
-fn the_answer_waits_for_the_run_and_the_chart_for_a_look_at_its_end() {
+fn the_answer_is_shown_after_the_run_and_the_chart_after_a_further_delay() {
     let mut tab = with_room(Tab::present(QUESTION));
     phones_vote(tab.press("PageDown"), [[1, 9], [0, 0]]);
     assert_says(split(&tab).advice.unwrap().1, "straight to the answer");
@@ -155,7 +155,7 @@ fn the_back_button_reopens_a_vote_and_calls_off_only_an_empty_one() {
 #[test]
 fn a_vote_is_suspended_with_its_ballots_and_resumed() {
     for key in ["PageUp", "Escape"] {
-        for address in [QUESTION, GRANTING] {
+        for address in [QUESTION, VOTE_GRANTING_GOAL] {
             let mut tab = with_room(Tab::present(address));
             let step = tab.step();
             phones_vote(tab.press("PageDown"), [[3, 1], [0, 0]]);
@@ -211,7 +211,7 @@ fn a_question_can_go_without_a_vote() {
 
 #[test]
 fn a_decision_keeps_its_split_and_the_presenter_breaks_a_tie() {
-    let mut tab = Tab::present(GRANTING);
+    let mut tab = Tab::present(VOTE_GRANTING_GOAL);
     assert_eq!(result(tab.press("a 1 1 2 Shift+Enter").rest()), [[2, 1]]);
     assert_eq!(
         projected(&tab).status,
@@ -234,7 +234,7 @@ fn a_decision_keeps_its_split_and_the_presenter_breaks_a_tie() {
 fn only_a_choice_that_steers_the_run_is_said_to_be_played() {
     for (address, button, played) in [
         (ROUTING, "Play the room’s choice", json!(0)),
-        (GRANTING, "Show the answer", Value::Null),
+        (VOTE_GRANTING_GOAL, "Show the answer", Value::Null),
     ] {
         let mut tab = with_room(Tab::present(address));
         phones_vote(tab.press("PageDown Shift+A"), [[0, 0], [2, 0]]);
@@ -260,7 +260,7 @@ fn a_new_variant_is_a_new_question() {
 
 #[test]
 fn hasty_presses_open_a_new_decisions_vote_but_do_not_close_it() {
-    let mut tab = with_room(Tab::present(GRANTING));
+    let mut tab = with_room(Tab::present(VOTE_GRANTING_GOAL));
     tab.press("Shift+Enter").rest().press("PageDown");
     tab.wait_until(|tab| tab.button() == "Open the vote");
     assert_eq!(tab.press("PageDown").button(), "Close the vote");
@@ -349,7 +349,7 @@ fn a_skipped_second_vote_does_not_outvote_the_first() {
         (55, "PageDown"),
         (70, "PageUp Shift+Enter"),
     ] {
-        let mut tab = with_room(Tab::present(GRANTING));
+        let mut tab = with_room(Tab::present(VOTE_GRANTING_GOAL));
         phones_vote(tab.press("a Shift+A"), [[20, 90], [taps, 0]]);
         assert_says(tab.press(keys).rest().verdict(), "Right.");
         assert_eq!(result(&tab), [[20, 90]]);
@@ -357,7 +357,7 @@ fn a_skipped_second_vote_does_not_outvote_the_first() {
 }
 
 #[test]
-fn a_key_only_puts_the_large_code_away() {
+fn a_key_only_dismisses_the_full_screen_join_code() {
     let mut tab = with_room(Tab::present(QUESTION));
     assert!(tab.press("i").state.cue(true).vote.shows_code);
     let cue = tab.press("PageDown").state.cue(true).vote;
@@ -376,7 +376,7 @@ fn voting_loads_on_demand_and_keys_wait_for_it() {
 }
 
 #[test]
-fn hands_that_an_earlier_release_saved_are_taken_up() {
+fn hands_that_an_earlier_release_saved_are_restored() {
     for (address, saved, keys) in [
         (QUESTION, "17-agreement written 4 5 6 ", "f"),
         (LAST_STEP, "09-bully ?1 4 5 6 0", "f PageDown"),

@@ -1,4 +1,5 @@
-//! Finds the module that a line belongs to, and puts its cluster on the stage.
+//! Finds the module (the part of a workshop guide) that a command line belongs to, and puts that
+//! module's cluster on the stage.
 //!
 //! A guide's cluster is recognised from the run alone, with no other state. It therefore survives a
 //! reload, a link and a change of settings, and *Undo* returns to the run before it.
@@ -27,7 +28,7 @@ pub struct Preparation {
     pub module: &'static Module,
     /// Whether the system's playground must be opened first.
     pub needs_playground: bool,
-    /// None for a script that stages its own run.
+    /// The cluster to stage; `None` for a script that stages its own run.
     pub cluster: Option<Cluster>,
 }
 
@@ -58,9 +59,9 @@ pub fn prepare(session: &Session, line: &CommandLine) -> Option<Preparation> {
     let cluster = match kind {
         Kind::Experiment if needs_playground => None,
         Kind::Experiment => return None,
-        _ if is_staged(session, module) => {
-            Some(erased_chat(session, line).or_else(|| capstone_anew(session, line))?)
-        }
+        _ if is_staged(session, module) => Some(
+            emptied_chat_cluster(session, line).or_else(|| restarted_capstone(session, line))?,
+        ),
         Kind::Observes if !needs_playground && has_default_settings(session) => return None,
         _ => Some(Cluster::new(module, catch_up).keeping_first_node(session, line)),
     };
@@ -151,7 +152,7 @@ pub fn is_staged(session: &Session, module: &Module) -> bool {
 
 /// A new cluster for the chat demo, if the line clears its second machine. That machine has three
 /// of the five nodes, and Raft cannot recover from losing most of its disks.
-fn erased_chat(session: &Session, line: &CommandLine) -> Option<Cluster> {
+fn emptied_chat_cluster(session: &Session, line: &CommandLine) -> Option<Cluster> {
     let erases = line.program == CHAT_SCRIPT
         && line.option("--machine-id") == Some("2")
         && !line.arguments.iter().any(|option| option == "--skip-clear")
@@ -179,7 +180,7 @@ fn erased_chat(session: &Session, line: &CommandLine) -> Option<Cluster> {
 /// A restarted capstone cluster with the replicas already running, for the script that follows the
 /// ones that start them. The capstone's client writes from time 0, so it would otherwise report
 /// failures from before the reader had started the replicas.
-fn capstone_anew(session: &Session, line: &CommandLine) -> Option<Cluster> {
+fn restarted_capstone(session: &Session, line: &CommandLine) -> Option<Cluster> {
     if line.program == NODE_SCRIPT || CAPSTONE.step(&line.program).is_none() {
         return None;
     }
@@ -211,7 +212,7 @@ fn has_commits(session: &Session) -> bool {
 fn is_up(session: &Session, name: &str) -> bool {
     let lab = lab(session);
     let mut nodes = lab.kernel().ids().zip(lab.node_names());
-    nodes.any(|(node, own_name)| *own_name == *name && lab.kernel().is_up(node))
+    nodes.any(|(node, node_name)| *node_name == *name && lab.kernel().is_up(node))
 }
 
 impl Cluster {
@@ -253,7 +254,7 @@ impl Cluster {
         let code = match session.code() {
             // A bare system has no program, but the capstone needs one.
             "" => playground::opening(session.system()).code,
-            own => own.to_owned(),
+            current => current.to_owned(),
         };
         session.go_to(&Run {
             seed: SEED,
@@ -281,25 +282,25 @@ pub fn grow(session: &mut Session, line: &CommandLine) -> Result<(), CommandErro
     let id = id.and_then(|id| id.strip_prefix(numbering.prefix)?.parse::<u32>().ok());
     let size = session.values().int("nodes") as u32;
     let peers = (numbering.peers)(line);
-    let mut wanted = size.max(id.unwrap_or(0));
+    let mut new_size = size.max(id.unwrap_or(0));
     // A peer beyond a gap in the numbers is more likely a typo, which the script reports.
-    while wanted <= NODES_MAX && peers.contains(&(wanted + 1)) {
-        wanted += 1;
+    while new_size <= NODES_MAX && peers.contains(&(new_size + 1)) {
+        new_size += 1;
     }
-    if wanted == size {
+    if new_size == size {
         return Ok(());
     }
-    if wanted > NODES_MAX {
+    if new_size > NODES_MAX {
         return Err(CommandError(format!(
             "scripts can start at most {NODES_MAX} nodes; use the playground's settings for more"
         )));
     }
     let mut run = session.edits();
-    run.set(Panes::All, &[("nodes".into(), wanted.to_string())]);
-    for number in size + 1..=wanted {
+    run.set(Panes::All, &[("nodes".into(), new_size.to_string())]);
+    for number in size + 1..=new_size {
         let command = format!("crash {}{number}", numbering.prefix);
         run.place(TimedCommand::new(0, command));
     }
-    let grown = session.go_to(&run);
-    grown.map_err(|error| CommandError(error.to_string()))
+    let result = session.go_to(&run);
+    result.map_err(|error| CommandError(error.to_string()))
 }

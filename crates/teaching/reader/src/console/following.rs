@@ -14,7 +14,7 @@ use super::{Console, Task, lessons};
 
 /// How long a visualiser shows the effect of a step before the next one runs. The breaker needs
 /// three failures to open.
-const WATCH_FOR: Span = Span::from_secs(4);
+const WATCH_DURATION: Span = Span::from_secs(4);
 
 /// A run with which a guide's script has replaced the one on the stage.
 #[doc(hidden)]
@@ -43,38 +43,38 @@ impl Console {
             cluster,
         } = preparation;
         let note = cluster.as_ref().map_or("", |cluster| cluster.note);
-        self.say(format!("Opening {}. {note}", module.title).trim_end());
+        self.print(format!("Opening {}. {note}", module.title).trim_end());
         if let Some(lesson) = lessons::explaining(course, module, line) {
             let title = &lesson.title;
             let number = lesson.number;
-            self.say(&format!("For its lesson, \"{title}\", type open {number}."));
+            self.print(&format!("For its lesson, \"{title}\", type open {number}."));
         }
         self.tasks.push_front(Task::Run(line.clone()));
         if let Some(cluster) = cluster {
             self.tasks.push_front(Task::Stage(cluster));
         }
         if needs_playground {
-            self.leave_for(module.system);
+            self.request_session(module.system);
         }
     }
 
     /// Asks the host for the session of a lesson or a system.
-    pub(super) fn leave_for(&mut self, name: &str) {
+    pub(super) fn request_session(&mut self, name: &str) {
         if let Some(entry) = self.entries.last_mut() {
             entry.lesson = Some(name.to_owned());
         }
-        self.tasks.push_front(Task::Arrive(name.to_owned()));
+        self.tasks.push_front(Task::CheckSession(name.to_owned()));
         self.forget_run();
     }
 
-    pub(super) fn arrive(&mut self, name: &str, session: &Session) {
+    pub(super) fn check_session_opened(&mut self, name: &str, session: &Session) {
         if let Some(entry) = self.entries.last_mut() {
             entry.lesson = None;
         }
         if session.edits().name() != name {
             self.tasks.clear();
-            self.waiting.clear();
-            self.say(&format!("{name} did not open, so nothing more was run."));
+            self.queued_lines.clear();
+            self.print(&format!("{name} did not open, so nothing more was run."));
         }
     }
 
@@ -90,7 +90,7 @@ impl Console {
             }
             Err(why) => {
                 self.tasks.clear();
-                self.say(&why.to_string());
+                self.print(&why.to_string());
             }
         }
     }
@@ -102,14 +102,14 @@ impl Console {
             Activity::Prints(Prints::Live(read, None)),
         );
         if let Some(running) = &mut self.running {
-            running.background = Some(WATCH_FOR);
+            running.background = Some(WATCH_DURATION);
             running.stays_in_sight = true;
         }
     }
 
     pub(super) fn forget_run(&mut self) {
         self.open_outcomes = OpenOutcomes::default();
-        self.stops.clear();
+        self.stop_commands.clear();
         self.visualiser = None;
         self.tasks.retain(|task| !matches!(task, Task::Watch(_)));
         self.has_experiment = false;
@@ -117,10 +117,10 @@ impl Console {
 
     /// Handles `^C` as a guide means it: stops the scripts in all of the guide's terminals at once.
     pub(super) fn stop_scripts(&mut self, session: &mut Session) {
-        let stops = std::mem::take(&mut self.stops);
-        let count = stops.len() + usize::from(self.visualiser.take().is_some());
+        let stop_commands = std::mem::take(&mut self.stop_commands);
+        let count = stop_commands.len() + usize::from(self.visualiser.take().is_some());
         let scripts = counted(count as u64, "script", "scripts");
-        let placed = stops
+        let placed = stop_commands
             .iter()
             .filter_map(|stop| session.insert(session.now(), stop).ok());
         let placed: Vec<u64> = placed.collect();

@@ -9,17 +9,17 @@ use faultline_systems::{CommandError, Lab};
 use super::shell::ignored;
 
 /// The most rows of a listing.
-const ROWS_MAX: usize = 20;
+const MAX_ROWS: usize = 20;
 
-fn rows(mut lines: Vec<String>) -> String {
-    if let Some(more @ 1..) = lines.len().checked_sub(ROWS_MAX) {
-        lines.truncate(ROWS_MAX);
+fn join_limited(mut lines: Vec<String>) -> String {
+    if let Some(more @ 1..) = lines.len().checked_sub(MAX_ROWS) {
+        lines.truncate(MAX_ROWS);
         lines.push(format!("and {more} more"));
     }
     lines.join("\n")
 }
 
-fn state(lab: &Lab, node: NodeId) -> &'static str {
+fn status_phrase(lab: &Lab, node: NodeId) -> &'static str {
     match lab.kernel().status(node) {
         Some(Status::Up) => "runs",
         Some(Status::Paused) => "is paused",
@@ -27,17 +27,18 @@ fn state(lab: &Lab, node: NodeId) -> &'static str {
     }
 }
 
-/// Which nodes are up.
+/// The output of `status`: whether each node is running, paused or down.
 pub fn status(lab: &Lab) -> String {
     let nodes = lab.kernel().ids().zip(lab.node_names());
-    rows(
+    join_limited(
         nodes
-            .map(|(node, name)| format!("{name:<10} {}", state(lab, node)))
+            .map(|(node, name)| format!("{name:<10} {}", status_phrase(lab, node)))
             .collect(),
     )
 }
 
-/// The open ports. A paused process keeps its ports; a crashed one does not.
+/// The output of `netstat`: the open ports. A paused process keeps its ports; a crashed one does
+/// not.
 pub fn netstat(lab: &Lab) -> String {
     let names = lab.node_names();
     let mut endpoints = lab.endpoints();
@@ -50,13 +51,13 @@ pub fn netstat(lab: &Lab) -> String {
     }
     let lines = endpoints.iter().map(|endpoint| {
         let name = &names[endpoint.node.index()];
-        let state = state(lab, endpoint.node);
+        let state = status_phrase(lab, endpoint.node);
         format!(
             "tcp  {}:{}  LISTEN  node {name} {state}",
             endpoint.host, endpoint.port
         )
     });
-    rows(lines.collect())
+    join_limited(lines.collect())
 }
 
 /// The nodes' IP addresses.
@@ -75,10 +76,10 @@ pub fn addresses(lab: &Lab) -> String {
             names[endpoint.node.index()]
         )
     });
-    rows(lines.collect())
+    join_limited(lines.collect())
 }
 
-/// Whether the other nodes would get a reply from a node.
+/// The output of `ping`: whether the other nodes would get a reply from a node.
 pub fn ping(lab: &Lab, host: &str) -> String {
     if is_local(host) {
         return status(lab);
@@ -102,7 +103,10 @@ pub fn ping(lab: &Lab, host: &str) -> String {
         };
     let name = &names[node.index()];
     if !kernel.is_up(node) {
-        return format!("No reply from {host}: node {name} {}.", state(lab, node));
+        return format!(
+            "No reply from {host}: node {name} {}.",
+            status_phrase(lab, node)
+        );
     }
     let network = kernel.network();
     let is_lost =

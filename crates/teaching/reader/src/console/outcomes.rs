@@ -1,4 +1,5 @@
-//! Answers whose outcome was still open when the terminal went on to the next command.
+//! Tracks commands whose outcome was still undecided when the terminal went on to the next command,
+//! so that it can be printed later.
 
 use faultline_session::Session;
 use faultline_systems::typed::{Read, UNDECIDED};

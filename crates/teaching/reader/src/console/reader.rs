@@ -1,8 +1,8 @@
-//! Lines as a shell reads them: continued by a backslash, with comments, pipes and here-documents.
+//! Parses input as a shell does, with backslash continuations, comments, pipes and here-documents.
 
 use faultline_systems::typed::CommandLine;
 
-/// The longest line that is read, characters.
+/// The longest line that is read, in characters.
 const CHARS_MAX: usize = 4_000;
 
 /// One step of a command line, which a shell runs in sequence.
@@ -19,54 +19,58 @@ pub enum Segment {
 /// Parses input line by line.
 #[derive(Default)]
 pub struct Reader {
-    /// Lines that ended in a backslash.
-    held: String,
-    /// The word that ends the file that is being written.
-    file_ends: Option<String>,
+    /// The text so far of lines that ended in a backslash.
+    continued: String,
+    /// The word that ends the here-document that is being read.
+    heredoc_end: Option<String>,
 }
 
 impl Reader {
     pub fn is_within_line(&self) -> bool {
-        !self.held.is_empty() || self.file_ends.is_some()
+        !self.continued.is_empty() || self.heredoc_end.is_some()
     }
 
     /// Parses a line into segments; empty while the line is incomplete.
     pub fn read(&mut self, line: &str) -> Vec<Segment> {
-        if let Some(end) = &self.file_ends {
+        if let Some(end) = &self.heredoc_end {
             if line.trim() == end {
-                self.file_ends = None;
+                self.heredoc_end = None;
                 return vec![Segment::File];
             }
             return Vec::new();
         }
         let line: String = line.chars().take(CHARS_MAX).collect();
-        if let Some(begun) = line.trim_end().strip_suffix('\\') {
-            self.held += begun;
-            self.held.push(' ');
+        if let Some(start) = line.trim_end().strip_suffix('\\') {
+            self.continued += start;
+            self.continued.push(' ');
             return Vec::new();
         }
-        let whole = std::mem::take(&mut self.held) + &line;
+        let full_line = std::mem::take(&mut self.continued) + &line;
         // Some hand-outs put a prompt before their commands.
-        let whole = whole.trim().trim_start_matches("$ ");
-        if let Some(statement) = python_statement(whole) {
+        let full_line = full_line.trim().trim_start_matches("$ ");
+        if let Some(statement) = python_statement(full_line) {
             return vec![Segment::Line(statement)];
         }
-        if let Some((before, end)) = whole.split_once("<<")
+        if let Some((before, end)) = full_line.split_once("<<")
             && shlex::split(before).is_some()
         {
-            self.file_ends = Some(end.trim().trim_matches(['\'', '"']).to_owned());
+            self.heredoc_end = Some(end.trim().trim_matches(['\'', '"']).to_owned());
             return Vec::new();
         }
         // If the quotes are unbalanced, as in `write it's late`, split at white space instead.
-        let words = shlex::split(whole)
-            .unwrap_or_else(|| whole.split_whitespace().map(str::to_owned).collect());
-        let is_end = |word: &String| word == "&&" || word == ";";
+        let words = shlex::split(full_line)
+            .unwrap_or_else(|| full_line.split_whitespace().map(str::to_owned).collect());
+        let is_separator = |word: &String| word == "&&" || word == ";";
         let pipeline = |words: &[String]| {
             let pipe = words.iter().position(|word| word == "|");
             let (first, rest) = words.split_at(pipe.unwrap_or(words.len()));
             [segment(first), pipe.map(|_| Segment::Pipe(rest.join(" ")))]
         };
-        words.split(is_end).flat_map(pipeline).flatten().collect()
+        words
+            .split(is_separator)
+            .flat_map(pipeline)
+            .flatten()
+            .collect()
     }
 }
 

@@ -11,7 +11,7 @@ use super::panes::{self, lab, shown};
 /// The time after which the terminal stops waiting for an answer.
 const ANSWER_TIMEOUT: Span = Span::from_secs(20);
 /// How long a long-running program or an open outcome is followed if more lines are queued.
-const FOLLOW_FOR: Span = Span::from_secs(3);
+const FOLLOW_DURATION: Span = Span::from_secs(3);
 
 /// A command line that runs.
 pub struct Running {
@@ -62,7 +62,7 @@ impl Running {
                 let follow_for = if text.ends_with(WAITING) {
                     ANSWER_TIMEOUT
                 } else {
-                    self.background.unwrap_or(FOLLOW_FOR)
+                    self.background.unwrap_or(FOLLOW_DURATION)
                 };
                 (text, detaches && elapsed > follow_for)
             }
@@ -75,10 +75,17 @@ impl Running {
             Prints::Answer(read) => match read(lab) {
                 text if is_undecided(&text) => (
                     text,
-                    elapsed > if detaches { FOLLOW_FOR } else { ANSWER_TIMEOUT },
+                    elapsed
+                        > if detaches {
+                            FOLLOW_DURATION
+                        } else {
+                            ANSWER_TIMEOUT
+                        },
                 ),
                 text if !is_answered => (text, false),
-                text if text.is_empty() && self.is_request(session) => (silence(lab), true),
+                text if text.is_empty() && self.is_request(session) => {
+                    (no_response_message(lab), true)
+                }
                 text => (text, true),
             },
             Prints::Notes => {
@@ -88,8 +95,8 @@ impl Running {
                 match self.notes(session) {
                     notes if !notes.is_empty() => (notes, is_answered || !is_request),
                     _ if !is_request => ("Done.".into(), true),
-                    _ if is_answered => (silence(lab), true),
-                    nothing => (nothing, false),
+                    _ if is_answered => (no_response_message(lab), true),
+                    empty => (empty, false),
                 }
             }
         }
@@ -117,7 +124,7 @@ impl Running {
 }
 
 /// The message for an unanswered request. It is never "Done.", because the request may be lost.
-fn silence(lab: &Lab) -> String {
+fn no_response_message(lab: &Lab) -> String {
     if lab.is_awaited() {
         "No response. The request may still take effect.".into()
     } else {

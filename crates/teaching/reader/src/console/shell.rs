@@ -8,14 +8,14 @@ use super::network;
 use super::reader::is_python;
 
 pub const NO_FILE_WRITTEN: &str = "No file was written: the simulation needs no configuration.";
-const PYTHON: &str = "Skipped this line of Python: whole programs run in the Code panel.";
-const GO: &str = "Skipped go: this terminal runs no real programs. To test a node written in Go, \
+const PYTHON_SKIPPED: &str = "Skipped this line of Python: whole programs run in the Code panel.";
+const GO_SKIPPED: &str = "Skipped go: this terminal runs no real programs. To test a node written in Go, \
                   build it, and run this in a real shell:\nfaultline test -w lin-kv --bin ./node";
 
 /// The output of a shell command; none if the line is not one.
 pub fn answer(lab: &Lab, line: &CommandLine) -> Option<String> {
     if is_python(line) {
-        return Some(PYTHON.into());
+        return Some(PYTHON_SKIPPED.into());
     }
     let arguments: Vec<&str> = line.arguments.iter().map(String::as_str).collect();
     let (program, arguments) = match (&*line.program, &arguments[..]) {
@@ -49,7 +49,7 @@ pub fn answer(lab: &Lab, line: &CommandLine) -> Option<String> {
         }
         ("curl", _) => return Some(network::curl(lab, line)),
         ("^C", _) => return skipped("no script is in the foreground; use crash to stop a node"),
-        ("go", _) => return Some(GO.into()),
+        ("go", _) => return Some(GO_SKIPPED.into()),
         ("echo", _) => return Some(arguments.join(" ")),
         ("docker" | "docker-compose", _) => {
             return skipped("there are no containers; use crash and restart to control the nodes");

@@ -61,14 +61,14 @@ fn answers(session: &mut Session, console: &mut Console, lines: &str) -> Vec<Str
 fn what_is_typed_is_a_command_that_can_be_undone() {
     let mut session = session("bully");
     let mut console = Console::default();
-    let said = answers(
+    let output = answers(
         &mut session,
         &mut console,
         "crash 3\ncrash 3\ncrahs 3\ncrash 9",
     );
-    assert_eq!(said[..2], ["Done.", "node 3 is down"]);
-    assert!(said[2].contains("did you mean \"crash\"?"), "{said:?}");
-    assert!(said[3].contains("there is no node '9'"), "{said:?}");
+    assert_eq!(output[..2], ["Done.", "node 3 is down"]);
+    assert!(output[2].contains("did you mean \"crash\"?"), "{output:?}");
+    assert!(output[3].contains("there is no node '9'"), "{output:?}");
     let texts = |session: &Session| -> Vec<String> {
         let commands = session.commands().into_iter();
         commands.map(|command| command.text).collect()
@@ -115,7 +115,7 @@ fn an_experiment_goes_on_the_stage_and_can_be_undone() {
         let mut session = session(system);
         session.insert(Time::ZERO, "loss 100").unwrap();
         let mut console = Console::default();
-        let said = answers(&mut session, &mut console, script);
+        let output = answers(&mut session, &mut console, script);
         assert_eq!(console.take_staged(), Some(Staged::Experiment));
         assert_eq!(
             (session.pane_count(), session.has_commands()),
@@ -123,8 +123,8 @@ fn an_experiment_goes_on_the_stage_and_can_be_undone() {
         );
         for pane in 0..panes {
             assert!(
-                said[0].contains(session.lab(pane).text().trim_end()),
-                "{said:?}"
+                output[0].contains(session.lab(pane).text().trim_end()),
+                "{output:?}"
             );
         }
         assert!(session.undo());
@@ -139,8 +139,8 @@ fn a_line_that_fails_places_nothing() {
     answers(&mut session, &mut console, "gossip_node.py --id 2");
     let before = session.edits().commands;
     let line = "gossip_node.py --id 1 --neighbors 7001";
-    let said = answers(&mut session, &mut console, line);
-    assert_eq!(said[1], "node 1 is named twice");
+    let output = answers(&mut session, &mut console, line);
+    assert_eq!(output[1], "node 1 is named twice");
     assert_eq!(session.edits().commands, before);
 }
 
@@ -167,12 +167,12 @@ fn a_guides_cluster_survives_a_link_and_other_settings() {
     session.set("arrivals", "poisson").unwrap();
     let mut reopened = Session::open(&Course::default(), session.run()).unwrap();
     let lines = "node.py --id 2 --load-factor 35\nstatus";
-    let said = answers(&mut reopened, &mut Console::default(), lines);
+    let output = answers(&mut reopened, &mut Console::default(), lines);
     assert!(
-        said[0].starts_with("Stopped the background traffic"),
-        "{said:?}"
+        output[0].starts_with("Stopped the background traffic"),
+        "{output:?}"
     );
-    assert!(said[1].ends_with("1          runs\n2          runs\n3          is down"));
+    assert!(output[1].ends_with("1          runs\n2          runs\n3          is down"));
 }
 
 #[test]
@@ -184,12 +184,12 @@ fn pasted_lines_wait_for_the_playground_and_are_dropped_without_it() {
     console.turn(&mut here, &Course::default());
     assert_eq!(console.entries()[0].lesson.as_deref(), Some("bully"));
     assert_eq!(console.queued().collect::<Vec<_>>(), ["status"]);
-    let said = answers(&mut session("bully"), &mut console, "");
-    assert!(said[1].ends_with("2          is down\n3          runs"));
+    let output = answers(&mut session("bully"), &mut console, "");
+    assert!(output[1].ends_with("2          is down\n3          runs"));
 
-    let said = answers(&mut here, &mut Console::default(), lines);
-    assert!(said[0].ends_with("bully did not open, so nothing more was run."));
-    assert_eq!((said.len(), here.has_commands()), (1, false));
+    let output = answers(&mut here, &mut Console::default(), lines);
+    assert!(output[0].ends_with("bully did not open, so nothing more was run."));
+    assert_eq!((output.len(), here.has_commands()), (1, false));
 
     let mut console = Console::default();
     console.enter(lines);
@@ -213,8 +213,8 @@ fn restarting_a_flooded_node_leaves_no_request_to_time_out() {
 fn the_client_without_options_sends_only_health_checks() {
     let mut session = session("service");
     let lines = "node.py --id 1\nclient.py";
-    let said = answers(&mut session, &mut Console::for_printing(), lines);
-    assert!(said[1].contains("200 | Latency"), "{said:?}");
+    let output = answers(&mut session, &mut Console::for_printing(), lines);
+    assert!(output[1].contains("200 | Latency"), "{output:?}");
     let server = format!("{:?}", session.lab(0).inspect("1"));
     assert!(!server.contains("Alice"), "{server}");
 }
@@ -224,8 +224,8 @@ fn a_node_that_runs_in_its_own_terminal_does_not_block_input() {
     let mut session = session("canary");
     let mut console = Console::for_blocking_input();
     answers(&mut session, &mut console, "run_nodes.py coordinator");
-    let said = answers(&mut session, &mut console, "ping A");
-    assert!(said[1].contains("node A is up"), "{said:?}");
+    let output = answers(&mut session, &mut console, "ping A");
+    assert!(output[1].contains("node A is up"), "{output:?}");
 
     console.enter("run_nodes.py participant_b");
     console.turn(&mut session, &Course::default());
@@ -252,10 +252,10 @@ fn every_script_reports_an_unknown_option() {
             let mut console = Console::default();
             console.entries.push(Entry::default());
             console.run_line(&line, &mut session, &Course::default());
-            let said = &console.entries()[0].text;
+            let output = &console.entries()[0].text;
             assert!(
-                said.starts_with("Ignored --verbose"),
-                "{}: {said}",
+                output.starts_with("Ignored --verbose"),
+                "{}: {output}",
                 script.program
             );
         }
@@ -275,8 +275,8 @@ fn any_json_string_survives_the_terminal_and_the_timeline() {
         let body = shlex::try_quote(&body).unwrap();
         let lines = format!("curl localhost:5001/data -d {body}\ncurl localhost:5001/data/k");
         let mut session = session("service");
-        let said = answers(&mut session, &mut Console::default(), &lines);
-        let read: serde_json::Value = serde_json::from_str(said.last().unwrap()).expect(&lines);
+        let output = answers(&mut session, &mut Console::default(), &lines);
+        let read: serde_json::Value = serde_json::from_str(output.last().unwrap()).expect(&lines);
         assert_eq!(read["value"], value, "{lines}");
         let reopened = Session::open(&Course::default(), session.run()).unwrap();
         assert_eq!(reopened.fingerprint(), session.fingerprint(), "{lines}");
@@ -301,11 +301,11 @@ fn arbitrary_arguments_get_an_answer() {
         let mut random = Stream::derive(seed, Purpose::Chaos, 0);
         let mut line = vec![programs[random.index(programs.len())]];
         line.extend((0..random.index(6)).map(|_| words[random.index(words.len())]));
-        let said = answers(
+        let output = answers(
             &mut session("gossip"),
             &mut Console::default(),
             &line.join(" "),
         );
-        assert_ne!(said[0], "", "{line:?}");
+        assert_ne!(output[0], "", "{line:?}");
     }
 }

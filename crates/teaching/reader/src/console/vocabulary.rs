@@ -54,12 +54,12 @@ pub fn verb(spec: &CommandSpec) -> &'static str {
 /// The output of `help`.
 pub fn help(session: &Session) -> String {
     let line = |spec: &CommandSpec| format!("{:<34} {}", spec.usage, spec.help);
-    let own = session.system().commands.iter();
+    let system_commands = session.system().commands.iter();
     let common = COMMON_COMMANDS.iter();
-    let mut lines: Vec<String> = own.map(line).collect();
+    let mut lines: Vec<String> = system_commands.map(line).collect();
     lines.push("\nOn every system:".into());
     lines.extend(common.map(line));
-    for (usage, does) in [
+    for (usage, description) in [
         ("status", "Lists the nodes and shows which are running."),
         (
             "ping <node>",
@@ -72,7 +72,7 @@ pub fn help(session: &Session) -> String {
         ),
         ("open <number>", "Opens another lesson."),
     ] {
-        lines.push(format!("{usage:<34} {does}"));
+        lines.push(format!("{usage:<34} {description}"));
     }
     let scripts = session.system().guide.scripts.iter();
     let mut scripts = scripts

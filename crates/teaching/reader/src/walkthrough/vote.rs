@@ -85,7 +85,7 @@ impl Walkthrough {
     /// step and the hands.
     pub fn saved_vote(&self, session: &Session) -> Option<String> {
         let (vote, _) = self.shown_vote(session)?;
-        let mut text = name(session, vote.step)?;
+        let mut text = saved_vote_prefix(session, vote.step)?;
         for index in 0..vote.choices.len() {
             let (_, hands) = vote.choices.get(self.order.shown(vote.step, index))?;
             text += &format!("{hands} ");
@@ -97,10 +97,15 @@ impl Walkthrough {
     /// its bars were shown.
     pub fn resume_vote(&mut self, session: &Session, saved: &str) -> Option<()> {
         let index = session.step_index();
-        let hands_of = |step| Some((step, saved.strip_prefix(&name(session, step)?)?));
+        let hands_of = |step| {
+            Some((
+                step,
+                saved.strip_prefix(&saved_vote_prefix(session, step)?)?,
+            ))
+        };
         let (step, hands) = hands_of(index).or_else(|| hands_of(index.checked_sub(1)?))?;
-        let choice = |(place, words): (usize, &String)| {
-            let hands = hands.split(' ').nth(self.order.written(step, place))?;
+        let choice = |(position, words): (usize, &String)| {
+            let hands = hands.split(' ').nth(self.order.written(step, position))?;
             Some((words.clone(), hands.parse().ok()?))
         };
         let options = session.lesson()?.steps[step].options.iter().enumerate();
@@ -117,7 +122,7 @@ impl Walkthrough {
 }
 
 /// The prefix of a saved vote on a step.
-fn name(session: &Session, step: usize) -> Option<String> {
+fn saved_vote_prefix(session: &Session, step: usize) -> Option<String> {
     let lesson = session.lesson()?;
     Some(format!("{} {} ", lesson.slug, lesson.steps.get(step)?.id))
 }

@@ -17,7 +17,7 @@ const MAX_LINK_BYTES: usize = 16_000;
 pub(super) struct Report {
     /// The lab's number.
     pub lab: u32,
-    /// None unless the student has agreed to share it.
+    /// The student's progress; `None` unless they have agreed to share it.
     pub progress: Option<Progress>,
     pub request: Option<Request>,
     /// A run that was shared separately, when `request` holds a call for help.

@@ -55,7 +55,8 @@ impl Student {
         }
     }
 
-    /// A student advances by reaching a new step, or with a better attempt than any before.
+    /// Stores the reported progress, and notes the time if the student has advanced: by reaching a
+    /// new step, or with a better attempt than any before.
     fn update_progress(&mut self, progress: Option<Progress>, now_ms: u64) {
         match &progress {
             None => self.visited.clear(),

@@ -21,7 +21,7 @@ fn place(step: &str) -> Value {
 }
 
 /// A student at a step, who has failed the task at "goal" twice.
-fn at(step: &str, unmet: &[&str]) -> Value {
+fn progress_report(step: &str, unmet: &[&str]) -> Value {
     let task = json!({
         "place": place("goal"), "isSolved": false, "isShown": false,
         "failures": 2, "hints": 0, "best": 1, "tests": 0,
@@ -34,7 +34,7 @@ fn with_task(mut report: Value, field: &str, value: impl Into<Value>) -> Value {
     report
 }
 
-fn asking(ticket: usize, desk: &str, link: Option<&str>) -> Value {
+fn request_report(ticket: usize, desk: &str, link: Option<&str>) -> Value {
     let run = link.map(|link| json!({"link": link, "isDesign": false, "place": place("goal")}));
     json!({"lab": 1, "request": {"ticket": ticket, "desk": desk, "run": run}})
 }
@@ -51,10 +51,26 @@ fn queue(lab: &Lab) -> Vec<u32> {
 fn a_step_counts_each_student_once_however_often_they_report() {
     let mut lab = started();
     for _ in 0..3 {
-        lab.receive("a", at("goal", &["Fast", "Fast", "Fast", "Stale"]), 0);
-        lab.receive("b", with_task(at("goal", &["Stale"]), "hints", 3), 0);
-        lab.receive("c", with_task(at("goal", &["Fast"]), "isSolved", true), 0);
-        lab.receive("d", with_task(at("next", &[]), "isShown", true), 0);
+        lab.receive(
+            "a",
+            progress_report("goal", &["Fast", "Fast", "Fast", "Stale"]),
+            0,
+        );
+        lab.receive(
+            "b",
+            with_task(progress_report("goal", &["Stale"]), "hints", 3),
+            0,
+        );
+        lab.receive(
+            "c",
+            with_task(progress_report("goal", &["Fast"]), "isSolved", true),
+            0,
+        );
+        lab.receive(
+            "d",
+            with_task(progress_report("next", &[]), "isShown", true),
+            0,
+        );
     }
     let expected = json!({
         "place": place("goal"), "here": 3, "stuck": null, "unmet": ["Stale", 2], "tests": null,
@@ -72,7 +88,11 @@ fn a_step_counts_each_student_once_however_often_they_report() {
 fn an_exercise_has_the_median_of_those_who_still_fail() {
     let mut lab = started();
     for passed in [1, 19, 4, 20, 20] {
-        let report = with_task(with_task(at("goal", &[]), "tests", 20), "best", passed);
+        let report = with_task(
+            with_task(progress_report("goal", &[]), "tests", 20),
+            "best",
+            passed,
+        );
         lab.receive(&passed.to_string(), report, 0);
     }
     assert_eq!(view(&lab, 0)["rows"][0]["tests"], json!([4, 20]));
@@ -82,38 +102,42 @@ fn an_exercise_has_the_median_of_those_who_still_fail() {
 fn going_back_or_failing_again_is_no_progress_but_a_better_attempt_is() {
     let mut lab = started();
     for (minute, step) in [(0, "first"), (1, "goal"), (3, "first"), (4, "goal")] {
-        lab.receive("a", at(step, &[]), minute * MINUTE_MS);
+        lab.receive("a", progress_report(step, &[]), minute * MINUTE_MS);
     }
     lab.receive(
         "a",
-        with_task(at("goal", &[]), "failures", 9),
+        with_task(progress_report("goal", &[]), "failures", 9),
         5 * MINUTE_MS,
     );
     assert_eq!(view(&lab, 5)["rows"][0]["stuck"], Value::Null);
     assert_eq!(view(&lab, 7)["rows"][0]["stuck"], json!([1, 6]));
-    lab.receive("a", with_task(at("goal", &[]), "best", 2), 7 * MINUTE_MS);
+    lab.receive(
+        "a",
+        with_task(progress_report("goal", &[]), "best", 2),
+        7 * MINUTE_MS,
+    );
     assert_eq!(view(&lab, 7)["rows"][0]["stuck"], Value::Null);
 }
 
 #[test]
 fn the_queue_is_in_order_of_asking_and_survives_a_restart() {
     let mut lab = started();
-    lab.receive("a", asking(1, "", Some("#/run")), 0);
-    lab.receive("b", asking(2, "14", None), 1);
+    lab.receive("a", request_report(1, "", Some("#/run")), 0);
+    lab.receive("b", request_report(2, "14", None), 1);
     assert_eq!(queue(&lab), [2]);
-    lab.receive("a", asking(1, "3", Some("#/run")), 2);
-    lab.receive("b", asking(4, "14", Some("#/run")), 3);
-    lab.receive("copy", asking(4, "9", None), 4);
+    lab.receive("a", request_report(1, "3", Some("#/run")), 2);
+    lab.receive("b", request_report(4, "14", Some("#/run")), 3);
+    lab.receive("copy", request_report(4, "9", None), 4);
     assert_eq!(queue(&lab), [4, 1]);
 
     lab.apply(Command::Done { ticket: 4 });
     lab = serde_json::from_value(json!(lab)).unwrap();
-    lab.receive("b", asking(4, "14", Some("#/run")), 5);
+    lab.receive("b", request_report(4, "14", Some("#/run")), 5);
     assert_eq!(
         (queue(&lab), lab.announcement().unwrap().done),
         (vec![1], vec![4])
     );
-    lab.receive("b", asking(5, "14", None), 6);
+    lab.receive("b", request_report(5, "14", None), 6);
     assert_eq!(
         (queue(&lab), lab.announcement().unwrap().done),
         (vec![1, 5], vec![])
@@ -123,8 +147,8 @@ fn the_queue_is_in_order_of_asking_and_survives_a_restart() {
 /// A student shares a run, then asks for help. Resolving the help request leaves the run listed.
 #[test]
 fn a_run_that_was_sent_on_its_own_outlasts_a_call_for_help() {
-    let run_only = asking(1, "", Some("#/run"));
-    let mut run_and_help = asking(2, "7", None);
+    let run_only = request_report(1, "", Some("#/run"));
+    let mut run_and_help = request_report(2, "7", None);
     run_and_help["sent"] = run_only["request"].clone();
     let mut lab = started();
     lab.receive("a", run_only.clone(), 0);
@@ -153,26 +177,26 @@ fn a_run_that_was_sent_on_its_own_outlasts_a_call_for_help() {
 #[test]
 fn withdrawing_or_ending_leaves_nothing_and_consent_is_for_one_lab() {
     let mut lab = started();
-    lab.receive("a", at("goal", &[]), 0);
-    lab.receive("a", asking(1, "14", None), 0);
+    lab.receive("a", progress_report("goal", &[]), 0);
+    lab.receive("a", request_report(1, "14", None), 0);
     assert!(!json!(lab).to_string().contains("goal"));
     lab.receive("a", Value::Null, 0);
     assert_eq!(lab, started());
 
-    lab.receive("a", at("goal", &[]), 0);
+    lab.receive("a", progress_report("goal", &[]), 0);
     start(&mut lab);
     assert_eq!(view(&lab, 0)["sharing"], 1);
     lab.apply(Command::End);
-    lab.receive("a", at("goal", &[]), 0);
+    lab.receive("a", progress_report("goal", &[]), 0);
     assert_eq!((lab.announcement(), lab.view(0)), (None, None));
     start(&mut lab);
-    lab.receive("a", at("goal", &[]), 0);
+    lab.receive("a", progress_report("goal", &[]), 0);
     assert!(lab.students.is_empty());
 }
 
 #[test]
 fn junk_and_oversized_reports_change_nothing() {
-    let mut twice = at("goal", &[]);
+    let mut twice = progress_report("goal", &[]);
     twice["progress"]["tasks"]
         .as_array_mut()
         .unwrap()
@@ -181,12 +205,12 @@ fn junk_and_oversized_reports_change_nothing() {
         json!("hello"),
         json!({"lab": 1, "progress": 7}),
         twice,
-        with_task(at("goal", &[]), "failures", -1),
-        at(&"x".repeat(65), &[]),
-        at("goal", &[&"x".repeat(201)]),
-        at("goal", &["a", "b", "c", "d", "e", "f", "g"]),
-        asking(1, "123456789", None),
-        asking(1, "", Some(&"x".repeat(16_001))),
+        with_task(progress_report("goal", &[]), "failures", -1),
+        progress_report(&"x".repeat(65), &[]),
+        progress_report("goal", &[&"x".repeat(201)]),
+        progress_report("goal", &["a", "b", "c", "d", "e", "f", "g"]),
+        request_report(1, "123456789", None),
+        request_report(1, "", Some(&"x".repeat(16_001))),
     ] {
         let mut lab = started();
         lab.receive("a", report, 0);
@@ -200,7 +224,7 @@ fn a_crowd_keeps_the_announcement_small_and_private_and_the_runs_few() {
     for device in 0..300 {
         lab.receive(
             &device.to_string(),
-            asking(4_000_000_000 + device, "Window", Some("#/run")),
+            request_report(4_000_000_000 + device, "Window", Some("#/run")),
             0,
         );
     }

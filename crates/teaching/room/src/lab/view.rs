@@ -23,8 +23,8 @@ pub struct View {
     sharing: usize,
     /// The steps that someone is on, and the tasks that someone has reached.
     rows: Vec<Row>,
-    /// Oldest first.
-    requests: Vec<Waiting>,
+    /// The open requests, oldest first.
+    requests: Vec<WaitingRequest>,
 }
 
 #[derive(Debug, PartialEq, Serialize)]
@@ -50,7 +50,7 @@ struct Row {
 
 #[derive(Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Waiting {
+struct WaitingRequest {
     ticket: u32,
     desk: String,
     run: Option<Run>,
@@ -87,7 +87,7 @@ impl Lab {
                     .push((progress, minutes_since(student.advanced_ms)));
             }
         }
-        let waiting = |(student, request, asked_ms): (&Student, &Request, u64)| Waiting {
+        let waiting = |(student, request, asked_ms): (&Student, &Request, u64)| WaitingRequest {
             ticket: request.ticket,
             desk: request.desk.clone(),
             run: request.run.clone(),

@@ -25,33 +25,33 @@ enum Violation {
     Unanswered,
 }
 
-fn pass(world: &mut World<Node>, millis: u64) {
+fn run_for(world: &mut World<Node>, millis: u64) {
     world.run_until(world.now() + Span::from_millis(millis), u64::MAX);
 }
 
 fn lecture(seed: u64, bug: Option<Bug>) -> World<Node> {
-    let calm = Network::around(Span::from_millis(20));
+    let reliable = Network::around(Span::from_millis(20));
     let network = Network::new(Link {
         loss_percent: 15.0,
         duplicate_percent: 15.0,
         reorder_percent: 25.0,
         reorder_by: Span::from_secs(3),
-        ..Link::new(calm.default_link().latency)
+        ..Link::new(reliable.default_link().latency)
     });
     let mut world = World::<Node>::new(bug, NODES, network, seed);
     let mut random = world.stream(Purpose::Chaos, 0);
-    pass(&mut world, 1);
+    run_for(&mut world, 1);
     for key in ["a", "b", "c"] {
         // The page repeats its state, as it does after a reload.
         for (round, phase) in FLOW.into_iter().flat_map(|step| [step; 3]) {
             world.command(INSTRUCTOR, Message::Show(question(key, round, phase)));
-            pass(&mut world, random.range(100, 900));
-            let among = if random.chance(0.4) {
+            run_for(&mut world, random.range(100, 900));
+            let candidates = if random.chance(0.4) {
                 FIRST_PHONE
             } else {
                 NODES
             };
-            let node = NodeId(random.index(among as usize) as u32);
+            let node = NodeId(random.index(candidates as usize) as u32);
             let faults = if random.chance(0.7) {
                 [
                     Fault::Crash { node },
@@ -65,12 +65,12 @@ fn lecture(seed: u64, bug: Option<Bug>) -> World<Node> {
             };
             for fault in faults {
                 world.apply(&fault).unwrap();
-                pass(&mut world, random.range(1, 500));
+                run_for(&mut world, random.range(1, 500));
             }
         }
     }
     world.command(INSTRUCTOR, Message::Show(question("c", 2, Revealed)));
-    pass(&mut world, 20_000);
+    run_for(&mut world, 20_000);
     world
 }
 
@@ -80,10 +80,13 @@ fn check(world: &World<Node>) -> Result<usize, Violation> {
     let phones = || (FIRST_PHONE..NODES).map(|phone| (phone, world.disk(NodeId(phone))));
     let tallies = stored.room().overview(0).questions;
     let rounds = || (0..tallies.len()).flat_map(|id| [(id, 1_u8), (id, 2)]);
-    let place = |ballot: &Ballot| (ballot.question, ballot.round);
+    let round_of = |ballot: &Ballot| (ballot.question, ballot.round);
     for (id, round) in rounds() {
-        let voters = phones()
-            .filter(|(_, disk)| disk.cast.iter().any(|ballot| place(ballot) == (id, round)));
+        let voters = phones().filter(|(_, disk)| {
+            disk.cast
+                .iter()
+                .any(|ballot| round_of(ballot) == (id, round))
+        });
         if tallies[id].votes[usize::from(round - 1)]
             .iter()
             .sum::<u32>()
@@ -103,14 +106,15 @@ fn check(world: &World<Node>) -> Result<usize, Violation> {
                 totals[usize::from(choice)] += 1;
             }
             // Only a later vote of the same student may replace an acknowledged one.
-            let stands = |acknowledged: &Ballot| {
+            let is_counted = |acknowledged: &Ballot| {
                 let mut since = disk
                     .cast
                     .iter()
                     .skip_while(|ballot| *ballot != acknowledged);
-                since.any(|ballot| place(ballot) == (id, round) && Some(ballot.choice) == counted)
+                since
+                    .any(|ballot| round_of(ballot) == (id, round) && Some(ballot.choice) == counted)
             };
-            if !disk.acknowledged.get(&(id, round)).is_none_or(stands) {
+            if !disk.acknowledged.get(&(id, round)).is_none_or(is_counted) {
                 return Err(Violation::Lost);
             }
         }

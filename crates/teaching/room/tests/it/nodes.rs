@@ -62,12 +62,12 @@ pub struct Node {
 
 type Out<'a> = Outbox<'a, Node>;
 
-fn has(out: &Out<'_>, bug: Bug) -> bool {
+fn has_bug(out: &Out<'_>, bug: Bug) -> bool {
     *out.config() == Some(bug)
 }
 
-fn name(out: &Out<'_>) -> String {
-    let incarnation = out.life() * u32::from(has(out, Bug::NewNameAfterReload));
+fn device_name(out: &Out<'_>) -> String {
+    let incarnation = out.life() * u32::from(has_bug(out, Bug::NewNameAfterReload));
     format!("{}/{incarnation}", out.me().0)
 }
 
@@ -81,7 +81,7 @@ impl Node {
             self.release(out);
         }
         self.writing = self.host.begin_commit();
-        if has(out, Bug::AcknowledgeBeforeStoring) {
+        if has_bug(out, Bug::AcknowledgeBeforeStoring) {
             self.release(out);
         }
     }
@@ -113,18 +113,18 @@ impl Node {
                 disk.pending = Some(ballot);
                 disk.cast.push(ballot);
             });
-        } else if out.disk().pending.is_none() || has(out, Bug::NeverRetry) {
+        } else if out.disk().pending.is_none() || has_bug(out, Bug::NeverRetry) {
             return;
         }
         let request = Request {
             ballot: out.disk().pending,
             ..Request::default()
         };
-        out.send(BROKER, Message::Request(name(out), request));
+        out.send(BROKER, Message::Request(device_name(out), request));
     }
 }
 
-fn settle(disk: &mut Disk, receipt: &Receipt) {
+fn apply_receipt(disk: &mut Disk, receipt: &Receipt) {
     if let Some(ballot) = disk
         .pending
         .take_if(|ballot| ballot.sequence <= receipt.ballot)
@@ -182,7 +182,7 @@ impl Process for Node {
             Message::Show(question) => self.host.apply(crate::show(question)).unwrap(),
             Message::Request(device, mut request) => {
                 if let Some(ballot) = &mut request.ballot
-                    && has(out, Bug::OrderByArrival)
+                    && has_bug(out, Bug::OrderByArrival)
                 {
                     ballot.sequence = self.host.room().receipt(&device).ballot + 1;
                 }
@@ -193,8 +193,8 @@ impl Process for Node {
                     self.announcement = Some(new);
                 }
             }
-            Message::Receipt(device, receipt) if device == name(out) => {
-                out.write_disk(|disk| settle(disk, &receipt));
+            Message::Receipt(device, receipt) if device == device_name(out) => {
+                out.write_disk(|disk| apply_receipt(disk, &receipt));
             }
             Message::Receipt(..) => {}
         }

@@ -12,22 +12,22 @@ fn calls(recording: &str) -> Vec<(usize, Value)> {
     (1..).zip(calls).collect()
 }
 
-/// Asserts that `found` contains everything in `pinned`. Extra fields are allowed, because the
+/// Asserts that `found` contains everything in `recorded`. Extra fields are allowed, because the
 /// receiver ignores those that it does not know.
-fn assert_covers(found: &Value, pinned: &Value, path: &str) {
-    match (found, pinned) {
-        (Value::Object(found), Value::Object(pinned)) => {
-            for (name, value) in pinned {
+fn assert_covers(found: &Value, recorded: &Value, path: &str) {
+    match (found, recorded) {
+        (Value::Object(found), Value::Object(recorded)) => {
+            for (name, value) in recorded {
                 assert!(found.contains_key(name), "{path}/{name} is gone");
                 assert_covers(&found[name], value, &format!("{path}/{name}"));
             }
         }
-        (Value::Array(found), Value::Array(pinned)) if found.len() == pinned.len() => {
-            for (index, value) in pinned.iter().enumerate() {
+        (Value::Array(found), Value::Array(recorded)) if found.len() == recorded.len() => {
+            for (index, value) in recorded.iter().enumerate() {
                 assert_covers(&found[index], value, &format!("{path}/{index}"));
             }
         }
-        _ => assert_eq!(found, pinned, "{path}"),
+        _ => assert_eq!(found, recorded, "{path}"),
     }
 }
 
@@ -40,8 +40,8 @@ fn check_room(host: &Host, line: usize, commit: &Value) {
         ("/overview", json!(room.overview(now_ms))),
         ("/lab", json!(room.lab().view(now_ms))),
     ] {
-        let pinned = commit.pointer(pointer).unwrap();
-        assert_covers(&found, pinned, &format!("line {line}: {pointer}"));
+        let recorded = commit.pointer(pointer).unwrap();
+        assert_covers(&found, recorded, &format!("line {line}: {pointer}"));
     }
 }
 

@@ -126,7 +126,7 @@ fn a_ballot_for_something_else_is_not_counted() {
 }
 
 #[test]
-fn students_learn_neither_the_answer_nor_the_split_early() {
+fn students_learn_neither_the_answer_nor_the_vote_totals_early() {
     let mut host = voting();
     let before = host.room().announcement();
     cast(&mut host, "phone", ballot(1, 0));
@@ -207,7 +207,7 @@ fn the_turnout_never_exceeds_those_present() {
 }
 
 #[test]
-fn a_full_room_drops_only_an_onlooker_who_has_gone() {
+fn a_full_room_evicts_only_an_absent_device_that_never_voted() {
     let mut host = voting();
     host.receive("onlooker", Request::default(), 0);
     for number in 0..=DEVICES_MAX {

@@ -108,7 +108,10 @@ fn substitute(
     }
     old.rename(text, &mut |node| {
         let earlier = chosen.iter().find(|(missing, _)| *missing == node);
-        if let Some(known) = new.namesake(old, node).or(earlier.map(|(_, peer)| *peer)) {
+        if let Some(known) = new
+            .corresponding_node(old, node)
+            .or(earlier.map(|(_, peer)| *peer))
+        {
             return Some(new.names[known].clone());
         }
         let name = &old.names[node];

@@ -71,8 +71,8 @@ impl Cluster {
     /// Places a command, and returns it in its normal form; none if it is refused.
     pub fn apply(&mut self, at: u64, text: &str) -> Option<TimedCommand> {
         let id = self.lab.insert(Time::from_nanos(at), text).ok()?;
-        let joining = self.joining(text);
-        self.names.extend(joining.map(Label::from));
+        let added_node = self.added_node(text);
+        self.names.extend(added_node.map(Label::from));
         Some(TimedCommand::new(at, self.lab.command(id)?.text))
     }
 
@@ -83,7 +83,7 @@ impl Cluster {
     /// The node in this cluster that corresponds to `node` in `other`, allowing for a setting that
     /// renames it: shard `B` becomes `B1` when it is replicated, and `client` becomes `c1` when
     /// there are several clients.
-    pub fn namesake(&self, other: &Self, node: usize) -> Option<usize> {
+    pub fn corresponding_node(&self, other: &Self, node: usize) -> Option<usize> {
         let name = &other.names[node];
         if self.names.get(node) == Some(name) {
             return Some(node);
@@ -125,8 +125,8 @@ impl Cluster {
                 .into_iter()
                 .find(|group| group.contains(&node))
         };
-        let member = (self.namesake(other, node))
-            .or_else(|| self.namesake(other, group_of(other, node)?.start));
+        let member = (self.corresponding_node(other, node))
+            .or_else(|| self.corresponding_node(other, group_of(other, node)?.start));
         member
             .and_then(|member| group_of(self, member))
             .unwrap_or_default()
@@ -138,7 +138,7 @@ impl Cluster {
     }
 
     /// The new node that a command adds.
-    pub fn joining(&self, text: &str) -> Option<String> {
+    pub fn added_node(&self, text: &str) -> Option<String> {
         match join_argument(text)? {
             "" => self.next_name(),
             name => self.find(name).is_none().then(|| name.to_owned()),
@@ -163,10 +163,10 @@ impl Cluster {
         let is_fault = TimedCommand::new(0, text).is_fault();
         let mut usages = self.lab.info().commands.iter().map(|spec| spec.usage);
         let usage = usages.find(|usage| verb(usage) == verb(text));
-        let mut places = usage.unwrap_or_default().split(' ');
+        let mut usage_words = usage.unwrap_or_default().split(' ');
         let mut words = Vec::new();
         for (index, word) in text.split(' ').enumerate() {
-            let names_nodes = matches!(places.next(), Some("<node>" | "[node]"))
+            let names_nodes = matches!(usage_words.next(), Some("<node>" | "[node]"))
                 || is_fault && index == 1 && !matches!(verb(text), "loss" | "duplication");
             let mut renamed = String::new();
             for part in word.split_inclusive(SEPARATORS) {

@@ -31,8 +31,8 @@ impl Session {
     pub fn has_only_scripted_commands(&self) -> bool {
         let authored = self.authored_runs();
         let is_scripted = |pane: &PaneRun| {
-            let fates = Origin::find(&authored, pane).fates;
-            (0..pane.commands.len()).all(|index| fates.contains(&Fate::Placed(index)))
+            let states = Origin::find(&authored, pane).states;
+            (0..pane.commands.len()).all(|index| states.contains(&CommandState::Placed(index)))
         };
         !self.system().takes_design()
             && PaneRun::all(self.system(), &self.edits())
@@ -61,25 +61,25 @@ impl Session {
         let current = self.edits();
         let history: Vec<&Run> = self.undo.iter().chain([&current]).collect();
         let authored = runs.iter().enumerate().filter_map(|(index, run)| {
-            let mut spelled = self.setup.normal_form(run).ok()?;
+            let mut normalised = self.setup.normal_form(run).ok()?;
             if !run.commands.is_empty() {
-                spelled.code.clone_from(if run.code.is_empty() {
+                normalised.code.clone_from(if run.code.is_empty() {
                     &current.code
                 } else {
                     &run.code
                 });
-                let (_, placed) = self.setup.build(&spelled, &run.commands, 1).ok()?;
-                spelled.commands = placed.iter().map(|placed| placed.command()).collect();
+                let (_, placed) = self.setup.build(&normalised, &run.commands, 1).ok()?;
+                normalised.commands = placed.iter().map(|placed| placed.command()).collect();
             }
             let is_same = |held: &&Run| {
                 (held.seed, &held.params, &held.commands)
-                    == (spelled.seed, &spelled.params, &spelled.commands)
+                    == (normalised.seed, &normalised.params, &normalised.commands)
             };
             Some(Authored {
-                panes: PaneRun::all(system, &spelled).ok()?,
+                panes: PaneRun::all(system, &normalised).ok()?,
                 last_held: history.iter().rposition(is_same),
                 is_current_step: lesson.is_some() && index == 0,
-                commands: spelled.commands,
+                commands: normalised.commands,
             })
         });
         authored.collect()
@@ -88,7 +88,7 @@ impl Session {
 
 /// The state of one of the author's commands in the current pane.
 #[derive(Clone, Copy, PartialEq)]
-enum Fate {
+enum CommandState {
     /// It has this index among the pane's commands.
     Placed(usize),
     /// The current settings have no place for it.
@@ -97,20 +97,22 @@ enum Fate {
     Removed,
 }
 
-/// The authored pane from which a pane was derived, if any, and the fate of each of its commands.
+/// The authored pane from which a pane was derived, if any, and the state of each of its commands.
 #[derive(Default)]
 pub(super) struct Origin<'a> {
     pub source: Option<&'a PaneRun>,
-    /// The fate of each of the source pane's commands, in the same order.
-    fates: Vec<Fate>,
+    /// The state of each of the source pane's commands, in the same order.
+    states: Vec<CommandState>,
 }
 
 impl<'a> Origin<'a> {
     /// The origin of a pane that is just as its author wrote it.
-    pub fn whole(source: &'a PaneRun) -> Self {
+    pub fn unchanged(source: &'a PaneRun) -> Self {
         Self {
             source: Some(source),
-            fates: (0..source.commands.len()).map(Fate::Placed).collect(),
+            states: (0..source.commands.len())
+                .map(CommandState::Placed)
+                .collect(),
         }
     }
 
@@ -121,8 +123,9 @@ impl<'a> Origin<'a> {
             for source in &run.panes {
                 let is_likely =
                     run.is_current_step || run.last_held.is_some() || source.commands.is_empty();
-                let shares_time =
-                    |command: &TimedCommand| pane.commands.iter().any(|own| own.at == command.at);
+                let shares_time = |command: &TimedCommand| {
+                    pane.commands.iter().any(|other| other.at == command.at)
+                };
                 if !is_likely && !source.commands.iter().any(shares_time) {
                     continue;
                 }
@@ -143,8 +146,8 @@ impl<'a> Origin<'a> {
                 ));
                 if (is_likely || found > 0) && rank > best.0 {
                     let source = Some(source);
-                    let fates = fates(&expected, &pane.commands);
-                    best = (rank, Self { source, fates });
+                    let states = match_commands(&expected, &pane.commands);
+                    best = (rank, Self { source, states });
                 }
             }
         }
@@ -195,21 +198,21 @@ impl<'a> Origin<'a> {
         };
         let mut restored = Vec::new();
         for (index, translated) in translate(source, new).into_iter().enumerate() {
-            match (self.fates[index], translated) {
-                (Fate::Placed(place), translated) => {
-                    slots[place].authored = Some(index);
-                    slots[place].new = translated.map(|command| command.text);
+            match (self.states[index], translated) {
+                (CommandState::Placed(position), translated) => {
+                    slots[position].authored = Some(index);
+                    slots[position].new = translated.map(|command| command.text);
                 }
-                (Fate::Dropped, Some(command)) => restored.push(Slot {
+                (CommandState::Dropped, Some(command)) => restored.push(Slot {
                     at: command.at,
                     old: None,
                     new: Some(command.text),
                     authored: Some(index),
                 }),
-                (Fate::Dropped, None) => {
+                (CommandState::Dropped, None) => {
                     adjusted.add(Change::Dropped(source.commands[index].clone()))
                 }
-                (Fate::Removed, _) => {}
+                (CommandState::Removed, _) => {}
             }
         }
         let order = |slot: &Slot| (slot.at, slot.authored.unwrap_or(usize::MAX));
@@ -230,24 +233,31 @@ struct Slot {
     authored: Option<usize>,
 }
 
-fn fates(expected: &[Option<TimedCommand>], commands: &[TimedCommand]) -> Vec<Fate> {
-    let unmatched = |command: &Option<_>| command.as_ref().map_or(Fate::Dropped, |_| Fate::Removed);
-    let mut fates: Vec<Fate> = expected.iter().map(unmatched).collect();
+fn match_commands(
+    expected: &[Option<TimedCommand>],
+    commands: &[TimedCommand],
+) -> Vec<CommandState> {
+    let unmatched = |command: &Option<_>| {
+        command
+            .as_ref()
+            .map_or(CommandState::Dropped, |_| CommandState::Removed)
+    };
+    let mut states: Vec<CommandState> = expected.iter().map(unmatched).collect();
     // A command that was only moved in time is still the author's.
     for may_have_moved in [false, true] {
         for (index, expected) in expected.iter().enumerate() {
-            let (Some(expected), Fate::Removed) = (expected, fates[index]) else {
+            let (Some(expected), CommandState::Removed) = (expected, states[index]) else {
                 continue;
             };
-            let place = commands.iter().enumerate().position(|(place, command)| {
+            let position = commands.iter().enumerate().position(|(position, command)| {
                 command.text == expected.text
                     && (may_have_moved || command.at == expected.at)
-                    && !fates.contains(&Fate::Placed(place))
+                    && !states.contains(&CommandState::Placed(position))
             });
-            fates[index] = place.map_or(Fate::Removed, Fate::Placed);
+            states[index] = position.map_or(CommandState::Removed, CommandState::Placed);
         }
     }
-    fates
+    states
 }
 
 fn fit_users_commands(slots: &mut [Slot], old: &PaneRun, new: &PaneRun) {
@@ -275,12 +285,12 @@ pub(super) fn by_name(text: &str, old: &Cluster, new: &Cluster) -> Option<String
     if let Some(partition) = Partition::read(text, old) {
         return partition.by_name(old, new).rewrite(text, new);
     }
-    if let Some(name) = old.joining(text)
+    if let Some(name) = old.added_node(text)
         && (new.find(&name).is_some() || old.next_name() == Some(name))
     {
         return new.join_next(text);
     }
     old.rename(text, &mut |node| {
-        Some(new.names[new.namesake(old, node)?].clone())
+        Some(new.names[new.corresponding_node(old, node)?].clone())
     })
 }

@@ -63,8 +63,8 @@ impl Partition {
     pub fn by_name(&self, old: &Cluster, new: &Cluster) -> Self {
         let mut sides = vec![self.default_side(); new.names.len()];
         for (node, side) in self.sides.iter().enumerate() {
-            if let Some(namesake) = new.namesake(old, node) {
-                sides[namesake] = *side;
+            if let Some(corresponding_node) = new.corresponding_node(old, node) {
+                sides[corresponding_node] = *side;
             }
         }
         Self { sides, ..*self }
@@ -92,13 +92,13 @@ impl Partition {
                 // the side's old position.
                 let preference = |node: usize| {
                     let paired = pairs.iter().position(|(_, paired)| *paired == node);
-                    let place = node - peers.start + group.start;
+                    let old_position = node - peers.start + group.start;
                     match paired {
                         Some(rank) if self.sides.get(pairs[rank].0) == Some(&side) => (0, rank),
                         Some(rank) => (4, pairs.len() - rank),
                         None if is_at_end => (1, peers.end - node),
-                        None if members.binary_search(&place).is_ok() => (1, node),
-                        None if place > *first => (2, node),
+                        None if members.binary_search(&old_position).is_ok() => (1, node),
+                        None if old_position > *first => (2, node),
                         None => (3, peers.end - node),
                     }
                 };

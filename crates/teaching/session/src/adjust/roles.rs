@@ -45,12 +45,12 @@ pub(super) fn translate(source: &PaneRun, target: &PaneRun) -> Vec<Option<TimedC
 /// timeouts are equal. A timeout forced before any node could time out by itself does not count,
 /// because it only sets up the scenario.
 fn needs_randomness(command: &TimedCommand, source: &PaneRun, target: &PaneRun) -> bool {
-    let has_none =
+    let has_fixed_timeouts =
         |pane: &PaneRun| pane.values.get("timeout_randomness") == Some(Value::Float(0.0));
     source.system.name == "raft"
         && verb(&command.text) == "timeout"
-        && has_none(target)
-        && !has_none(source)
+        && has_fixed_timeouts(target)
+        && !has_fixed_timeouts(source)
         && command.at > source.values.span("election_timeout").as_nanos()
 }
 
@@ -86,7 +86,7 @@ struct Roles {
 
 impl Roles {
     fn translate(&mut self, text: &str, old: &Cluster, new: &Cluster) -> Option<String> {
-        if old.joining(text).is_some() {
+        if old.added_node(text).is_some() {
             self.pair(old.names.len(), new.names.len(), false);
             return new.join_next(text);
         }
@@ -139,9 +139,9 @@ impl Roles {
         let leader = old.leader.and(new.leader);
         let counterpart = match (paired, leader) {
             (Some(pair), _) if may_repair || pair.has_led => pair.new,
-            (None, _) if !old.is_up(node) => {
-                new.namesake(old, node).filter(|node| !new.is_up(*node))?
-            }
+            (None, _) if !old.is_up(node) => new
+                .corresponding_node(old, node)
+                .filter(|node| !new.is_up(*node))?,
             (_, Some(leader)) if has_led => leader,
             (Some(pair), _) if Some(pair.new) != leader => pair.new,
             _ => self.free_peer(node, is_fault && !is_recovery(text), old, new)?,
@@ -162,7 +162,7 @@ impl Roles {
         old: &Cluster,
         new: &Cluster,
     ) -> Option<usize> {
-        let namesake = new.namesake(old, node);
+        let corresponding_node = new.corresponding_node(old, node);
         let leader = old.leader.and(new.leader);
         let is_taken = |peer| self.pair_of(peer).is_some();
         let is_free = |peer| {
@@ -175,7 +175,13 @@ impl Roles {
         };
         (new.peers(old, node).rev())
             .filter(|&peer| Some(peer) != leader && is_free(peer))
-            .min_by_key(|&peer| (is_taken(peer), changes_side(peer), Some(peer) != namesake))
+            .min_by_key(|&peer| {
+                (
+                    is_taken(peer),
+                    changes_side(peer),
+                    Some(peer) != corresponding_node,
+                )
+            })
     }
 
     fn partition(

@@ -210,10 +210,10 @@ fn each_drill_can_be_shown_without_losing_the_verdict() {
         .set("A", "replication", "sync");
     test_design(&mut tab, 100);
     let test = tab.studio().test().unwrap().clone();
-    let [calm, slow] = test.drills() else {
+    let [fault_free, slow] = test.drills() else {
         panic!("{test:?}")
     };
-    assert_eq!(calm.shares()[0], ("100%".to_owned(), false));
+    assert_eq!(fault_free.shares()[0], ("100%".to_owned(), false));
     assert!(slow.shares()[0].1, "{slow:?}");
     tab.send(StudioMessage::ShowDrill(1)).rest();
     assert_says(tab.commands(), "slow-part A");

@@ -30,7 +30,7 @@ fn command(tab: &Tab, item: Item, label: &str) -> String {
         .command
 }
 
-fn strike(tab: &mut Tab, item: Item, label: &str) {
+fn inject_fault(tab: &mut Tab, item: Item, label: &str) {
     let text = command(tab.rest(), item, label);
     tab.send(Intent::Place {
         at: Some(1_000_000_000),
@@ -39,7 +39,7 @@ fn strike(tab: &mut Tab, item: Item, label: &str) {
     tab.seek(10_000).rest();
 }
 
-fn served(tab: &Tab) -> f64 {
+fn served_percent(tab: &Tab) -> f64 {
     tab.row("served_percent")
         .value
         .trim_matches(|c: char| !c.is_ascii_digit())
@@ -57,14 +57,14 @@ fn a_slow_optional_call_takes_the_shop_down_until_it_is_limited() {
     let call = call(&tab, "Shop", "Service");
     let part = tab.part("Service");
     change(&mut tab, Item::Connection(call), "optional", "on");
-    strike(&mut tab, Item::Part(part), "40× slower");
-    assert!(served(&tab) < 30.0);
+    inject_fault(&mut tab, Item::Part(part), "40× slower");
+    assert!(served_percent(&tab) < 30.0);
     assert_says(
         calls::advice(tab.studio().design(), call).unwrap(),
         "Shop still waits",
     );
     change(&mut tab, Item::Connection(call), "max_calls", "2");
-    assert!(served(&tab) > 95.0);
+    assert!(served_percent(&tab) > 95.0);
     assert_says(
         calls::advice(tab.studio().design(), call).unwrap(),
         "bulkhead allows 2 calls at once per instance of Shop",
@@ -85,7 +85,7 @@ fn a_retry_charges_twice_until_the_key_is_passed_on() {
     assert_says(tab.studio().remark().unwrap(), "now 10% of the requests");
     let call = Item::Connection(call(&tab, "Shop", "Payment provider"));
     change(&mut tab, call, "retries", "1");
-    strike(&mut tab, call, "Lose the responses");
+    inject_fault(&mut tab, call, "Lose the responses");
     assert!(tab.row("duplicate_writes").is_bad);
     change(&mut tab, call, "pass_key", "on");
     assert_eq!(tab.row("duplicate_writes").value, "0");
@@ -101,9 +101,9 @@ fn a_lost_zone_is_survived_only_with_a_second_balancer() {
         tab.studio().baseline_description().unwrap(),
         "Zones set to 1",
     );
-    strike(&mut tab, Item::Site, "Lose");
-    assert!(served(&tab) < 15.0);
-    assert!(served(tab.set("Load balancer", "instances", "2").rest()) > 60.0);
+    inject_fault(&mut tab, Item::Site, "Lose");
+    assert!(served_percent(&tab) < 15.0);
+    assert!(served_percent(tab.set("Load balancer", "instances", "2").rest()) > 60.0);
     tab.send(Edit::Rename(tab.part("A"), "a".to_owned()));
     tab.send(Edit::Rename(tab.part("a"), "b".to_owned())).rest();
     assert_eq!(command(&tab, Item::Site, "Restore"), "restore-zone a");
@@ -146,7 +146,7 @@ fn resizing_a_balancer_does_not_change_what_a_fault_strikes() {
 }
 
 #[test]
-fn an_autoscalers_counts_make_way_and_only_running_instances_can_crash() {
+fn an_autoscalers_counts_stay_ordered_and_only_running_instances_can_crash() {
     let mut tab = open();
     tab.set("Shop", "instances", "12")
         .set("Shop", "autoscale", "on")

@@ -166,17 +166,24 @@ fn check(tab: &mut Tab, last_saved: &mut String, action: Action, turn: usize, ot
     let mut panes = (0..tab.session().pane_count())
         .map(|pane| faultline_studio::design_of(tab.session().lab(pane).values()));
 
-    for gone in old_designs
+    for removed in old_designs
         .difference(&designs)
         .filter(|text| deleted.as_ref() != Some(*text))
     {
         assert!(
-            (is_edit || is_retry) && is_saved && gone == last_saved,
+            (is_edit || is_retry) && is_saved && removed == last_saved,
             "a design is lost"
         );
-        let gone = Design::parse(gone).unwrap();
-        assert_eq!(gone.note, studio.design().note, "another file replaced it");
-        assert!(panes.all(|design| design != gone), "a pane still shows it");
+        let removed = Design::parse(removed).unwrap();
+        assert_eq!(
+            removed.note,
+            studio.design().note,
+            "another file replaced it"
+        );
+        assert!(
+            panes.all(|design| design != removed),
+            "a pane still shows it"
+        );
     }
     // In this test typing only appends, so a surviving draft starts with its old text.
     for old in old_drafts

@@ -16,7 +16,7 @@ use faultline_systems::{ParamKind, Value, live};
 use super::{COURSE, Tab, opening};
 use crate::engine::try_record;
 
-const CHANGES: u64 = 3;
+const CHANGES_PER_EXPERIMENT: u64 = 3;
 
 /// A lesson's step, or a playground with one of its scenarios.
 pub struct Start {
@@ -129,7 +129,7 @@ pub fn experiment(start: &Start, seed: u64) -> usize {
     assert_controls_match(&tab);
 
     let mut accepted = 0;
-    for turn in 0..CHANGES {
+    for turn in 0..CHANGES_PER_EXPERIMENT {
         let before = tab.session().edits();
         let (setting, value) = choose_change(&tab.settings(), (seed, turn));
         println!(
@@ -190,16 +190,17 @@ fn is_next_step(session: &Session) -> bool {
 /// Whether the reader has happened to make the very run to which some step gives these titles.
 fn is_another_step(session: &Session) -> bool {
     let lesson = session.lesson().unwrap();
-    let essence = |run: Run| (run.params, run.panes, run.commands);
+    let identity = |run: Run| (run.params, run.panes, run.commands);
     (0..=lesson.steps.len()).any(|step| {
         let other = Session::open_among(&[session.system()], &COURSE, lesson.moment(step));
-        essence(other.unwrap().edits()) == essence(session.edits())
+        identity(other.unwrap().edits()) == identity(session.edits())
     })
 }
 
-/// Favours the settings in plain sight, and values a few stops away.
+/// Picks a random setting and a new value. It favours the settings that are not folded away, and
+/// values a few stops from the current one.
 fn choose_change(settings: &Settings, seed: (u64, u64)) -> (Setting, Value) {
-    let folded = settings.more.len() * usize::from(seed.1 + 1 < CHANGES);
+    let folded = settings.more.len() * usize::from(seed.1 + 1 < CHANGES_PER_EXPERIMENT);
     let offered = settings.all().take(settings.all().count() - folded);
     // Leave the workload alone, since changing it would need another program.
     let offered: Vec<_> = offered
@@ -226,8 +227,8 @@ fn value_in(session: &Session, pane: usize, key: Key) -> Value {
         .into_iter()
         .filter(|command| command.at == Time::ZERO);
     let latency = at_start.rev().find_map(|command| {
-        let (least, most) = command.text.strip_prefix("latency ")?.split_once('-')?;
-        (format!("{least}ms") == most).then(|| Value::Span(most.parse().unwrap()))
+        let (min, max) = command.text.strip_prefix("latency ")?.split_once('-')?;
+        (format!("{min}ms") == max).then(|| Value::Span(max.parse().unwrap()))
     });
     if let ("latency", Some(latency)) = (key.spec().name, latency) {
         return latency;
@@ -254,7 +255,8 @@ fn assert_controls_match(tab: &Tab) {
     }
 }
 
-/// Every command has had its effect in every run, or the tab says otherwise.
+/// Asserts that every command has had its effect in every run, or that the *Settings* tab reports
+/// that it has not.
 fn assert_no_silent_failure(tab: &Tab, before: &Run) {
     let session = tab.session();
     let reported = failed_commands(session).join(" ");
@@ -287,8 +289,8 @@ fn assert_no_silent_failure(tab: &Tab, before: &Run) {
 /// Whether a title is the system's own for the run, or names only values and commands that it has.
 pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]) -> bool {
     let lab = session.lab(pane);
-    let own = lab.view();
-    if (&*own.title, &*own.term) == (title.as_str(), term.as_str()) {
+    let view = lab.view();
+    if (&*view.title, &*view.term) == (title.as_str(), term.as_str()) {
         return true;
     }
     let commands: Vec<_> = lab
@@ -323,6 +325,7 @@ pub fn is_true_title(session: &Session, pane: usize, [title, term]: &[String; 2]
         }
     };
     let phrases = title.split(" \u{b7} ").chain(term.split(" \u{b7} "));
-    let mut whole = phrases.filter(|phrase| !phrase.is_empty() && !phrase.ends_with('\u{2026}'));
-    whole.all(is_true)
+    let mut complete_phrases =
+        phrases.filter(|phrase| !phrase.is_empty() && !phrase.ends_with('\u{2026}'));
+    complete_phrases.all(is_true)
 }

@@ -85,10 +85,10 @@ pub struct Device {
 }
 
 impl Device {
-    pub fn add_progress(&self, slug: &str, mut news: LessonProgress) {
+    pub fn add_progress(&self, slug: &str, mut update: LessonProgress) {
         let mut progress = self.progress.borrow_mut();
-        news.merge(progress.of(slug));
-        progress.set(slug, news);
+        update.merge(progress.of(slug));
+        progress.set(slug, update);
     }
 
     pub fn result(&self, slug: &str, goal: &str) -> Option<GoalResult> {
@@ -168,9 +168,9 @@ impl Records for Device {
     }
 
     fn save_result(&self, slug: &str, goal: &str, result: GoalResult) {
-        let mut news = Results::default();
-        news.note_goal(goal, result);
-        news.save(self, slug).unwrap();
+        let mut update = Results::default();
+        update.note_goal(goal, result);
+        update.save(self, slug).unwrap();
     }
 
     fn save_puzzle(&self, session: &Session) {

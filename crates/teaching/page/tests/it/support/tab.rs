@@ -173,7 +173,7 @@ impl Tab {
         Self::open_on(Rc::default(), address)
     }
 
-    /// The same, in presenter mode.
+    /// Like `open`, and then enters presenter mode.
     pub fn present(address: &str) -> Self {
         let mut tab = Self::open(address);
         tab.press("f");
@@ -251,8 +251,9 @@ impl Tab {
                 }
                 Effect::StopTimer(timer) => self.timers.retain(|(other, _)| *other != timer),
                 Effect::WriteAddress(Some(address)) => self.address = address,
-                Effect::SaveProgress(news) => {
-                    self.device.add_progress(&self.state.lesson().slug, news);
+                Effect::SaveProgress(progress) => {
+                    self.device
+                        .add_progress(&self.state.lesson().slug, progress);
                 }
                 Effect::SaveBookmark(step) => {
                     let slug = &self.state.lesson().slug;
@@ -481,7 +482,7 @@ impl Tab {
         self.state.session()
     }
 
-    /// Counted from 1, as the page shows it.
+    /// The current step's number, counted from 1 as the page shows it.
     pub fn step(&self) -> usize {
         self.session().step_index() + 1
     }
@@ -494,7 +495,8 @@ impl Tab {
         self.state.playback().is_playing()
     }
 
-    /// The run at its cursor.
+    /// The cursor's time in nanoseconds and the run's fingerprint, which together identify its
+    /// state.
     pub fn moment(&self) -> (u64, u64) {
         (
             self.session().now().as_nanos(),

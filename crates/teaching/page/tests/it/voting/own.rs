@@ -21,8 +21,8 @@ fn one_key_asks_for_an_opinion_over_any_stage_and_leaves_it_as_it_was() {
     let addresses = ["#/09-bully?step=overruled", STALE_READ];
     let tabs = addresses.map(Tab::present).into_iter();
     for mut tab in tabs.chain([at_closing_question("End")]).map(with_room) {
-        let standing = |tab: &Tab| (tab.step(), tab.moment(), tab.state.slide());
-        let before = standing(&tab);
+        let page_state = |tab: &Tab| (tab.step(), tab.moment(), tab.state.slide());
+        let before = page_state(&tab);
         assert_eq!(projected(tab.press("a")).options.len(), 4);
         phones_vote(&mut tab, [[5, 2], [0, 0]]);
         let mut reloaded = tab.reload();
@@ -37,7 +37,7 @@ fn one_key_asks_for_an_opinion_over_any_stage_and_leaves_it_as_it_was() {
             (&json!("revealed"), &json!([]))
         );
         assert_eq!(on_phones(tab.press("PageDown").rest()), Value::Null);
-        assert_eq!(standing(&tab), before);
+        assert_eq!(page_state(&tab), before);
         assert_says(
             &csv(&mut tab)[1],
             "/own-question#1,Which do you choose?,1,A,Option A,,5,7",
@@ -87,10 +87,10 @@ fn other_options_start_a_new_vote_within_the_limits() {
     let mut tab = Tab::present(SHARDING);
     tab.press("Shift+Q 1");
     let long = "é".repeat(500);
-    let asked = projected(ask(&mut tab, &long, [&long, "", "", ""], Some(2)));
-    assert_eq!(asked.question.chars().count(), OwnQuestion::TEXT_MAX);
-    assert_eq!(asked.options[0].chars().count(), OwnQuestion::OPTION_MAX);
-    assert_eq!(asked.options[1..], ["Option B", "Option C"]);
+    let tally = projected(ask(&mut tab, &long, [&long, "", "", ""], Some(2)));
+    assert_eq!(tally.question.chars().count(), OwnQuestion::TEXT_MAX);
+    assert_eq!(tally.options[0].chars().count(), OwnQuestion::OPTION_MAX);
+    assert_eq!(tally.options[1..], ["Option B", "Option C"]);
     assert_eq!(tab.votes(), [0, 0, 0]);
     assert_eq!(csv(&mut tab).len(), 1 + 4);
 }

@@ -78,14 +78,14 @@ fn a_second_tab_offers_to_move_the_room_instead_of_answering() {
         .into_iter()
         .chain([Tab::present(DIALS)])
     {
-        let standing = |tab: &Tab| (tab.step(), tab.moment(), tab.state.slide());
+        let page_state = |tab: &Tab| (tab.step(), tab.moment(), tab.state.slide());
         tab.send(Message::Room(
             json!({ "room": null, "elsewhere": true }).to_string(),
         ));
-        let before = standing(&tab);
+        let before = page_state(&tab);
         for key in ["PageDown", "Enter", "a"] {
             assert_says(tab.device.room_request.take(), "dialog");
-            assert_eq!(standing(tab.press(key).rest()), before);
+            assert_eq!(page_state(tab.press(key).rest()), before);
             assert_eq!(tab.state.tally(), None);
         }
         assert_eq!(on_phones(with_room(tab).press("PageDown"))["phase"], "open");

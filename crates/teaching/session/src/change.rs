@@ -40,7 +40,7 @@ impl Session {
         self.return_to(cursor);
         keep_in_order(&mut self.placed, placed.map_err(|(_, error)| error)?);
         self.next_id += 1;
-        self.remember(before);
+        self.push_undo(before);
         Ok(id)
     }
 
@@ -88,7 +88,7 @@ impl Session {
         self.remove_from_panes(index, command.panes);
         keep_in_order(&mut self.placed, placed);
         self.return_to(cursor);
-        self.remember(before);
+        self.push_undo(before);
         Ok(id)
     }
 
@@ -143,7 +143,7 @@ impl Session {
             self.remove_from_panes(refusal.index, Panes::Only(refusal.pane));
         }
         self.return_to(cursor);
-        self.remember(before);
+        self.push_undo(before);
         Ok(())
     }
 
@@ -207,7 +207,7 @@ impl Session {
         self.forget_pending_seek();
         self.open_at(Time::from_nanos(run.at), run.steps);
         if self.edits() != before {
-            self.remember(before);
+            self.push_undo(before);
         }
         Ok(())
     }
@@ -339,7 +339,7 @@ impl Session {
         run.check_limits()?;
         self.restart(&run)?;
         self.return_to(cursor);
-        self.remember(before);
+        self.push_undo(before);
         Ok(())
     }
 
@@ -455,7 +455,7 @@ impl Session {
             .map(Panes::Only)
     }
 
-    pub(crate) fn remember(&mut self, before: Run) {
+    pub(crate) fn push_undo(&mut self, before: Run) {
         if self.undo.len() == MAX_UNDO {
             self.undo.remove(0);
         }

@@ -18,7 +18,7 @@ const GROWTH_FACTOR: f64 = 4.0;
 
 /// The most recent recording.
 #[derive(Clone)]
-pub(crate) struct Played {
+pub(crate) struct LastRecording {
     /// The run, without its cursor and step.
     run: Run,
     /// The cursor's time when the first part of the recording arrived.
@@ -39,14 +39,16 @@ impl Session {
 
     /// The program whose recording the panes are replaying; empty until one has been recorded.
     pub fn played_code(&self) -> &str {
-        self.played.as_ref().map_or("", |played| &played.run.code)
+        self.last_recording
+            .as_ref()
+            .map_or("", |last_recording| &last_recording.run.code)
     }
 
     /// The lines that a pane's program printed when it was recorded.
     pub fn printed(&self, pane: usize) -> &[String] {
-        let played = self.played.as_ref();
-        played
-            .and_then(|played| played.printed.get(pane))
+        let last_recording = self.last_recording.as_ref();
+        last_recording
+            .and_then(|last_recording| last_recording.printed.get(pane))
             .map_or(&[], Vec::as_slice)
     }
 
@@ -70,7 +72,7 @@ impl Session {
             }
         })?;
         if !self.is_about_protocol() {
-            code.clone_into(&mut self.written);
+            code.clone_into(&mut self.learner_code);
         }
         Ok(())
     }
@@ -78,31 +80,35 @@ impl Session {
     /// Whether the run has a program that is not recorded to the end of the timeline. A
     /// [streamed](Self::stream) run only needs to be recorded up to the cursor.
     pub fn needs_recording(&self) -> bool {
-        let until = self.lead.map_or_else(|| self.end(), |_| self.opens_at());
+        let until = self
+            .stream_lead
+            .map_or_else(|| self.end(), |_| self.opens_at());
         !self.run.code.is_empty() && !self.is_recorded(until)
     }
 
-    /// Turns on streaming: a changed run is first recorded only `lead` beyond the cursor, and the
+    /// Turns on streaming: a changed run is first recorded only `stream_lead` beyond the cursor, and the
     /// rest is recorded in parts while it plays. Callers must then not read beyond
     /// [`Session::recorded_until`]. Streaming ends when a [confined](Self::confine) timeline is
     /// freed, and applies only to systems written in Python.
-    pub fn stream(&mut self, lead: Option<Span>) {
-        self.lead = lead.filter(|lead| *lead > Span::ZERO && self.setup.info.protocol.is_some());
+    pub fn stream(&mut self, stream_lead: Option<Span>) {
+        self.stream_lead = stream_lead
+            .filter(|stream_lead| *stream_lead > Span::ZERO && self.setup.info.protocol.is_some());
     }
 
     /// The time up to which the run can be read, provided that it needs no recording. This is the
     /// end of the timeline unless the run is streamed.
     pub fn recorded_until(&self) -> Time {
-        let streamed = self.lead.and(self.played.as_ref());
+        let streamed = self.stream_lead.and(self.last_recording.as_ref());
         streamed
-            .map_or(Time::MAX, |played| played.until)
+            .map_or(Time::MAX, |last_recording| last_recording.until)
             .min(self.end())
     }
 
     pub(crate) fn is_recorded(&self, until: Time) -> bool {
-        let played = self.played.as_ref();
-        played.is_some_and(|played| {
-            (played.has_failed || played.until >= until) && played.run == self.recorded_run()
+        let last_recording = self.last_recording.as_ref();
+        last_recording.is_some_and(|last_recording| {
+            (last_recording.has_failed || last_recording.until >= until)
+                && last_recording.run == self.recorded_run()
         })
     }
 
@@ -118,23 +124,23 @@ impl Session {
     /// A request to record up to `until`; none if the run has no program or is recorded that far.
     pub fn recording(&self, until: Time) -> Option<RecordingRequest> {
         let is_unneeded = self.run.code.is_empty() || self.is_recorded(until);
-        (!is_unneeded).then(|| self.recorded_as(until))
+        (!is_unneeded).then(|| self.recording_request(until))
     }
 
     /// The page's next recording request. It covers the whole timeline, and at least reaches the
     /// time at which the run opens. For a [streamed](Self::stream) run it covers the next part, and
     /// stays the same while the current part plays.
     pub fn wanted_recording(&self) -> Option<RecordingRequest> {
-        let part = match (self.lead, &self.played) {
-            (Some(lead), Some(played)) if !self.needs_recording() => {
-                played.until
-                    + played
+        let part = match (self.stream_lead, &self.last_recording) {
+            (Some(stream_lead), Some(last_recording)) if !self.needs_recording() => {
+                last_recording.until
+                    + last_recording
                         .until
-                        .since(played.from)
-                        .max(lead)
+                        .since(last_recording.from)
+                        .max(stream_lead)
                         .scaled(GROWTH_FACTOR)
             }
-            (Some(lead), _) => self.opens_at() + lead,
+            (Some(stream_lead), _) => self.opens_at() + stream_lead,
             (None, _) => Time::MAX,
         };
         self.recording(part.min(self.end()).max(self.opens_at()))
@@ -142,10 +148,10 @@ impl Session {
 
     /// A request for the engine to run other seeds up to `until`; none if the run has no program.
     pub fn recording_of_seeds(&self, until: Time) -> Option<RecordingRequest> {
-        (!self.run.code.is_empty()).then(|| self.recorded_as(until))
+        (!self.run.code.is_empty()).then(|| self.recording_request(until))
     }
 
-    pub(crate) fn recorded_as(&self, until: Time) -> RecordingRequest {
+    pub(crate) fn recording_request(&self, until: Time) -> RecordingRequest {
         let pane = |pane: &SessionPane| {
             let commands = pane.lab.commands().into_iter();
             RecordingPane {
@@ -216,7 +222,7 @@ impl Session {
 
     /// Drops the pending seek after the run has been replaced, unless it is a link's opening time.
     pub(crate) fn forget_pending_seek(&mut self) {
-        if self.played.is_some() || self.run.code.is_empty() {
+        if self.last_recording.is_some() || self.run.code.is_empty() {
             self.opening = None;
         }
     }
@@ -234,17 +240,17 @@ impl Session {
         self.setup.tapes = tapes;
         let until = Time::from_nanos(recorded.until);
         let mut tapes = self.panes.iter().zip(&self.setup.tapes);
-        if self.lead.is_some()
+        if self.stream_lead.is_some()
             && self.is_recorded(cursor)
             && tapes.all(|(pane, tape)| pane.lab.extend_tape(tape))
-            && let Some(played) = &mut self.played
+            && let Some(last_recording) = &mut self.last_recording
         {
-            played.until = until;
-            played.printed = printed;
+            last_recording.until = until;
+            last_recording.printed = printed;
             return Ok(());
         }
         self.restart(&self.edits())?;
-        self.played = Some(Played {
+        self.last_recording = Some(LastRecording {
             from,
             run: self.recorded_run(),
             until,
@@ -267,8 +273,8 @@ impl Session {
     pub fn play_until_failure(&mut self, recorded: Recorded) -> Result<(), RunError> {
         self.opening = Some((Time::from_nanos(recorded.until), 0));
         self.play(recorded)?;
-        if let Some(played) = &mut self.played {
-            played.has_failed = true;
+        if let Some(last_recording) = &mut self.last_recording {
+            last_recording.has_failed = true;
         }
         Ok(())
     }
@@ -276,8 +282,9 @@ impl Session {
     /// When the run's program failed, if it did.
     #[doc(hidden)]
     pub fn failed_at(&self) -> Option<Time> {
-        let played = self.played.as_ref()?;
-        (played.has_failed && played.run == self.recorded_run()).then_some(played.until)
+        let last_recording = self.last_recording.as_ref()?;
+        (last_recording.has_failed && last_recording.run == self.recorded_run())
+            .then_some(last_recording.until)
     }
 
     /// Whether a run may end where its program fails. A goal needs the whole of its period.
@@ -309,7 +316,10 @@ impl Session {
     /// valid again. False if there was no change.
     pub fn take_back(&mut self) -> bool {
         // Extending the timeline is a change too, but the undo history does not record it.
-        if let Some(until) = self.played.as_ref().map(|played| played.until)
+        if let Some(until) = self
+            .last_recording
+            .as_ref()
+            .map(|last_recording| last_recording.until)
             && self.extended > until
             && self.is_recorded(until)
         {
@@ -320,12 +330,12 @@ impl Session {
         let before = self.undo.pop();
         let is_reverted = before.is_some_and(|before| self.swap(&before));
         // The change may have extended the timeline as well.
-        if let Some(played) = self
-            .played
+        if let Some(last_recording) = self
+            .last_recording
             .as_ref()
-            .filter(|played| is_reverted && !played.has_failed)
+            .filter(|last_recording| is_reverted && !last_recording.has_failed)
         {
-            self.extended = self.extended.min(played.until);
+            self.extended = self.extended.min(last_recording.until);
             self.opening = None;
         }
         is_reverted

@@ -20,8 +20,8 @@ impl Session {
     /// The cursor's time. During a long seek, the time of the pane that is furthest ahead.
     pub fn now(&self) -> Time {
         // A fault or a link made during a deferred replay belongs where the user put the cursor.
-        if let Some(wanted) = self.wanted.filter(|_| self.is_deferring()) {
-            return wanted;
+        if let Some(seek_target) = self.seek_target.filter(|_| self.is_deferring()) {
+            return seek_target;
         }
         self.panes
             .iter()
@@ -53,13 +53,13 @@ impl Session {
                 reached: true,
             };
         }
-        self.wanted = Some(to);
+        self.seek_target = Some(to);
         self.settle(max_events)
     }
 
     /// Continues the seek in progress, if any.
     pub fn settle(&mut self, max_events: u64) -> Progress {
-        let Some(to) = self.wanted else {
+        let Some(to) = self.seek_target else {
             return Progress {
                 events: 0,
                 reached: true,
@@ -82,7 +82,7 @@ impl Session {
             total.reached &= progress.reached;
         }
         if total.reached {
-            self.wanted = None;
+            self.seek_target = None;
             self.defers_once = false;
         }
         total
@@ -90,12 +90,12 @@ impl Session {
 
     /// Whether the cursor has reached its seek target.
     pub fn is_settled(&self) -> bool {
-        self.wanted.is_none()
+        self.seek_target.is_none()
     }
 
     /// The target of the seek in progress, or else the cursor's time.
     pub(crate) fn target(&self) -> Time {
-        self.wanted.unwrap_or_else(|| self.now())
+        self.seek_target.unwrap_or_else(|| self.now())
     }
 
     /// Makes later changes to a [heavy](Lab::is_heavy) run return before the cursor is back in
@@ -146,7 +146,7 @@ impl Session {
 
     /// Brings the cursor to `to` after a change.
     pub(crate) fn return_to(&mut self, to: Time) {
-        self.wanted = Some(to);
+        self.seek_target = Some(to);
         self.settle(self.events_at_once());
     }
 

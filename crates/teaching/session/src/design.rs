@@ -21,7 +21,7 @@ impl Session {
     ) -> Result<Vec<TimedCommand>, RunError> {
         let before = self.edits();
         let dropped = self.amend_design(panes, design)?;
-        self.remember(before);
+        self.push_undo(before);
         Ok(dropped)
     }
 
@@ -51,7 +51,7 @@ impl Session {
         }
         run.check_limits()?;
         self.restart(&run)?;
-        self.wanted = Some(cursor);
+        self.seek_target = Some(cursor);
         self.redo.clear();
         Ok(dropped)
     }

@@ -12,7 +12,7 @@ impl Session {
     /// A pane's run to the end of the timeline, without faults and with the default workload.
     /// Designs are costly to simulate, so they run only long enough for faults to be injected.
     pub fn undisturbed(&self, pane: usize) -> RecordingRequest {
-        let mut run = self.recorded_as(self.end());
+        let mut run = self.recording_request(self.end());
         run.panes = vec![run.panes.swap_remove(pane)];
         let commands = &mut run.panes[0].commands;
         // The studio's own commands are all faults too.

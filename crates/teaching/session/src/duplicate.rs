@@ -25,9 +25,9 @@ impl Session {
             placed: placed.collect(),
             undo: Vec::new(),
             redo: Vec::new(),
-            written: self.written.clone(),
+            learner_code: self.learner_code.clone(),
             done: self.done.clone(),
-            played: self.played.clone(),
+            last_recording: self.last_recording.clone(),
             ..*self
         }
     }

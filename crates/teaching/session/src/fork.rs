@@ -61,7 +61,7 @@ impl Session {
         self.panes = twins.into_iter().map(in_both).collect();
         self.keep_placed(pane, 2);
         self.return_to(cursor);
-        self.remember(before);
+        self.push_undo(before);
         Ok(())
     }
 
@@ -96,7 +96,7 @@ impl Session {
             ..self.run.clone()
         })?;
         self.return_to(cursor);
-        self.remember(before);
+        self.push_undo(before);
         Ok(())
     }
 

@@ -45,7 +45,7 @@ use faultline_systems::code::{Program, Tape};
 use faultline_systems::{Lab, LogEntry, PlacedCommand, SystemInfo, Values};
 use faultline_view::View;
 
-use code::Played;
+use code::LastRecording;
 
 pub use adjust::{Adjusted, fit_to_cluster, fitted_to_cluster};
 pub use difference::Difference;
@@ -75,9 +75,9 @@ pub struct Session {
     /// The period to which the timeline is confined while a goal is being played.
     window: Option<(Time, Time)>,
     /// How far beyond the cursor a changed run is recorded at first, if it is streamed.
-    lead: Option<Span>,
+    stream_lead: Option<Span>,
     /// The target of the seek in progress, if any.
-    wanted: Option<Time>,
+    seek_target: Option<Time>,
     /// After a change, the caller must call [`Session::settle`] to bring the cursor back.
     defers_seeking: bool,
     /// Like `defers_seeking`, but only for the latest change, until the cursor is back.
@@ -87,11 +87,11 @@ pub struct Session {
     undo: Vec<Run>,
     redo: Vec<Run>,
     /// The program that the learner wrote last; empty before that.
-    written: String,
+    learner_code: String,
     /// Ids of steps that are done; may contain duplicates.
     done: Vec<String>,
     /// The recording that the panes play, if the run has a program.
-    played: Option<Played>,
+    last_recording: Option<LastRecording>,
     /// The cursor position to restore once the run's program is recorded: a time, and a number of
     /// steps into that instant.
     opening: Option<(Time, u64)>,
@@ -147,13 +147,13 @@ impl Session {
         }
         let (panes, placed) = setup.build(&run, &run.commands, 1)?;
         let opening = setup.lesson.as_ref().map(|lesson| &lesson.opening.code);
-        let written = if opening == Some(&run.code) {
+        let learner_code = if opening == Some(&run.code) {
             String::new()
         } else {
             run.code.clone()
         };
         let mut session = Session {
-            written,
+            learner_code,
             run: setup.normal_form(&run)?,
             next_id: placed.len() as u64 + 1,
             setup,
@@ -161,24 +161,24 @@ impl Session {
             placed,
             extended: Time::ZERO,
             window: None,
-            lead: None,
-            wanted: None,
+            stream_lead: None,
+            seek_target: None,
             defers_seeking: false,
             defers_once: false,
             within_instant: false,
             undo: Vec::new(),
             redo: Vec::new(),
             done: Vec::new(),
-            played: None,
+            last_recording: None,
             opening: None,
         };
         if session.is_about_protocol() {
-            session.written.clear();
+            session.learner_code.clear();
         }
         let at = Time::from_nanos(run.at);
         match (run.code.is_empty(), run.steps) {
             (false, steps) => session.opening = Some((at, steps)),
-            (true, 0) => session.wanted = Some(at),
+            (true, 0) => session.seek_target = Some(at),
             (true, steps) => session.open_at(at, steps),
         }
         Ok(session)
@@ -358,7 +358,7 @@ impl Session {
     /// Confines the timeline to a period, or frees it. A program is recorded no further than that.
     pub fn confine(&mut self, window: Option<(Time, Time)>) {
         self.window = window;
-        self.lead = window.and(self.lead);
+        self.stream_lead = window.and(self.stream_lead);
     }
 
     /// Makes the timeline longer by the lesson's duration, up to [`MAX_END`]; false where it is

@@ -6,10 +6,10 @@ use faultline_sim::Span;
 
 use crate::Session;
 
-/// How a check stands at the cursor.
+/// The status of a check at the cursor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CheckStatus {
-    /// It holds.
+    /// Whether the check holds.
     pub holds: bool,
     /// The measured value; none if the pane or the metric does not exist.
     pub found: Option<Found>,
@@ -41,7 +41,7 @@ impl Session {
         self.steps().get(self.step_index())
     }
 
-    /// How the checks of the current step stand at the cursor, in order.
+    /// The status of each of the current step's checks at the cursor, in order.
     pub fn check_status(&self) -> Vec<CheckStatus> {
         let checks = self.current_step().map_or(&[][..], |step| &step.checks);
         if checks.is_empty() {
@@ -74,8 +74,8 @@ impl Session {
         let now = self.edits();
         let params = |run: &Run| Some(self.setup.values(&run.params).ok()?.differences());
         self.current_step().is_some_and(|step| {
-            let then = now.after(Panes::All, &step.action);
-            now.at >= then.at && params(&now) == params(&then)
+            let after_step = now.after(Panes::All, &step.action);
+            now.at >= after_step.at && params(&now) == params(&after_step)
         })
     }
 
@@ -100,7 +100,7 @@ impl Session {
     /// # Errors
     /// A program that is too long for a link.
     pub fn run_step(&mut self, code: &str) -> Result<Span, RunError> {
-        code.clone_into(&mut self.written);
+        code.clone_into(&mut self.learner_code);
         self.take_step()
     }
 
@@ -150,9 +150,9 @@ impl Session {
             return self.run();
         };
         let mut run = lesson.moment(index);
-        let wrote = lesson.steps.iter().take(index + 1).any(|step| step.by_code);
-        if wrote && !self.written.is_empty() {
-            run.code.clone_from(&self.written);
+        let has_reached_exercise = lesson.steps.iter().take(index + 1).any(|step| step.by_code);
+        if has_reached_exercise && !self.learner_code.is_empty() {
+            run.code.clone_from(&self.learner_code);
         }
         run
     }

@@ -24,9 +24,9 @@ impl Session {
         };
         let (before, rest) = lesson.steps.split_at(self.step_index());
         let mut loaded = before.iter().map(|step| &step.action.code);
-        let found = loaded.rfind(|code| !code.is_empty());
-        let left = rest.first().map(|step| &step.action.code);
+        let code_on_entry = loaded.rfind(|code| !code.is_empty());
+        let code_on_exit = rest.first().map(|step| &step.action.code);
         let code = &self.run.code;
-        code != found.unwrap_or(&lesson.opening.code) && Some(code) != left
+        code != code_on_entry.unwrap_or(&lesson.opening.code) && Some(code) != code_on_exit
     }
 }

@@ -31,7 +31,7 @@ pub struct Table {
 /// A pane's numbers at a moment.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// When.
+    /// The time of the sample.
     pub at: Time,
     /// The pane's index.
     pub pane: usize,
@@ -58,7 +58,7 @@ impl Table {
     pub fn early_end(&self, pane: usize) -> Option<Time> {
         let (column, _) = self
             .columns()
-            .find(|(_, name)| &***name == early_end::TIME)?;
+            .find(|(_, name)| &***name == early_end::TIME_METRIC)?;
         let row = self.rows.iter().rfind(|row| row.pane == pane)?;
         Some(Time::from_nanos((row.number(column)?.value() * 1e6) as u64))
     }
@@ -85,22 +85,22 @@ impl Table {
         let mut cells = vec![None; self.names.len()];
         // The expected position in `order` of the next metric's column. It is right unless the
         // metric is new or the metrics have been reordered.
-        let mut place = 0;
+        let mut expected = 0;
         for (name, number) in numbers {
-            let is_here = |id: &usize| self.names[*id] == *name;
-            let found = if self.order.get(place).is_some_and(is_here) {
-                Some(place)
+            let has_name = |id: &usize| self.names[*id] == *name;
+            let found = if self.order.get(expected).is_some_and(has_name) {
+                Some(expected)
             } else {
-                self.order.iter().position(is_here)
+                self.order.iter().position(has_name)
             };
-            let here = found.unwrap_or_else(|| {
-                self.order.insert(place, self.names.len());
+            let position = found.unwrap_or_else(|| {
+                self.order.insert(expected, self.names.len());
                 self.names.push(Label::clone(name));
                 cells.push(None);
-                place
+                expected
             });
-            cells[self.order[here]] = Some(number);
-            place = here + 1;
+            cells[self.order[position]] = Some(number);
+            expected = position + 1;
         }
         self.cells += cells.len();
         self.rows.push(Row { at, pane, cells });
@@ -108,12 +108,12 @@ impl Table {
 
     /// Drops the rows at or after `from`, and any columns that are then empty.
     fn truncate(&mut self, from: Time) {
-        let kept = self.rows.partition_point(|row| row.at < from);
-        if kept == self.rows.len() {
+        let kept_rows = self.rows.partition_point(|row| row.at < from);
+        if kept_rows == self.rows.len() {
             return;
         }
         let old = std::mem::take(self);
-        for row in &old.rows[..kept] {
+        for row in &old.rows[..kept_rows] {
             let numbers = old
                 .columns()
                 .filter_map(|(column, name)| Some((name, row.number(column)?)));
@@ -155,11 +155,11 @@ impl Samples {
     /// The shortest round interval (1, 2 or 5 times a power of ten) that divides `length` into at
     /// most `rows` intervals.
     pub fn interval(length: Span, rows: u64) -> Span {
-        let least = length.as_nanos().div_ceil(rows.max(1)).max(1);
+        let min_nanos = length.as_nanos().div_ceil(rows.max(1)).max(1);
         let mut unit = 1_u64;
         loop {
             let fits = [1, 2, 5].map(|count| unit.saturating_mul(count));
-            if let Some(nanos) = fits.into_iter().find(|nanos| *nanos >= least) {
+            if let Some(nanos) = fits.into_iter().find(|nanos| *nanos >= min_nanos) {
                 return Span::from_nanos(nanos);
             }
             unit = unit.saturating_mul(10);

@@ -60,9 +60,9 @@ impl Session {
             placed: Vec::new(),
             undo: Vec::new(),
             redo: Vec::new(),
-            written: String::new(),
+            learner_code: String::new(),
             done: Vec::new(),
-            played: None,
+            last_recording: None,
             ..*self
         }
     }

@@ -53,7 +53,9 @@ impl Session {
             if runs.iter().any(|run| experiment(run.clone()) == now) {
                 return false;
             }
-            let runs = runs.iter().filter_map(|run| self.as_spelled(run));
+            let runs = runs
+                .iter()
+                .filter_map(|run| self.normalised_experiment(run));
             *script = Script {
                 step: index,
                 runs: runs.collect(),
@@ -68,11 +70,11 @@ impl Session {
         // a large cluster.
         let normal = self.setup.normal_form(run);
         normal.is_ok_and(|normal| normal.params == self.run.params)
-            && self.as_spelled(run) == Some(experiment(self.edits()))
+            && self.normalised_experiment(run) == Some(experiment(self.edits()))
     }
 
     /// A run's experiment with its parameters and commands in their normal form.
-    pub(crate) fn as_spelled(&self, run: &Run) -> Option<Run> {
+    pub(crate) fn normalised_experiment(&self, run: &Run) -> Option<Run> {
         let (_, placed) = self.setup.build(run, &run.commands, 1).ok()?;
         Some(experiment(Run {
             commands: placed.iter().map(Placed::command).collect(),
@@ -84,8 +86,8 @@ impl Session {
     /// period.
     pub fn lead_in(&self) -> Option<(Time, Time)> {
         let lesson = self.lesson()?;
-        let usual = Span::from_secs(1).scaled(LEAD_IN_SECONDS * lesson.speed);
-        let length: Span = lesson.lead_in.parse().unwrap_or(usual);
+        let default_length = Span::from_secs(1).scaled(LEAD_IN_SECONDS * lesson.speed);
+        let length: Span = lesson.lead_in.parse().unwrap_or(default_length);
         let until = lesson
             .lead_in_until
             .parse()

@@ -18,11 +18,11 @@ pub enum SearchGoal {
 
 /// A search under way. It begins where the cursor stands and goes on with [`Session::search`].
 pub struct Search {
-    sought: SearchGoal,
+    goal: SearchGoal,
     from: Time,
     /// For each pane: the last log entry examined, and the states of its properties.
     seen: Vec<(u64, Vec<PropertyReport>)>,
-    begun: bool,
+    has_started: bool,
 }
 
 /// A search's progress.
@@ -38,15 +38,15 @@ pub enum SearchResult {
 
 impl Session {
     /// Begins a search at the cursor.
-    pub fn search_for(&self, sought: SearchGoal) -> Search {
+    pub fn search_for(&self, goal: SearchGoal) -> Search {
         let seen = self.panes.iter();
         Search {
-            sought,
+            goal,
             from: self.now(),
             seen: seen
                 .map(|pane| (pane.lab.last_entry(), pane.lab.properties()))
                 .collect(),
-            begun: false,
+            has_started: false,
         }
     }
 
@@ -57,8 +57,8 @@ impl Session {
             self.settle(max_events);
             return SearchResult::Going;
         }
-        if let SearchGoal::Check(check) = &search.sought
-            && !std::mem::replace(&mut search.begun, true)
+        if let SearchGoal::Check(check) = &search.goal
+            && !std::mem::replace(&mut search.has_started, true)
             && self.holds(check)
         {
             return SearchResult::Found("The condition already holds".to_owned());
@@ -67,21 +67,21 @@ impl Session {
         for _ in 0..max_events {
             if self.next_time().is_none_or(|next| next > end) || !self.step() {
                 self.seek(end, max_events);
-                return SearchResult::Ended(match &search.sought {
+                return SearchResult::Ended(match &search.goal {
                     SearchGoal::Notable => None,
                     SearchGoal::Check(check) => self.found(check),
                 });
             }
-            match &search.sought {
+            match &search.goal {
                 SearchGoal::Check(check) if self.holds(check) => {
                     let found = self.found(check).map(|found| found.to_string());
                     return SearchResult::Found(found.unwrap_or_else(|| "none".to_owned()));
                 }
                 SearchGoal::Check(_) => {}
                 SearchGoal::Notable => {
-                    if let Some(what) = self.notable(search) {
+                    if let Some(description) = self.notable(search) {
                         self.finish_instant();
-                        return SearchResult::Found(what);
+                        return SearchResult::Found(description);
                     }
                 }
             }
@@ -94,33 +94,35 @@ impl Session {
     pub fn back_to_notable(&mut self) -> Option<String> {
         let now = self.target();
         let mut last: Option<(Time, String)> = None;
-        let mut offer = |at: Time, what: String| {
+        let mut consider = |at: Time, description: String| {
             if at < now && last.as_ref().is_none_or(|(other, _)| *other < at) {
-                last = Some((at, what));
+                last = Some((at, description));
             }
         };
         for pane in &self.panes {
             if let Some(entry) = pane.lab.notable_before(now) {
-                offer(entry.at, words(&entry));
+                consider(entry.at, describe_entry(&entry));
             }
             for report in pane.lab.properties() {
-                if let Some(at) = since(&report) {
-                    offer(at, property_words(&report));
+                if let Some(at) = state_since(&report) {
+                    consider(at, describe_property(&report));
                 }
             }
         }
         for placed in &self.placed {
-            offer(placed.at, placed.text.clone());
+            consider(placed.at, placed.text.clone());
         }
-        let (at, what) = last.map_or((Time::ZERO, None), |(at, what)| (at, Some(what)));
+        let (at, description) = last.map_or((Time::ZERO, None), |(at, description)| {
+            (at, Some(description))
+        });
         self.return_to(at);
-        what
+        description
     }
 
     /// Describes a notable event since the search's last poll, if there is one.
     fn notable(&self, search: &mut Search) -> Option<String> {
         let now = self.now();
-        let mut what = None;
+        let mut description = None;
         for (pane, (last, properties)) in self.panes.iter().zip(&mut search.seen) {
             let before = *last;
             let lab = &pane.lab;
@@ -128,19 +130,19 @@ impl Session {
             if *last != before
                 && let Some(entry) = lab.notable_after(before)
             {
-                what = what.or_else(|| Some(words(&entry)));
+                description = description.or_else(|| Some(describe_entry(&entry)));
             }
-            let standing = lab.properties();
-            let mut pairs = standing.iter().zip(properties.iter());
+            let current = lab.properties();
+            let mut pairs = current.iter().zip(properties.iter());
             if let Some((new, _)) = pairs.find(|(new, old)| new.state != old.state) {
-                what = what.or_else(|| Some(property_words(new)));
-                *properties = standing;
+                description = description.or_else(|| Some(describe_property(new)));
+                *properties = current;
             }
         }
         let mut placed = self.placed.iter();
         let command = placed.find(|placed| placed.at == now && placed.at > search.from);
         // A refused command leaves no log entry, so fall back to the command's text.
-        what.or_else(|| command.map(|placed| placed.text.clone()))
+        description.or_else(|| command.map(|placed| placed.text.clone()))
     }
 
     /// Processes every remaining event that is due at the cursor's time.
@@ -168,7 +170,7 @@ impl Session {
 }
 
 /// A log entry as readable text, such as "Node 2: crashed" or "crash 2".
-fn words(entry: &LogEntry) -> String {
+fn describe_entry(entry: &LogEntry) -> String {
     match (&entry.node, entry.label.is_empty()) {
         (Some(node), false) => format!("{node}: {}", entry.label),
         (Some(node), true) => format!("{node} {}", entry.kind),
@@ -176,7 +178,7 @@ fn words(entry: &LogEntry) -> String {
     }
 }
 
-fn property_words(report: &PropertyReport) -> String {
+fn describe_property(report: &PropertyReport) -> String {
     let state = match report.state {
         PropertyState::Violated { .. } => "violated",
         PropertyState::Held { .. } => "seen",
@@ -186,7 +188,7 @@ fn property_words(report: &PropertyReport) -> String {
 }
 
 /// When a property entered its current state; none while it is open.
-fn since(report: &PropertyReport) -> Option<Time> {
+fn state_since(report: &PropertyReport) -> Option<Time> {
     match report.state {
         PropertyState::Open => None,
         PropertyState::Held { at } | PropertyState::Violated { at } => Some(at),

@@ -12,10 +12,10 @@ use faultline_view::mechanism::{CONTROLS, FAULT_BUTTONS, Focus};
 use crate::Session;
 
 /// The most events that compared steps may take together, because the page waits for them.
-const COMPARED_EVENTS: u64 = 300_000;
+const MAX_COMPARED_EVENTS: u64 = 300_000;
 /// The most steps on either side with which a step is compared. The limit is needed because a story
 /// may have many similar steps.
-const COMPARED_STEPS: usize = 2;
+const MAX_COMPARED_STEPS: usize = 2;
 
 impl Session {
     /// The stage directions of the current step; the defaults without a lesson.
@@ -69,10 +69,12 @@ impl Session {
         let is_linked = |index: &usize| is_compared_with_next(*index).is_some();
         let earlier = (0..step)
             .rev()
-            .take(COMPARED_STEPS)
+            .take(MAX_COMPARED_STEPS)
             .take_while(is_linked)
             .count();
-        let later = (step..step + COMPARED_STEPS).take_while(is_linked).count();
+        let later = (step..step + MAX_COMPARED_STEPS)
+            .take_while(is_linked)
+            .count();
         if earlier + later == 0 {
             return 0..0;
         }
@@ -83,7 +85,7 @@ impl Session {
     #[doc(hidden)]
     pub fn results_of(&self, steps: Range<usize>) -> Vec<View> {
         let mut views = Vec::new();
-        let mut budget = COMPARED_EVENTS;
+        let mut budget = MAX_COMPARED_EVENTS;
         for run in steps.filter_map(|step| Some(self.lesson()?.moment(step))) {
             let built = self.setup.build(&run, &run.commands, 1);
             for mut pane in built.map(|(panes, _)| panes).unwrap_or_default() {

@@ -39,7 +39,7 @@ pub(crate) struct Titles {
 }
 
 impl Titles {
-    fn are_of(&self, session: &Session) -> bool {
+    fn describe_run_of(&self, session: &Session) -> bool {
         let known = self
             .commands
             .iter()
@@ -97,20 +97,20 @@ impl Session {
             is_in_goal: self.window.is_some(),
         };
         let mut cache = self.setup.titles.borrow_mut();
-        cache.take_if(|known| known.inputs != inputs || !known.are_of(self));
+        cache.take_if(|known| known.inputs != inputs || !known.describe_run_of(self));
         let titles = cache.get_or_insert_with(|| {
             let authored = self.authored_comparisons();
             let values = authored.first().map(|run| self.values_of_panes(run));
             let values = values.unwrap_or_default();
             let compared = self.differing_params(&values);
-            let are_true = if self.is_compared() {
+            let are_titles_accurate = if self.is_compared() {
                 let mut commands = self.placed.iter();
                 compared.is_empty() && commands.all(|command| command.panes != Panes::Only(0))
             } else {
                 authored.is_empty() || authored.iter().any(|other| self.is_as_authored(other))
             };
             Rc::new(Titles {
-                derived: (!are_true).then(|| derived::titles(self, &compared, &values)),
+                derived: (!are_titles_accurate).then(|| derived::titles(self, &compared, &values)),
                 run: self.run.clone(),
                 commands: self.placed.iter().map(Placed::command).collect(),
                 inputs,
@@ -153,11 +153,12 @@ impl Session {
             return true;
         }
         let commands = self.edits().commands;
-        let is_respelled = || {
-            let spelled = self.as_spelled(authored);
-            spelled.is_some_and(|spelled| spelled.commands == commands)
+        let matches_once_normalised = || {
+            let normalised = self.normalised_experiment(authored);
+            normalised.is_some_and(|normalised| normalised.commands == commands)
         };
-        authored.commands == commands || authored.commands.len() == commands.len() && is_respelled()
+        authored.commands == commands
+            || authored.commands.len() == commands.len() && matches_once_normalised()
     }
 
     fn values_of_panes(&self, run: &Run) -> Vec<Values> {

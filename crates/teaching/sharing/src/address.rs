@@ -22,7 +22,7 @@ use faultline_run::{LinkError, MAX_LINK_CHARS, MAX_NAME_BYTES, Run, is_name, wit
 use crate::menu;
 use crate::story::Story;
 
-/// How the code of an edited copy begins. `faultline-edits` reads it.
+/// The prefix of an edited copy's code in a link. `faultline-edits` reads that code.
 const EDITS_VERSION: &str = "9.";
 
 /// Where in the product an address leads.

@@ -31,7 +31,7 @@ impl Story {
         let mut files = Files::new();
         for (name, bytes) in picked {
             if !name.to_ascii_lowercase().ends_with(".zip") {
-                add(&mut files, name.clone(), &bytes[..])?;
+                add_file(&mut files, name.clone(), &bytes[..])?;
                 continue;
             }
             let zip = ZipArchive::new(Cursor::new(bytes));
@@ -42,7 +42,7 @@ impl Story {
             for index in 0..zip.len() {
                 let file = zip.by_index(index).map_err(|why| why.to_string())?;
                 let path = String::from_utf8_lossy(file.name_raw()).replace('\\', "/");
-                add(&mut files, path, file)?;
+                add_file(&mut files, path, file)?;
             }
         }
         Story::with_lesson(&files, course)
@@ -50,11 +50,11 @@ impl Story {
 }
 
 /// Reads a file if it is of a kind that lessons have.
-fn add(files: &mut Files, path: String, file: impl Read) -> Result<(), String> {
-    let is_wanted = [".toml", ".md", ".py", ".star"]
+fn add_file(files: &mut Files, path: String, file: impl Read) -> Result<(), String> {
+    let is_lesson_file = [".toml", ".md", ".py", ".star"]
         .iter()
         .any(|end| path.ends_with(end));
-    if !is_wanted || path.contains("/._") {
+    if !is_lesson_file || path.contains("/._") {
         return Ok(());
     }
     let limit = text::max_encoded_length(MAX_FILE_BYTES);

@@ -1,4 +1,4 @@
-//! A story as a lesson's folder, and back.
+//! Writes a story as a lesson's folder, and reads it back.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::story::{CLOSING, Story, StoryStep};
 use crate::wording::Wording;
 
 /// The lesson number of a story's folder, chosen to sort after the course's lessons.
-const NUMBER: u32 = 90;
+const LESSON_NUMBER: u32 = 90;
 
 impl Story {
     /// The name of its folder, e.g. `90-two-leaders`.
@@ -24,9 +24,9 @@ impl Story {
         let words = title.split(|c: char| !c.is_ascii_alphanumeric());
         let words: Vec<_> = words.filter(|word| !word.is_empty()).collect();
         if words.is_empty() {
-            format!("{NUMBER}-story")
+            format!("{LESSON_NUMBER}-story")
         } else {
-            format!("{NUMBER}-{}", words.join("-"))
+            format!("{LESSON_NUMBER}-{}", words.join("-"))
         }
     }
 
@@ -58,16 +58,16 @@ impl Story {
         } else {
             STARTER
         };
-        let own = [
+        let lesson_files = [
             ("lesson.toml".to_owned(), manifest_of(&lesson)),
             ("lesson.md".to_owned(), prose_of(&lesson, base, wording)),
             (opening.to_owned(), lesson.opening.code.clone()),
         ];
-        let own = own
+        let lesson_files = lesson_files
             .into_iter()
             .chain(programs)
             .filter(|(_, text)| !text.is_empty());
-        let mut files: Files = own
+        let mut files: Files = lesson_files
             .map(|(name, text)| (format!("{slug}/{name}"), text))
             .collect();
         let track = [
@@ -93,44 +93,50 @@ impl Story {
 
     /// Like [`Story::from_folder`], but also returns the lesson, which has the remaining texts.
     pub(crate) fn with_lesson(files: &Files, course: &Course) -> Result<(Story, Lesson), String> {
-        let homes = files
+        let lesson_dirs = files
             .keys()
             .filter_map(|path| path.strip_suffix("lesson.toml"));
-        let homes: Vec<_> = homes
-            .filter(|home| home.is_empty() || home.ends_with('/'))
+        let lesson_dirs: Vec<_> = lesson_dirs
+            .filter(|lesson_dir| lesson_dir.is_empty() || lesson_dir.ends_with('/'))
             .collect();
-        let [home] = homes[..] else {
-            let count = homes.len();
+        let [lesson_dir] = lesson_dirs[..] else {
+            let count = lesson_dirs.len();
             return Err(format!(
                 "it contains {count} lesson.toml files; a story must have exactly one, and a \
                  lesson.md"
             ));
         };
         let slug = Story::default().slug();
-        let own = files.iter().filter_map(|(path, text)| {
+        let lesson_files = files.iter().filter_map(|(path, text)| {
             let name = path
-                .strip_prefix(home)
+                .strip_prefix(lesson_dir)
                 .filter(|name| *name != COURSE_FILE)?;
             Some((format!("{slug}/{name}"), text.clone()))
         });
-        let own: Files = own.collect();
+        let lesson_files: Files = lesson_files.collect();
         let slugs: BTreeSet<_> = course.lessons.iter().map(|lesson| &*lesson.slug).collect();
-        let mut faults = Diagnostics::default();
-        let lesson = folder::sort_out(&own, &mut faults)
+        let mut diagnostics = Diagnostics::default();
+        let lesson = folder::sort_out(&lesson_files, &mut diagnostics)
             .first()
             .and_then(|folder| {
-                let manifest = manifest::read(&folder.toml, &mut faults)?;
-                let prose = prose::read(&folder.md, &slugs, &mut faults);
-                rules::check_alone(&manifest, folder, &mut faults);
-                rules::check_steps_match(&manifest, &folder.toml, &prose, &folder.md, &mut faults);
+                let manifest = manifest::read(&folder.toml, &mut diagnostics)?;
+                let prose = prose::read(&folder.md, &slugs, &mut diagnostics);
+                rules::check_alone(&manifest, folder, &mut diagnostics);
+                rules::check_steps_match(
+                    &manifest,
+                    &folder.toml,
+                    &prose,
+                    &folder.md,
+                    &mut diagnostics,
+                );
                 let mut lesson = folder::assemble(folder, &manifest, prose);
                 if folder.programs.contains_key(PROTOCOL) {
                     lesson.opening.code = folder.program(PROTOCOL);
                 }
                 Some(lesson)
             });
-        if let Some(fault) = faults.sorted().first() {
-            return Err(fault.to_string().replacen(&format!("{slug}/"), "", 1));
+        if let Some(diagnostic) = diagnostics.sorted().first() {
+            return Err(diagnostic.to_string().replacen(&format!("{slug}/"), "", 1));
         }
         let mut lesson = lesson.unwrap_or_default();
         let story = story_of(&lesson).checked().map_err(|why| why.to_string())?;
@@ -169,7 +175,7 @@ fn program_file(step: &Step) -> String {
     format!("after-{}.py", step.id)
 }
 
-/// `lesson.toml`, in the order in which people write it.
+/// The text of `lesson.toml`, with its keys in the order in which people write them.
 fn manifest_of(lesson: &Lesson) -> String {
     let mut lines = vec![
         field("track", &*lesson.track),
@@ -203,7 +209,8 @@ fn manifest_of(lesson: &Lesson) -> String {
     lines.concat()
 }
 
-/// `lesson.md`. The recap defaults to the story's last narration, with its answer if it has one.
+/// The text of `lesson.md`. The recap defaults to the story's last narration, with its answer if it
+/// has one.
 fn prose_of(lesson: &Lesson, base: &Lesson, wording: &Wording) -> String {
     let section =
         |heading: &str, text: &str| (!text.is_empty()).then(|| format!("{heading}\n\n{text}"));
@@ -212,7 +219,7 @@ fn prose_of(lesson: &Lesson, base: &Lesson, wording: &Wording) -> String {
     } else {
         wording.introduction.clone()
     }];
-    let mut remember = String::new();
+    let mut recap = String::new();
     for (index, step) in lesson.steps.iter().enumerate() {
         let say = plain(&step.say);
         parts.push(format!("## {} {{#{}}}", literal(&step.event), step.id));
@@ -226,10 +233,10 @@ fn prose_of(lesson: &Lesson, base: &Lesson, wording: &Wording) -> String {
             parts.extend([literal(&say), literal(&note(step))]);
         }
         if step.id != CLOSING {
-            remember = format!("{say} {}", step.right().unwrap_or_default());
+            recap = format!("{say} {}", step.right().unwrap_or_default());
         }
     }
-    parts.push(format!("## Recap\n\n{}", literal(remember.trim())));
+    parts.push(format!("## Recap\n\n{}", literal(recap.trim())));
     parts.push(format!(
         "## Read on\n\nThe lesson “{}”",
         literal(&base.title)

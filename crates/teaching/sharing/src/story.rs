@@ -27,11 +27,11 @@ const MAX_PLAY_S: f64 = 6.0;
 pub struct Story {
     /// The title.
     pub title: String,
-    /// In order.
+    /// The steps, in order.
     pub steps: Vec<StoryStep>,
 }
 
-/// A sentence about a moment.
+/// A step of a story: a sentence about one moment of a run.
 #[derive(Clone, Debug, Default, Deserialize, PartialEq, Serialize)]
 pub struct StoryStep {
     /// The sentence beneath the stage, as plain text.
@@ -42,7 +42,7 @@ pub struct StoryStep {
     pub moment: Run,
     /// Answers to the sentence's question; empty: it asks none.
     pub options: Vec<String>,
-    /// Index of the right one.
+    /// The index of the right answer.
     pub answer: usize,
     /// The moment's fingerprint when the author chose it; see [`Story::take_fingerprints`].
     pub fingerprint: Option<u64>,
@@ -54,7 +54,7 @@ impl Story {
     /// # Errors
     /// A part of the story is missing or exceeds a limit.
     pub fn checked(&self) -> Result<Story, LinkError> {
-        let title = line("title", &self.title, MAX_TITLE).map_err(LinkError::Story)?;
+        let title = checked_line("title", &self.title, MAX_TITLE).map_err(LinkError::Story)?;
         let count = self.steps.len();
         if !(1..=MAX_STORY_STEPS).contains(&count) {
             let problem = format!("length is {count} steps; 1 to {MAX_STORY_STEPS} are allowed");
@@ -83,23 +83,26 @@ impl Story {
                 return Err(LinkError::Story(problem));
             }
             moment.lesson.clone_from(&base.slug);
-            end_ns = end_ns.max(reach_ns(moment));
+            end_ns = end_ns.max(latest_time_ns(moment));
         }
-        let step = |(index, own): (usize, &StoryStep)| {
-            let asks = !own.options.is_empty();
-            let next = steps.get(index + 1).or(asks.then_some(own));
+        let step = |(index, story_step): (usize, &StoryStep)| {
+            let asks = !story_step.options.is_empty();
+            let next = steps.get(index + 1).or(asks.then_some(story_step));
             let action = next.map(|next| Action {
                 label: if asks { "" } else { "Continue" }.to_owned(),
-                ..transition(&own.moment, &next.moment, base.speed)
+                ..transition(&story_step.moment, &next.moment, base.speed)
             });
-            let note = Block::Paragraph(vec![Inline::Text(own.note.clone())]);
+            let note = Block::Paragraph(vec![Inline::Text(story_step.note.clone())]);
             Step {
                 id: format!("step-{}", index + 1),
                 event: title.clone(),
-                say: vec![Inline::Text(own.say.clone())],
-                why: (!own.note.is_empty()).then_some(note).into_iter().collect(),
-                options: own.options.clone(),
-                answer: own.answer,
+                say: vec![Inline::Text(story_step.say.clone())],
+                why: (!story_step.note.is_empty())
+                    .then_some(note)
+                    .into_iter()
+                    .collect(),
+                options: story_step.options.clone(),
+                answer: story_step.answer,
                 action: action.unwrap_or_default(),
                 ..Step::default()
             }
@@ -134,14 +137,14 @@ impl Story {
 
 impl StoryStep {
     fn checked(&self, before: Option<&StoryStep>) -> Result<StoryStep, String> {
-        let say = line("its narration", &self.say, MAX_SENTENCE)?;
+        let say = checked_line("its narration", &self.say, MAX_SENTENCE)?;
         let note = match self.note.trim() {
             "" => String::new(),
-            note => line("its note", note, MAX_NOTE)?,
+            note => checked_line("its note", note, MAX_NOTE)?,
         };
         let (options, answer) = self.checked_options()?;
         self.moment.check_limits().map_err(|why| why.to_string())?;
-        if reach_ns(&self.moment) > MAX_END.as_nanos() {
+        if latest_time_ns(&self.moment) > MAX_END.as_nanos() {
             return Err(format!("it is too late in the run; the limit is {MAX_END}"));
         }
         if self.moment.code.is_empty()
@@ -171,16 +174,16 @@ impl StoryStep {
         if self.options.is_empty() {
             return Ok((Vec::new(), 0));
         }
-        let written = self
+        let non_blank = self
             .options
             .iter()
             .filter(|option| !option.trim().is_empty());
-        if !(2..=MAX_OPTIONS).contains(&written.clone().count()) {
+        if !(2..=MAX_OPTIONS).contains(&non_blank.clone().count()) {
             return Err(format!("a question needs 2 to {MAX_OPTIONS} choices"));
         }
         let mut options = Vec::new();
-        for option in written {
-            let option = line("a choice", option, MAX_OPTION)?;
+        for option in non_blank {
+            let option = checked_line("a choice", option, MAX_OPTION)?;
             if options.contains(&option) {
                 return Err(format!("the choice {option:?} appears twice"));
             }
@@ -195,16 +198,16 @@ impl StoryStep {
     }
 }
 
-/// A text of one line, without spaces at its ends.
-fn line(what: &str, text: &str, most: usize) -> Result<String, String> {
-    match text_problem(text.trim(), most) {
-        Some(problem) => Err(format!("{what} {problem}")),
+/// Trims a text, and checks that it is a valid single line within `max_chars`.
+fn checked_line(field_name: &str, text: &str, max_chars: usize) -> Result<String, String> {
+    match text_problem(text.trim(), max_chars) {
+        Some(problem) => Err(format!("{field_name} {problem}")),
         None => Ok(text.trim().to_owned()),
     }
 }
 
 /// The latest time that a run names.
-fn reach_ns(run: &Run) -> u64 {
+fn latest_time_ns(run: &Run) -> u64 {
     run.commands
         .iter()
         .map(|command| command.at)

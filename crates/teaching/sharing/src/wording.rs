@@ -6,9 +6,9 @@ use faultline_curriculum::staging::Staging;
 /// A story's texts, as its lesson folder has them.
 #[derive(Clone, Debug, Default)]
 pub struct Wording {
-    /// Plain text; may be empty.
+    /// The subtitle, in plain text; may be empty.
     pub subtitle: String,
-    /// Markdown; may be empty.
+    /// The introduction, in Markdown; may be empty.
     pub introduction: String,
     /// The speaker's notes, in Markdown; may be empty.
     pub notes: String,
@@ -19,15 +19,15 @@ pub struct Wording {
 /// A step's texts, and what its stage shows.
 #[derive(Clone, Debug)]
 pub struct StepWording {
-    /// Plain text.
+    /// The heading, in plain text.
     pub heading: String,
-    /// Plain text; empty for a question or the last step.
+    /// The button's label, in plain text; empty for a question or the last step.
     pub button: String,
-    /// One paragraph of Markdown.
+    /// The narration, as one paragraph of Markdown.
     pub narration: String,
-    /// One paragraph of Markdown; may be empty.
+    /// The feedback on the answer, as one paragraph of Markdown; may be empty.
     pub feedback: String,
-    /// Markdown; may be empty.
+    /// The longer explanation, in Markdown; may be empty.
     pub why: String,
     /// The view, and the pane that is followed.
     pub staging: Staging,

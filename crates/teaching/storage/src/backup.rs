@@ -90,17 +90,20 @@ impl Backup {
     /// # Errors
     /// Any other text, with what is wrong with it.
     pub fn from_text(text: &str) -> Result<Self, BackupError> {
-        let bad = |why: &str| {
+        let not_a_backup = |why: &str| {
             BackupError(format!(
                 "This is not a Faultline backup: {}.",
                 shortened(why, 300)
             ))
         };
         if text.len() > MAX_BYTES {
-            return Err(bad(&format!("it is larger than {} MB", MAX_BYTES >> 20)));
+            return Err(not_a_backup(&format!(
+                "it is larger than {} MB",
+                MAX_BYTES >> 20
+            )));
         }
         if text.trim().is_empty() {
-            return Err(bad("the file is empty"));
+            return Err(not_a_backup("the file is empty"));
         }
         let head: Head = serde_json::from_str(text).map_err(|why| {
             let cause = match why.classify() {
@@ -108,10 +111,10 @@ impl Backup {
                 Category::Data => "it is another kind of JSON file",
                 Category::Syntax | Category::Io => "it is not valid JSON",
             };
-            bad(&format!("{cause} ({why})"))
+            not_a_backup(&format!("{cause} ({why})"))
         })?;
         if head.product != "Faultline progress" {
-            return Err(bad(&format!(
+            return Err(not_a_backup(&format!(
                 "its product field is {:?}. Open run files under Share in a lesson",
                 head.product
             )));
@@ -123,18 +126,21 @@ impl Backup {
                 head.version
             )));
         }
-        let file: File = serde_json::from_str(text).map_err(|why| bad(&why.to_string()))?;
+        let file: File =
+            serde_json::from_str(text).map_err(|why| not_a_backup(&why.to_string()))?;
         if file.storage.len() > MAX_KEYS {
-            return Err(bad(&format!("it has more than {MAX_KEYS} stored values")));
+            return Err(not_a_backup(&format!(
+                "it has more than {MAX_KEYS} stored values"
+            )));
         }
         if let Some(key) = file.storage.keys().find(|key| !key.starts_with(PREFIX)) {
-            return Err(bad(&format!(
+            return Err(not_a_backup(&format!(
                 "the key {key:?} does not start with {PREFIX:?}"
             )));
         }
-        let first = json!({ "product": file.product, "version": file.version.min(1), "lessons": file.lessons });
-        let lessons =
-            read_progress_file(&first.to_string()).map_err(|why| BackupError(why.to_string()))?;
+        let as_version_1 = json!({ "product": file.product, "version": file.version.min(1), "lessons": file.lessons });
+        let lessons = read_progress_file(&as_version_1.to_string())
+            .map_err(|why| BackupError(why.to_string()))?;
         let mut progress = Progress::default();
         for LessonSteps {
             slug,
@@ -170,17 +176,20 @@ impl Backup {
     /// The files of the designs that won a brief, the latest first, and then of the one in progress.
     #[doc(hidden)]
     pub fn brief_designs(&self, slug: &str, id: &str) -> Vec<String> {
-        let stored = |keys: &str| self.storage.get(&format!("{keys}{slug}.{id}"));
-        let wins = stored(briefs::WIN_KEYS).and_then(|text| briefs::parse(text));
+        let stored = |prefix: &str| self.storage.get(&format!("{prefix}{slug}.{id}"));
+        let wins = stored(briefs::WIN_KEY_PREFIX).and_then(|text| briefs::parse(text));
         let wins = wins.into_iter().flatten().rev().map(|win| win.design);
-        wins.chain(stored(briefs::DRAFT_KEYS).cloned()).collect()
+        wins.chain(stored(briefs::DRAFT_KEY_PREFIX).cloned())
+            .collect()
     }
 
     /// The files of the designs that were saved in the studio, the latest first.
     #[doc(hidden)]
     pub fn studio_designs(&self) -> Vec<String> {
         let keys = self.storage.keys().cloned().collect();
-        let saved = studio::latest_first(studio::KEYS, keys, &|key| self.storage.get(key).cloned());
+        let saved = studio::latest_first(studio::KEY_PREFIX, keys, &|key| {
+            self.storage.get(key).cloned()
+        });
         saved.into_iter().map(|design| design.text).collect()
     }
 

@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use crate::merge::{Merged, combine};
 use crate::{Full, Store, history, studio};
 
-pub(crate) const DRAFT_KEYS: &str = "faultline.brief.v1.";
-pub(crate) const WIN_KEYS: &str = "faultline.wins.v1.";
+pub(crate) const DRAFT_KEY_PREFIX: &str = "faultline.brief.v1.";
+pub(crate) const WIN_KEY_PREFIX: &str = "faultline.wins.v1.";
 /// The most wins that are kept for one brief.
 pub const MAX_WINS: usize = 8;
 
@@ -35,8 +35,8 @@ impl<'a> BriefWork<'a> {
     pub fn of(store: &'a dyn Store, slug: &str, id: &str) -> Self {
         Self {
             store,
-            draft_key: format!("{DRAFT_KEYS}{slug}.{id}"),
-            wins_key: format!("{WIN_KEYS}{slug}.{id}"),
+            draft_key: format!("{DRAFT_KEY_PREFIX}{slug}.{id}"),
+            wins_key: format!("{WIN_KEY_PREFIX}{slug}.{id}"),
         }
     }
 
@@ -72,7 +72,7 @@ impl<'a> BriefWork<'a> {
     /// # Errors
     /// The store is full.
     pub fn add_win(&self, win: Win) -> Result<(), Full> {
-        merge_wins(self.store, &self.wins_key, &text(&[win])).map(drop)
+        merge_wins(self.store, &self.wins_key, &to_json(&[win])).map(drop)
     }
 }
 
@@ -81,7 +81,7 @@ impl<'a> BriefWork<'a> {
 pub(crate) fn merge_draft(store: &dyn Store, key: &str, other: &str) -> Result<Merged, Full> {
     match store.get(key) {
         None => history::save(store, key, other)?,
-        Some(here) if here == other => {}
+        Some(local) if local == other => {}
         Some(_) => studio::save(store, other, 0, None)?,
     }
     Ok(Merged::Done)
@@ -95,16 +95,16 @@ pub(crate) fn merge_wins(store: &dyn Store, key: &str, other: &str) -> Result<Me
                 None => wins.push(win),
             }
             if wins.len() > MAX_WINS {
-                wins.remove(dispensable(&wins));
+                wins.remove(win_to_drop(&wins));
             }
         }
-        Ok(text(&wins))
+        Ok(to_json(&wins))
     })
 }
 
 /// The index of the win to drop: the earliest that is not the best in cost, latency or
 /// availability.
-fn dispensable(wins: &[Win]) -> usize {
+fn win_to_drop(wins: &[Win]) -> usize {
     let measures: [fn(&Win) -> f64; 3] = [
         |win| win.cost_usd.into(),
         |win| win.latency_ms,
@@ -123,6 +123,6 @@ pub(crate) fn parse(text: &str) -> Option<Vec<Win>> {
     (wins.len() <= MAX_WINS).then_some(wins)
 }
 
-fn text(wins: &[Win]) -> String {
+fn to_json(wins: &[Win]) -> String {
     serde_json::to_string(wins).expect("wins are plain data")
 }

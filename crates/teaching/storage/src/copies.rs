@@ -7,9 +7,9 @@ use crate::merge::Merged;
 use crate::{Full, Store, history};
 
 /// The key prefix of copies that were begun in this browser; the id follows.
-const KEYS: &str = "faultline.copy.v1.";
+const KEY_PREFIX: &str = "faultline.copy.v1.";
 /// The key prefix of copies that have an [`Origin`].
-const IMPORTED_KEYS: &str = "faultline.copy.v2.";
+const IMPORTED_KEY_PREFIX: &str = "faultline.copy.v2.";
 const DOWNLOADED: &str = "downloaded";
 const EDITED: &str = "edited";
 
@@ -46,7 +46,7 @@ pub struct Saved {
     pub changed_ms: u64,
     /// Whether it has been downloaded since then.
     pub is_downloaded: bool,
-    /// None if it was begun in this browser.
+    /// Where the copy came from; `None` if it was begun in this browser.
     pub origin: Option<Origin>,
     /// False for an imported copy that is still as it arrived.
     pub is_edited: bool,
@@ -56,11 +56,12 @@ pub struct Saved {
 
 /// The copy's id in a storage key; `None` if the key is not a copy's.
 pub(crate) fn id_in(key: &str) -> Option<&str> {
-    key.strip_prefix(KEYS).or(key.strip_prefix(IMPORTED_KEYS))
+    key.strip_prefix(KEY_PREFIX)
+        .or(key.strip_prefix(IMPORTED_KEY_PREFIX))
 }
 
 fn keys_of(id: &str) -> [String; 2] {
-    [KEYS, IMPORTED_KEYS].map(|start| format!("{start}{id}"))
+    [KEY_PREFIX, IMPORTED_KEY_PREFIX].map(|start| format!("{start}{id}"))
 }
 
 fn lesson_in(file: &str) -> Option<&str> {
@@ -93,7 +94,7 @@ impl Saved {
             is_edited: true,
             file: file.to_owned(),
         };
-        if key.starts_with(IMPORTED_KEYS) {
+        if key.starts_with(IMPORTED_KEY_PREFIX) {
             let name = words.next()?;
             copy.origin = Some(
                 Origin::ALL
@@ -236,7 +237,10 @@ pub(crate) fn merge(
     let Some(mut copy) = Saved::parse(key, text) else {
         return Ok(Merged::Unreadable);
     };
-    if Saved::all(store).iter().all(|here| here.file != copy.file) {
+    if Saved::all(store)
+        .iter()
+        .all(|local| local.file != copy.file)
+    {
         if is_taken(store, &copy.id) {
             copy.id = free_id(store, &copy.file, copy.changed_ms);
         }

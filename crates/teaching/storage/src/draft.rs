@@ -7,12 +7,12 @@ use crate::history::{self, Kind, Version};
 use crate::{Full, Store};
 
 /// Typing updates one version for at most this long.
-const VERSION_MS: u64 = 120_000;
+const MAX_VERSION_AGE_MS: u64 = 120_000;
 /// Deleting fewer bytes than this in a row is correcting a typo.
-const DELETION_BYTES: usize = 8;
+const MIN_DELETION_BYTES: usize = 8;
 /// An edit of at most this many bytes may be a stray keystroke, so it does not replace a different
 /// program that is stored as the learner's latest.
-const STRAY_BYTES: usize = 3;
+const MAX_STRAY_BYTES: usize = 3;
 
 /// The text in one editor.
 pub struct Draft {
@@ -23,9 +23,9 @@ pub struct Draft {
     /// The text that editing started from.
     base: String,
     /// The key of the version that typing updates, and when that began.
-    open: Option<(String, u64)>,
+    open_version: Option<(String, u64)>,
     /// The text as it was before the current series of deletions; cleared once it has been saved.
-    undeleted: Option<String>,
+    before_deletions: Option<String>,
     is_deleting: bool,
     /// The text that this editor last stored as the latest program.
     latest: String,
@@ -41,8 +41,8 @@ impl Draft {
             versions_made: 0,
             text: text.to_owned(),
             base: text.to_owned(),
-            open: None,
-            undeleted: None,
+            open_version: None,
+            before_deletions: None,
             is_deleting: false,
             latest: String::new(),
         }
@@ -57,7 +57,7 @@ impl Draft {
         };
     }
 
-    /// The learner goes back to an older version, which becomes their latest program.
+    /// Goes back to an older version, which becomes the learner's latest program.
     ///
     /// # Errors
     /// It could not be saved.
@@ -66,23 +66,23 @@ impl Draft {
         self.make_latest(store)
     }
 
-    /// The learner has changed the text.
+    /// Records that the learner has changed the text.
     ///
     /// # Errors
     /// It could not be saved.
     pub fn edit(&mut self, store: &dyn Store, now_ms: u64, text: &str) -> Result<(), Full> {
         let before = std::mem::replace(&mut self.text, text.to_owned());
-        let deleted = removed(&before, text);
+        let deleted = removed_bytes(&before, text);
         if deleted == 0 || !self.is_deleting {
-            self.undeleted = (deleted > 0).then(|| before.clone());
+            self.before_deletions = (deleted > 0).then(|| before.clone());
         }
         self.is_deleting = deleted > 0;
         let is_blank = text.trim().is_empty();
-        if let Some((_, since)) = self.open {
-            let undeleted = self
-                .undeleted
-                .take_if(|old| is_blank || removed(old, text) >= DELETION_BYTES);
-            if deleted >= DELETION_BYTES || is_blank && deleted > 1 {
+        if let Some((_, since)) = self.open_version {
+            let before_deletions = self
+                .before_deletions
+                .take_if(|old| is_blank || removed_bytes(old, text) >= MIN_DELETION_BYTES);
+            if deleted >= MIN_DELETION_BYTES || is_blank && deleted > 1 {
                 // If most of the text was deleted, no later version continues it, so it is kept as
                 // a draft rather than as an autosave, which could be evicted.
                 let kind = if deleted * 2 > before.len() {
@@ -90,22 +90,22 @@ impl Draft {
                 } else {
                     Kind::Autosave
                 };
-                self.close(store, now_ms, kind, before)?;
-            } else if let Some(old) = undeleted {
+                self.close_version(store, now_ms, kind, before)?;
+            } else if let Some(old) = before_deletions {
                 // Keep the text from before the deletions, since a held key may delete all of it.
-                self.close(store, now_ms, Kind::Draft, old)?;
-            } else if now_ms.abs_diff(since) >= VERSION_MS {
-                self.close(store, now_ms, Kind::Autosave, before)?;
+                self.close_version(store, now_ms, Kind::Draft, old)?;
+            } else if now_ms.abs_diff(since) >= MAX_VERSION_AGE_MS {
+                self.close_version(store, now_ms, Kind::Autosave, before)?;
             }
         } else {
             // The previous text needs no saving: it is a closed version or the lesson's own
             // program.
-            self.undeleted = None;
+            self.before_deletions = None;
         }
         if is_blank {
             return Ok(());
         }
-        let (key, _) = self.open.get_or_insert_with(|| {
+        let (key, _) = self.open_version.get_or_insert_with(|| {
             self.versions_made += 1;
             let id = format!("{:x}-{:04}", self.editor, self.versions_made);
             (history::key(&self.slug, &id), now_ms)
@@ -119,25 +119,28 @@ impl Draft {
 
         let latest = history::latest(store, &self.slug);
         let continues = ["", &self.latest, &self.base].contains(&latest.as_str());
-        if continues || removed(&self.base, text).max(removed(text, &self.base)) > STRAY_BYTES {
+        if continues
+            || removed_bytes(&self.base, text).max(removed_bytes(text, &self.base))
+                > MAX_STRAY_BYTES
+        {
             self.make_latest(store)?;
         }
         Ok(())
     }
 
-    /// The learner runs the text.
+    /// Records that the learner has run the text.
     ///
     /// # Errors
     /// It could not be saved.
     pub fn run(&mut self, store: &dyn Store, now_ms: u64) -> Result<(), Full> {
-        if self.open.is_none() || self.text.trim().is_empty() {
+        if self.open_version.is_none() || self.text.trim().is_empty() {
             return Ok(());
         }
-        self.close(store, now_ms, Kind::Ran, self.text.clone())?;
+        self.close_version(store, now_ms, Kind::Ran, self.text.clone())?;
         self.make_latest(store)
     }
 
-    fn close(
+    fn close_version(
         &mut self,
         store: &dyn Store,
         saved_ms: u64,
@@ -149,17 +152,17 @@ impl Draft {
             kind,
             code,
         };
-        self.open.take().map_or(Ok(()), |(key, _)| {
+        self.open_version.take().map_or(Ok(()), |(key, _)| {
             history::save(store, &key, &version.to_string())
         })
     }
 
     fn make_latest(&mut self, store: &dyn Store) -> Result<(), Full> {
-        let there = history::latest(store, &self.slug);
-        if there != self.latest {
+        let stored = history::latest(store, &self.slug);
+        if stored != self.latest {
             // An earlier release may have kept its only copy of a program under this key, so add
             // that text to the history before overwriting it.
-            history::adopt(store, &self.slug, &Version::undated(&there))?;
+            history::adopt(store, &self.slug, &Version::undated(&stored))?;
         }
         history::save(store, &history::latest_key(&self.slug), &self.text)?;
         self.latest.clone_from(&self.text);
@@ -169,7 +172,7 @@ impl Draft {
 
 /// How many bytes of `old` an edit removed: those between the prefix and the suffix that it shares
 /// with `new`.
-fn removed(old: &str, new: &str) -> usize {
+fn removed_bytes(old: &str, new: &str) -> usize {
     let is_same = |(left, right): &(u8, u8)| left == right;
     let start = old.bytes().zip(new.bytes()).take_while(is_same).count();
     let end = old

@@ -8,7 +8,7 @@ use std::fmt;
 use crate::{Full, Store};
 
 /// A version's key is this, the lesson's slug, a dot and an id.
-const KEYS: &str = "faultline.history.";
+const KEY_PREFIX: &str = "faultline.history.";
 /// The first word of a stored version.
 const FORMAT: &str = "1";
 
@@ -87,7 +87,7 @@ impl fmt::Display for Version {
 }
 
 pub(crate) fn key(slug: &str, id: &str) -> String {
-    format!("{KEYS}{slug}.{id}")
+    format!("{KEY_PREFIX}{slug}.{id}")
 }
 
 pub(crate) fn latest_key(slug: &str) -> String {
@@ -153,7 +153,7 @@ pub(crate) fn adopt(store: &dyn Store, slug: &str, version: &Version) -> Result<
     if version.code.trim().is_empty() || known.iter().any(|(_, other)| covers(other)) {
         return Ok(());
     }
-    // Named by its hash, so two tabs that adopt at the same moment cannot collide.
+    // Name the version by its hash, so that two tabs that adopt at the same moment cannot collide.
     let hash = hash(&version.code);
     save(
         store,
@@ -178,10 +178,10 @@ pub fn save(store: &dyn Store, key: &str, text: &str) -> Result<(), Full> {
     if store.set(key, text).is_ok() {
         return Ok(());
     }
-    let mut missing = key.len() + text.len();
-    for (old, version) in stored(store, KEYS) {
-        if version.kind == Kind::Autosave && old != key && missing > 0 {
-            missing = missing.saturating_sub(version.code.chars().count());
+    let mut bytes_needed = key.len() + text.len();
+    for (old, version) in stored(store, KEY_PREFIX) {
+        if version.kind == Kind::Autosave && old != key && bytes_needed > 0 {
+            bytes_needed = bytes_needed.saturating_sub(version.code.chars().count());
             store.remove(&old);
         }
     }

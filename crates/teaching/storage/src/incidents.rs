@@ -5,11 +5,11 @@ use faultline_incidents::Report;
 use crate::merge::{Merged, combine};
 use crate::{Full, Store};
 
-pub(crate) const KEYS: &str = "faultline.incident.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.incident.v1.";
 
 /// The best response to an incident.
 pub fn best(store: &dyn Store, slug: &str) -> Option<Report> {
-    parse(&store.get(&format!("{KEYS}{slug}"))?)
+    parse(&store.get(&format!("{KEY_PREFIX}{slug}"))?)
 }
 
 /// Saves a response, unless one that is at least as good is known.
@@ -17,12 +17,12 @@ pub fn best(store: &dyn Store, slug: &str) -> Option<Report> {
 /// # Errors
 /// The store is full.
 pub fn keep(store: &dyn Store, slug: &str, report: &Report) -> Result<(), Full> {
-    merge(store, &format!("{KEYS}{slug}"), &text(report)).map(|_| ())
+    merge(store, &format!("{KEY_PREFIX}{slug}"), &to_json(report)).map(|_| ())
 }
 
 pub(crate) fn merge(store: &dyn Store, key: &str, other: &str) -> Result<Merged, Full> {
-    combine(store, key, other, parse, |here, other| {
-        Ok(text(if other.beats(&here) { &other } else { &here }))
+    combine(store, key, other, parse, |local, other| {
+        Ok(to_json(if other.beats(&local) { &other } else { &local }))
     })
 }
 
@@ -30,6 +30,6 @@ fn parse(text: &str) -> Option<Report> {
     serde_json::from_str(text).ok()
 }
 
-fn text(report: &Report) -> String {
+fn to_json(report: &Report) -> String {
     serde_json::to_string(report).expect("a report is plain data")
 }

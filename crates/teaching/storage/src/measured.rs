@@ -110,7 +110,7 @@ impl<'a> Measured<'a> {
 }
 
 /// The marks of two stores together.
-pub(crate) fn union(here: &str, other: &str) -> String {
-    let all = here.split_whitespace().chain(other.split_whitespace());
+pub(crate) fn union(local: &str, other: &str) -> String {
+    let all = local.split_whitespace().chain(other.split_whitespace());
     Vec::from_iter(all.collect::<BTreeSet<_>>()).join(" ")
 }

@@ -30,23 +30,23 @@ pub fn merge(store: &dyn Store, course: &Course, key: &str, text: &str) -> Resul
         "history" | "code" | "ran" => {
             match store.get(key) {
                 None => history::save(store, key, text)?,
-                Some(here) if here == text => {}
+                Some(local) if local == text => {}
                 Some(_) if kind == "history" => history::adopt(store, slug, &Version::read(text))?,
                 Some(_) => adopt(text)?,
             }
             Ok(Merged::Done)
         }
-        "progress" => combine(store, key, text, Progress::parse, |here, other| {
-            let mut all = here.migrated(course);
+        "progress" => combine(store, key, text, Progress::parse, |local, other| {
+            let mut all = local.migrated(course);
             all.merge(other.migrated(course));
             Ok(all.to_string())
         }),
-        "results" if key.starts_with(results::KEYS) => {
-            combine(store, key, text, Results::parse, |here, other| {
+        "results" if key.starts_with(results::KEY_PREFIX) => {
+            combine(store, key, text, Results::parse, |local, other| {
                 // Merge the local results again last, so that they win ties.
-                let mut all = here.clone();
+                let mut all = local.clone();
                 all.merge(other);
-                all.merge(here);
+                all.merge(local);
                 Ok(all.to_string())
             })
         }
@@ -55,21 +55,21 @@ pub fn merge(store: &dyn Store, course: &Course, key: &str, text: &str) -> Resul
             key,
             text,
             Story::list_from_text,
-            |mut here, mut other| {
-                other.retain(|story| !here.contains(story));
-                here.extend(other);
-                Ok(Story::list_to_text(&here))
+            |mut local, mut other| {
+                other.retain(|story| !local.contains(story));
+                local.extend(other);
+                Ok(Story::list_to_text(&local))
             },
         ),
-        "puzzles" => combine(store, key, text, Puzzles::from_text, |mut here, other| {
-            here.merge(other);
-            Ok(here.to_text())
+        "puzzles" => combine(store, key, text, Puzzles::from_text, |mut local, other| {
+            local.merge(other);
+            Ok(local.to_text())
         }),
-        "designs" => combine(store, key, text, Designs::from_text, |here, other| {
+        "designs" => combine(store, key, text, Designs::from_text, |local, other| {
             // The list has a size limit, so every program is also added to the history in case it
             // drops out.
             let mut all = Designs::default();
-            for design in other.0.into_iter().chain(here.0) {
+            for design in other.0.into_iter().chain(local.0) {
                 adopt(&design.code)?;
                 // Compare with a tolerance, because JSON may change the last bit of a figure.
                 let is_same = |known: &Design| {
@@ -82,15 +82,17 @@ pub fn merge(store: &dyn Store, course: &Course, key: &str, text: &str) -> Resul
             }
             Ok(all.to_text())
         }),
-        "incident" if key.starts_with(incidents::KEYS) => incidents::merge(store, key, text),
-        "brief" if key.starts_with(briefs::DRAFT_KEYS) => briefs::merge_draft(store, key, text),
-        "wins" if key.starts_with(briefs::WIN_KEYS) => briefs::merge_wins(store, key, text),
-        "practice" if key.starts_with(practice::KEYS) => practice::merge(store, key, text),
+        "incident" if key.starts_with(incidents::KEY_PREFIX) => incidents::merge(store, key, text),
+        "brief" if key.starts_with(briefs::DRAFT_KEY_PREFIX) => {
+            briefs::merge_draft(store, key, text)
+        }
+        "wins" if key.starts_with(briefs::WIN_KEY_PREFIX) => briefs::merge_wins(store, key, text),
+        "practice" if key.starts_with(practice::KEY_PREFIX) => practice::merge(store, key, text),
         "copy" if copies::id_in(key).is_some() => copies::merge(store, key, text, &[]),
         "studio" if key == studio::DRAFT => studio::merge_draft(store, text),
         "measured" => {
-            let here = store.get(key).unwrap_or_default();
-            history::save(store, key, &measured::union(&here, text))?;
+            let local = store.get(key).unwrap_or_default();
+            history::save(store, key, &measured::union(&local, text))?;
             Ok(Merged::Done)
         }
         _ => Ok(Merged::UnknownKind),
@@ -102,7 +104,7 @@ pub fn combine<T>(
     key: &str,
     text: &str,
     parse: fn(&str) -> Option<T>,
-    both: impl FnOnce(T, T) -> Result<String, Full>,
+    merge_values: impl FnOnce(T, T) -> Result<String, Full>,
 ) -> Result<Merged, Full> {
     let Some(other) = parse(text) else {
         return Ok(Merged::Unreadable);
@@ -110,7 +112,7 @@ pub fn combine<T>(
     let mut merged = text.to_owned();
     if let Some(stored) = store.get(key).filter(|stored| stored != text) {
         match parse(&stored) {
-            Some(here) => merged = both(here, other)?,
+            Some(local) => merged = merge_values(local, other)?,
             None => set_aside(store, key, &stored)?,
         }
     }

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::{Full, Store, history};
 
 /// The prefix of their keys; the lesson's slug and the question's id follow.
-pub(crate) const KEYS: &str = "faultline.missed.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.missed.v1.";
 
 /// The stored layout, which must never change.
 #[derive(Deserialize, Serialize)]
@@ -51,14 +51,14 @@ pub fn forget(store: &dyn Store, slug: &str, id: &str) {
 }
 
 fn key(slug: &str, id: &str) -> String {
-    format!("{KEYS}{slug}.{id}")
+    format!("{KEY_PREFIX}{slug}.{id}")
 }
 
 /// Every readable stored question, with its lesson's slug. Each is validated, because a restored
 /// backup may contain anything.
 pub(crate) fn all(store: &dyn Store) -> Vec<(String, Question)> {
     let read = |key: &String| {
-        let (slug, id) = key.strip_prefix(KEYS)?.split_once('.')?;
+        let (slug, id) = key.strip_prefix(KEY_PREFIX)?.split_once('.')?;
         let Stored {
             ask,
             options,

@@ -1,4 +1,4 @@
-//! How a learner stands in each kind of practice problem.
+//! A learner's progress in each kind of practice problem.
 //!
 //! Each kind has a key, with one line: `open` or `solved`, the number of right answers in a row, and
 //! the fingerprints of the latest problems, as in `open 1 5f0c19aa 03b7e6d2`.
@@ -10,7 +10,7 @@ use crate::recovery::set_aside;
 use crate::{Full, Store, history};
 
 /// The prefix of the keys; the lesson's slug and the kind's id follow.
-pub(crate) const KEYS: &str = "faultline.practice.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.practice.v1.";
 /// How many new problems must be answered correctly in a row for their kind to count as solved.
 pub const STREAK_TO_SOLVE: u32 = 2;
 /// How many answered problems are remembered.
@@ -21,7 +21,7 @@ const MAX_SEEN: usize = 40;
 pub struct Record {
     is_solved: bool,
     streak: u32,
-    /// The latest first.
+    /// The fingerprints of recently seen problems, the latest first.
     seen: Vec<u32>,
 }
 
@@ -73,7 +73,8 @@ impl Record {
         self.is_solved |= self.streak >= STREAK_TO_SOLVE;
     }
 
-    /// Stores it. Read it just before changing it, because another tab may have changed it too.
+    /// Stores the record. Read it just before changing it, because another tab may have changed it
+    /// too.
     ///
     /// # Errors
     /// The store is full.
@@ -114,17 +115,17 @@ impl fmt::Display for Record {
 }
 
 fn key(lesson: &str, kind: &str) -> String {
-    format!("{KEYS}{lesson}.{kind}")
+    format!("{KEY_PREFIX}{lesson}.{kind}")
 }
 
 /// Merges a backup's record. The local streak is kept, because otherwise restoring a backup could
 /// undo a wrong answer.
 pub(crate) fn merge(store: &dyn Store, key: &str, text: &str) -> Result<Merged, Full> {
-    combine(store, key, text, Record::parse, |mut here, mut other| {
-        here.is_solved |= other.is_solved;
-        other.seen.retain(|seen| !here.seen.contains(seen));
-        here.seen.extend(other.seen);
-        here.seen.truncate(MAX_SEEN);
-        Ok(here.to_string())
+    combine(store, key, text, Record::parse, |mut local, mut other| {
+        local.is_solved |= other.is_solved;
+        other.seen.retain(|seen| !local.seen.contains(seen));
+        local.seen.extend(other.seen);
+        local.seen.truncate(MAX_SEEN);
+        Ok(local.to_string())
     })
 }

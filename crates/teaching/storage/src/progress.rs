@@ -17,7 +17,7 @@ pub const KEY: &str = "faultline.progress";
 const MAX_BYTES: usize = 64 * 1024;
 
 /// The prefix that marks a step whose solution was viewed, among the predictions.
-const VIEWED: &str = "viewed_";
+const VIEWED_PREFIX: &str = "viewed_";
 
 /// Progress in every lesson that was begun.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -53,7 +53,7 @@ impl LessonProgress {
             ..Self::default()
         };
         for (name, option) in pairs {
-            match name.strip_prefix(VIEWED) {
+            match name.strip_prefix(VIEWED_PREFIX) {
                 Some(step) => lesson.viewed.push(step.to_owned()),
                 None => lesson.guesses.push((name, option)),
             }
@@ -65,7 +65,7 @@ impl LessonProgress {
     pub(crate) fn stored_pairs(&self) -> Vec<(String, usize)> {
         let mut pairs = self.guesses.clone();
         for step in &self.viewed {
-            pairs.push((format!("{VIEWED}{step}"), 1));
+            pairs.push((format!("{VIEWED_PREFIX}{step}"), 1));
         }
         pairs
     }
@@ -181,9 +181,9 @@ impl Progress {
     /// Adds progress that was made elsewhere.
     pub fn merge(&mut self, other: Self) {
         for (slug, lesson) in other.0 {
-            let mut here = self.of(&slug);
-            here.merge(lesson);
-            self.set(&slug, here);
+            let mut local = self.of(&slug);
+            local.merge(lesson);
+            self.set(&slug, local);
         }
     }
 
@@ -203,11 +203,14 @@ impl Progress {
         if text.len() > MAX_BYTES {
             return None;
         }
-        text.lines().map(line).collect::<Option<Vec<_>>>().map(Self)
+        text.lines()
+            .map(parse_line)
+            .collect::<Option<Vec<_>>>()
+            .map(Self)
     }
 }
 
-fn line(line: &str) -> Option<(String, LessonProgress)> {
+fn parse_line(line: &str) -> Option<(String, LessonProgress)> {
     if !line.split(' ').all(is_word) {
         return None;
     }
@@ -231,7 +234,7 @@ fn is_word(word: &str) -> bool {
             .all(|b| b.is_ascii_alphanumeric() || b"-_=".contains(&b))
 }
 
-/// The text that is kept.
+/// The stored form.
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (slug, lesson) in &self.0 {

@@ -16,8 +16,8 @@ use crate::{Full, Store, briefs, history, incidents, missed, practice, revealed,
 
 /// The prefix of the keys. Another format gets another number, so that a tab with an older release
 /// leaves it alone.
-pub(crate) const KEYS: &str = "faultline.results.v1.";
-const PUZZLE_KEYS: &str = "faultline.puzzles.";
+pub(crate) const KEY_PREFIX: &str = "faultline.results.v1.";
+const PUZZLE_KEY_PREFIX: &str = "faultline.puzzles.";
 /// The longest link that is kept.
 const MAX_LINK_BYTES: usize = 16 * 1024;
 /// The most results of a lesson, including those of goals that it no longer has.
@@ -86,20 +86,20 @@ pub struct Results {
 impl Results {
     /// The best result in a goal.
     pub fn goal(&self, id: &str) -> Option<&GoalResult> {
-        let found = self.goals.iter().find(|(own, _)| own == id);
+        let found = self.goals.iter().find(|(stored_id, _)| stored_id == id);
         found.map(|(_, result)| result)
     }
 
     /// Whether a question was ever answered correctly; none if it was never answered.
     pub fn answer(&self, id: &str) -> Option<bool> {
-        let found = self.answers.iter().find(|(own, _)| own == id);
+        let found = self.answers.iter().find(|(stored_id, _)| stored_id == id);
         found.map(|(_, is_right)| *is_right)
     }
 
     /// Notes a goal's result, unless a better one is known. Of two equals the later one stays,
     /// because its link is the more likely to fit the current lesson.
     pub fn note_goal(&mut self, id: &str, result: GoalResult) {
-        match self.goals.iter_mut().find(|(own, _)| own == id) {
+        match self.goals.iter_mut().find(|(stored_id, _)| stored_id == id) {
             Some((_, known)) if known.rank() > result.rank() => {}
             Some((_, known)) => *known = result,
             None => self.goals.push((id.to_owned(), result)),
@@ -108,7 +108,11 @@ impl Results {
 
     /// Notes an answer to a closing question.
     pub fn note_answer(&mut self, id: &str, is_right: bool) {
-        match self.answers.iter_mut().find(|(own, _)| own == id) {
+        match self
+            .answers
+            .iter_mut()
+            .find(|(stored_id, _)| stored_id == id)
+        {
             Some((_, known)) => *known |= is_right,
             None => self.answers.push((id.to_owned(), is_right)),
         }
@@ -136,7 +140,10 @@ impl Results {
         };
         let link = Address::of_run(&run, false).map(|address| address.to_string());
         let result = GoalResult::solved(run.fault_count(), &link.unwrap_or_default());
-        if self.goal(id).is_none_or(|own| own.rank() < result.rank()) {
+        if self
+            .goal(id)
+            .is_none_or(|stored| stored.rank() < result.rank())
+        {
             self.note_goal(id, result);
         }
     }
@@ -203,12 +210,13 @@ impl fmt::Display for Results {
 
 /// The key of a lesson's results.
 pub fn key(slug: &str) -> String {
-    format!("{KEYS}{slug}")
+    format!("{KEY_PREFIX}{slug}")
 }
 
 /// Whether a store may hold results, judging by its keys alone.
 pub fn may_exist(store: &dyn Store) -> bool {
-    let is_result = |key: &String| key.starts_with(KEYS) || key.starts_with(PUZZLE_KEYS);
+    let is_result =
+        |key: &String| key.starts_with(KEY_PREFIX) || key.starts_with(PUZZLE_KEY_PREFIX);
     store.keys().iter().any(is_result)
 }
 
@@ -219,13 +227,13 @@ pub fn may_exist(store: &dyn Store) -> bool {
 pub fn reset(store: &dyn Store, course: &Course) -> Result<(), Full> {
     let is_result = |key: &&String| {
         let kinds = [
-            KEYS,
-            briefs::WIN_KEYS,
-            incidents::KEYS,
-            missed::KEYS,
-            practice::KEYS,
-            revealed::KEYS,
-            shown::KEYS,
+            KEY_PREFIX,
+            briefs::WIN_KEY_PREFIX,
+            incidents::KEY_PREFIX,
+            missed::KEY_PREFIX,
+            practice::KEY_PREFIX,
+            revealed::KEY_PREFIX,
+            shown::KEY_PREFIX,
         ];
         kinds.iter().any(|kind| key.starts_with(kind))
     };
@@ -235,14 +243,17 @@ pub fn reset(store: &dyn Store, course: &Course) -> Result<(), Full> {
     for lesson in &course.lessons {
         if let Some(mut puzzles) = puzzles(store, &lesson.slug) {
             puzzles.0.iter_mut().for_each(|tried| tried.best = None);
-            store.set(&format!("{PUZZLE_KEYS}{}", lesson.slug), &puzzles.to_text())?;
+            store.set(
+                &format!("{PUZZLE_KEY_PREFIX}{}", lesson.slug),
+                &puzzles.to_text(),
+            )?;
         }
     }
     Ok(())
 }
 
 fn puzzles(store: &dyn Store, slug: &str) -> Option<Puzzles> {
-    Puzzles::from_text(&store.get(&format!("{PUZZLE_KEYS}{slug}"))?)
+    Puzzles::from_text(&store.get(&format!("{PUZZLE_KEY_PREFIX}{slug}"))?)
 }
 
 fn puzzle_best(store: &dyn Store, slug: &str, property: &str) -> Option<Run> {

@@ -2,10 +2,10 @@
 
 use faultline_session::Session;
 
-use crate::shown::mark;
+use crate::shown::attempt_hash;
 use crate::{Full, Store, history};
 
-pub(crate) const KEYS: &str = "faultline.revealed.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.revealed.v1.";
 /// For this long, giving an answer that was revealed earns no credit.
 pub const WAIT_MS: u64 = 10 * 60_000;
 /// Enough for eight variants of the longest goal.
@@ -32,14 +32,14 @@ impl Entry {
 pub struct Revealed<'a> {
     store: &'a dyn Store,
     key: String,
-    /// The latest first.
+    /// The revealed answers, the latest first.
     entries: Vec<Entry>,
 }
 
 impl<'a> Revealed<'a> {
-    /// Reads them for a goal of a lesson.
+    /// Reads the revealed answers of a lesson's goal.
     pub fn read(store: &'a dyn Store, slug: &str, id: &str) -> Self {
-        let key = format!("{KEYS}{slug}.{id}");
+        let key = format!("{KEY_PREFIX}{slug}.{id}");
         let text = store.get(&key).unwrap_or_default();
         Self {
             entries: text.lines().filter_map(Entry::parse).collect(),
@@ -79,12 +79,12 @@ impl<'a> Revealed<'a> {
     /// # Errors
     /// The store is full.
     pub fn note_practice(&self, session: &Session) -> Result<(), Full> {
-        history::save(self.store, &self.practice_key(), &mark(session))
+        history::save(self.store, &self.practice_key(), &attempt_hash(session))
     }
 
     /// Whether the attempt in a session is that practice, which a reload brings back as a link.
     pub fn is_practice(&self, session: &Session) -> bool {
-        self.store.get(&self.practice_key()) == Some(mark(session))
+        self.store.get(&self.practice_key()) == Some(attempt_hash(session))
     }
 
     fn practice_key(&self) -> String {

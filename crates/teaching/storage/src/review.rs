@@ -61,7 +61,7 @@ impl<'a> Review<'a> {
             self.has_answers |= answer.is_some();
             if answer == Some(false) {
                 self.missed
-                    .retain(|(own, id)| own.slug != slug || *id != question.id);
+                    .retain(|(other_lesson, id)| other_lesson.slug != slug || *id != question.id);
                 self.edited.push((lesson, question));
             }
         }
@@ -86,7 +86,10 @@ impl<'a> Review<'a> {
 
     /// How many of a lesson's goals are solved.
     pub fn solved_in(&self, slug: &str) -> usize {
-        self.solved.iter().filter(|(own, _)| *own == slug).count()
+        self.solved
+            .iter()
+            .filter(|(other_slug, _)| *other_slug == slug)
+            .count()
     }
 
     /// Whether one of a lesson's goals is solved.

@@ -11,7 +11,7 @@ use faultline_session::Session;
 use crate::results::{self, GoalResult, Results};
 use crate::{Full, Store, history};
 
-pub(crate) const KEYS: &str = "faultline.shown.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.shown.v1.";
 /// How many of the learner's attempts are remembered. One is not enough, because the URL may lag a
 /// few changes behind the stage.
 const MAX_ATTEMPTS: usize = 16;
@@ -22,13 +22,13 @@ pub struct Shown<'a> {
     key: String,
     /// The hashes of the learner's own attempts, the latest first; `None` if the solution was never
     /// shown.
-    own: Option<String>,
+    own_attempts: Option<String>,
 }
 
 impl<'a> Shown<'a> {
     /// Reads what is known about a goal of a lesson.
     pub fn read(store: &'a dyn Store, slug: &str, id: &str) -> Self {
-        let key = format!("{KEYS}{slug}.{id}");
+        let key = format!("{KEY_PREFIX}{slug}.{id}");
         // Earlier releases recorded a shown solution only in the goal's result, so fall back on
         // that.
         let by_result = || {
@@ -36,7 +36,7 @@ impl<'a> Shown<'a> {
             (results.goal(id) == Some(&GoalResult::Shown)).then(String::new)
         };
         Self {
-            own: store.get(&key).or_else(by_result),
+            own_attempts: store.get(&key).or_else(by_result),
             store,
             key,
         }
@@ -55,32 +55,36 @@ impl<'a> Shown<'a> {
     /// # Errors
     /// The store is full.
     pub fn note_own(&mut self, session: &Session) -> Result<(), Full> {
-        let Some(own) = &self.own else {
+        let Some(own_attempts) = &self.own_attempts else {
             return Ok(());
         };
-        let mark = mark(session);
-        if own.starts_with(&mark) {
+        let attempt_hash = attempt_hash(session);
+        if own_attempts.starts_with(&attempt_hash) {
             return Ok(());
         }
-        let earlier = own.split_whitespace().take(MAX_ATTEMPTS - 1);
-        let all: Vec<_> = [mark.as_str()].into_iter().chain(earlier).collect();
+        let earlier = own_attempts.split_whitespace().take(MAX_ATTEMPTS - 1);
+        let all: Vec<_> = [attempt_hash.as_str()].into_iter().chain(earlier).collect();
         self.save(all.join(" "))
     }
 
     /// Whether the attempt in a session may have come from the solution, and so earns no credit.
     pub fn covers(&self, session: &Session) -> bool {
-        let own = self.own.as_ref();
-        own.is_some_and(|own| !own.contains(&mark(session)))
+        let own_attempts = self.own_attempts.as_ref();
+        own_attempts.is_some_and(|own_attempts| !own_attempts.contains(&attempt_hash(session)))
     }
 
-    fn save(&mut self, own: String) -> Result<(), Full> {
-        history::save(self.store, &self.key, self.own.insert(own))
+    fn save(&mut self, own_attempts: String) -> Result<(), Full> {
+        history::save(
+            self.store,
+            &self.key,
+            self.own_attempts.insert(own_attempts),
+        )
     }
 }
 
 /// A hash that identifies an attempt, also when it is opened from its link, wherever the cursor is.
 /// If another build hashes differently, the learner only has to start that attempt again.
-pub(crate) fn mark(session: &Session) -> String {
+pub(crate) fn attempt_hash(session: &Session) -> String {
     let lab = session.lab(0);
     let mut hasher = DefaultHasher::new();
     lab.values().differences().hash(&mut hasher);

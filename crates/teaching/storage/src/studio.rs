@@ -6,12 +6,12 @@
 use crate::merge::Merged;
 use crate::{Full, Store, history};
 
-pub(crate) const KEYS: &str = "faultline.studio.v1.";
+pub(crate) const KEY_PREFIX: &str = "faultline.studio.v1.";
 /// Where the text editor keeps what has been typed and not yet applied.
 pub const DRAFT: &str = "faultline.studio.draft";
 /// The key prefix of any further unapplied texts, which are stored like designs: by hash, with a
 /// timestamp.
-const DRAFT_KEYS: &str = "faultline.studio.drafts.v1.";
+const DRAFT_KEY_PREFIX: &str = "faultline.studio.drafts.v1.";
 
 /// A design as it is stored.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -27,7 +27,7 @@ pub struct SavedDesign {
 impl SavedDesign {
     /// Whether it was typed in the text editor, and never applied.
     pub fn is_draft(&self) -> bool {
-        self.key.starts_with(DRAFT_KEYS)
+        self.key.starts_with(DRAFT_KEY_PREFIX)
     }
 
     /// Stores it again after it has been deleted.
@@ -53,22 +53,22 @@ impl SavedDesign {
 
 /// The key that a design has once it is saved.
 pub fn key(text: &str) -> String {
-    format!("{KEYS}{:016x}", history::hash(text))
+    format!("{KEY_PREFIX}{:016x}", history::hash(text))
 }
 
 /// The key that a text has among the [`drafts`].
 pub fn draft_key(text: &str) -> String {
-    format!("{DRAFT_KEYS}{:016x}", history::hash(text))
+    format!("{DRAFT_KEY_PREFIX}{:016x}", history::hash(text))
 }
 
 /// Every saved design, the latest first.
 pub fn list(store: &dyn Store) -> Vec<SavedDesign> {
-    latest_first(KEYS, store.keys(), &|key| store.get(key))
+    latest_first(KEY_PREFIX, store.keys(), &|key| store.get(key))
 }
 
 /// Every unapplied text apart from the one under [`DRAFT`], the latest first.
 pub fn drafts(store: &dyn Store) -> Vec<SavedDesign> {
-    latest_first(DRAFT_KEYS, store.keys(), &|key| store.get(key))
+    latest_first(DRAFT_KEY_PREFIX, store.keys(), &|key| store.get(key))
 }
 
 pub(crate) fn latest_first(
@@ -114,7 +114,7 @@ pub fn save_draft(store: &dyn Store, text: &str, now_ms: u64) -> Result<(), Full
 pub(crate) fn merge_draft(store: &dyn Store, other: &str) -> Result<Merged, Full> {
     match store.get(DRAFT) {
         None => history::save(store, DRAFT, other)?,
-        Some(here) if here == other => {}
+        Some(local) if local == other => {}
         Some(_) => save_draft(store, other, 0)?,
     }
     Ok(Merged::Done)

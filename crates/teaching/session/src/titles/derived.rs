@@ -9,8 +9,8 @@ use faultline_view::Label;
 use crate::{Session, label};
 
 /// The maximum length of a title. It must fit in a tab and, with its term, in half of the stage.
-const TITLE_CHARS: usize = 36;
-const TERM_CHARS: usize = 48;
+const MAX_TITLE_CHARS: usize = 36;
+const MAX_TERM_CHARS: usize = 48;
 /// Separates a title's phrases. It is a middle dot because labels and commands contain commas.
 const SEPARATOR: &str = " \u{b7} ";
 
@@ -21,12 +21,12 @@ pub(super) fn titles(
     authored: &[Values],
 ) -> Vec<[Label; 2]> {
     let panes = || 0..session.pane_count();
-    let of_system: Vec<_> = panes()
+    let system_titles: Vec<_> = panes()
         .map(|pane| session.lab(pane).view())
         .map(|view| [view.title, view.term])
         .collect();
     let is_distinct =
-        |pane: usize| (0..pane).all(|other| of_system[other][0] != of_system[pane][0]);
+        |pane: usize| (0..pane).all(|other| system_titles[other][0] != system_titles[pane][0]);
     // If the author used one of the system's titles, the comparison is about exactly what those
     // titles describe. They then stay correct when the runs become alike, or when a program
     // overrides the compared setting.
@@ -44,13 +44,13 @@ pub(super) fn titles(
         let mut phrases = setting_phrases(session, pane, compared);
         phrases.extend(command_phrases(session, pane));
         if phrases.is_empty() || suits_system && phrases.len() == 1 {
-            return of_system[pane].clone();
+            return system_titles[pane].clone();
         }
-        let is_short = phrases.join(SEPARATOR).chars().count() <= TITLE_CHARS / 2;
+        let is_short = phrases.join(SEPARATOR).chars().count() <= MAX_TITLE_CHARS / 2;
         let (title, term) = phrases.split_at(if is_short { phrases.len() } else { 1 });
         [
-            shortened(&capitalised(&title.join(SEPARATOR)), TITLE_CHARS).into(),
-            shortened(&term.join(SEPARATOR), TERM_CHARS).into(),
+            shortened(&capitalised(&title.join(SEPARATOR)), MAX_TITLE_CHARS).into(),
+            shortened(&term.join(SEPARATOR), MAX_TERM_CHARS).into(),
         ]
     };
     panes().map(title).collect()
@@ -98,25 +98,28 @@ fn command_phrases(session: &Session, pane: usize) -> Vec<String> {
         .placed
         .iter()
         .filter(|placed| placed.in_panes.contains(&None));
-    let (own, others): (Vec<_>, Vec<_>) =
+    let (present, absent): (Vec<_>, Vec<_>) =
         partial.partition(|placed| placed.in_panes[pane].is_some());
-    match (&own[..], &others[..]) {
+    match (&present[..], &absent[..]) {
         ([], []) => Vec::new(),
         ([], [other]) => vec![format!(
             "without \u{201c}{}\u{201d}",
             label::long(&other.text)
         )],
         ([], _) => vec!["without the extra commands".to_owned()],
-        _ => own.iter().map(|placed| event(&placed.text)).collect(),
+        _ => present
+            .iter()
+            .map(|placed| command_phrase(&placed.text))
+            .collect(),
     }
 }
 
-fn event(command: &str) -> String {
+fn command_phrase(command: &str) -> String {
     let node = |name: &str| {
         let is_word = name.chars().filter(char::is_ascii_alphabetic).count() > 1;
         format!("{} {name}", if is_word { "the" } else { "node" })
     };
-    let alone = |sides: &str| {
+    let isolated_node = |sides: &str| {
         let (first, second) = sides.split_once('|')?;
         let mut single = [first, second].into_iter();
         let name = single.find(|side| !side.contains([',', '-']))?;
@@ -125,7 +128,7 @@ fn event(command: &str) -> String {
     match command.split(' ').collect::<Vec<_>>()[..] {
         ["crash", name] => format!("{} crashes", node(name)),
         ["restart", name] => format!("{} restarts", node(name)),
-        ["partition", sides] => match alone(sides) {
+        ["partition", sides] => match isolated_node(sides) {
             Some(name) => format!("{name} is cut off"),
             None => format!("partition {sides}"),
         },

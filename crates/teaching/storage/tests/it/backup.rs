@@ -7,14 +7,14 @@ use faultline_storage::progress::{KEY, Progress, Standing};
 use faultline_storage::recovery::{recover, set_aside};
 use proptest::prelude::*;
 
-use crate::{COURSE, Memory, pinned, seeded};
+use crate::{COURSE, Memory, compat_file, seeded};
 
 const STORIES: &str = "faultline.stories.09-bully";
 const DESIGNS: &str = "faultline.designs.27-your-design";
 
 fn released() -> Memory {
     Memory {
-        values: serde_json::from_str(&pinned("1386b63/storage.json")).unwrap(),
+        values: serde_json::from_str(&compat_file("1386b63/storage.json")).unwrap(),
         quota: None,
     }
 }
@@ -48,11 +48,11 @@ fn a_backup_holds_all_our_values_and_nobody_elses() {
 #[test]
 fn a_backup_of_release_84052046_brings_back_what_its_browser_held() {
     let held = Memory {
-        values: serde_json::from_str(&pinned("84052046/storage.json")).unwrap(),
+        values: serde_json::from_str(&compat_file("84052046/storage.json")).unwrap(),
         quota: None,
     };
     let restored = Memory::default();
-    restore(&pinned("84052046/backup.json"), &restored);
+    restore(&compat_file("84052046/backup.json"), &restored);
     assert_eq!(restored, held);
     recover(&restored, &COURSE, |_, _| true).unwrap();
     assert_eq!(restored, held);
@@ -139,7 +139,7 @@ fn a_wrong_file_is_refused_with_the_cause() {
             "newer Faultline",
         ),
         (good.replace("\"dark\"", "7"), "expected a string"),
-        (pinned("1386b63/run.json"), "under Share"),
+        (compat_file("1386b63/run.json"), "under Share"),
         (good[..40].to_owned(), "incomplete (EOF"),
         (String::new(), "empty"),
         ("{}".to_owned(), "another kind of JSON"),

@@ -5,12 +5,12 @@ use proptest::prelude::*;
 
 use crate::{Memory, seeded};
 
-const OWN: &str = "def hash(key): return 31 * len(key)";
+const LEARNER_PROGRAM: &str = "def hash(key): return 31 * len(key)";
 
 fn typed(store: &Memory) -> Draft {
     let mut draft = Draft::new("l", 1, "");
-    for end in 1..=OWN.len() {
-        draft.edit(store, 1, &OWN[..end]).unwrap();
+    for end in 1..=LEARNER_PROGRAM.len() {
+        draft.edit(store, 1, &LEARNER_PROGRAM[..end]).unwrap();
     }
     draft
 }
@@ -19,9 +19,11 @@ fn typed(store: &Memory) -> Draft {
 fn typing_and_correcting_a_typo_make_one_version() {
     let store = Memory::default();
     let mut draft = typed(&store);
-    draft.edit(&store, 2, &format!("{OWN}é")).unwrap();
-    draft.edit(&store, 3, OWN).unwrap();
-    assert_eq!(store.programs("l"), [OWN]);
+    draft
+        .edit(&store, 2, &format!("{LEARNER_PROGRAM}é"))
+        .unwrap();
+    draft.edit(&store, 3, LEARNER_PROGRAM).unwrap();
+    assert_eq!(store.programs("l"), [LEARNER_PROGRAM]);
 }
 
 #[test]
@@ -30,11 +32,11 @@ fn a_stray_key_in_the_lessons_program_does_not_replace_the_learners() {
     let mut draft = typed(&store);
     draft.replace("example");
     draft.edit(&store, 2, "example#").unwrap();
-    assert_eq!(latest(&store, "l"), OWN);
-    assert_eq!(store.programs("l"), ["example#", OWN]);
+    assert_eq!(latest(&store, "l"), LEARNER_PROGRAM);
+    assert_eq!(store.programs("l"), ["example#", LEARNER_PROGRAM]);
     draft.run(&store, 3).unwrap();
     assert_eq!(latest(&store, "l"), "example#");
-    assert_eq!(store.programs("l"), ["example#", OWN]);
+    assert_eq!(store.programs("l"), ["example#", LEARNER_PROGRAM]);
 }
 
 #[test]
@@ -42,14 +44,17 @@ fn a_restored_version_is_the_latest_and_the_abandoned_one_stays() {
     let store = Memory::default();
     let mut draft = typed(&store);
     draft.edit(&store, 2, "abandoned").unwrap();
-    draft.restore(&store, OWN).unwrap();
-    assert_eq!(latest(&store, "l"), OWN);
-    assert_eq!(store.programs("l"), ["abandoned", OWN]);
+    draft.restore(&store, LEARNER_PROGRAM).unwrap();
+    assert_eq!(latest(&store, "l"), LEARNER_PROGRAM);
+    assert_eq!(store.programs("l"), ["abandoned", LEARNER_PROGRAM]);
 }
 
 #[test]
 fn deleting_at_once_or_key_by_key_keeps_the_text() {
-    let backspacing: Vec<_> = (0..OWN.len()).rev().map(|end| &OWN[..end]).collect();
+    let backspacing: Vec<_> = (0..LEARNER_PROGRAM.len())
+        .rev()
+        .map(|end| &LEARNER_PROGRAM[..end])
+        .collect();
     for edits in [&["x"][..], &["", "x"], &backspacing] {
         let store = Memory::default();
         let mut draft = typed(&store);
@@ -57,7 +62,11 @@ fn deleting_at_once_or_key_by_key_keeps_the_text() {
             draft.edit(&store, 2, text).unwrap();
         }
         let programs = store.programs("l");
-        assert_eq!((programs.len(), &*programs[1]), (2, OWN), "{edits:?}");
+        assert_eq!(
+            (programs.len(), &*programs[1]),
+            (2, LEARNER_PROGRAM),
+            "{edits:?}"
+        );
     }
 }
 
@@ -70,7 +79,10 @@ fn programs_of_earlier_releases_join_the_history() {
     ]);
     assert_eq!(store.programs("l"), ["wrote", "other tab", "ran"]);
     typed(&store);
-    assert_eq!(store.programs("l"), [OWN, "wrote", "other tab", "ran"]);
+    assert_eq!(
+        store.programs("l"),
+        [LEARNER_PROGRAM, "wrote", "other tab", "ran"]
+    );
 }
 
 #[test]
@@ -81,7 +93,7 @@ fn a_full_store_gives_up_only_autosaves() {
     };
     let mut draft = typed(&store);
     draft.run(&store, 1).unwrap();
-    let mut text = OWN.to_owned();
+    let mut text = LEARNER_PROGRAM.to_owned();
     for hour in 1..50 {
         text.push('#');
         draft.edit(&store, hour * 3_600_000, &text).unwrap();
@@ -92,7 +104,7 @@ fn a_full_store_gives_up_only_autosaves() {
         Err(Full)
     );
     assert_eq!(latest(&store, "l"), text);
-    assert!(store.programs("l").contains(&OWN.to_owned()));
+    assert!(store.programs("l").contains(&LEARNER_PROGRAM.to_owned()));
 }
 
 proptest! {

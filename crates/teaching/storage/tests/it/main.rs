@@ -26,13 +26,13 @@ use proptest::test_runner::{Config, RngSeed};
 static COURSE: LazyLock<Course> =
     LazyLock::new(|| compile(&faultline_lessons::read_folder(&path("lessons")).unwrap()).unwrap());
 
-fn path(within: &str) -> PathBuf {
+fn path(relative: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../../..")
-        .join(within)
+        .join(relative)
 }
 
-fn pinned(file: &str) -> String {
+fn compat_file(file: &str) -> String {
     std::fs::read_to_string(path("tests/compat").join(file)).unwrap()
 }
 

@@ -9,14 +9,14 @@ use faultline_storage::backup::Backup;
 use faultline_storage::measured::Measured;
 use serde_json::json;
 
-use crate::{COURSE, Memory, pinned};
+use crate::{COURSE, Memory, compat_file};
 
 const DESIGNS: &str = "faultline.designs.27-your-design";
 const PUZZLES: &str = "faultline.puzzles.09-bully";
 
 fn released(key: &str) -> String {
     let all: BTreeMap<String, String> =
-        serde_json::from_str(&pinned("1386b63/storage.json")).unwrap();
+        serde_json::from_str(&compat_file("1386b63/storage.json")).unwrap();
     all[key].clone()
 }
 

@@ -1,7 +1,7 @@
 use faultline_storage::backup::Backup;
 use faultline_storage::progress::{Progress, Standing};
 
-use crate::{COURSE, path, pinned};
+use crate::{COURSE, compat_file, path};
 
 fn migrated(text: &str) -> Progress {
     Progress::parse(text).unwrap().migrated(&COURSE)
@@ -18,7 +18,7 @@ fn a_lesson_finished_in_the_first_release_is_finished() {
     assert_eq!(lessons.len(), 14);
     for lesson in lessons {
         let slug = &lesson.slug;
-        let manifest: toml::Table = pinned(&format!("4f50318/lessons/{slug}/lesson.toml"))
+        let manifest: toml::Table = compat_file(&format!("4f50318/lessons/{slug}/lesson.toml"))
             .parse()
             .unwrap();
         let steps = manifest["steps"].as_array().unwrap().iter();
@@ -49,7 +49,7 @@ fn an_old_prediction_does_not_answer_a_new_question() {
 
 #[test]
 fn the_second_releases_progress_is_unchanged() {
-    let progress = Backup::from_text(&pinned("1386b63/progress.json"))
+    let progress = Backup::from_text(&compat_file("1386b63/progress.json"))
         .unwrap()
         .progress;
     assert_eq!(
@@ -64,7 +64,7 @@ fn the_second_releases_progress_is_unchanged() {
 
 #[test]
 fn the_third_releases_progress_is_unchanged() {
-    let progress = Backup::from_text(&pinned("84052046/backup.json"))
+    let progress = Backup::from_text(&compat_file("84052046/backup.json"))
         .unwrap()
         .progress;
     assert_eq!(progress.clone().migrated(&COURSE), progress);

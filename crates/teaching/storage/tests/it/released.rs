@@ -9,30 +9,30 @@ use faultline_storage::recovery::recover;
 use faultline_storage::results::{self, GoalResult, Results};
 use faultline_storage::{Store, copies, history, incidents, studio};
 
-use crate::{COURSE, Memory, pinned};
+use crate::{COURSE, Memory, compat_file};
 
 /// The folder of release 0.3.0, the first with goals and incidents.
-const GOALS: &str = "d0ac6bed";
+const RELEASE_0_3: &str = "d0ac6bed";
 /// The folder of release 0.4.0, the first with the studio and briefs.
-const DESIGNS: &str = "01aeb788";
+const RELEASE_0_4: &str = "01aeb788";
 /// The folder of release 0.5.0, the first with zones and with several drafts.
-const ZONES: &str = "cc79062b";
+const RELEASE_0_5: &str = "cc79062b";
 /// The folder of release 0.6.0, the first with edited copies and the hash playground.
-const COPIES: &str = "b49450f4";
+const RELEASE_0_6: &str = "b49450f4";
 
-fn held(release: &str) -> Memory {
+fn stored_by(release: &str) -> Memory {
     Memory {
-        values: serde_json::from_str(&pinned(&format!("{release}/storage.json"))).unwrap(),
+        values: serde_json::from_str(&compat_file(&format!("{release}/storage.json"))).unwrap(),
         quota: None,
     }
 }
 
 fn backup(release: &str) -> Backup {
-    Backup::from_text(&pinned(&format!("{release}/backup.json"))).unwrap()
+    Backup::from_text(&compat_file(&format!("{release}/backup.json"))).unwrap()
 }
 
 fn results_in(release: &str, slug: &str) -> Results {
-    Results::parse(&held(release).get(&results::key(slug)).unwrap()).unwrap()
+    Results::parse(&stored_by(release).get(&results::key(slug)).unwrap()).unwrap()
 }
 
 fn steps_in(progress: &Progress) -> usize {
@@ -44,20 +44,25 @@ fn steps_in(progress: &Progress) -> usize {
 
 #[test]
 fn the_backup_brings_back_what_the_browser_held() {
-    for (release, steps) in [(GOALS, 4), (DESIGNS, 1), (ZONES, 2), (COPIES, 22)] {
+    for (release, steps) in [
+        (RELEASE_0_3, 4),
+        (RELEASE_0_4, 1),
+        (RELEASE_0_5, 2),
+        (RELEASE_0_6, 22),
+    ] {
         let backup = backup(release);
         let restored = Memory::default();
         backup.restore(&restored, &COURSE).unwrap();
-        assert_eq!(restored, held(release));
+        assert_eq!(restored, stored_by(release));
         recover(&restored, &COURSE, |_, _| true).unwrap();
-        assert_eq!(restored, held(release));
+        assert_eq!(restored, stored_by(release));
         assert_eq!(steps_in(&backup.progress.migrated(&COURSE)), steps);
     }
 }
 
 #[test]
 fn work_from_before_there_were_backups_travels_through_one() {
-    let stored = held("1386b63");
+    let stored = stored_by("1386b63");
     let progress = Progress::parse(&stored.get(KEY).unwrap()).unwrap();
     let backup = Backup::from_text(&Backup::of(&stored, &progress).to_text()).unwrap();
     let restored = Memory::default();
@@ -68,15 +73,15 @@ fn work_from_before_there_were_backups_travels_through_one() {
 
 #[test]
 fn progress_and_the_program_are_unchanged() {
-    let stored = Progress::parse(&held(GOALS).get(KEY).unwrap()).unwrap();
-    for progress in [stored, backup(GOALS).progress] {
+    let stored = Progress::parse(&stored_by(RELEASE_0_3).get(KEY).unwrap()).unwrap();
+    for progress in [stored, backup(RELEASE_0_3).progress] {
         assert_eq!(progress.clone().migrated(&COURSE), progress);
         let echo = progress.of("31-echo");
         assert_eq!(echo.steps_done(COURSE.lesson("31-echo").unwrap()), 3);
         assert_eq!(echo.standing("empty"), Standing::Solved);
         assert_eq!(echo.guess("written"), Some(2));
     }
-    let programs = held(GOALS).programs("31-echo");
+    let programs = stored_by(RELEASE_0_3).programs("31-echo");
     assert_eq!(programs.len(), 1);
     assert!(programs[0].starts_with("# Homework 2: écho ✓\n"));
 }
@@ -92,9 +97,9 @@ fn solved_goals_keep_their_moves_and_links() {
     ] {
         let solved = GoalResult::Solved {
             moves: count,
-            link: backup(GOALS).goal_link(slug, id).unwrap(),
+            link: backup(RELEASE_0_3).goal_link(slug, id).unwrap(),
         };
-        assert_eq!(results_in(GOALS, slug).goal(id), Some(&solved));
+        assert_eq!(results_in(RELEASE_0_3, slug).goal(id), Some(&solved));
         let saved = SavedRun::from_link(solved.link().unwrap(), &|_| None).unwrap();
         assert_eq!(saved.run.step, id);
     }
@@ -102,7 +107,7 @@ fn solved_goals_keep_their_moves_and_links() {
 
 #[test]
 fn unsolved_goals_and_answers_are_unchanged() {
-    let bully = results_in(GOALS, "09-bully");
+    let bully = results_in(RELEASE_0_3, "09-bully");
     assert_eq!(bully.goal("two-leaders"), Some(&GoalResult::Shown));
     assert_eq!(bully.goal("pings"), Some(&GoalResult::Skipped));
     assert_eq!(
@@ -114,7 +119,7 @@ fn unsolved_goals_and_answers_are_unchanged() {
 #[test]
 fn incidents_keep_their_scores_and_timelines() {
     let [won, lost] = ["91-table-errors", "93-slow-site"]
-        .map(|slug| incidents::best(&held(GOALS), slug).unwrap());
+        .map(|slug| incidents::best(&stored_by(RELEASE_0_3), slug).unwrap());
     assert!(won.is_won && !lost.is_won);
     assert_eq!(
         [&won.score, &lost.score].map(|score| (score.failed, score.lost, score.recovery)),
@@ -138,7 +143,7 @@ fn incidents_keep_their_scores_and_timelines() {
 
 #[test]
 fn saved_designs_keep_their_order_their_keys_and_the_draft() {
-    let store = held(DESIGNS);
+    let store = stored_by(RELEASE_0_4);
     let designs = studio::list(&store);
     assert_eq!(designs.len(), 2);
     assert!(designs[0].text.starts_with("# Homework 4: café ✓\n"));
@@ -153,7 +158,7 @@ fn saved_designs_keep_their_order_their_keys_and_the_draft() {
 
 #[test]
 fn briefs_keep_their_designs_in_progress_and_their_wins() {
-    let store = held(DESIGNS);
+    let store = stored_by(RELEASE_0_4);
     for (slug, setting, scores) in [
         (
             "81-launch-day",
@@ -172,19 +177,19 @@ fn briefs_keep_their_designs_in_progress_and_their_wins() {
         let found = wins.map(|win| (win.cost_usd, win.latency_ms, win.availability_percent));
         assert_eq!(found.collect::<Vec<_>>(), scores, "{slug}");
 
-        let link = backup(DESIGNS).goal_link(slug, "design").unwrap();
+        let link = backup(RELEASE_0_4).goal_link(slug, "design").unwrap();
         let solved = GoalResult::Solved { moves: 0, link };
-        assert_eq!(results_in(DESIGNS, slug).goal("design"), Some(&solved));
+        assert_eq!(results_in(RELEASE_0_4, slug).goal("design"), Some(&solved));
         let saved = SavedRun::from_link(solved.link().unwrap(), &|_| None).unwrap();
         assert_eq!((&*saved.run.lesson, &*saved.run.step), (slug, "design"));
     }
-    let shown = results_in(DESIGNS, "82-front-page");
+    let shown = results_in(RELEASE_0_4, "82-front-page");
     assert_eq!(shown.goal("design"), Some(&GoalResult::Shown));
 }
 
 #[test]
 fn a_second_draft_stays_apart_from_the_first_and_from_the_designs() {
-    let store = held(ZONES);
+    let store = stored_by(RELEASE_0_5);
     let designs = studio::list(&store);
     let drafts = studio::drafts(&store);
     assert_eq!((designs.len(), drafts.len()), (1, 1));
@@ -198,7 +203,7 @@ fn a_second_draft_stays_apart_from_the_first_and_from_the_designs() {
 
 #[test]
 fn edited_copies_keep_their_order_and_their_files() {
-    let copies = copies::Saved::all(&held(COPIES));
+    let copies = copies::Saved::all(&stored_by(RELEASE_0_6));
     let ids: Vec<_> = copies.iter().map(|copy| &*copy.id).collect();
     assert_eq!(
         ids,
@@ -206,13 +211,17 @@ fn edited_copies_keep_their_order_and_their_files() {
     );
     assert!(copies.iter().all(|copy| copy.is_downloaded));
     assert_eq!(copies[0].changed_ms, 1_799_080_983_258);
-    let file = pinned(&format!("{COPIES}/lessons/edits/82-front-page.edits.toml"));
+    let file = compat_file(&format!(
+        "{RELEASE_0_6}/lessons/edits/82-front-page.edits.toml"
+    ));
     assert_eq!(copies[0].file, file);
 }
 
 #[test]
 fn the_hash_playground_keeps_its_versions() {
-    let tab: serde_json::Value = pinned(&format!("{COPIES}/tab.json")).parse().unwrap();
+    let tab: serde_json::Value = compat_file(&format!("{RELEASE_0_6}/tab.json"))
+        .parse()
+        .unwrap();
     let store = Memory {
         values: serde_json::from_value(tab["localStorage"].clone()).unwrap(),
         quota: None,

@@ -15,7 +15,7 @@ use faultline_storage::review::Review;
 use faultline_storage::{Full, Store, incidents, missed};
 use serde_json::json;
 
-use crate::{COURSE, Memory, pinned};
+use crate::{COURSE, Memory, compat_file};
 
 const SLUG: &str = "09-bully";
 const KEY: &str = "faultline.results.v1.09-bully";
@@ -27,9 +27,9 @@ fn solved(moves: usize, link: &str) -> GoalResult {
 }
 
 fn note(store: &Memory, result: &GoalResult) -> Result<(), Full> {
-    let mut news = Results::default();
-    news.note_goal("split", result.clone());
-    news.save(store, SLUG)
+    let mut update = Results::default();
+    update.note_goal("split", result.clone());
+    update.save(store, SLUG)
 }
 
 fn stored(store: &Memory) -> Results {
@@ -42,7 +42,7 @@ fn backup(store: &Memory) -> Backup {
 
 fn with_released_puzzle() -> Memory {
     let values: BTreeMap<String, String> =
-        serde_json::from_str(&pinned("1386b63/storage.json")).unwrap();
+        serde_json::from_str(&compat_file("1386b63/storage.json")).unwrap();
     Memory::with(&[(PUZZLES, &values[PUZZLES])])
 }
 

@@ -1,4 +1,4 @@
-//! Calls and decorators with literal arguments.
+//! Reads the literal arguments of a Python call or decorator from its syntax tree.
 
 use ruff_python_ast::{Decorator, Expr, Keyword, Number, Stmt, UnaryOp};
 
@@ -10,14 +10,14 @@ const LABEL_MAX: usize = 60;
 /// A call of a function by name. A decorator without brackets is a call without arguments.
 pub struct Call<'a> {
     pub name: &'a str,
-    whole: &'a Expr,
+    expr: &'a Expr,
     positional: &'a [Expr],
     keywords: &'a [Keyword],
 }
 
 impl<'a> Call<'a> {
-    pub fn of(whole: &'a Expr) -> Option<Self> {
-        let (callee, positional, keywords) = match whole {
+    pub fn of(expr: &'a Expr) -> Option<Self> {
+        let (callee, positional, keywords) = match expr {
             Expr::Call(call) => (
                 &*call.func,
                 &*call.arguments.args,
@@ -32,13 +32,13 @@ impl<'a> Call<'a> {
         };
         Some(Self {
             name,
-            whole,
+            expr,
             positional,
             keywords,
         })
     }
 
-    /// The decorator with this name.
+    /// Finds the decorator called `name` among `decorators`.
     pub fn among(decorators: &'a [Decorator], name: &str) -> Option<Self> {
         let mut calls = (decorators.iter()).filter_map(|decorator| Self::of(&decorator.expression));
         calls.find(|call| call.name == name)
@@ -58,32 +58,34 @@ impl<'a> Call<'a> {
     /// The arguments in the order of the function's parameters.
     pub fn bind<const N: usize>(&self, names: [&str; N]) -> Result<[Option<Literal<'a>>; N]> {
         let mut bound = [None; N];
-        let by_place = self.positional().enumerate();
-        let by_place = by_place.map(|(index, given)| (Some(index), given));
-        let place = |name| names.iter().position(|known| *known == name);
-        let by_name = self.keywords().map(|(name, given)| (place(name), given));
-        for (index, given) in by_place.chain(by_name) {
+        let by_position = self.positional().enumerate();
+        let by_position = by_position.map(|(index, argument)| (Some(index), argument));
+        let position_of = |name| names.iter().position(|known| *known == name);
+        let by_name = self
+            .keywords()
+            .map(|(name, argument)| (position_of(name), argument));
+        for (index, argument) in by_position.chain(by_name) {
             match index.and_then(|index| bound.get_mut(index)) {
-                Some(slot @ None) => *slot = Some(given),
+                Some(slot @ None) => *slot = Some(argument),
                 _ if names.is_empty() => {
-                    return Err(given.problem(format!("{}() takes no arguments", self.name)));
+                    return Err(argument.problem(format!("{}() takes no arguments", self.name)));
                 }
                 _ => {
                     let name = self.name;
                     let names = names.join(", ");
-                    return Err(given.problem(format!("{name}() takes only {names}, each once")));
+                    return Err(argument.problem(format!("{name}() takes only {names}, each once")));
                 }
             }
         }
         Ok(bound)
     }
 
-    pub fn required(&self, given: Option<Literal<'a>>, what: &str) -> Result<Literal<'a>> {
-        given.ok_or_else(|| self.problem(format!("{}() is missing its {what}", self.name)))
+    pub fn required(&self, argument: Option<Literal<'a>>, what: &str) -> Result<Literal<'a>> {
+        argument.ok_or_else(|| self.problem(format!("{}() is missing its {what}", self.name)))
     }
 
     pub fn problem(&self, message: impl Into<String>) -> Problem {
-        problem(self.whole, message)
+        problem(self.expr, message)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Classes decorated with `@runs_on`, and their `@command` methods.
+//! Reads the classes that are decorated with `@runs_on`, and their `@command` methods.
 
 use faultline_runtime::commands::{Names, Words, read_fault};
 use faultline_runtime::protocol::{Argument, ArgumentKind, Command, Domain, NodeClass};
@@ -8,7 +8,7 @@ use ruff_python_ast::{ParameterWithDefault, Stmt, StmtClassDef, StmtFunctionDef}
 use crate::call::{Call, Literal, docstring};
 use crate::{Reader, Result, problem};
 
-/// The most nodes that a protocol may have, since the stage has room for the state of no more.
+/// The maximum number of nodes in a protocol. The stage cannot fit the state of any more.
 const NODES_MAX: usize = 12;
 const NAME_MAX: usize = 10;
 
@@ -42,38 +42,38 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn node_names(&self, given: Literal) -> Result<Vec<String>> {
+    fn node_names(&self, literal: Literal) -> Result<Vec<String>> {
         let earlier = self.protocol.classes.iter().flat_map(|class| &class.nodes);
         let mut all: Vec<&str> = earlier.map(String::as_str).collect();
         let first = all.len();
-        for name in given.text()?.split_whitespace() {
+        for name in literal.text()?.split_whitespace() {
             if name.len() > NAME_MAX || !name.chars().all(|c| c.is_ascii_alphanumeric()) {
                 let rule = format!("a node's name is 1 to {NAME_MAX} letters and digits");
-                return Err(given.problem(format!("{rule}, unlike {name:?}")));
+                return Err(literal.problem(format!("{rule}, unlike {name:?}")));
             }
             // Commands ignore the case of a name.
             if all.iter().any(|other| other.eq_ignore_ascii_case(name)) {
-                return Err(given.problem(format!("there is already a node named {name}")));
+                return Err(literal.problem(format!("there is already a node named {name}")));
             }
             all.push(name);
         }
         if all.len() == first || all.len() > NODES_MAX {
             let rule = format!("a class needs a node, and a protocol can have {NODES_MAX}");
-            return Err(given.problem(rule));
+            return Err(literal.problem(rule));
         }
         Ok(all[first..].iter().map(|name| (*name).to_owned()).collect())
     }
 
     /// Resolves `count=VARIABLE` to the name of the parameter that the variable holds.
-    fn count(&self, given: Literal, names: usize) -> Result<String> {
-        let variable = given.0.as_name_expr().map(|name| name.id.as_str());
+    fn count(&self, literal: Literal, names: usize) -> Result<String> {
+        let variable = literal.0.as_name_expr().map(|name| name.id.as_str());
         let mut variables = self.variables.iter();
         let found = variables.rfind(|(name, _)| Some(*name) == variable);
         match found.map(|(_, index)| &self.protocol.params[*index]) {
             Some(param) if matches!(param.domain, Domain::Int([_, min, max]) if min >= 1 && max <= names as i64) => {
                 Ok(param.name.clone())
             }
-            _ => Err(given.problem(format!(
+            _ => Err(literal.problem(format!(
                 "count must be a variable that holds a param() between 1 and {names}"
             ))),
         }
@@ -103,39 +103,44 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn shape_of(given: Literal) -> Result<NodeKind> {
-    match given.text()? {
+fn shape_of(literal: Literal) -> Result<NodeKind> {
+    match literal.text()? {
         "server" => Ok(NodeKind::Server),
         "client" => Ok(NodeKind::Client),
         "storage" => Ok(NodeKind::Storage),
         "box" => Ok(NodeKind::Box),
-        _ => Err(given.problem("shape must be \"server\", \"client\", \"storage\" or \"box\"")),
+        _ => Err(literal.problem("shape must be \"server\", \"client\", \"storage\" or \"box\"")),
     }
 }
 
-fn places(given: Literal, nodes: usize) -> Result<Vec<(f32, f32)>> {
+fn places(literal: Literal, nodes: usize) -> Result<Vec<(f32, f32)>> {
     let place = |item: Literal| {
         let [x, y] = item.pair()?.map(|part| part.number_in(0.0, 1.0));
         Ok((x? as f32, y? as f32))
     };
-    let items = given.items()?;
+    let items = literal.items()?;
     if items.len() != nodes {
-        return Err(given.problem(format!("at needs one (x, y) for each of the {nodes} nodes")));
+        return Err(literal.problem(format!("at needs one (x, y) for each of the {nodes} nodes")));
     }
     items.into_iter().map(place).collect()
 }
 
-fn argument(given: &ParameterWithDefault) -> Result<Argument> {
-    let annotation = given.parameter.annotation.as_ref();
+fn argument(parameter: &ParameterWithDefault) -> Result<Argument> {
+    let annotation = parameter.parameter.annotation.as_ref();
     let name = annotation.map(|it| it.as_name_expr().map_or("", |name| name.id.as_str()));
     Ok(Argument {
-        name: given.parameter.name.to_string(),
+        name: parameter.parameter.name.to_string(),
         kind: match name {
             None | Some("str") => ArgumentKind::Text,
             Some("int") => ArgumentKind::Int,
             Some("float") => ArgumentKind::Float,
-            _ => return Err(problem(given, "a command takes only str, int and float")),
+            _ => {
+                return Err(problem(
+                    parameter,
+                    "a command takes only str, int and float",
+                ));
+            }
         },
-        is_optional: given.default.is_some(),
+        is_optional: parameter.default.is_some(),
     })
 }

@@ -32,7 +32,7 @@ thread_local! {
     /// A cache of the source that was read last, and its checks. Compiling a lesson asks for the
     /// checks several times, and parsing again would take a fifth of the time of every command that
     /// names a lesson.
-    static LATEST: RefCell<Option<(String, Checks)>> = const { RefCell::new(None) };
+    static LAST_READ: RefCell<Option<(String, Checks)>> = const { RefCell::new(None) };
 }
 
 /// An error in a declaration.
@@ -46,9 +46,9 @@ pub struct Problem {
 
 type Result<T> = std::result::Result<T, Problem>;
 
-fn problem(place: impl Ranged, message: impl Into<String>) -> Problem {
+fn problem(node: impl Ranged, message: impl Into<String>) -> Problem {
     Problem {
-        span: place.range().into(),
+        span: node.range().into(),
         message: message.into(),
     }
 }
@@ -66,11 +66,11 @@ fn problem_at_start(message: &str) -> Problem {
 /// A syntax error, or the first declaration that is not allowed.
 pub fn read(name: &str, source: &str) -> Result<Protocol> {
     let (protocol, checks) = read_all(name, source)?;
-    LATEST.set(Some((source.to_owned(), checks)));
+    LAST_READ.set(Some((source.to_owned(), checks)));
     Ok(protocol)
 }
 
-/// The functions that judge a protocol's runs, besides its invariants.
+/// The functions that check a protocol's runs, besides its invariants.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Checks {
@@ -85,7 +85,7 @@ pub struct Checks {
 /// # Errors
 /// As [`read`].
 pub fn checks(source: &str) -> Result<Checks> {
-    let latest = LATEST.with_borrow(|latest| latest.clone().filter(|(text, _)| text == source));
+    let latest = LAST_READ.with_borrow(|latest| latest.clone().filter(|(text, _)| text == source));
     match latest {
         Some((_, checks)) => Ok(checks),
         None => read_all("", source).map(|(_, checks)| checks),
@@ -155,8 +155,8 @@ impl<'a> Reader<'a> {
         }
         let [title, duration, latency, speed, links] =
             call.bind(["title", "duration", "latency", "speed", "links"])?;
-        let seconds = |given: Option<Literal>, default, least, most| {
-            let seconds = given.map_or(Ok(default), |it| it.number_in(least, most))?;
+        let seconds = |literal: Option<Literal>, default, min, max| {
+            let seconds = literal.map_or(Ok(default), |it| it.number_in(min, max))?;
             Ok(params::span(seconds))
         };
         self.protocol.title = call.required(title, "title")?.label()?;
@@ -174,25 +174,26 @@ impl<'a> Reader<'a> {
             seed: 1,
             ..Scenario::default()
         };
-        for given in positional {
-            let text = given.text()?;
+        for literal in positional {
+            let text = literal.text()?;
             let (at, command) = text.split_once(' ').unwrap_or_default();
-            let at: Span = (at.parse())
-                .map_err(|_| given.problem("write a time and a command, as in \"3s crash A1\""))?;
+            let at: Span = (at.parse()).map_err(|_| {
+                literal.problem("write a time and a command, as in \"3s crash A1\"")
+            })?;
             (scenario.commands).push((at.as_nanos() / 1_000_000, command.to_owned()));
         }
-        for (name, given) in call.keywords() {
+        for (name, literal) in call.keywords() {
             if name == "seed" {
-                scenario.seed = given.integer_in(0, i64::MAX)?.unsigned_abs();
+                scenario.seed = literal.integer_in(0, i64::MAX)?.unsigned_abs();
                 continue;
             }
             let mut known = self.protocol.params.iter();
             let is_span =
                 known.any(|param| param.name == name && matches!(param.domain, Domain::Span(_)));
             let value = if is_span || name == "latency" {
-                params::span(given.number_in(0.0, 3600.0)?).to_string()
+                params::span(literal.number_in(0.0, 3600.0)?).to_string()
             } else {
-                given.as_setting()?
+                literal.as_setting()?
             };
             scenario.params.push((name.to_owned(), value));
         }
@@ -288,12 +289,12 @@ impl<'a> Reader<'a> {
         Ok(self.protocol)
     }
 
-    fn links_of(&self, given: Literal) -> Result<Vec<(String, String)>> {
+    fn links_of(&self, literal: Literal) -> Result<Vec<(String, String)>> {
         let link = |pair: &str| match pair.split_once('-') {
             Some((a, b)) if self.has_node(a) && self.has_node(b) => Ok((a.into(), b.into())),
-            _ => Err(given.problem(format!("{pair:?} is not a pair of nodes, such as A-B"))),
+            _ => Err(literal.problem(format!("{pair:?} is not a pair of nodes, such as A-B"))),
         };
-        given.text()?.split_whitespace().map(link).collect()
+        literal.text()?.split_whitespace().map(link).collect()
     }
 
     fn has_node(&self, name: &str) -> bool {
@@ -302,9 +303,9 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn fault_kinds(given: Literal) -> Result<Vec<FaultKind>> {
-    let kind = |word: &str| word.parse().map_err(|why: String| given.problem(why));
-    given.text()?.split_whitespace().map(kind).collect()
+fn fault_kinds(literal: Literal) -> Result<Vec<FaultKind>> {
+    let kind = |word: &str| word.parse().map_err(|why: String| literal.problem(why));
+    literal.text()?.split_whitespace().map(kind).collect()
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Calls of `param()`.
+//! Reads the calls of `param()`, each of which declares a parameter of the protocol.
 
 use faultline_runtime::protocol::{Domain, Param};
 use faultline_sim::Span;
@@ -23,12 +23,12 @@ pub fn read(call: &Call, earlier: &[Param]) -> Result<Param> {
     let [name, label, default, between, choices, unit, help] = call.bind([
         "name", "label", "default", "between", "choices", "unit", "help",
     ])?;
-    let given = call.required(name, "name")?;
-    let name = word(given, '_')?;
+    let name_literal = call.required(name, "name")?;
+    let name = read_name(name_literal, '_')?;
     if [LATENCY, "seed", "title"].contains(&&*name)
         || earlier.iter().any(|param| param.name == name)
     {
-        return Err(given.problem(format!("the name {name} is already taken")));
+        return Err(name_literal.problem(format!("the name {name} is already taken")));
     }
     if earlier.len() >= PARAMS_MAX {
         return Err(call.problem(format!("a protocol can have {PARAMS_MAX} parameters")));
@@ -39,10 +39,10 @@ pub fn read(call: &Call, earlier: &[Param]) -> Result<Param> {
     let domain = if let Ok(flag) = default.flag() {
         Domain::Bool(flag)
     } else if default.text().is_ok() {
-        choice(default, call.required(choices, "choices")?)?
+        choice_domain(default, call.required(choices, "choices")?)?
     } else {
         let between = call.required(between, "range: between=(low, high)")?;
-        range(default, between.pair()?, unit == "s")?
+        range_domain(default, between.pair()?, unit == "s")?
     };
     if matches!(domain, Domain::Span(_)) {
         unit.clear();
@@ -56,25 +56,25 @@ pub fn read(call: &Call, earlier: &[Param]) -> Result<Param> {
     })
 }
 
-/// A name that can be typed on a command line.
-fn word(given: Literal, joiner: char) -> Result<String> {
-    let text = given.text()?;
-    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == joiner;
+/// Reads a name that can be typed on a command line: lower-case letters, digits and `separator`.
+fn read_name(literal: Literal, separator: char) -> Result<String> {
+    let text = literal.text()?;
+    let is_allowed = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == separator;
     if !(1..=NAME_MAX).contains(&text.len()) || !text.chars().all(is_allowed) {
-        return Err(given.problem(format!(
-            "a name must be 1 to {NAME_MAX} characters from a-z 0-9 {joiner}"
+        return Err(literal.problem(format!(
+            "a name must be 1 to {NAME_MAX} characters from a-z 0-9 {separator}"
         )));
     }
     Ok(text.to_owned())
 }
 
-fn choice(default: Literal, choices: Literal) -> Result<Domain> {
-    let wrong = || choices.expected("a dict of options and their labels");
+fn choice_domain(default: Literal, choices: Literal) -> Result<Domain> {
+    let not_a_dict = || choices.expected("a dict of options and their labels");
     let option = |item: &DictItem| {
-        let key = Literal(item.key.as_ref().ok_or_else(wrong)?);
-        Ok((word(key, '-')?, Literal(&item.value).label()?))
+        let key = Literal(item.key.as_ref().ok_or_else(not_a_dict)?);
+        Ok((read_name(key, '-')?, Literal(&item.value).label()?))
     };
-    let items = &choices.0.as_dict_expr().ok_or_else(wrong)?.items;
+    let items = &choices.0.as_dict_expr().ok_or_else(not_a_dict)?.items;
     let options: Vec<_> = items.iter().map(option).collect::<Result<_>>()?;
     let name = default.text()?;
     if options.iter().all(|(option, _)| option != name) {
@@ -83,14 +83,14 @@ fn choice(default: Literal, choices: Literal) -> Result<Domain> {
     Ok(Domain::Choice(name.to_owned(), options))
 }
 
-fn range(default: Literal, [low, high]: [Literal; 2], is_time: bool) -> Result<Domain> {
-    let (least, most) = if is_time {
+fn range_domain(default: Literal, [low, high]: [Literal; 2], is_time: bool) -> Result<Domain> {
+    let (lower_limit, upper_limit) = if is_time {
         (0.0, 3600.0)
     } else {
         (-NUMBER_MAX, NUMBER_MAX)
     };
-    let min = low.number_in(least, most)?;
-    let max = high.number_in(min, most)?;
+    let min = low.number_in(lower_limit, upper_limit)?;
+    let max = high.number_in(min, upper_limit)?;
     let numbers = [default.number_in(min, max)?, min, max];
     Ok(match [default, low, high].map(Literal::integer) {
         _ if is_time => Domain::Span(numbers.map(span)),

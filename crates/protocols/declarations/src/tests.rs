@@ -69,7 +69,7 @@ fn every_kind_of_declaration_is_read() {
 
 #[test]
 fn a_mistake_is_reported_where_it_is_made() {
-    for (right, wrong, place, words) in [
+    for (original, replacement, expected_span, expected_message) in [
         ("duration=12", "duration=N", "N", "as a literal"),
         ("duration=12", "lasts=12", "12", "takes only title"),
         ("C-S1", "C-S9", "\"C-S9\"", "not a pair of nodes"),
@@ -86,15 +86,18 @@ fn a_mistake_is_reported_where_it_is_made() {
         ("1500ms crash", "crash", "\"crash S1\"", "a time and"),
         ("class Server(Node):", "class Server(Node)", "\n", "Syntax"),
     ] {
-        let source = SAMPLE.replace(right, wrong);
+        let source = SAMPLE.replace(original, replacement);
         let problem = read("store", &source).unwrap_err();
-        assert!(problem.message.contains(words), "{wrong}: {problem:?}");
-        assert_eq!(&source[problem.span], place, "{wrong}");
+        assert!(
+            problem.message.contains(expected_message),
+            "{replacement}: {problem:?}"
+        );
+        assert_eq!(&source[problem.span], expected_span, "{replacement}");
     }
 }
 
 #[test]
-fn damaged_files_are_read_or_refused_with_a_place() {
+fn damaged_files_are_read_or_refused_with_a_valid_span() {
     for seed in 0..500 {
         let random = &mut Stream::derive(seed, Purpose::Chaos, 0);
         let mut source = SAMPLE.to_owned();

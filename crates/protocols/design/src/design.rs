@@ -14,7 +14,7 @@ pub struct Design {
     pub title: String,
     /// A sentence that suggests what to try. May be empty.
     pub note: String,
-    /// Its parts. Everything else refers to them by their index here.
+    /// The design's parts. Everything else refers to a part by its index here.
     pub parts: Vec<Part>,
     /// The connections along which parts send requests.
     pub connections: Vec<Connection>,
@@ -145,12 +145,12 @@ impl Design {
 
     /// "Database A", or "Shop → Database A".
     pub fn label(&self, item: Item) -> String {
-        self.called(item, Part::label, " → ")
+        self.item_name(item, Part::label, " → ")
     }
 
     /// The prefix of an item's parameter names, such as `A` or `Shop.A`.
     pub fn id(&self, item: Item) -> String {
-        self.called(item, Part::id, ".")
+        self.item_name(item, Part::id, ".")
     }
 
     /// All the settings of a part or a connection.
@@ -234,13 +234,15 @@ impl Design {
         })
     }
 
-    fn called(&self, item: Item, name: fn(&Part) -> String, between: &str) -> String {
+    fn item_name(&self, item: Item, name: fn(&Part) -> String, separator: &str) -> String {
         match item {
             Item::Site => "Site".to_owned(),
             Item::Part(index) => name(&self.parts[index]),
             Item::Connection(index) => {
                 let Connection { from, to, .. } = self.connections[index];
-                [from, to].map(|part| name(&self.parts[part])).join(between)
+                [from, to]
+                    .map(|part| name(&self.parts[part]))
+                    .join(separator)
             }
         }
     }

@@ -15,14 +15,14 @@ mod remove;
 impl Design {
     /// Changes one setting, given as text.
     pub fn set(&self, item: Item, name: &str, text: &str) -> Result<Self> {
-        let mut design = self.copy_with(item)?;
+        let mut design = self.clone_if_contains(item)?;
         design.assign(item, name, text, BareTime::Seconds)?;
         design.validated()
     }
 
     /// Renames a part, and with it its machines and parameters.
     pub fn rename(&self, part: usize, name: &str) -> Result<Self> {
-        let mut design = self.copy_with(Item::Part(part))?;
+        let mut design = self.clone_if_contains(Item::Part(part))?;
         design.parts[part].name = name.trim().to_owned();
         design.validated()
     }
@@ -36,8 +36,9 @@ impl Design {
         .validated()
     }
 
-    /// A copy to edit, provided that the item exists: a selection can outlive what it selected.
-    fn copy_with(&self, item: Item) -> Result<Self> {
+    /// Returns a copy of the design to edit, or an error if `item` does not exist, as when a
+    /// selected part has since been removed.
+    fn clone_if_contains(&self, item: Item) -> Result<Self> {
         if self.items_and_site().any(|other| other == item) {
             Ok(self.clone())
         } else {

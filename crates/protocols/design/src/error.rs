@@ -64,16 +64,16 @@ pub(crate) fn is_unprintable(c: char) -> bool {
 }
 
 /// A sentence that suggests the name that was probably meant, or else lists them all.
-pub(crate) fn advice(given: &str, allowed: &[&str]) -> String {
+pub(crate) fn suggest_name(given: &str, allowed: &[&str]) -> String {
     // Comparing takes quadratic time, so a long text is cut first.
     let given = excerpt(given);
     let names = || allowed.iter().copied();
-    let mut endings = names().filter(|name| given.len() > 3 && name.ends_with(&given));
-    let meant = names()
+    let mut suffix_matches = names().filter(|name| given.len() > 3 && name.ends_with(&given));
+    let best_match = names()
         .find(|name| name.eq_ignore_ascii_case(&given))
         .or_else(|| nearest(&given, names()))
-        .or_else(|| endings.next());
-    match meant {
+        .or_else(|| suffix_matches.next());
+    match best_match {
         Some(name) => format!("Did you mean {}?", quoted(name)),
         None => format!("Use {}.", listed(allowed, "or")),
     }

@@ -1,4 +1,4 @@
-//! A design's file, which is TOML.
+//! Reads and writes a design's file, which is TOML.
 
 use std::collections::BTreeMap;
 
@@ -17,7 +17,7 @@ const FIRST_FORMAT: u32 = 6;
 /// The placeholder key for a table's header or, among the top-level keys, for the end of the file.
 const NO_KEY: &str = "";
 
-/// A person's comments in one table, by the key that each belongs to.
+/// The author's comments in one TOML table, indexed by the key that each comment belongs to.
 pub(crate) type Comments = BTreeMap<String, Comment>;
 
 /// The comments on one line of a file, exactly as they are written again.

@@ -60,11 +60,11 @@ impl Design {
         };
         let consumed = self.written_from(self.connections[queue].to);
         let written = self.written_from(call.to);
-        let mut keepers = self
+        let mut stores_and_providers = self
             .stores()
             .into_iter()
             .chain(self.parts_of(Kind::Outside));
-        if keepers.any(|part| written[part] && !consumed[part]) {
+        if stores_and_providers.any(|part| written[part] && !consumed[part]) {
             return false;
         }
         let keeps_no_data =
@@ -78,7 +78,8 @@ impl Design {
             || keeps_no_data && self.next(call.from) == Some(connection)
     }
 
-    /// The parts that each have a value for every key: shard routers, and unsharded databases.
+    /// The design's stores. A store is a part that has a value for every key: a shard router, or a
+    /// database that is not a shard.
     pub fn stores(&self) -> Vec<usize> {
         (0..self.parts.len())
             .filter(|&part| self.store_of(part) == Some(part))

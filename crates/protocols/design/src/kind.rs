@@ -49,7 +49,7 @@ impl Kind {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// Its name in a file.
+    /// The kind's name in a design's file.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Clients => "clients",
@@ -65,7 +65,7 @@ impl Kind {
         }
     }
 
-    /// Its name on a button.
+    /// The kind's name on a button.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Clients => "Clients",
@@ -81,7 +81,7 @@ impl Kind {
         }
     }
 
-    /// Its name within a sentence.
+    /// The kind's name within a sentence.
     pub const fn noun(self) -> &'static str {
         match self {
             Self::Clients => "clients",
@@ -115,7 +115,7 @@ impl Kind {
         }
     }
 
-    /// The slug of the lesson that explains it.
+    /// The slug of the lesson that explains this kind of part.
     pub const fn lesson(self) -> &'static str {
         match self {
             Self::Clients => "01-nodes",
@@ -131,7 +131,7 @@ impl Kind {
         }
     }
 
-    /// Its settings.
+    /// The settings that a part of this kind has.
     pub const fn specs(self) -> &'static [ParamSpec] {
         match self {
             Self::Clients => settings::Clients::PARAMS,
@@ -147,7 +147,7 @@ impl Kind {
         }
     }
 
-    /// Whether a connection from this kind to that one makes sense.
+    /// Whether a part of this kind may send requests to a part of kind `to`.
     pub fn may_lead_to(self, to: Self) -> bool {
         match self {
             Self::Service => to != Self::Clients,
@@ -165,12 +165,13 @@ impl Kind {
         matches!(self, Self::Cache | Self::Queue)
     }
 
-    /// Whether its machines are the design's own, and so stand in its zones.
+    /// Whether a part of this kind runs on the design's own machines, which are placed in its
+    /// zones.
     pub fn is_hosted(self) -> bool {
         !matches!(self, Self::Clients | Self::Outside)
     }
 
-    /// Whether it can be connected to several parts of that kind.
+    /// Whether a part of this kind can be connected to several parts of kind `to`.
     pub(crate) fn branches_to(self, to: Self) -> bool {
         matches!(self, Self::Service | Self::Balancer | Self::Router) && !to.is_aside()
     }
@@ -181,7 +182,7 @@ impl Kind {
         self == other || !(self.is_aside() || other.is_aside())
     }
 
-    /// Whether it can answer a request itself, and so needs nothing behind it.
+    /// Whether a part of this kind can answer a request itself, and so needs nothing behind it.
     pub(crate) fn answers(self) -> bool {
         matches!(
             self,

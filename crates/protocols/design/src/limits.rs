@@ -1,4 +1,5 @@
-//! How large a design may be. These are checked before it runs, so a refusal is immediate.
+//! Limits on a design's size and traffic. They are checked before the design runs, so a refusal is
+//! immediate.
 
 use faultline_runtime::text::grouped;
 
@@ -22,7 +23,7 @@ pub const WRITES_MAX: u32 = 5_000;
 pub const ATTEMPTS_MAX: u32 = 1_000_000;
 /// The most calls that one request may fan out into, with every retry and hedge.
 pub const CALLS_MAX: u32 = 10_000;
-/// The most such calls a second, on all connections together.
+/// The most calls a second, with every retry and hedge, on all connections together.
 pub const CALL_RATE_MAX: u32 = 2_000_000;
 /// The most writes a second that all stores and outside services together must keep.
 pub const STORED_MAX: u32 = 20_000;
@@ -35,14 +36,14 @@ pub const TITLE_CHARS_MAX: usize = 80;
 /// The longest note.
 pub const NOTE_CHARS_MAX: usize = 300;
 
-pub(crate) fn too_long() -> DesignError {
-    let most = FILE_BYTES_MAX / 1024;
+pub(crate) fn file_too_long() -> DesignError {
+    let max_kib = FILE_BYTES_MAX / 1024;
     DesignError::new(format!(
-        "A design's file may have at most {most} KiB, and this one has more."
+        "A design's file may have at most {max_kib} KiB, and this one has more."
     ))
 }
 
-/// The most that a group of clients sends in a second.
+/// The peak rates of a group of clients, per second.
 struct Peak {
     requests: f64,
     writes: f64,
@@ -128,16 +129,16 @@ impl Design {
             let peak = self.peak_of(part);
             rate += peak.requests;
             writes += peak.writes;
-            for (total, what, most) in [
+            for (total, what, limit) in [
                 (rate, "requests", RATE_MAX),
                 (writes, "writes and payments", WRITES_MAX),
             ] {
-                if total > most.into() {
+                if total > limit.into() {
                     let message = format!(
                         "With {}, traffic could peak at {} {what} a second, and the limit is {}.",
                         self.parts[part].label(),
                         grouped(total.ceil() as u64),
-                        grouped(most.into())
+                        grouped(limit.into())
                     );
                     return Err(DesignError::about(Item::Part(part), peak.key, message));
                 }

@@ -2,7 +2,7 @@
 
 use faultline_runtime::{ParamSpec, Value};
 
-use crate::error::{Result, advice, quoted};
+use crate::error::{Result, quoted, suggest_name};
 use crate::settings::{Link, Site};
 use crate::value::{self, BareTime};
 use crate::{Design, DesignError, Item};
@@ -14,9 +14,9 @@ pub struct Parameter {
     pub name: String,
     /// The item that has the setting.
     pub item: Item,
-    /// Its short name, label, help and range.
+    /// The setting's short name, label, help and range.
     pub spec: &'static ParamSpec,
-    /// Its value in the design.
+    /// The setting's value in the design.
     pub value: Value,
     /// Whether it is a main setting, which the inspector never folds away.
     pub is_main: bool,
@@ -27,7 +27,7 @@ pub struct Parameter {
 impl Design {
     /// Every setting of every part and connection, and then the site's.
     pub fn parameters(&self) -> Vec<Parameter> {
-        let of = |item| {
+        let parameters_of = |item| {
             let id = self.id(item);
             self.values(item)
                 .iter()
@@ -40,17 +40,20 @@ impl Design {
                     is_relevant: self.is_relevant(item, spec.name),
                 })
         };
-        self.items_and_site().flat_map(of).collect()
+        self.items_and_site().flat_map(parameters_of).collect()
     }
 
     /// The design with some parameters set from text. Only the result has to be valid.
     ///
     /// # Errors
     /// An unknown name, a value out of range, or a result that breaks a rule or a limit.
-    pub fn with_parameters(&self, given: &[(impl AsRef<str>, impl AsRef<str>)]) -> Result<Self> {
+    pub fn with_parameters(
+        &self,
+        assignments: &[(impl AsRef<str>, impl AsRef<str>)],
+    ) -> Result<Self> {
         let ids: Vec<_> = self.items().map(|item| self.id(item)).collect();
         let mut design = self.clone();
-        for (name, text) in given {
+        for (name, text) in assignments {
             let name = name.as_ref().trim();
             let (owner, setting) = name.rsplit_once('.').unwrap_or(("", name));
             // A part may also be named Site, but no part has the site's settings, so this is
@@ -73,14 +76,16 @@ impl Design {
 
     fn unknown_parameter(&self, name: &str, setting: &str) -> DesignError {
         let all = self.parameters();
-        let alike = all
+        let candidates = all
             .iter()
             .filter(|parameter| parameter.spec.name == setting);
-        let alike: Vec<_> = alike.map(|parameter| parameter.name.as_str()).collect();
-        let help = if alike.is_empty() {
+        let candidates: Vec<_> = candidates
+            .map(|parameter| parameter.name.as_str())
+            .collect();
+        let help = if candidates.is_empty() {
             "Use PART.SETTING, or FROM.TO.SETTING for a connection.".into()
         } else {
-            advice(name, &alike)
+            suggest_name(name, &candidates)
         };
         DesignError::new(format!(
             "{} is not a parameter of this design. {help}",
@@ -100,7 +105,7 @@ impl Design {
             } else if is_among(Site::PARAMS) {
                 format!("Set it at the top of the file, or as Site.{name}.")
             } else {
-                advice(name, &names)
+                suggest_name(name, &names)
             };
             return Err(DesignError::new(format!(
                 "{label} has no setting {}. {help}",

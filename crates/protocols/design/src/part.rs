@@ -34,8 +34,8 @@ impl Part {
         }
     }
 
-    /// Its name in commands, parameters and metrics: letters and digits of any script, starting
-    /// with a letter. "Load balancer" becomes `LoadBalancer`.
+    /// The part's name in commands, parameters and metrics: letters and digits of any script,
+    /// starting with a letter. "Load balancer" becomes `LoadBalancer`.
     pub fn id(&self) -> String {
         let mut id = camel_case(&self.name);
         if !id.starts_with(char::is_alphabetic) {
@@ -45,7 +45,8 @@ impl Part {
         id
     }
 
-    /// Its name in pictures and sentences. A single character follows its kind: "Database A".
+    /// The part's name in pictures and sentences. A name of a single character is prefixed with the
+    /// kind, as in "Database A".
     pub fn label(&self) -> String {
         match self.name.chars().count() {
             1 => format!("{} {}", self.kind.label(), self.name),
@@ -58,7 +59,8 @@ impl Part {
         self.kind == Kind::Service && self.settings.bool("autoscale")
     }
 
-    /// How many machines it has. Those that may join during the run come last.
+    /// How many machines the part has. Machines that may join during the run have the highest
+    /// indices.
     pub fn machines(&self) -> u32 {
         match self.kind {
             _ if self.autoscales() => self.count("instances").max(self.count("max_instances")),
@@ -79,12 +81,12 @@ impl Part {
         if !is_numbered && self.machines() == 1 {
             return id;
         }
-        let gap = if id.ends_with(char::is_numeric) {
+        let separator = if id.ends_with(char::is_numeric) {
             "_"
         } else {
             ""
         };
-        format!("{id}{gap}{}", index + 1)
+        format!("{id}{separator}{}", index + 1)
     }
 
     /// The names of all its machines.

@@ -1,4 +1,5 @@
-//! Which settings matter, given the others, and which of them are shown first.
+//! Decides which settings have an effect, given the others, and which of them the inspector shows
+//! first.
 
 use faultline_runtime::{ParamSpec, Value, Values};
 use faultline_sim::Span;
@@ -43,7 +44,11 @@ impl Design {
     /// An item's settings, with the default for any that has no effect and is not [basic](Self::is_basic).
     pub fn effective(&self, item: Item) -> Values {
         let mut values = self.values(item).clone();
-        for (spec, value) in self.values(item).iter().skip(self.basic_settings(item)) {
+        for (spec, value) in self
+            .values(item)
+            .iter()
+            .skip(self.basic_setting_count(item))
+        {
             let default = spec.kind.default_value();
             if value != default && !self.is_relevant(item, spec.name) {
                 let reset = values.set(spec.name, &default.to_string());
@@ -63,7 +68,7 @@ impl Design {
                 || self.parts[from].settings.read::<Waiting>("waiting") == Waiting::Hold)
     }
 
-    fn main_of_link(&self, connection: usize) -> [&'static str; 4] {
+    fn main_link_settings(&self, connection: usize) -> [&'static str; 4] {
         match self.ends(connection) {
             (_, Kind::Outside) => ["timeout", "retries", "requests", "pass_key"],
             (Kind::Router, _) => ["latency", "timeout", "retries", "breaker"],
@@ -75,7 +80,7 @@ impl Design {
     pub(crate) fn is_main(&self, item: Item, name: &str) -> bool {
         let part = match item {
             Item::Part(part) => part,
-            Item::Connection(index) => return self.main_of_link(index).contains(&name),
+            Item::Connection(index) => return self.main_link_settings(index).contains(&name),
             Item::Site => return true,
         };
         let main: &[&str] = match self.parts[part].kind {
@@ -138,7 +143,7 @@ impl Design {
 }
 
 impl Setting {
-    /// Whether it turns autoscaling on, or says how that works.
+    /// Whether this setting turns autoscaling on, or configures it.
     pub fn is_about_autoscaling(&self) -> bool {
         switch_of(self.spec.name) == "autoscale"
     }

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use crate::error::{Result, is_unprintable, quoted};
-use crate::limits::{FILE_BYTES_MAX, NAME_CHARS_MAX, NOTE_CHARS_MAX, TITLE_CHARS_MAX, too_long};
+use crate::limits::{
+    FILE_BYTES_MAX, NAME_CHARS_MAX, NOTE_CHARS_MAX, TITLE_CHARS_MAX, file_too_long,
+};
 use crate::settings::{Clients, Service};
 use crate::{Connection, Design, DesignError, Item, Kind, zone_letter};
 
@@ -23,7 +25,7 @@ impl Design {
             return Err(self.blame(part, "", why));
         }
         (0..self.parts.len()).try_for_each(|part| self.check_onward(part))?;
-        (0..self.parts.len()).try_for_each(|part| self.check_placing(part))?;
+        (0..self.parts.len()).try_for_each(|part| self.check_zone_and_autoscaling(part))?;
         self.parts_of(Kind::Balancer)
             .filter(|&part| self.branches(part))
             .try_for_each(|part| self.check_pool(part))?;
@@ -31,12 +33,12 @@ impl Design {
         self.check_traffic()?;
         // Check the file's size too, so that every valid design can be saved and read back.
         if self.to_toml().len() > FILE_BYTES_MAX {
-            return Err(too_long());
+            return Err(file_too_long());
         }
         Ok(())
     }
 
-    /// The rules that do not depend on the connections.
+    /// Checks the rules that do not depend on the connections.
     pub(crate) fn check_parts(&self) -> Result {
         check_text(None, "title", &self.title, TITLE_CHARS_MAX)?;
         check_text(None, "note", &self.note, NOTE_CHARS_MAX)?;
@@ -75,7 +77,8 @@ impl Design {
         check_text(Some(item), "name", name, NAME_CHARS_MAX)
     }
 
-    /// No identifier or machine may be mistaken for another part's. Commands ignore case.
+    /// Checks that no part's name, identifier or machine name could be mistaken for another part's.
+    /// The comparison ignores case, as commands do.
     fn check_collisions(&self) -> Result {
         let mut owners = BTreeMap::new();
         for (index, part) in self.parts.iter().enumerate() {
@@ -103,28 +106,28 @@ impl Design {
     }
 
     fn check_cycles(&self) -> Result {
-        let mut is_stuck = vec![true; self.connections.len()];
+        let mut is_unsorted = vec![true; self.connections.len()];
         for index in self.downstream() {
-            is_stuck[index] = false;
+            is_unsorted[index] = false;
         }
         // A connection that could not be sorted topologically always follows another such
         // connection, so walking backwards must reach a cycle.
         let mut walked: Vec<usize> = Vec::new();
-        let mut at = is_stuck.iter().position(|&stuck| stuck);
+        let mut at = is_unsorted.iter().position(|&unsorted| unsorted);
         while let Some(index) = at {
             if let Some(start) = walked.iter().position(|&earlier| earlier == index) {
-                return Err(self.cycle(&walked[start..]));
+                return Err(self.cycle_error(&walked[start..]));
             }
             walked.push(index);
             at = self
                 .incoming(self.connections[index].from)
-                .find(|&before| is_stuck[before]);
+                .find(|&before| is_unsorted[before]);
         }
         Ok(())
     }
 
     /// Blames the newest connection of a cycle, whose connections are given backwards.
-    fn cycle(&self, backwards: &[usize]) -> DesignError {
+    fn cycle_error(&self, backwards: &[usize]) -> DesignError {
         let mut cycle = backwards.to_vec();
         let newest = (0..cycle.len()).max_by_key(|&at| cycle[at]);
         cycle.rotate_left(newest.unwrap_or(0));
@@ -143,7 +146,7 @@ impl Design {
         let Connection { from, to, .. } = self.connections[index];
         let (sender, receiver) = self.ends(index);
         let label = |part: usize| self.parts[part].label();
-        let rival = self.in_role(from, receiver).filter(|&first| first != index);
+        let existing = self.in_role(from, receiver).filter(|&first| first != index);
         let router = self
             .caller(to, Kind::Router)
             .filter(|_| receiver == Kind::Database);
@@ -166,7 +169,7 @@ impl Design {
             }
         } else if self.connection(from, to) != Some(index) {
             "they are already connected".into()
-        } else if let Some(rival) = rival.filter(|_| !sender.branches_to(receiver)) {
+        } else if let Some(existing) = existing.filter(|_| !sender.branches_to(receiver)) {
             let instead = match (sender, receiver) {
                 (Kind::Queue, _) => ". Give that service more instances instead",
 
@@ -176,7 +179,7 @@ impl Design {
             };
             format!(
                 "those requests already go to {}{instead}",
-                label(self.connections[rival].to)
+                label(self.connections[existing].to)
             )
         } else if let Some(router) = router.filter(|&router| router != from) {
             format!(
@@ -214,7 +217,7 @@ impl Design {
 
     /// Rejects settings that are each in range but contradict one another, such as a zone that the
     /// design does not have.
-    fn check_placing(&self, index: usize) -> Result {
+    fn check_zone_and_autoscaling(&self, index: usize) -> Result {
         let part = &self.parts[index];
         let zones = self.zones();
         if let Some(zone) = self.zone_of(index, 0).filter(|&zone| zone >= zones) {
@@ -243,7 +246,8 @@ impl Design {
         Ok(())
     }
 
-    /// A balancer may send a write to one service and its read to another, so they must share a store.
+    /// Checks that the services behind a balancer share a store, because the balancer may send a
+    /// write to one service and the read of that write to another.
     fn check_pool(&self, balancer: usize) -> Result {
         let services = self
             .outgoing(balancer)
@@ -252,10 +256,10 @@ impl Design {
             .map(|part| (part, self.stores_behind(part)))
             .collect();
         with_stores.retain(|(_, stores)| !stores.is_empty());
-        for (service, own) in &with_stores {
+        for (service, service_stores) in &with_stores {
             let disjoint = with_stores
                 .iter()
-                .find(|(_, stores)| !stores.iter().any(|store| own.contains(store)));
+                .find(|(_, stores)| !stores.iter().any(|store| service_stores.contains(store)));
             if let Some((other, _)) = disjoint {
                 let why = format!(
                     "could send a write to {} and its read to {}, which share no database. Connect \
@@ -299,9 +303,9 @@ impl Design {
     }
 }
 
-fn check_text(item: Option<Item>, key: &'static str, text: &str, most: usize) -> Result {
-    let why = if text.chars().count() > most {
-        format!("is too long. Use at most {most} characters")
+fn check_text(item: Option<Item>, key: &'static str, text: &str, max_chars: usize) -> Result {
+    let why = if text.chars().count() > max_chars {
+        format!("is too long. Use at most {max_chars} characters")
     } else if text.contains(is_unprintable) {
         "has a control character. Use one line of plain text".into()
     } else {

@@ -7,7 +7,7 @@ use faultline_runtime::text::{excerpt, grouped};
 use faultline_runtime::{ParamKind, ParamSpec, Value, number};
 use faultline_sim::{Span, TimeError};
 
-use crate::error::{advice, quoted};
+use crate::error::{quoted, suggest_name};
 
 /// The meaning of a time that has no unit.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
@@ -93,7 +93,7 @@ pub struct ValueError {
 enum Cause {
     NotAllowed,
     /// The text has no unit, so it was read as this time, which is out of range.
-    TakenAs(Span),
+    UnitlessOutOfRange(Span),
     NoUnit,
     UnknownUnit(String),
     TooFine,
@@ -116,7 +116,7 @@ pub fn read(spec: &ParamSpec, text: &str, bare: BareTime) -> Result<Value, Value
         _ => plain,
     };
     let value = match (spec.kind, spec.kind.read(plain)) {
-        (ParamKind::Span { .. }, _) => time(&spec.kind, plain, bare),
+        (ParamKind::Span { .. }, _) => read_time(&spec.kind, plain, bare),
         (_, Some(value)) => Ok(value),
         (ParamKind::Choice { options, .. }, _) => options
             .iter()
@@ -126,7 +126,7 @@ pub fn read(spec: &ParamSpec, text: &str, bare: BareTime) -> Result<Value, Value
             .map(|&(name, _)| Value::Choice(name))
             .ok_or(Cause::NotAllowed),
         (ParamKind::Bool { .. }, _) => Err(Cause::NotAllowed),
-        _ => quantity(spec, plain),
+        _ => read_quantity(spec, plain),
     };
     value.map_err(|cause| ValueError {
         kind: spec.kind,
@@ -136,7 +136,7 @@ pub fn read(spec: &ParamSpec, text: &str, bare: BareTime) -> Result<Value, Value
     })
 }
 
-fn time(kind: &ParamKind, text: &str, bare: BareTime) -> Result<Value, Cause> {
+fn read_time(kind: &ParamKind, text: &str, bare: BareTime) -> Result<Value, Cause> {
     let (amount, word) = digits::read(text, false)?;
     let (unit, factor) = match (word, bare) {
         ("", BareTime::Refused) if number::read(&amount) != Some(0.0) => return Err(Cause::NoUnit),
@@ -150,12 +150,12 @@ fn time(kind: &ParamKind, text: &str, bare: BareTime) -> Result<Value, Cause> {
         Err(_) => return Err(Cause::NotAllowed),
     };
     kind.read(&span.to_string()).ok_or(match word {
-        "" if span > Span::ZERO => Cause::TakenAs(span),
+        "" if span > Span::ZERO => Cause::UnitlessOutOfRange(span),
         _ => Cause::NotAllowed,
     })
 }
 
-fn quantity(spec: &ParamSpec, text: &str) -> Result<Value, Cause> {
+fn read_quantity(spec: &ParamSpec, text: &str) -> Result<Value, Cause> {
     let text = units::strip(spec, text);
     let amount = match number::read(text).filter(|_| text.contains(['e', '-'])) {
         Some(amount) => Some(amount),
@@ -181,7 +181,7 @@ impl ValueError {
                 return format!("{setting} needs a unit, as in \"{given}ms\" or \"{given}s\".");
             }
             Cause::NotAllowed => allowed,
-            Cause::TakenAs(span) => {
+            Cause::UnitlessOutOfRange(span) => {
                 format!("Without a unit, that means {}. {allowed}", time_text(*span))
             }
             Cause::UnknownUnit(word) if matches!(self.kind, ParamKind::Span { .. }) => format!(
@@ -210,7 +210,7 @@ impl ValueError {
         match self.kind {
             ParamKind::Choice { options, .. } => {
                 let names: Vec<_> = options.iter().map(|(name, _)| *name).collect();
-                advice(&self.given, &names)
+                suggest_name(&self.given, &names)
             }
             ParamKind::Int { min, max, .. } => {
                 format!(

@@ -17,7 +17,7 @@ pub struct Breach {
     pub line: Option<u32>,
     /// The checker could not tell, which is neither a pass nor a failure.
     pub is_undecided: bool,
-    /// Where to look.
+    /// Where in the run to look for the mistake.
     pub clue: Box<Clue>,
 }
 
@@ -60,19 +60,19 @@ impl Breach {
         Violation::new(found).into()
     }
 
-    /// A run that the checker cannot judge, and why.
+    /// A breach that means that the checker could not reach a verdict, for the reason `why`.
     pub fn undecided(why: impl Into<String>) -> Self {
         Violation::undecided(why).into()
     }
 
-    /// Adds a sentence.
+    /// Appends a sentence to the description.
     #[must_use]
     pub fn and(mut self, sentence: &str) -> Self {
         self.found.extend([" ", sentence]);
         self
     }
 
-    /// Sets the time at which it shows.
+    /// Sets the time at which the violation shows.
     #[must_use]
     pub fn at(mut self, at: Time) -> Self {
         self.at = Some(at);

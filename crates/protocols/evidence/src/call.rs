@@ -7,11 +7,12 @@ use faultline_sim::{Entry, Fault, Kind, MessageId, NodeId, Time};
 /// One call of a node's handler.
 #[derive(Clone, Copy, Debug, Eq, PartialEq)]
 pub struct Call {
-    /// When it ran.
+    /// When the handler ran.
     pub at: Time,
-    /// Where it ran.
+    /// The node on which the handler ran.
     pub node: NodeId,
-    /// A message that it handled or sent, which distinguishes it from other calls at the same time.
+    /// A message that the call handled or sent, which distinguishes it from other calls at the same
+    /// time.
     pub message: Option<MessageId>,
 }
 

@@ -19,7 +19,7 @@ pub use call::{Call, activity};
 pub struct Rule {
     /// The checker's name.
     pub name: &'static str,
-    /// Judges a run that has reached its end.
+    /// Checks a run that has reached its end.
     pub check: fn(lab: &Lab, limit: f64) -> Result<(), Breach>,
 }
 

@@ -1,6 +1,6 @@
 //! Changing which parts a part calls, and in which order.
 
-use super::insert::where_it_goes;
+use super::insert::placement_hint;
 use crate::error::Result;
 use crate::{Connection, Design, DesignError, Item, Kind};
 
@@ -8,7 +8,7 @@ impl Design {
     /// Connects two parts. If `from` may have only one connection of that sort, the existing one is
     /// redirected to `to`.
     pub fn connect(&self, from: usize, to: usize) -> Result<Self> {
-        let mut design = self.copy_with(Item::Part(from.max(to)))?;
+        let mut design = self.clone_if_contains(Item::Part(from.max(to)))?;
         if !self.parts[from].kind.branches_to(self.parts[to].kind) {
             return self.redirect(from, to);
         }
@@ -19,7 +19,7 @@ impl Design {
     /// Connects `from` to `to`. If `from` already has connections in the same role (cache, queue or
     /// dependency), this replaces the first of them. A router keeps its other shards.
     pub fn redirect(&self, from: usize, to: usize) -> Result<Self> {
-        let mut design = self.copy_with(Item::Part(from.max(to)))?;
+        let mut design = self.clone_if_contains(Item::Part(from.max(to)))?;
         let redirects =
             self.parts[from].kind != Kind::Router && self.connection(from, to).is_none();
         match self.in_role(from, self.parts[to].kind) {
@@ -38,16 +38,16 @@ impl Design {
 
     /// Adds a part that a service or a balancer calls besides the others, and returns its index too.
     pub fn branch(&self, from: usize, kind: Kind) -> Result<(Self, usize)> {
-        let mut design = self.copy_with(Item::Part(from))?;
+        let mut design = self.clone_if_contains(Item::Part(from))?;
         let part = design
-            .put_behind(from, kind)
-            .ok_or_else(|| DesignError::new(where_it_goes(kind)))?;
+            .add_dependency(from, kind)
+            .ok_or_else(|| DesignError::new(placement_hint(kind)))?;
         Ok((design.validated()?, part))
     }
 
     /// Swaps one of a service's calls with the one before it.
     pub fn call_earlier(&self, connection: usize) -> Result<Self> {
-        let mut design = self.copy_with(Item::Connection(connection))?;
+        let mut design = self.clone_if_contains(Item::Connection(connection))?;
         let from = self.connections[connection].from;
         let calls: Vec<_> = self.dependencies(from).collect();
         match calls.windows(2).find(|pair| pair[1] == connection) {
@@ -59,7 +59,7 @@ impl Design {
         design.validated()
     }
 
-    pub(super) fn put_behind(&mut self, from: usize, kind: Kind) -> Option<usize> {
+    pub(super) fn add_dependency(&mut self, from: usize, kind: Kind) -> Option<usize> {
         let (name, sibling) = match (self.parts[from].kind, kind) {
             (Kind::Service, Kind::Outside) => ("Payment provider", None),
             (Kind::Service, Kind::Service | Kind::Database) => (kind.label(), None),
@@ -80,10 +80,10 @@ impl Design {
     }
 
     fn copy_call(&mut self, index: usize, from: usize) {
-        let model = &self.connections[index];
+        let original = &self.connections[index];
         let copy = Connection {
-            settings: model.settings.clone(),
-            ..Connection::new(from, model.to)
+            settings: original.settings.clone(),
+            ..Connection::new(from, original.to)
         };
         self.connections.push(copy);
     }
@@ -91,12 +91,12 @@ impl Design {
     /// Adds a connection, with the settings that are usual for its two kinds of part.
     fn push_call(&mut self, from: usize, to: usize) {
         let mut call = Connection::new(from, to);
-        let set = match (self.parts[from].kind, self.parts[to].kind) {
+        let result = match (self.parts[from].kind, self.parts[to].kind) {
             (Kind::Service, Kind::Service) => call.settings.set("spread", "on"),
             (Kind::Service, Kind::Outside) => call.settings.set("requests", "payments"),
             _ => Ok(()),
         };
-        debug_assert!(set.is_ok());
+        debug_assert!(result.is_ok());
         self.connections.push(call);
     }
 }

@@ -17,17 +17,17 @@ impl Design {
     ///
     /// A shard router brings a second shard, and a queue brings its consumer.
     pub fn insert(&self, kind: Kind, place: Item) -> Result<(Self, usize)> {
-        let misplaced = || DesignError::new(where_it_goes(kind));
+        let misplaced = || DesignError::new(placement_hint(kind));
         let (design, part) = self
-            .copy_with(place)?
-            .with(kind, place)
+            .clone_if_contains(place)?
+            .with_part(kind, place)
             .ok_or_else(misplaced)?;
         Ok((design.validated()?, part))
     }
 
     /// The design with the new part, or `None` if that kind does not belong at `place`. The result
     /// is not validated, so it may exceed the limits.
-    pub(super) fn with(mut self, kind: Kind, place: Item) -> Option<(Self, usize)> {
+    pub(super) fn with_part(mut self, kind: Kind, place: Item) -> Option<(Self, usize)> {
         let part = match place {
             Item::Part(part) => self.put_beside(kind, part),
             Item::Connection(index) => self.put_on(kind, index),
@@ -91,7 +91,7 @@ impl Design {
             (Kind::Database, Kind::Service) if behind.is_none() && self.is_chain() => {
                 Some(self.add_store())
             }
-            (Kind::Database | Kind::Outside, Kind::Service) => self.put_behind(part, kind),
+            (Kind::Database | Kind::Outside, Kind::Service) => self.add_dependency(part, kind),
             (Kind::Database, Kind::Router) => self.add_shard(part),
             (Kind::Database, Kind::Database) => self.add_shard(self.caller(part, Kind::Router)?),
             (Kind::Router, Kind::Database) => {
@@ -101,7 +101,7 @@ impl Design {
             }
             (Kind::Service, Kind::Service) => match self.next(part) {
                 Some(next) => self.splice(kind, &[next]),
-                None => self.put_behind(part, kind),
+                None => self.add_dependency(part, kind),
             },
             (Kind::Service | Kind::Balancer | Kind::Limiter | Kind::Breaker, Kind::Clients) => {
                 self.splice(kind, &[self.next(part)?])
@@ -159,24 +159,27 @@ impl Design {
 
     /// Adds the first database, at the end of every route.
     fn add_store(&mut self) -> usize {
-        let last: Vec<_> = self
+        let last_services: Vec<_> = self
             .parts_of(Kind::Service)
             .filter(|&part| self.next(part).is_none())
             .collect();
         let database = self.push(Kind::Database, "Shard");
-        self.connections
-            .extend(last.into_iter().map(|from| Connection::new(from, database)));
+        self.connections.extend(
+            last_services
+                .into_iter()
+                .map(|from| Connection::new(from, database)),
+        );
         database
     }
 
     /// Adds a shard that is set up like the first.
     fn add_shard(&mut self, router: usize) -> Option<usize> {
-        let model = self.first_shard(router)?;
-        let link = self.connections[self.connection(router, model)?]
+        let first_shard = self.first_shard(router)?;
+        let link = self.connections[self.connection(router, first_shard)?]
             .settings
             .clone();
         let shard = self.append(router, Kind::Database, "Shard");
-        self.parts[shard].settings = self.parts[model].settings.clone();
+        self.parts[shard].settings = self.parts[first_shard].settings.clone();
         self.connections.last_mut()?.settings = link;
         Some(shard)
     }
@@ -210,7 +213,7 @@ impl Design {
     }
 }
 
-pub(super) fn where_it_goes(kind: Kind) -> &'static str {
+pub(super) fn placement_hint(kind: Kind) -> &'static str {
     match kind {
         Kind::Clients => "A new group of clients goes beside an existing group.",
         Kind::Service => "A service goes between the clients and the data.",

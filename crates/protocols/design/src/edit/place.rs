@@ -1,6 +1,6 @@
 //! Where a new part goes when nothing is selected.
 
-use super::insert::where_it_goes;
+use super::insert::placement_hint;
 use crate::error::Result;
 use crate::{Design, DesignError, Item, Kind};
 
@@ -17,18 +17,18 @@ impl Design {
     pub fn best_place(&self, kind: Kind) -> Result<Item> {
         let tiers = self.tiers();
         let rank = |&part: &usize| {
-            let here = self.parts[part].kind;
+            let part_kind = self.parts[part].kind;
             // A consumer sees no reads, and its work is already paced.
             let is_consumer = self.caller(part, Kind::Queue).is_some();
             let depth = tiers[part];
             let height = self.parts.len() - tiers[part];
             match kind {
                 Kind::Limiter | Kind::Balancer | Kind::Queue | Kind::Outside => {
-                    (here == Kind::Clients, is_consumer, depth)
+                    (part_kind == Kind::Clients, is_consumer, depth)
                 }
-                Kind::Service => (here != Kind::Service, is_consumer, height),
+                Kind::Service => (part_kind != Kind::Service, is_consumer, height),
                 // Prefer to add a shard, and otherwise a store for a service that has none.
-                Kind::Database if here == Kind::Service => (
+                Kind::Database if part_kind == Kind::Service => (
                     true,
                     !self.stores_behind(part).is_empty(),
                     if is_consumer { usize::MAX } else { height },
@@ -45,7 +45,7 @@ impl Design {
                 // a single connection.
                 .or_else(|| self.items().find(|&place| fits(place)))
         };
-        let usual = best(&|place| self.clone().with(kind, place).is_some())
+        let usual = best(&|place| self.clone().with_part(kind, place).is_some())
             .ok_or_else(|| DesignError::new(self.why_no_place(kind)))?;
         let is_valid = |place| self.insert(kind, place).is_ok();
         if is_valid(usual) {
@@ -75,7 +75,7 @@ impl Design {
                 "Every service already has a cache. To hold more, raise its capacity or add nodes."
             }
             Kind::Cache => "Add a database first, so that there is something to cache.",
-            _ => where_it_goes(kind),
+            _ => placement_hint(kind),
         }
     }
 }

@@ -9,7 +9,7 @@ impl Design {
     /// Parts that only served it go too, such as a service's balancer and cache, a queue's
     /// consumer, or all but one of a router's shards.
     pub fn remove(&self, part: usize) -> Result<Self> {
-        let mut design = self.copy_with(Item::Part(part))?;
+        let mut design = self.clone_if_contains(Item::Part(part))?;
         let onward = match self.parts[part].kind {
             Kind::Router => self.first_shard(part),
             _ => self.behind(part),
@@ -38,7 +38,7 @@ impl Design {
 
     /// Removes a connection, and any parts that requests can then no longer reach.
     pub fn disconnect(&self, connection: usize) -> Result<Self> {
-        let mut design = self.copy_with(Item::Connection(connection))?;
+        let mut design = self.clone_if_contains(Item::Connection(connection))?;
         design.connections.remove(connection);
         design.pruned()
     }
@@ -72,8 +72,8 @@ impl Design {
 
     fn pruned(mut self) -> Result<Self> {
         for part in 0..self.parts.len() {
-            if let (None, Some(unfillable)) = (self.next(part), self.cache(part)) {
-                self.connections.remove(unfillable);
+            if let (None, Some(cache_connection)) = (self.next(part), self.cache(part)) {
+                self.connections.remove(cache_connection);
             }
         }
         while let Some(part) = self.orphan() {

@@ -16,7 +16,7 @@ struct Entry<'a> {
     /// The item whose table holds the entry, or `None` at the top level of the file.
     item: Option<Item>,
     key: &'a str,
-    /// Where its value ends.
+    /// The offset at which the entry's value ends.
     end: usize,
 }
 
@@ -74,18 +74,18 @@ impl<'a> Outline<'a> {
 
     /// Gives each comment to the entry on its line, or else to the one below it.
     pub fn attach_comments(&self, design: &mut Design) {
-        let mut done = 0;
+        let mut scanned_to = 0;
         for (start, _) in self.text.match_indices('#') {
             let before = self
                 .entries
                 .range(..start)
                 .next_back()
                 .map(|(_, entry)| entry);
-            if start < done || before.is_some_and(|entry| start < entry.end) {
+            if start < scanned_to || before.is_some_and(|entry| start < entry.end) {
                 continue;
             }
-            let words = self.text[start..].lines().next().unwrap_or_default();
-            done = start + words.len();
+            let comment_text = self.text[start..].lines().next().unwrap_or_default();
+            scanned_to = start + comment_text.len();
             let beside = before.filter(|entry| !self.text[entry.end..start].contains('\n'));
             let owner =
                 beside.or_else(|| self.entries.range(start..).next().map(|(_, entry)| entry));
@@ -98,8 +98,8 @@ impl<'a> Outline<'a> {
                 .entry(owner.map_or(NO_KEY, |entry| entry.key).to_owned())
                 .or_default();
             match beside {
-                Some(_) => comment.beside.extend([" ", words.trim_end()]),
-                None => comment.above.extend([words.trim_end(), "\n"]),
+                Some(_) => comment.beside.extend([" ", comment_text.trim_end()]),
+                None => comment.above.extend([comment_text.trim_end(), "\n"]),
             }
         }
     }

@@ -8,8 +8,8 @@ use toml::de::{DeTable, DeValue};
 
 use super::outline::Outline;
 use super::{Comments, FIRST_FORMAT, FORMAT, NO_KEY, title_or_default, typography};
-use crate::error::{Result, advice, quoted};
-use crate::limits::{FILE_BYTES_MAX, too_long};
+use crate::error::{Result, quoted, suggest_name};
+use crate::limits::{FILE_BYTES_MAX, file_too_long};
 use crate::settings::Site;
 use crate::value::BareTime;
 use crate::{Connection, Design, DesignError, Item, Kind, Parameter, Part, sort_by_rank};
@@ -28,10 +28,10 @@ impl Design {
     /// Reads a file in UTF-8 or UTF-16.
     ///
     /// # Errors
-    /// It is not text, or [`parse`](Self::parse) refuses it.
+    /// The bytes are not text, or [`parse`](Self::parse) refuses the text.
     pub fn read(bytes: &[u8]) -> Result<Self> {
         if bytes.len() > max_encoded_length(FILE_BYTES_MAX) {
-            return Err(too_long());
+            return Err(file_too_long());
         }
         let text = decode(bytes).map_err(|error| DesignError {
             line: Some(error.line),
@@ -43,7 +43,7 @@ impl Design {
     /// Reads a file's text.
     ///
     /// # Errors
-    /// The first mistake in it, or the first rule that the design breaks.
+    /// The first mistake in the text, or the first rule that the design breaks.
     pub fn parse(text: &str) -> Result<Self> {
         read_text(text, |design, _| design)
     }
@@ -64,7 +64,7 @@ impl Design {
 fn read_text<T>(text: &str, finish: fn(Design, &Outline) -> T) -> Result<T> {
     let text = normalize(text);
     if text.len() > FILE_BYTES_MAX {
-        return Err(too_long());
+        return Err(file_too_long());
     }
     // Try the text unchanged first, so that typographic characters in valid TOML are kept.
     read_toml(&text, finish).unwrap_or_else(|_| {
@@ -95,19 +95,23 @@ fn read_toml<T>(
 }
 
 fn syntax_error(text: &str, error: &toml::de::Error) -> DesignError {
-    let mut found = Outline::new(text).error(error.span().map_or(0, |span| span.start), "");
+    let mut design_error = Outline::new(text).error(error.span().map_or(0, |span| span.start), "");
     // Single brackets are valid TOML, so the parser only objects to the next table of that name.
-    let mut lines = text.lines().take(found.line.unwrap_or(0)).enumerate();
-    let single = lines.find_map(|(index, line)| {
+    let mut lines = text
+        .lines()
+        .take(design_error.line.unwrap_or(0))
+        .enumerate();
+    let single_bracket_header = lines.find_map(|(index, line)| {
         let code = without_comment(line).replace([' ', '\t'], "");
         matches!(&*code, "[part]" | "[connection]").then_some((index, code))
     });
-    if let Some((index, header)) = single {
-        found.line = Some(index + 1);
-        found.message = format!("Write [{header}] instead of {header}, with double brackets.");
-        return found;
+    if let Some((index, header)) = single_bracket_header {
+        design_error.line = Some(index + 1);
+        design_error.message =
+            format!("Write [{header}] instead of {header}, with double brackets.");
+        return design_error;
     }
-    let line = found
+    let line = design_error
         .line
         .and_then(|line| text.lines().nth(line - 1))
         .unwrap_or_default()
@@ -125,8 +129,8 @@ fn syntax_error(text: &str, error: &toml::de::Error) -> DesignError {
         _ if is_bare => "put the value in double quotes",
         message => message,
     };
-    found.message = format!("{} is not valid TOML: {why}.", quoted(line));
-    found
+    design_error.message = format!("{} is not valid TOML: {why}.", quoted(line));
+    design_error
 }
 
 fn without_comment(line: &str) -> &str {
@@ -179,7 +183,7 @@ impl<'a> Reader<'a> {
                     let message = format!(
                         "A design has no {}. {}",
                         quoted(key),
-                        advice(key, &TOP_KEYS)
+                        suggest_name(key, &TOP_KEYS)
                     );
                     return Err(self.outline.error(offset, message));
                 }
@@ -227,9 +231,13 @@ impl<'a> Reader<'a> {
         item: fn(usize) -> Item,
     ) -> Result<Vec<Table<'a>>> {
         let message = format!("Start each {name} with [[{name}]], in double brackets.");
-        let misshapen = self.outline.error(list.span().start, message);
+        let shape_error = self.outline.error(list.span().start, message);
         let mut tables = Vec::new();
-        for table in list.get_ref().as_array().ok_or_else(|| misshapen.clone())? {
+        for table in list
+            .get_ref()
+            .as_array()
+            .ok_or_else(|| shape_error.clone())?
+        {
             let item = Some(item(tables.len()));
             let offset = table.span().start;
             self.outline.add(item, NO_KEY, offset..offset);
@@ -237,7 +245,7 @@ impl<'a> Reader<'a> {
             for (key, value) in table
                 .get_ref()
                 .as_table()
-                .ok_or_else(|| misshapen.clone())?
+                .ok_or_else(|| shape_error.clone())?
             {
                 fields.push(self.field(item, key.get_ref(), key.span().start, value)?);
             }
@@ -292,19 +300,19 @@ impl<'a> Reader<'a> {
     fn part(&mut self, mut table: Table<'a>) -> Result {
         let name = self.require(&mut table, "name", "This part")?.text;
         let owner = format!("The part {}", quoted(&name));
-        let given = self.require(&mut table, "kind", &owner)?;
-        let spelling = given
+        let kind_field = self.require(&mut table, "kind", &owner)?;
+        let spelling = kind_field
             .text
             .trim()
             .to_ascii_lowercase()
             .replace([' ', '_'], "-");
         let Some(kind) = Kind::named(&spelling) else {
-            let help = advice(&spelling, &Kind::ALL.map(Kind::name));
+            let help = suggest_name(&spelling, &Kind::ALL.map(Kind::name));
             let message = format!(
                 "{owner} has the unknown kind {}. {help}",
-                quoted(&given.text)
+                quoted(&kind_field.text)
             );
-            return Err(self.outline.error(given.offset, message));
+            return Err(self.outline.error(kind_field.offset, message));
         };
         let index = self.design.parts.len();
         self.design.parts.push(Part::new(&name, kind));
@@ -318,14 +326,14 @@ impl<'a> Reader<'a> {
         let from = self.require(&mut table, "from", "This connection")?;
         let to = self.require(&mut table, "to", "This connection")?;
         let ends = [&*from.text, &*to.text];
-        let from = self.end(&from, ends)?;
-        let to = self.end(&to, ends)?;
+        let from = self.resolve_endpoint(&from, ends)?;
+        let to = self.resolve_endpoint(&to, ends)?;
         let item = Item::Connection(self.design.connections.len());
         self.design.connections.push(Connection::new(from, to));
         self.settings(item, table)
     }
 
-    fn end(&self, field: &Field, [from, to]: [&str; 2]) -> Result<usize> {
+    fn resolve_endpoint(&self, field: &Field, [from, to]: [&str; 2]) -> Result<usize> {
         self.design.find(&field.text).ok_or_else(|| {
             let names: Vec<_> = self
                 .design
@@ -338,7 +346,7 @@ impl<'a> Reader<'a> {
                 quoted(&field.text),
                 quoted(from),
                 quoted(to),
-                advice(&field.text, &names)
+                suggest_name(&field.text, &names)
             );
             self.outline.error(field.offset, message)
         })

@@ -4,10 +4,13 @@ use super::{FIRST_FORMAT, FORMAT};
 use crate::{Design, Item, Kind};
 
 impl Design {
-    /// The number at the top of its file.
+    /// The format number to write at the top of the design's file.
     pub fn format(&self) -> u32 {
         let is_extended = |item| {
-            let mut added = self.values(item).iter().skip(self.basic_settings(item));
+            let mut added = self
+                .values(item)
+                .iter()
+                .skip(self.basic_setting_count(item));
             added.any(|(spec, value)| {
                 value != spec.kind.default_value() || self.comments_of(item).contains_key(spec.name)
             })
@@ -21,12 +24,12 @@ impl Design {
 
     /// Whether a setting is one of those that the first format has.
     pub fn is_basic(&self, item: Item, setting: &str) -> bool {
-        let basic = &self.values(item).specs()[..self.basic_settings(item)];
+        let basic = &self.values(item).specs()[..self.basic_setting_count(item)];
         basic.iter().any(|spec| spec.name == setting)
     }
 
     /// How many of an item's settings the first format has.
-    pub(crate) fn basic_settings(&self, item: Item) -> usize {
+    pub(crate) fn basic_setting_count(&self, item: Item) -> usize {
         match item {
             Item::Site => 0,
             Item::Connection(_) => 8,

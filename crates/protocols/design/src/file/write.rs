@@ -39,7 +39,7 @@ impl Design {
 }
 
 /// Formats a time as people write it: "100ms", although "0.1s" is shorter.
-fn time(span: Span) -> String {
+fn format_time(span: Span) -> String {
     match span.as_nanos() / 1_000_000 {
         millis @ 1..1_000 if span == Span::from_millis(millis) => format!("{millis}ms"),
         _ => span.to_string(),
@@ -66,7 +66,7 @@ impl<'a> Writer<'a> {
             }
             match value {
                 Value::Choice(name) => self.string(spec.name, name),
-                Value::Span(span) => self.string(spec.name, &time(span)),
+                Value::Span(span) => self.string(spec.name, &format_time(span)),
                 Value::Int(_) | Value::Float(_) => self.field(spec.name, &value.to_string()),
                 Value::Bool(switch) => self.field(spec.name, &switch.to_string()),
             }

@@ -47,7 +47,7 @@ impl Design {
                 let rate = self.rate_of(group, request);
                 calls += rate * work[group].calls;
                 stored += rate * work[group].stored;
-                let (subject, most, what) = if rate > 0.0 && work[group].calls > CALLS_MAX.into() {
+                let (subject, limit, what) = if rate > 0.0 && work[group].calls > CALLS_MAX.into() {
                     ("One request", CALLS_MAX, "calls")
                 } else if calls > CALL_RATE_MAX.into() {
                     ("The traffic", CALL_RATE_MAX, "calls a second")
@@ -58,15 +58,15 @@ impl Design {
                 };
                 let excess = format!(
                     "{subject} could exceed the limit of {} {what}",
-                    grouped(most.into())
+                    grouped(limit.into())
                 );
-                return Err(self.too_many(&excess, group, &work, &links));
+                return Err(self.too_many_calls_error(&excess, group, &work, &links));
             }
         }
         Ok(())
     }
 
-    /// How many such requests a group sends in a second, at its peak.
+    /// How many requests of this type a group of clients sends in a second, at its peak.
     fn rate_of(&self, group: usize, request: Request) -> f64 {
         let peak = self.peak_of(group);
         let clients = Clients::read(&self.parts[group].settings);
@@ -95,16 +95,19 @@ impl Design {
             let is_hedged = request == Request::Read && link.hedge_after > Span::ZERO;
             let copies = f64::from(link.fan_out * (1 + u32::from(is_hedged)));
             let calls = copies * self.amplification(index) * (1.0 + work[to].calls);
-            let is_kept =
+            let is_stored =
                 request != Request::Read && matches!(callee, Kind::Database | Kind::Outside);
-            let stored = copies * if is_kept { 1.0 } else { work[to].stored };
+            let stored = copies * if is_stored { 1.0 } else { work[to].stored };
             let total = &mut work[from];
             // A service makes all its calls, whereas a balancer or a router chooses one.
             (total.calls, total.stored) = match caller {
                 Kind::Service => (total.calls + calls, total.stored + stored),
                 _ => (total.calls.max(calls), total.stored.max(stored)),
             };
-            if total.heaviest.is_none_or(|(_, most)| calls > most) {
+            if total
+                .heaviest
+                .is_none_or(|(_, max_calls)| calls > max_calls)
+            {
                 total.heaviest = Some((index, calls));
             }
         }
@@ -112,7 +115,13 @@ impl Design {
     }
 
     /// Names the route with the most calls, and blames the connection that multiplies them most.
-    fn too_many(&self, excess: &str, group: usize, work: &[Work], links: &[Link]) -> DesignError {
+    fn too_many_calls_error(
+        &self,
+        excess: &str,
+        group: usize,
+        work: &[Work],
+        links: &[Link],
+    ) -> DesignError {
         let mut part = group;
         let mut route = self.parts[group].label();
         let mut blamed = Item::Part(group);

@@ -18,7 +18,7 @@ pub(super) fn read(text: &str, is_count: bool) -> Result<(String, &str), Cause> 
         .filter(|&at| !number[..at].contains(&number[at..=at]));
     let (whole, fraction) = mark.map_or((number, ""), |at| (&number[..at], &number[at + 1..]));
     let groups: Vec<_> = whole.split(SEPARATORS).collect();
-    if !are_regular(&groups) || fraction.contains(SEPARATORS) {
+    if !is_valid_grouping(&groups) || fraction.contains(SEPARATORS) {
         return Err(Cause::MisplacedSeparator);
     }
     let decimal = match fraction.trim_end_matches('0') {
@@ -26,7 +26,7 @@ pub(super) fn read(text: &str, is_count: bool) -> Result<(String, &str), Cause> 
         "" => "0".to_owned(),
         places => format!("{}.{places}", groups.concat()),
     };
-    if groups.len() > 1 || !are_regular(&[whole, fraction]) {
+    if groups.len() > 1 || !is_valid_grouping(&[whole, fraction]) {
         return Ok((decimal, rest));
     }
     // Do not use the setting's range to resolve an ambiguous separator, or a latency of "1,500 ms"
@@ -46,7 +46,7 @@ pub(super) fn read(text: &str, is_count: bool) -> Result<(String, &str), Cause> 
 }
 
 /// Whether digits are grouped as in 100,000, or as in India's 1,00,000.
-fn are_regular(groups: &[&str]) -> bool {
+fn is_valid_grouping(groups: &[&str]) -> bool {
     let [first, middle @ .., last] = groups else {
         return true;
     };

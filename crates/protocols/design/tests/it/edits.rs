@@ -7,7 +7,7 @@ pub fn wiring(design: &Design) -> String {
     ids.collect::<Vec<_>>().join(" ")
 }
 
-fn with(kinds: &[Kind]) -> Design {
+fn small_with(kinds: &[Kind]) -> Design {
     kinds
         .iter()
         .fold(small(), |design, &kind| design.add(kind).unwrap().0)
@@ -61,13 +61,16 @@ fn a_connection_offers_only_what_makes_sense_there() {
     assert_eq!(offers("ShardRouter.A"), [Database]);
     assert_eq!(offers("Shop.Cache"), []);
     for connection in [0, 1].map(Item::Connection) {
-        assert_eq!(small().insert(Cache, connection).unwrap().0, with(&[Cache]));
+        assert_eq!(
+            small().insert(Cache, connection).unwrap().0,
+            small_with(&[Cache])
+        );
     }
 }
 
 #[test]
 fn a_part_with_no_place_says_what_to_do_instead() {
-    let why = |kinds, kind| with(kinds).add(kind).unwrap_err().message;
+    let why = |kinds, kind| small_with(kinds).add(kind).unwrap_err().message;
     let bare = small().remove(1).unwrap();
     assert!(
         bare.add(Kind::Database)
@@ -98,8 +101,8 @@ fn new_shards_are_set_up_like_the_first() {
 #[test]
 fn a_limiter_covers_every_group_unless_it_is_put_on_one_connection() {
     let shared = "Users.RateLimiter Shop.A Visitors.RateLimiter RateLimiter.Shop";
-    assert_eq!(wiring(&with(&[Kind::Clients, Kind::Limiter])), shared);
-    let (design, limiter) = with(&[Kind::Clients])
+    assert_eq!(wiring(&small_with(&[Kind::Clients, Kind::Limiter])), shared);
+    let (design, limiter) = small_with(&[Kind::Clients])
         .insert(Kind::Limiter, Item::Connection(2))
         .unwrap();
     assert_eq!(
@@ -111,8 +114,8 @@ fn a_limiter_covers_every_group_unless_it_is_put_on_one_connection() {
 }
 
 #[test]
-fn removing_a_part_takes_what_only_served_it() {
-    let design = with(&[Kind::Balancer, Kind::Cache, Kind::Breaker]);
+fn removing_a_part_also_removes_parts_that_only_served_it() {
+    let design = small_with(&[Kind::Balancer, Kind::Cache, Kind::Breaker]);
     assert_eq!(
         wiring(&design.remove(1).unwrap()),
         "Users.CircuitBreaker CircuitBreaker.A"
@@ -121,8 +124,8 @@ fn removing_a_part_takes_what_only_served_it() {
         wiring(&design.remove(2).unwrap()),
         "Users.LoadBalancer LoadBalancer.Shop"
     );
-    assert_eq!(with(&[Kind::Queue]).remove(4).unwrap(), small());
-    assert_eq!(with(&[Kind::Cache]).disconnect(2).unwrap(), small());
+    assert_eq!(small_with(&[Kind::Queue]).remove(4).unwrap(), small());
+    assert_eq!(small_with(&[Kind::Cache]).disconnect(2).unwrap(), small());
     assert_eq!(
         small().remove(2).unwrap().add(Kind::Database).unwrap().0,
         small()
@@ -166,7 +169,7 @@ fn any_name_gives_machines_that_a_command_can_name() {
 
 #[test]
 fn a_balancer_goes_on_the_connection_that_bypasses_the_other() {
-    let design = with(&[Kind::Balancer, Kind::Clients]);
+    let design = small_with(&[Kind::Balancer, Kind::Clients]);
     let place = item(&design, "Visitors.LoadBalancer");
     let (design, limiter) = design.insert(Kind::Limiter, place).unwrap();
     let shop = design.parts_of(Kind::Service).next().unwrap();

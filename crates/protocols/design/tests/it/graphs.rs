@@ -10,7 +10,7 @@ use crate::{SMALL, item, small};
 
 const SHOP: usize = 1;
 
-fn calling(kinds: &[Kind]) -> Design {
+fn shop_calling(kinds: &[Kind]) -> Design {
     kinds.iter().fold(small(), |design, &kind| {
         design.branch(SHOP, kind).unwrap().0
     })
@@ -45,7 +45,7 @@ fn mesh(layers: usize, width: usize) -> Design {
 
 #[test]
 fn calls_are_added_reordered_and_removed() {
-    let design = calling(&[Kind::Service, Kind::Outside]);
+    let design = shop_calling(&[Kind::Service, Kind::Outside]);
     assert_eq!(
         wiring(&design),
         "Users.Shop Shop.A Shop.Service Shop.PaymentProvider"
@@ -65,7 +65,7 @@ fn calls_are_added_reordered_and_removed() {
 
     let shared = design.connect(3, 2).unwrap();
     assert_eq!(shared.disconnect(4).unwrap(), design);
-    assert_eq!(shared.remove(3).unwrap(), calling(&[Kind::Outside]));
+    assert_eq!(shared.remove(3).unwrap(), shop_calling(&[Kind::Outside]));
     assert!(
         design
             .connect(3, SHOP)
@@ -92,7 +92,7 @@ fn a_balancers_second_service_shares_the_data_of_the_first() {
 #[test]
 fn the_key_still_reaches_a_provider_behind_a_new_part() {
     let design = set(
-        &calling(&[Kind::Outside]),
+        &shop_calling(&[Kind::Outside]),
         "Shop.PaymentProvider.pass_key=on",
     )
     .unwrap();
@@ -108,12 +108,12 @@ fn the_key_still_reaches_a_provider_behind_a_new_part() {
 
 #[test]
 fn a_queue_takes_only_the_writes_that_its_consumer_passes_on() {
-    let (design, _) = calling(&[Kind::Database]).add(Kind::Queue).unwrap();
+    let (design, _) = shop_calling(&[Kind::Database]).add(Kind::Queue).unwrap();
     assert_eq!([1, 2].map(|call| design.is_queued(call)), [true, false]);
 }
 
 #[test]
-fn a_queue_keeps_no_write_from_a_store_or_a_provider() {
+fn a_write_is_not_queued_if_the_consumer_would_skip_its_store_or_provider() {
     let (design, queue) = small().add(Kind::Queue).unwrap();
     let consumer = design.connections[design.next(queue).unwrap()].to;
     let lookup = Item::Connection(design.next(consumer).unwrap());
@@ -129,7 +129,7 @@ fn a_queue_keeps_no_write_from_a_store_or_a_provider() {
 
 #[test]
 fn removing_the_part_before_a_provider_keeps_the_key() {
-    let design = calling(&[Kind::Outside]);
+    let design = shop_calling(&[Kind::Outside]);
     let (guarded, breaker) = design.insert(Kind::Breaker, Item::Connection(2)).unwrap();
     let keyed = guarded.set(Item::Connection(3), "pass_key", "on").unwrap();
     assert!(keyed.remove(breaker).unwrap().link(2).pass_key);
@@ -150,7 +150,7 @@ fn latency_does_not_slow_users_whose_own_connection_refuses_them() {
 fn a_design_is_written_in_the_oldest_format_that_holds_it() {
     assert_eq!(Design::parse(&SMALL.replace('6', "7")).unwrap().format(), 6);
     for kind in [Kind::Service, Kind::Database, Kind::Outside] {
-        assert_eq!(calling(&[kind]).format(), 7);
+        assert_eq!(shop_calling(&[kind]).format(), 7);
     }
     let kinds = [
         Kind::Balancer,
@@ -218,12 +218,12 @@ fn machines_take_the_zones_in_turn_unless_their_part_is_pinned() {
 }
 
 #[test]
-fn contradictions_and_explosions_name_their_parts() {
-    let (design, _) = calling(&[Kind::Service]).add(Kind::Database).unwrap();
+fn errors_for_conflicting_settings_and_excess_calls_name_their_parts() {
+    let (design, _) = shop_calling(&[Kind::Service]).add(Kind::Database).unwrap();
     let wide = "Shop.Service.requests=reads Shop.Service.fan_out=100 Service.B.fan_out=50";
     set(&design, wide).unwrap();
     let route = "10,000 calls, because calls multiply along Users → Shop → Service → Database B.";
-    for (settings, words) in [
+    for (settings, expected) in [
         (&*format!("{wide} Users.Shop.retries=1"), route),
         (&format!("{wide} Service.B.hedge_after=5ms"), route),
         (
@@ -249,7 +249,7 @@ fn contradictions_and_explosions_name_their_parts() {
         ),
     ] {
         let why = set(&design, settings).unwrap_err();
-        assert!(why.contains(words), "{why}");
+        assert!(why.contains(expected), "{why}");
     }
 }
 
@@ -271,7 +271,7 @@ fn billions_of_paths_are_refused_without_being_walked() {
 }
 
 #[test]
-fn remedies_come_first_only_where_a_call_can_hold_up_others() {
+fn isolation_settings_come_first_only_where_a_call_can_cascade() {
     let main = |design: Design| -> Vec<_> {
         let settings = design.settings(item(&design, "Shop.A")).into_iter();
         settings
@@ -281,7 +281,7 @@ fn remedies_come_first_only_where_a_call_can_hold_up_others() {
     };
     assert_eq!(main(small()), ["latency", "timeout", "retries"]);
     assert_eq!(
-        main(calling(&[Kind::Service])),
+        main(shop_calling(&[Kind::Service])),
         ["optional", "timeout", "max_calls", "breaker"]
     );
 }

@@ -13,7 +13,8 @@ mod properties;
 mod settings;
 mod values;
 
-/// The tests count on these line numbers: the parts start at 3, 7 and 11, and it has 21 lines.
+/// A minimal design. The tests rely on its line numbers: the parts start at lines 3, 7 and 11, and
+/// there are 21 lines in all.
 const SMALL: &str = r#"format = 6
 
 [[part]]

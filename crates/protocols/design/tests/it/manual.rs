@@ -15,7 +15,7 @@ fn the_manual_lists_every_setting_and_limit() {
         let cell = format!("| `{}` |", names.join("`, `"));
         assert!(PAGE.contains(&cell), "the studio's reference lacks {cell}");
     }
-    for (most, what) in [
+    for (limit, unit) in [
         (limits::PARTS_MAX as u32, "parts"),
         (limits::MACHINES_MAX, "machines"),
         (limits::FILE_BYTES_MAX as u32 / 1024, "KiB"),
@@ -28,8 +28,8 @@ fn the_manual_lists_every_setting_and_limit() {
         (limits::STORED_MAX, "writes"),
     ] {
         assert!(
-            PAGE.contains(&format!(" {} {what}", grouped(most.into()))),
-            "{what}"
+            PAGE.contains(&format!(" {} {unit}", grouped(limit.into()))),
+            "{unit}"
         );
     }
 }

@@ -4,10 +4,10 @@ use faultline_design::{Design, Kind};
 use crate::{SMALL, small};
 
 #[track_caller]
-fn refused(text: &str, line: usize, words: &str) {
+fn assert_refused(text: &str, line: usize, expected: &str) {
     let error = Design::parse(text).unwrap_err();
     assert!(
-        error.line == Some(line) && error.message.contains(words),
+        error.line == Some(line) && error.message.contains(expected),
         "{error}"
     );
 }
@@ -22,7 +22,7 @@ fn link(from: &str, to: &str) -> String {
 
 #[test]
 fn a_bad_setting_names_its_part_and_line() {
-    for (line, words) in [
+    for (line, expected) in [
         (
             "replicas = 9",
             "Database A: replicas cannot be '9'. Use a whole number from 0 to 5.",
@@ -46,18 +46,18 @@ fn a_bad_setting_names_its_part_and_line() {
         ("replicas = nan", "cannot be 'nan'"),
         ("kind = \"cache\"", "already set above"),
     ] {
-        refused(
+        assert_refused(
             &SMALL.replace("\"database\"", &format!("\"database\"\n{line}")),
             14,
-            words,
+            expected,
         );
     }
-    refused(&format!("{SMALL}loss = 101"), 22, "Shop → Database A: loss");
+    assert_refused(&format!("{SMALL}loss = 101"), 22, "Shop → Database A: loss");
 }
 
 #[test]
 fn a_typo_gets_a_suggestion() {
-    for (right, wrong, line, words) in [
+    for (right, wrong, line, expected) in [
         ("\"service\"", "\"servce\"", 9, "Did you mean 'service'?"),
         (
             "\"service\"",
@@ -81,14 +81,14 @@ fn a_typo_gets_a_suggestion() {
         ),
         ("format = 6", "", 1, "starts with format = 6"),
     ] {
-        refused(&SMALL.replace(right, wrong), line, words);
+        assert_refused(&SMALL.replace(right, wrong), line, expected);
     }
 }
 
 #[test]
 fn a_bad_shape_names_its_part_and_line() {
     let bots = |kind| part("B", kind) + &part("Bots", "clients") + &link("Bots", "B");
-    for (more, line, words) in [
+    for (more, line, expected) in [
         (link("A", "Shop"), 22, "cycle: Shop → Database A → Shop."),
         (
             link("A", "Users"),
@@ -123,7 +123,7 @@ fn a_bad_shape_names_its_part_and_line() {
             "only some of the keys",
         ),
     ] {
-        refused(&format!("{SMALL}{more}"), line, words);
+        assert_refused(&format!("{SMALL}{more}"), line, expected);
     }
 }
 
@@ -144,7 +144,7 @@ fn parameters_are_held_to_the_same_rules_and_limits() {
         design.with_parameters(&pairs)
     };
     let storm = "Users.rate=10000 Users.Shop.retries=10 Shop.Service.retries=10";
-    for (text, words) in [
+    for (text, expected) in [
         (
             "Shop.instances=100 Service.instances=100",
             "at most 200 machines",
@@ -165,7 +165,7 @@ fn parameters_are_held_to_the_same_rules_and_limits() {
         ("Shp.workers=1", "Did you mean 'Shop.workers'?"),
     ] {
         let error = set(text).unwrap_err();
-        assert!(error.message.contains(words), "{error}");
+        assert!(error.message.contains(expected), "{error}");
     }
     set(&format!(
         "{storm} Users.Shop.retry_budget=on Shop.instances=100 Users.traffic=spike"
@@ -175,7 +175,7 @@ fn parameters_are_held_to_the_same_rules_and_limits() {
 }
 
 #[test]
-fn too_much_is_refused() {
+fn oversized_designs_and_files_are_refused() {
     let mut design = small();
     while design.parts.len() < PARTS_MAX {
         design = design.add(Kind::Clients).unwrap().0;
@@ -189,7 +189,7 @@ fn too_much_is_refused() {
     );
     let long = format!("{SMALL}{}", "#".repeat(FILE_BYTES_MAX));
     assert!(Design::parse(&long).unwrap_err().message.contains("64 KiB"));
-    refused(
+    assert_refused(
         &format!("format = {}", "[".repeat(50_000)),
         1,
         "not valid TOML",

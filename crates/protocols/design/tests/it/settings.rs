@@ -5,7 +5,7 @@ use faultline_design::{Design, EXAMPLES, Kind};
 
 use crate::{example, item, small};
 
-fn shown(design: &Design, id: &str) -> Vec<&'static str> {
+fn visible_settings(design: &Design, id: &str) -> Vec<&'static str> {
     design
         .settings(item(design, id))
         .iter()
@@ -51,7 +51,7 @@ fn at_most_four_settings_are_shown_at_first() {
 #[test]
 fn a_setting_is_shown_only_when_it_has_an_effect() {
     assert_eq!(
-        shown(&small(), "Shop.A"),
+        visible_settings(&small(), "Shop.A"),
         [
             "latency",
             "timeout",
@@ -66,15 +66,15 @@ fn a_setting_is_shown_only_when_it_has_an_effect() {
         ]
     );
     assert_eq!(
-        shown(&example("flash-sale"), "Orders.Fulfilment"),
+        visible_settings(&example("flash-sale"), "Orders.Fulfilment"),
         ["latency", "loss"]
     );
     let changed = small()
         .with_parameters(&[("Shop.A.retries", "1"), ("A.replicas", "0")])
         .unwrap();
-    assert!(shown(&changed, "Shop.A").contains(&"backoff"));
+    assert!(visible_settings(&changed, "Shop.A").contains(&"backoff"));
     assert_eq!(
-        shown(&changed, "A"),
+        visible_settings(&changed, "A"),
         [
             "replicas",
             "workers",
@@ -84,7 +84,7 @@ fn a_setting_is_shown_only_when_it_has_an_effect() {
             "flush_every"
         ]
     );
-    assert!(shown(&example("shop"), "A").contains(&"joins_at"));
+    assert!(visible_settings(&example("shop"), "A").contains(&"joins_at"));
 }
 
 #[test]
@@ -108,5 +108,8 @@ fn more_machines_and_larger_ones_cost_more() {
 fn the_size_of_a_retry_budget_follows_its_switch() {
     let settings = [("Shop.A.retries", "1"), ("Shop.A.retry_budget", "true")];
     let design = small().with_parameters(&settings).unwrap();
-    assert_eq!(shown(&design, "Shop.A")[3..5], ["retry_budget", "budget"]);
+    assert_eq!(
+        visible_settings(&design, "Shop.A")[3..5],
+        ["retry_budget", "budget"]
+    );
 }

@@ -17,20 +17,20 @@ fn spec(name: &str) -> &'static ParamSpec {
 }
 
 /// Parses a setting's text, and checks that a file and a parameter give the same result.
-fn meaning(name: &str, text: &str) -> Result<String, String> {
+fn parse_setting(name: &str, text: &str) -> Result<String, String> {
     let (owner, key) = name.rsplit_once('.').unwrap();
     let line = match owner {
         "Shop.A" => "to = \"A\"".to_owned(),
         part => format!("name = \"{part}\""),
     };
     let file = SMALL.replace(&line, &format!("{line}\n{key} = \"{text}\""));
-    let [written, given] = [
+    let [from_file, from_parameter] = [
         Design::parse(&file),
         small().with_parameters(&[(name, text)]),
     ]
     .map(|design| design.map_err(|why| why.message));
-    assert_eq!(written, given, "{text}");
-    let mut all = given?.parameters().into_iter();
+    assert_eq!(from_file, from_parameter, "{text}");
+    let mut all = from_parameter?.parameters().into_iter();
     Ok(all
         .find(|parameter| parameter.name == name)
         .unwrap()
@@ -70,7 +70,7 @@ fn a_value_is_understood_however_it_is_spelt() {
         ("A.failover", "off", "Off|FALSE|No"),
     ] {
         for text in spellings.split('|') {
-            assert_eq!(meaning(name, text).as_deref(), Ok(value), "{text}");
+            assert_eq!(parse_setting(name, text).as_deref(), Ok(value), "{text}");
         }
     }
 }
@@ -96,7 +96,7 @@ fn a_refusal_names_its_cause() {
         (TIMEOUT, "-1s", "from 1 ms to 60 s"),
         (TIMEOUT, "0.3333333333 s", "finer than a nanosecond"),
     ] {
-        let message = meaning(name, text).unwrap_err();
+        let message = parse_setting(name, text).unwrap_err();
         assert!(message.contains(cause), "{message}");
     }
 }

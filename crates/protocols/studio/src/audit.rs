@@ -1,12 +1,13 @@
-//! The audit, which checks what happens to the data. It sees everything and changes nothing.
+//! The audit, which detects lost writes, duplicate payments and stale reads. It observes every
+//! event of a run, and changes nothing.
 //!
 //! A database *holds* what is in the log of its latest primary, whether or not that machine is up.
 //! A write is lost if a client was told that it succeeded, and no database or queue holds it.
 //! If that primary's disk is lost, the database holds what its other disks have of the log.
 //! A write that failed may be held or not, and neither is an anomaly.
 //!
-//! Each store is judged by itself, and so is an outside service's record of charges. A queue holds
-//! a copy for every store behind it.
+//! Each store is checked separately, and so is an outside service's record of charges. A queue
+//! holds a copy for every store behind it.
 //!
 //! Nothing is kept of a read. A write keeps one entry for each of its stores, because a disk can be
 //! lost at any time.
@@ -36,7 +37,7 @@ use crate::table::Table;
 use duplicates::Applications;
 pub(crate) use findings::{Cases, Findings};
 use misdirection::Destinations;
-use promises::Duty;
+use promises::Obligation;
 use reads::Confirmations;
 use skips::Skip;
 use sources::Receipts;
@@ -54,10 +55,10 @@ pub(crate) struct Audit {
     holdings: Vec<Holding>,
     /// The applications of each payment that was applied more than once, by slot.
     repeats: Table<Applications>,
-    /// The writes whose last disk is lost, but which may still reach another. `searched` is the
+    /// The writes whose last disk is lost, but which may still reach another. `last_search` is the
     /// time of the last search for them.
     unsaved: BTreeSet<Slot>,
-    searched: Time,
+    last_search: Time,
     /// The failed optional calls of each write that had any, by request.
     skips: Table<Skip>,
     confirmations: Confirmations,
@@ -71,7 +72,7 @@ pub(crate) struct Audit {
 struct Write {
     request: Request,
     store: u8,
-    duty: Duty,
+    obligation: Obligation,
     /// Whether the client received a failure for it. Only charges need this.
     has_failed: bool,
     /// Whether a queue has held it for this store.
@@ -98,11 +99,11 @@ struct Write {
 #[derive(Clone)]
 struct Holding {
     primary: NodeId,
-    /// When that machine took over.
+    /// When `primary` took over.
     since: Time,
     epoch: u32,
     /// The primary's incarnation, which shows whether it has crashed since.
-    life: u32,
+    incarnation: u32,
     /// The log of a primary that has lost its disk, until there is a primary again.
     wiped_log: Option<Table<LogEntry>>,
     /// Whether the latest loss was of a whole disk, or of what had not been flushed.
@@ -118,7 +119,7 @@ impl Audit {
             primary: part.node(0),
             since: Time::ZERO,
             epoch: 1,
-            life: 0,
+            incarnation: 0,
             wiped_log: None,
             log: Table::default(),
             wiped_by: LossCause::DiskLost,
@@ -130,7 +131,7 @@ impl Audit {
             holdings: holdings.collect(),
             repeats: Table::default(),
             unsaved: BTreeSet::new(),
-            searched: Time::ZERO,
+            last_search: Time::ZERO,
             skips: Table::default(),
             confirmations: Confirmations::default(),
             destinations: Destinations::new(plan),
@@ -181,9 +182,9 @@ impl Audit {
             Event::Finished { request, answer } => self.on_finished(world, request, answer),
             Event::Stored { position, .. } => self.on_stored(world, node, position),
             Event::Adopted { .. } | Event::Notice(Notice::Promoted(_)) => {
-                self.follow_log(world, node)
+                self.sync_with_primary_log(world, node)
             }
-            Event::Copied { .. } => self.follow_survivors(world, node),
+            Event::Copied { .. } => self.sync_with_surviving_disks(world, node),
             Event::Replied { id, to, answer, .. }
                 if answer.outcome == Outcome::Done && plan.kind_of(answer.by) == Kind::Service =>
             {
@@ -215,7 +216,7 @@ impl Audit {
             .get_or_insert_with(self.slot(request.id, store), || Write {
                 request,
                 store,
-                duty: Duty::Open,
+                obligation: Obligation::Open,
                 has_failed: false,
                 was_queued: false,
                 confirmed: None,
@@ -239,7 +240,7 @@ impl Audit {
                 && let Some(write) = self.writes.get_mut(slot)
             {
                 write.copies += 1;
-                self.judge(world, slot);
+                self.update_loss_status(world, slot);
             }
         }
     }
@@ -257,7 +258,7 @@ impl Audit {
             let write = self.write(request, store, queue);
             write.copies += 1;
             write.was_queued = true;
-            self.judge(world, self.slot(request.id, store));
+            self.update_loss_status(world, self.slot(request.id, store));
         }
     }
 
@@ -292,12 +293,12 @@ impl Audit {
             queued.insert(id.0, copies - 1);
         }
         for slot in self.drop_queued(world, node, id, 1) {
-            self.judge(world, slot);
+            self.update_loss_status(world, slot);
         }
     }
 
     fn on_stored(&mut self, world: &World<Machine>, node: NodeId, position: u32) {
-        self.follow_log(world, node);
+        self.sync_with_primary_log(world, node);
         let successor = self.primary(world.config().part_of(node));
         if successor != node
             && let Some(record) = world
@@ -317,7 +318,7 @@ impl Audit {
 
     /// Updates a database's holding to match a primary's log, unless that primary has been
     /// replaced.
-    fn follow_log(&mut self, world: &World<Machine>, node: NodeId) {
+    fn sync_with_primary_log(&mut self, world: &World<Machine>, node: NodeId) {
         let part = world.config().part_of(node);
         let store = &world.disk(node).store;
         let holding = &mut self.holdings[part];
@@ -325,7 +326,8 @@ impl Audit {
             return;
         }
         let old = holding.primary;
-        let crashed = world.status(old) == Some(Status::Down) || world.life(old) != holding.life;
+        let crashed =
+            world.status(old) == Some(Status::Down) || world.life(old) != holding.incarnation;
         let cause = match holding.wiped_log.take() {
             Some(_) => holding.wiped_by,
             None => LossCause::NotCopied {
@@ -339,7 +341,7 @@ impl Audit {
         }
         holding.primary = node;
         holding.epoch = store.epoch;
-        holding.life = world.life(node);
+        holding.incarnation = world.life(node);
 
         let length = shared_length(&holding.log, store);
         let dropped = self.truncate_log(part, length, cause);
@@ -348,7 +350,7 @@ impl Audit {
             if let Some(write) = self.writes.get_mut(slot).filter(|write| write.copies == 0) {
                 write.machine = old;
             }
-            self.judge(world, slot);
+            self.update_loss_status(world, slot);
         }
     }
 
@@ -435,11 +437,12 @@ impl Audit {
             self.findings.duplicate_charges += u64::from(is_charge);
             self.findings.add(world.now(), request, node, kind);
         }
-        self.judge(world, slot);
+        self.update_loss_status(world, slot);
     }
 
-    /// Decides whether a write is lost. One can come back, through a late retry or another failover.
-    fn judge(&mut self, world: &World<Machine>, slot: Slot) {
+    /// Records that a write is lost, or that it is no longer lost. A lost write can come back
+    /// through a late retry or another failover.
+    fn update_loss_status(&mut self, world: &World<Machine>, slot: Slot) {
         let Some(&(mut write)) = self.writes.get(slot) else {
             return;
         };
@@ -450,7 +453,9 @@ impl Audit {
             return;
         };
         match (write.copies, write.lost_by) {
-            (0, None) if write.duty != Duty::Skipped && !self.unsaved.contains(&slot) => {
+            (0, None)
+                if write.obligation != Obligation::Skipped && !self.unsaved.contains(&slot) =>
+            {
                 let part = world.config().part_of(write.machine);
                 write.lost_by = Some(part as u16);
                 write.is_counted = !self.is_lost(write.request.id);
@@ -492,15 +497,15 @@ impl Audit {
         }
     }
 
-    /// How many records of writes it keeps.
+    /// How many records of writes the audit keeps.
     pub fn records(&self) -> usize {
         let logs = self.holdings.iter().map(|holding| holding.log.len());
         logs.sum::<usize>() + self.writes.len() + self.repeats.len() + self.skips.len()
     }
 
-    /// How many answers it keeps for the requests that are still open.
+    /// How many answers the audit keeps for the requests that are still open.
     pub fn gathered_answers(&self) -> usize {
-        self.receipts.pieces()
+        self.receipts.answer_count()
     }
 
     pub fn size_bytes(&self) -> usize {

@@ -1,9 +1,9 @@
 //! The diagnosis of a run at its cursor, as data.
 //!
-//! The sentence beneath the picture, *Follow a request* and a brief's blame all put this one
-//! diagnosis into words. A finding carries its own evidence, and [`explain`](crate::explain) sees
-//! nothing else of the run, so it cannot claim what was not measured. Rates and shares cover the
-//! last whole second.
+//! The sentence beneath the picture, *Follow a request* and a brief's verdict all describe this one
+//! diagnosis. A finding carries its own evidence, and [`explain`](crate::explain) sees nothing else
+//! of the run, so it cannot claim what was not measured. Rates and shares cover the last whole
+//! second.
 
 mod caches;
 mod cascade;
@@ -115,9 +115,9 @@ pub enum Finding {
 }
 
 /// When at least this share of requests fail, the failures rank above an old anomaly.
-const MANY: f64 = 0.1;
+const HIGH_FAILURE_SHARE: f64 = 0.1;
 /// Below this share, failures are left out of the findings.
-const FEW: f64 = 0.01;
+const MIN_FAILURE_SHARE: f64 = 0.01;
 
 impl Diagnosis {
     /// Diagnoses a run at its cursor.
@@ -132,7 +132,7 @@ impl Diagnosis {
         findings.extend(machines::dead_instances(run, moment).map(Finding::DeadInstance));
         let overloads = load::overloads(moment).map(Finding::Overload).collect();
         let mut optional = Vec::new();
-        let mut required = |mut found: Vec<Finding>| {
+        let mut keep_required = |mut found: Vec<Finding>| {
             let is_optional = |finding: &mut Finding| {
                 !matches!(finding, Finding::Loss(_))
                     && finding.part().is_some_and(|part| moment.is_optional(part))
@@ -140,17 +140,15 @@ impl Diagnosis {
             optional.extend(found.extract_if(.., is_optional));
             found
         };
-        let mut findings = required(findings);
-        let mut overloads = required(overloads);
+        let mut findings = keep_required(findings);
+        let mut overloads = keep_required(overloads);
         add_cascade(&mut findings, cascade::starved(run, moment));
         add_cascade(&mut overloads, cascade::guarded(run, moment));
         findings.extend(overloads);
         findings.extend(queues::backlogs(run, moment).map(Finding::Backlog));
-        findings.extend(
-            failures.take_if(|found| {
-                moment.failing() >= MANY && !matches!(found, Finding::Failures(_))
-            }),
-        );
+        findings.extend(failures.take_if(|found| {
+            moment.failing() >= HIGH_FAILURE_SHARE && !matches!(found, Finding::Failures(_))
+        }));
         findings.extend(machines::caches_down(moment).map(Finding::CacheDown));
         let late = traffic::late(run, moment);
         let mut stragglers = cascade::stragglers(run, moment).map(Finding::Stragglers);
@@ -160,11 +158,11 @@ impl Diagnosis {
         findings.extend(late);
         findings.extend(loss.map(Finding::Loss));
         findings.extend(data::duplicates(moment).map(Finding::Duplicates));
-        findings.extend(machines::silent_clients(moment).map(Finding::Outage));
-        findings.extend(required(
+        findings.extend(machines::client_outages(moment).map(Finding::Outage));
+        findings.extend(keep_required(
             machines::survivals(moment).map(Finding::Survival).collect(),
         ));
-        findings.extend(failures.take_if(|_| moment.failing() >= FEW));
+        findings.extend(failures.take_if(|_| moment.failing() >= MIN_FAILURE_SHARE));
         let is_minor = findings.is_empty();
         findings.extend(cascade::degraded(run, moment).map(Finding::Degraded));
         findings.extend(optional);
@@ -228,11 +226,11 @@ impl Diagnosis {
 /// root and the harm.
 fn add_cascade(findings: &mut Vec<Finding>, cascade: Option<Cascade>) {
     if let Some(cascade) = cascade {
-        let place = findings
+        let index = findings
             .iter()
             .position(|finding| finding.is_obstacle() && finding.part() == Some(cascade.root.part))
             .filter(|_| cascade.undersized.is_none());
-        findings.insert(place.unwrap_or(findings.len()), Finding::Cascade(cascade));
+        findings.insert(index.unwrap_or(findings.len()), Finding::Cascade(cascade));
     }
 }
 
@@ -252,7 +250,7 @@ impl Finding {
         }
     }
 
-    /// The part that it blames, if any.
+    /// The part that the finding blames, if any.
     // Inlined into a loop, Rust 1.95 can read a backlog's field before it has checked the variant,
     // at an offset taken from another variant's data, and crash (see rust-lang/rust#159035).
     #[inline(never)]

@@ -1,4 +1,4 @@
-//! The studio's own commands, which strike or repair a whole zone, part or connection.
+//! The studio's own commands, which inject or repair a fault in a whole zone, part or connection.
 
 use faultline_design::{Design, Part, zone_letter};
 use faultline_runtime::commands::Words;
@@ -50,7 +50,7 @@ pub(crate) const COMMANDS: &[CommandSpec] = &[
     },
 ];
 
-/// A fault that strikes many machines at once, or its repair. Zones count from 0.
+/// A fault that affects many machines at once, or its repair. Zones count from 0.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Disruption {
     /// A part's machines slow down by this factor.
@@ -91,10 +91,10 @@ impl Disruption {
         Some(match words.verb() {
             "slow-part" => words
                 .arguments(usage)
-                .and_then(|given| read_slow(given, design)),
+                .and_then(|arguments| read_slow(arguments, design)),
             "lose-replies" => words
                 .arguments(usage)
-                .and_then(|given| read_replies(given, design)),
+                .and_then(|arguments| read_replies(arguments, design)),
             "lose-zone" => zone().map(Self::LoseZone),
             "isolate-zone" => zone().map(Self::IsolateZone),
             "restore-zone" => zone().map(Self::RestoreZone),
@@ -108,7 +108,7 @@ impl Disruption {
         Self::read(&Words::new(command).ok()?, design)?.ok()
     }
 
-    /// Its command, in normal form.
+    /// The command that causes this disruption, in normal form.
     pub fn command(self, design: &Design) -> String {
         let id = |part: usize| design.parts[part].id();
         let power = |verb: &str, target| match target {
@@ -130,11 +130,11 @@ impl Disruption {
         }
     }
 
-    /// Describes it in one sentence, in the present tense.
+    /// Describes the disruption in one sentence, in the present tense.
     pub fn sentence(self, design: &Design) -> String {
         let name = self.target(design).called(design);
         capitalised(&match self {
-            Self::Slow(_, factor) => pace(&name, factor),
+            Self::Slow(_, factor) => describe_speed(&name, factor),
             Self::LoseReplies(index) => format!(
                 "Responses from {name} stop reaching {}.",
                 design.parts[design.connections[index].from].label()
@@ -147,7 +147,7 @@ impl Disruption {
         })
     }
 
-    /// The machines that it strikes or repairs.
+    /// The machines that the disruption affects.
     pub fn target(self, design: &Design) -> Target {
         match self {
             Self::Slow(part, _) => Target::Part(part),
@@ -159,7 +159,7 @@ impl Disruption {
         }
     }
 
-    /// The kernel's faults that it is made of, apart from what it does to disks.
+    /// The simulator's faults that make up this disruption, apart from its effect on disks.
     pub(crate) fn faults(self, design: &Design) -> Vec<Fault> {
         let nodes = self.target(design).machines(design);
         let each = |fault: &dyn Fn(NodeId) -> Fault| -> Vec<Fault> {
@@ -191,7 +191,7 @@ impl Disruption {
 }
 
 impl Target {
-    /// Its machines, in order.
+    /// The target's machines, in order.
     pub fn machines(self, design: &Design) -> Vec<NodeId> {
         let mut machines = Vec::new();
         let mut nodes = (0..).map(NodeId);
@@ -202,8 +202,8 @@ impl Target {
                     Self::Zone(zone) => {
                         part.kind.is_hosted() && design.zone_of(index, machine).unwrap_or(0) == zone
                     }
-                    Self::Part(wanted) => index == wanted,
-                    Self::Machine(wanted) => node == wanted,
+                    Self::Part(selected) => index == selected,
+                    Self::Machine(selected) => node == selected,
                 };
                 machines.extend(is_included.then_some(node));
             }
@@ -211,7 +211,7 @@ impl Target {
         machines
     }
 
-    /// Its name within a sentence.
+    /// The target's name within a sentence.
     pub fn called(self, design: &Design) -> String {
         match self {
             Self::All => "the whole site".to_owned(),
@@ -221,32 +221,32 @@ impl Target {
         }
     }
 
-    fn read(given: &str, design: &Design) -> Result<Self, CommandError> {
-        let lower = given.to_ascii_lowercase();
+    fn read(text: &str, design: &Design) -> Result<Self, CommandError> {
+        let lower = text.to_ascii_lowercase();
         if let Some(zone) = lower.strip_prefix("zone ") {
             return read_zone(zone.trim(), design).map(Self::Zone);
         }
         let mut names = design.machine_names().into_iter();
-        let machine = names.position(|name| name.eq_ignore_ascii_case(given));
-        match (design.find(given), machine) {
+        let machine = names.position(|name| name.eq_ignore_ascii_case(text));
+        match (design.find(text), machine) {
             (Some(part), _) if design.parts[part].kind.is_hosted() => Ok(Self::Part(part)),
             (Some(part), _) => Err(CommandError(format!(
                 "you do not supply the power for {0}; use crash {0} or restart {0}",
                 design.parts[part].id()
             ))),
             (None, Some(index)) => Ok(Self::Machine(NodeId(index as u32))),
-            (None, None) if given.is_empty() || lower == "all" => Ok(Self::All),
+            (None, None) if text.is_empty() || lower == "all" => Ok(Self::All),
             (None, None) => Err(CommandError(format!(
                 "there is no part or machine '{}'; name one, or a zone such as 'zone a', or \
                  nothing for the whole site",
-                excerpt(given)
+                excerpt(text)
             ))),
         }
     }
 }
 
 /// Says that a part or a machine is now `factor` times slower than normal.
-pub(crate) fn pace(name: &str, factor: f64) -> String {
+pub(crate) fn describe_speed(name: &str, factor: f64) -> String {
     match factor {
         1.0 => format!("{name} is back to normal speed."),
         ..1.0 => format!("{name} speeds up."),
@@ -254,23 +254,23 @@ pub(crate) fn pace(name: &str, factor: f64) -> String {
     }
 }
 
-fn read_zone(given: &str, design: &Design) -> Result<u32, CommandError> {
+fn read_zone(text: &str, design: &Design) -> Result<u32, CommandError> {
     let letters = || (0..design.zones()).map(|zone| zone_letter(zone).to_string());
-    let found = letters().position(|letter| letter.eq_ignore_ascii_case(given));
+    let found = letters().position(|letter| letter.eq_ignore_ascii_case(text));
     found.map(|zone| zone as u32).ok_or_else(|| {
         let allowed = match design.zones() {
             1 => "this design is all in zone a until you set its zones".to_owned(),
             _ => format!("use {}", listed(letters(), "or")),
         };
-        CommandError(format!("there is no zone '{}'; {allowed}", excerpt(given)))
+        CommandError(format!("there is no zone '{}'; {allowed}", excerpt(text)))
     })
 }
 
-fn read_part(given: &str, design: &Design) -> Result<usize, CommandError> {
-    design.find(given).ok_or_else(|| {
+fn read_part(text: &str, design: &Design) -> Result<usize, CommandError> {
+    design.find(text).ok_or_else(|| {
         CommandError(format!(
             "there is no part '{}'; use {}",
-            excerpt(given),
+            excerpt(text),
             listed(design.parts.iter().map(Part::id), "or")
         ))
     })

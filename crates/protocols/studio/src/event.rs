@@ -9,7 +9,7 @@ use faultline_sim::{MessageId, NodeId, Span};
 
 use crate::message::{Answer, Failure, Request, RequestId, Value};
 
-/// Something that the reporting machine has just done.
+/// Something that the reporting machine has just done. In the variants, "it" is that machine.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[allow(missing_docs, reason = "each variant describes its fields")]
 pub enum Event {
@@ -164,7 +164,7 @@ pub enum Notice {
 }
 
 impl Event {
-    /// The request that it is about, if any.
+    /// The request that the event is about, if any.
     pub fn request(&self) -> Option<RequestId> {
         match *self {
             Self::Began { request }
@@ -228,7 +228,7 @@ impl Notice {
     }
 }
 
-/// Only notices reach the trace, so the other events need no words of their own.
+/// Only notices reach the trace, so the other events share a generic description.
 impl Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self, self.request()) {

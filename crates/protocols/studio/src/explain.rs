@@ -1,11 +1,12 @@
-//! The one sentence that says what matters most at the cursor.
+//! Writes the one sentence that says what matters most in a run at the cursor.
 //!
-//! It puts the first finding of a [`Diagnosis`] into words, names any open breaker, and counts the
-//! faults that it leaves out. Harm to the data and a total outage are mentioned even when other
-//! news comes first.
+//! The sentence describes the first finding of a [`Diagnosis`], names any open breaker, and counts
+//! the faults that the finding leaves out. Harm to the data and a total outage are mentioned even
+//! when another finding comes first.
 //!
-//! It quotes rounded rates from whole seconds, so it can be read during playback. A count is always
-//! the total at the cursor, and those that never stop rising are left to the results.
+//! The sentence quotes rounded rates from whole seconds, so that it can be read during playback. A
+//! count is always the total at the cursor, and counts that never stop rising are left to the
+//! results.
 
 mod cascade;
 mod data;
@@ -43,13 +44,13 @@ pub struct Explanation {
     pub text: String,
     /// The byte range of the key phrase within `text`.
     pub highlight: Range<usize>,
-    /// The part that it blames, if any.
+    /// The part that the sentence blames, if any.
     pub part: Option<usize>,
-    /// A request that shows what it says.
+    /// A request that illustrates the sentence.
     pub follow: Option<Subject>,
-    /// The words on the button that follows that request.
+    /// The label of the button that follows that request.
     pub follow_label: &'static str,
-    /// Its topic, which stays the same while only its figures change.
+    /// The sentence's topic, which stays the same while only its figures change.
     pub topic: Topic,
 }
 
@@ -108,7 +109,7 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
     let health = &diagnosis.health;
     let finding = diagnosis.findings.first();
     let draft = match finding {
-        Some(finding) => worded(names, finding, health),
+        Some(finding) => describe_finding(names, finding, health),
         None if health.traffic == Traffic::Answered && health.totals.unsaved_writes > 0 => {
             data::unsaved()
         }
@@ -145,15 +146,15 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
         .detail(faults::open_circuits(names, &circuits))
         .detail(diagnosis.scaler.map(|found| load::scaler(names, found)));
     let mentioned = finding.map(Finding::faults).unwrap_or_default();
-    let mut draft = faults::left_out(names, draft, &diagnosis.faults, &mentioned);
+    let mut draft = faults::add_unmentioned(names, draft, &diagnosis.faults, &mentioned);
     if let Some(overall) = overall {
         draft = draft.warning_at(after_finding, &overall);
     }
-    let harms = data::left_out(names, diagnosis, draft.topic);
+    let harms = data::unmentioned_harms(names, diagnosis, draft.topic);
     let misdirection = diagnosis
         .misdirection
         .map(|found| data::misdirection(names, found));
-    let cache = traffic::cache_left_out(names, &diagnosis.findings);
+    let cache = traffic::unmentioned_cache_timeouts(names, &diagnosis.findings);
     let warnings = (harms.into_iter())
         .chain(misdirection.as_deref())
         .chain(cache.as_deref());
@@ -164,7 +165,7 @@ fn of(design: &Design, diagnosis: &Diagnosis) -> Explanation {
     )
 }
 
-fn worded(names: Names, finding: &Finding, health: &Health) -> Draft {
+fn describe_finding(names: Names, finding: &Finding, health: &Health) -> Draft {
     match finding {
         Finding::Outage(found) => faults::outage(names, found),
         Finding::Unavailable(found) => shards::unavailable(names, found),

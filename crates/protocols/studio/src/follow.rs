@@ -1,8 +1,8 @@
 //! Following one request, or one anomaly to its causes.
 //!
-//! A run keeps nothing for each request. It is deterministic, so a copy is rewound to the request
-//! and watched instead. That may take several passes, each depending on the last, and must never
-//! block the page, so it is written as a future that yields after every slice of events.
+//! A run keeps no record of each request. Because the run is deterministic, a copy is rewound to
+//! the request and observed instead. That may take several passes, each depending on the last, and
+//! must never block the page, so the work is a future that yields after every slice of events.
 
 mod causes;
 mod delays;
@@ -50,7 +50,7 @@ impl State {
 }
 
 impl Follower {
-    /// Starts to follow something in a run of the studio, which it leaves as it is.
+    /// Starts to follow a request or an anomaly in a run of the studio. `lab` is not changed.
     pub fn new(lab: &Lab, subject: Subject) -> Self {
         Self {
             lab: lab.untraced(),
@@ -59,7 +59,7 @@ impl Follower {
         }
     }
 
-    /// Starts on something else in the same run.
+    /// Starts to follow another request or anomaly in the same run.
     pub fn follow(&mut self, subject: Subject) {
         self.subject = subject;
         self.state = State::start(&self.lab, subject);
@@ -158,7 +158,7 @@ async fn report(mut replay: Replay, subject: Subject) -> Result<Report, String> 
             let sample = samples(&replay.run().system, category)
                 .into_iter()
                 .zip(0..)
-                .find(|(_, place)| *place == index);
+                .find(|(_, position)| *position == index);
             let found = match sample {
                 Some((sample, _)) => Some((sample.request, None)),
                 None => replay

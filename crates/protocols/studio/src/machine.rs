@@ -129,7 +129,7 @@ impl Machine {
         (self.part.behaviour_mut(), context)
     }
 
-    /// How many of its calls have no answer yet.
+    /// How many of this machine's calls have no answer yet.
     pub(crate) fn open_calls(&self) -> usize {
         self.lanes.iter().map(Lane::open_calls).sum()
     }
@@ -222,7 +222,9 @@ impl Process for Machine {
             }
             Message::Probe => cx.send(from, Message::Healthy),
             Message::Primary { epoch, alive } => cx.learn_primary(from, epoch, alive),
-            Message::Elect { epoch, .. } if cx.own().database.is_none() => cx.witness(from, epoch),
+            Message::Elect { epoch, .. } if cx.own_part().database.is_none() => {
+                cx.witness(from, epoch)
+            }
             other => part.on_message(from, other, &mut cx),
         }
         if !cx.refused.is_empty() {

@@ -23,7 +23,7 @@ const CALL_BYTES: u64 = 500;
 const RECORD_BYTES: u64 = 160;
 /// How many events and reports pass between two estimates. Reports count too, because one event can
 /// make thousands of calls, each of which is reported.
-const ESTIMATE_EVERY: u64 = 1 << 15;
+const EVENTS_PER_ESTIMATE: u64 = 1 << 15;
 
 #[derive(Clone, Copy)]
 pub(crate) enum Memory {
@@ -38,7 +38,7 @@ pub(crate) enum Memory {
 
 impl Memory {
     pub const AT_START: Self = Self::Sufficient {
-        next_estimate: ESTIMATE_EVERY,
+        next_estimate: EVENTS_PER_ESTIMATE,
     };
 
     #[inline]
@@ -48,7 +48,7 @@ impl Memory {
             *self = match exhaustion(world, audit) {
                 Some(exhaustion) => Self::Exhausted(exhaustion),
                 None => Self::Sufficient {
-                    next_estimate: progress + ESTIMATE_EVERY,
+                    next_estimate: progress + EVENTS_PER_ESTIMATE,
                 },
             };
         }
@@ -89,12 +89,12 @@ fn exhaustion(world: &World<Machine>, audit: &Audit) -> Option<Exhaustion> {
     for node in world.ids() {
         let machine = world.node(node);
         let disk = world.disk(node);
-        for (connection, calls) in machine.remembered_calls() {
+        for (connection, calls) in machine.calls_in_memory() {
             by_connection[connection] += calls;
         }
         writes += disk.store.length() as usize + disk.backlog.records();
         match &machine.part {
-            Part::Service(service) => waiting += service.remembered_requests(),
+            Part::Service(service) => waiting += service.requests_in_memory(),
             Part::Database(database) => {
                 waiting += (database.workers.waiting() + database.awaiting_replica()) as usize;
             }

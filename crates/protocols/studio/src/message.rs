@@ -193,7 +193,7 @@ pub enum Message {
     },
     /// A health check.
     Probe,
-    /// Its answer.
+    /// The answer to a health check.
     Healthy,
     /// The primary's log entries that follow `after`; without any, a heartbeat. A replica may take
     /// over once its log has `in_sync_at` entries.
@@ -266,23 +266,24 @@ fn fold(message: &Message, into: &mut Fingerprint) {
 }
 
 impl Message {
-    /// Whether it carries a request, its answer, or a copy of what it wrote.
-    pub fn concerns(&self, wanted: RequestId) -> bool {
-        let is_wanted = |record: &Record| record.request.id == wanted;
+    /// Whether this message carries the given request, its answer, or a copy of what it wrote.
+    pub fn concerns(&self, request_id: RequestId) -> bool {
+        let is_for_request = |record: &Record| record.request.id == request_id;
         match self {
-            Self::Call { request, .. } => request.id == wanted,
-            Self::Reply { id, .. } | Self::Fill { id, .. } => *id == wanted,
-            Self::Replicate { entries, .. } => {
-                entries.iter().filter_map(LogEntry::record).any(is_wanted)
-            }
-            Self::Keys { records, .. } => records.iter().any(is_wanted),
+            Self::Call { request, .. } => request.id == request_id,
+            Self::Reply { id, .. } | Self::Fill { id, .. } => *id == request_id,
+            Self::Replicate { entries, .. } => entries
+                .iter()
+                .filter_map(LogEntry::record)
+                .any(is_for_request),
+            Self::Keys { records, .. } => records.iter().any(is_for_request),
             _ => false,
         }
     }
 }
 
 impl LogEntry {
-    /// The write that it holds, if any.
+    /// The write that this entry holds, if any.
     pub fn record(&self) -> Option<&Record> {
         match &self.change {
             Change::Write(record) | Change::Import(record) => Some(record),
@@ -303,7 +304,7 @@ impl Operation {
 }
 
 impl Request {
-    /// Whether it only reads.
+    /// Whether the request is a read.
     pub fn is_read(&self) -> bool {
         self.operation == Operation::Read
     }
@@ -321,7 +322,7 @@ impl Answer {
 }
 
 impl Outcome {
-    /// Why it failed, if it did.
+    /// Why the call failed, if it did.
     pub fn failure(self) -> Option<Failure> {
         match self {
             Self::Failed(failure) => Some(failure),
@@ -331,7 +332,7 @@ impl Outcome {
 }
 
 impl Failure {
-    /// Whether it only sends the caller to another machine.
+    /// Whether this failure only redirects the caller to another machine.
     pub fn is_redirect(self) -> bool {
         matches!(self, Self::Behind | Self::Moved(_))
     }

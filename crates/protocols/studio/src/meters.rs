@@ -25,7 +25,7 @@ pub(crate) use deadlines::Timeliness;
 use waits::Waits;
 
 /// How many recent, slowest and failed requests are kept.
-const SAMPLES: usize = 16;
+const SAMPLES_KEPT: usize = 16;
 const SECOND: Span = Span::from_secs(1);
 
 #[derive(Clone)]
@@ -78,7 +78,7 @@ pub(crate) struct Group {
 }
 
 fn keep_latest(samples: &mut VecDeque<Finished>, finished: Finished) {
-    samples.truncate(SAMPLES - 1);
+    samples.truncate(SAMPLES_KEPT - 1);
     samples.push_front(finished);
 }
 
@@ -163,7 +163,7 @@ impl Meters {
             .unwrap_or_default();
         second.p50 = percentiles.p50;
         second.p99 = percentiles.p99;
-        let found = [
+        let totals = [
             findings.lost.count,
             findings.recovered_writes(),
             findings.duplicates.count,
@@ -174,8 +174,8 @@ impl Meters {
             second.recovered,
             second.duplicates,
             second.stale,
-        ] = std::array::from_fn(|kind| (found[kind] - self.anomalies[kind]) as u32);
-        self.anomalies = found;
+        ] = std::array::from_fn(|kind| (totals[kind] - self.anomalies[kind]) as u32);
+        self.anomalies = totals;
         self.seconds.push(*second);
         std::mem::swap(&mut self.last, &mut self.current);
         self.current.second = Second::default();
@@ -364,9 +364,9 @@ impl Meters {
         let rank = self
             .slowest
             .partition_point(|other| other.latency() >= finished.latency());
-        if rank < SAMPLES {
+        if rank < SAMPLES_KEPT {
             self.slowest.insert(rank, finished);
-            self.slowest.truncate(SAMPLES);
+            self.slowest.truncate(SAMPLES_KEPT);
         }
     }
 
@@ -412,6 +412,6 @@ impl Meters {
             + groups.sum::<usize>()
             + 2 * (size_of_val(&self.last.connections[..]) + size_of_val(&self.last.keys[..]))
             + (3 + self.groups.len()) * self.latencies.size_bytes()
-            + 3 * SAMPLES * size_of::<Finished>()
+            + 3 * SAMPLES_KEPT * size_of::<Finished>()
     }
 }

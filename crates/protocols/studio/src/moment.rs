@@ -1,5 +1,5 @@
-//! A design with its status and its network faults. The diagnosis and the picture both query it, so
-//! that the two always agree.
+//! `Moment` is a snapshot of a run at its cursor: the design, its status and its network faults.
+//! The diagnosis and the picture both query it, so that the two always agree.
 
 use std::ops::Range;
 
@@ -48,7 +48,7 @@ pub(crate) struct Moment {
     /// For each node, when it last started, resumed or became a primary.
     serving_since: Vec<Time>,
     /// For each node, its part and its index within the part.
-    places: Vec<(usize, usize)>,
+    node_locations: Vec<(usize, usize)>,
 }
 
 /// Whether a machine is running as its database's rightful primary.
@@ -159,7 +159,7 @@ impl Moment {
                 .iter()
                 .map(|meter| meter.since.max(meter.promoted))
                 .collect(),
-            places: parts
+            node_locations: parts
                 .flat_map(|part| (0..nodes(part).len()).map(move |index| (part, index)))
                 .collect(),
             status,
@@ -211,11 +211,11 @@ impl Moment {
     }
 
     pub fn part_of(&self, node: NodeId) -> usize {
-        self.places[node.index()].0
+        self.node_locations[node.index()].0
     }
 
     pub fn machine(&self, node: NodeId) -> &MachineStatus {
-        let (part, index) = self.places[node.index()];
+        let (part, index) = self.node_locations[node.index()];
         &self.machines(part)[index]
     }
 

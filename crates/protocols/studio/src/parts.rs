@@ -50,7 +50,7 @@ pub(crate) trait Behaviour {
         cx.relay(call.task, answer);
     }
 
-    /// Any message but a call or a reply.
+    /// Handles any message other than a call or a reply.
     fn on_message(&mut self, _from: NodeId, _message: Message, _cx: &mut Context) {}
 
     fn on_timer(&mut self, _timer: Timer, _cx: &mut Context) {}
@@ -126,7 +126,7 @@ impl Part {
         }
     }
 
-    /// How many of its workers or delivery slots are taken, and how many it has.
+    /// How many of the machine's workers or delivery slots are taken, and how many it has.
     pub fn occupancy(&self) -> Option<(u32, u32)> {
         if let Self::Queue(queue) = self {
             return Some(queue.occupancy());

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use faultline_sim::{NodeId, Span, World};
 
-use super::{Audit, Duty, Slot, shared_length};
+use super::{Audit, Obligation, Slot, shared_length};
 use crate::Machine;
 use crate::machine::Timer;
 use crate::message::{Failure, LogEntry, Message, RequestId};
@@ -16,7 +16,7 @@ use crate::table::Table;
 
 /// How often to look for unsaved writes. No event reports a message that vanishes, and searching
 /// the world after every event is too slow.
-const SEARCH_EVERY: Span = Span::from_millis(10);
+const SEARCH_INTERVAL: Span = Span::from_millis(10);
 
 impl Audit {
     pub(super) fn queued(&mut self, world: &World<Machine>, node: NodeId) -> &mut Table<u32> {
@@ -35,12 +35,12 @@ impl Audit {
                 self.mark_if_unsaved(slot, node, cause);
             }
         }
-        self.follow_survivors(world, node);
+        self.sync_with_surviving_disks(world, node);
     }
 
     /// Updates a database's holding after the disk of `node` has changed. While the primary's disk
     /// is lost, the database holds the longest prefix of its log that another disk has.
-    pub(super) fn follow_survivors(&mut self, world: &World<Machine>, node: NodeId) {
+    pub(super) fn sync_with_surviving_disks(&mut self, world: &World<Machine>, node: NodeId) {
         let part = world.config().part_of(node);
         let Some(wiped) = self.holdings[part].wiped_log.take() else {
             return;
@@ -72,7 +72,7 @@ impl Audit {
             .unsaved
             .iter()
             .filter_map(|slot| self.writes.get(*slot))
-            .filter(|write| write.duty != Duty::Skipped);
+            .filter(|write| write.obligation != Obligation::Skipped);
         let mut ids: Vec<_> = writes
             .filter_map(|write| write.confirmed.and(Some(write.request.id)))
             .collect();
@@ -86,7 +86,7 @@ impl Audit {
         !self.unsaved.is_empty()
             && world
                 .next_time()
-                .is_none_or(|next| next > self.searched + SEARCH_EVERY)
+                .is_none_or(|next| next > self.last_search + SEARCH_INTERVAL)
     }
 
     /// Gives up on the unsaved writes that nothing is carrying any more.
@@ -94,21 +94,21 @@ impl Audit {
         if self.unsaved.is_empty() {
             return;
         }
-        self.searched = world.now();
+        self.last_search = world.now();
         let mut missing = std::mem::take(&mut self.unsaved);
-        let found = requests_under_way(world)
+        let found = requests_in_progress(world)
             .into_iter()
             .flat_map(|id| self.slots(id))
             .filter(|slot| missing.remove(slot));
         self.unsaved = BTreeSet::from_iter(found);
         for slot in missing {
-            self.judge(world, slot);
+            self.update_loss_status(world, slot);
         }
     }
 }
 
 /// The requests that a running machine is about to receive, is working on, or will send again.
-fn requests_under_way(world: &World<Machine>) -> Vec<RequestId> {
+fn requests_in_progress(world: &World<Machine>) -> Vec<RequestId> {
     let mut ids = Vec::new();
     for flight in world.in_flight().filter(|flight| world.is_up(flight.to)) {
         match flight.message {

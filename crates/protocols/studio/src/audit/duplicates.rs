@@ -1,8 +1,9 @@
-//! Whether a payment has been taken twice.
+//! Detects payments that have been taken twice.
 //!
-//! It has if the databases hold two applications of it at once. Applying it again after a failover
-//! has undone the first time is no duplicate, and nor is copying it to another shard.
-//! Applications on different branches are the separate records that the design asks for.
+//! A payment is a duplicate if the databases hold two applications of it at once. Applying it again
+//! after a failover has undone the first application is not a duplicate, and nor is copying it to
+//! another shard. Applications on different branches (separate calls that a service makes for one
+//! request) are separate records that the design asks for.
 
 use faultline_sim::Time;
 
@@ -40,19 +41,19 @@ impl Applications {
     /// been counted, returns the time of the other application.
     pub fn add_copy(&mut self, at: Time, branch: u32) -> Option<Time> {
         let all = &mut self.0;
-        let own = all
+        let index = all
             .iter()
             .position(|application| (application.at, application.branch) == (at, branch))
             .unwrap_or_else(|| {
                 all.push(Application::new(at, branch, 0));
                 all.len() - 1
             });
-        all[own].copies += 1;
+        all[index].copies += 1;
         let other = all.iter().position(|application| {
             application.at != at && application.branch == branch && application.copies > 0
         })?;
-        let is_known = all[own].is_counted && all[other].is_counted;
-        all[own].is_counted = true;
+        let is_known = all[index].is_counted && all[other].is_counted;
+        all[index].is_counted = true;
         all[other].is_counted = true;
         (!is_known).then_some(all[other].at)
     }

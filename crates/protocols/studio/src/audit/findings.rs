@@ -8,7 +8,7 @@ use crate::message::Request;
 use crate::status::{Anomaly, AnomalyKind, Misdirection};
 
 /// How many of the first cases of each kind are kept, and how many of the latest.
-const KEPT: usize = 50;
+const CASES_KEPT_PER_END: usize = 50;
 
 #[derive(Clone, Default)]
 pub(crate) struct Findings {
@@ -54,12 +54,12 @@ pub(crate) struct Cases {
 
 impl Cases {
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
-        let surplus = self.latest.len().saturating_sub(KEPT);
+        let surplus = self.latest.len().saturating_sub(CASES_KEPT_PER_END);
         self.first.iter().chain(self.latest.range(surplus..))
     }
 
     /// Like `iter`, but includes every case that was found at the latest moment.
-    pub fn kept(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
+    pub fn iter_all(&self) -> impl DoubleEndedIterator<Item = &Anomaly> {
         self.first.iter().chain(&self.latest)
     }
 }
@@ -92,12 +92,12 @@ impl Findings {
             kind,
         };
         cases.count += 1;
-        if cases.first.len() < KEPT {
+        if cases.first.len() < CASES_KEPT_PER_END {
             return cases.first.push(anomaly);
         }
         // Never evict a case from the current instant: a failover loses many writes at once, and a
         // replay must be able to find each of them.
-        while cases.latest.len() >= KEPT && cases.latest[0].at < at {
+        while cases.latest.len() >= CASES_KEPT_PER_END && cases.latest[0].at < at {
             cases.latest.pop_front();
         }
         cases.latest.push_back(anomaly);
@@ -126,6 +126,6 @@ impl Findings {
     }
 
     pub(super) fn size_bytes(&self) -> usize {
-        self.kinds().into_iter().flat_map(Cases::kept).count() * size_of::<Anomaly>()
+        self.kinds().into_iter().flat_map(Cases::iter_all).count() * size_of::<Anomaly>()
     }
 }

@@ -1,7 +1,8 @@
 //! Reads that cannot see a write, because it went to a store that they do not consult.
 //!
-//! Each store is judged by the writes that it was sent, so such a read is never stale. It is counted
-//! separately, or a design whose reads never meet its writes would look perfectly consistent.
+//! Each store is checked only against the writes that it was sent, so such a read is never stale.
+//! It is counted separately, or a design whose reads never meet its writes would look perfectly
+//! consistent.
 
 use faultline_design::{Kind, settings};
 use faultline_sim::Time;
@@ -17,7 +18,7 @@ use crate::table::Table;
 pub(super) struct Destinations {
     by_key: Table<Destination>,
     /// The databases that any client's writes can reach.
-    written: Stores,
+    writable_databases: Stores,
     /// False if every read is certain to meet every write, so that nothing needs to be recorded.
     can_diverge: bool,
 }
@@ -31,7 +32,7 @@ struct Destination {
 
 impl Destinations {
     pub fn new(plan: &Plan) -> Self {
-        let mut written = Stores::default();
+        let mut writable_databases = Stores::default();
         let mut can_diverge = false;
         let groups = || plan.design.parts_of(Kind::Clients);
         for group in groups() {
@@ -42,7 +43,7 @@ impl Destinations {
             ] {
                 let route = plan.route(group, operation);
                 if share > 0 && route.stores.overlaps(plan.databases) {
-                    written.include(route.stores.among(plan.databases));
+                    writable_databases.include(route.stores.among(plan.databases));
                     can_diverge |= groups().any(|reader| {
                         let read = plan.route(reader, Operation::Read);
                         !read.certain.overlaps(route.certain)
@@ -52,7 +53,7 @@ impl Destinations {
         }
         Self {
             by_key: Table::default(),
-            written,
+            writable_databases,
             can_diverge,
         }
     }
@@ -76,7 +77,7 @@ impl Destinations {
 
 impl Audit {
     /// Checks a complete response to a read, which was put together from these answers.
-    pub(super) fn check_direction(
+    pub(super) fn check_misdirection(
         &mut self,
         plan: &Plan,
         read: Request,
@@ -99,9 +100,9 @@ impl Audit {
         }
         // Groups of clients share their keys, but a group that has its own store, or reads from
         // none, does not expect to see another group's writes.
-        let is_own = latest.group == read.group;
-        let is_expected =
-            is_own || !consulted.is_empty() && !consulted.overlaps(self.destinations.written);
+        let is_same_group = latest.group == read.group;
+        let is_expected = is_same_group
+            || !consulted.is_empty() && !consulted.overlaps(self.destinations.writable_databases);
         if !is_expected || latest.confirmed > read.began || consulted.overlaps(latest.stores) {
             return;
         }
@@ -110,7 +111,7 @@ impl Audit {
             Some(plan.stores[usize::from(store)].part)
         };
         self.findings.misdirected_reads += 1;
-        self.findings.misdirected_own_reads += u64::from(is_own);
+        self.findings.misdirected_own_reads += u64::from(is_same_group);
         if self.findings.first_misdirection.is_none() {
             self.findings.first_misdirection =
                 first_part(latest.stores).map(|written_to| Misdirection {

@@ -16,9 +16,10 @@ use crate::status::LossCause;
 
 /// A store's obligation to keep a write.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Duty {
+pub(super) enum Obligation {
+    /// Nothing is known yet about whether the store has to keep the write.
     Open,
-    /// It has confirmed the write itself.
+    /// The store has confirmed the write itself.
     Accepted,
     /// The optional call that should have brought the write here failed.
     Skipped,
@@ -33,7 +34,7 @@ impl Audit {
             return self.on_failed(world, request);
         }
         if request.is_read() && answer.receipt.is_none() {
-            self.check_direction(world.config(), request, &[(request, answer)]);
+            self.check_misdirection(world.config(), request, &[(request, answer)]);
             self.check_read(world, request, answer, true);
             return;
         }
@@ -43,7 +44,7 @@ impl Audit {
             return self.confirm(world, request, &sources);
         }
         if !sources.is_degraded {
-            self.check_direction(world.config(), request, &sources.reads);
+            self.check_misdirection(world.config(), request, &sources.reads);
         }
         // A response counts as at most one anomaly, however many of its values are wrong. Check the
         // values in the user's session first, so that another anomaly cannot hide a broken session
@@ -53,13 +54,13 @@ impl Audit {
             (read.key, read.at_least) == (request.key, request.at_least)
                 && (!plan.has_sessions || plan.session_token(answer.outcome).is_some())
         };
-        for wanted in [true, false] {
+        for in_session in [true, false] {
             for &(read, answer) in sources
                 .reads
                 .iter()
-                .filter(|source| is_in_session(source) == wanted)
+                .filter(|source| is_in_session(source) == in_session)
             {
-                if self.check_read(world, read, answer, wanted) {
+                if self.check_read(world, read, answer, in_session) {
                     return;
                 }
             }
@@ -71,7 +72,7 @@ impl Audit {
         let stores = plan.route(request.group.into(), request.operation).stores;
         for store in stores.among(plan.providers).iter() {
             let is_counted = self.failed_charges(request.id) > 0;
-            let write = self.write(request, store, self.keeper(world, request, store));
+            let write = self.write(request, store, self.primary_for(world, request, store));
             write.has_failed = true;
             if write.stored_copies > 0 && !is_counted {
                 let provider = write.machine;
@@ -91,17 +92,17 @@ impl Audit {
     fn confirm(&mut self, world: &World<Machine>, request: Request, sources: &Sources) {
         self.findings.confirmed_writes += 1;
         let plan = world.config();
-        let stores = self.assign_duties(world, request, sources);
+        let stores = self.assign_obligations(world, request, sources);
         for store in stores.iter() {
             let slot = self.slot(request.id, store);
             if let Some(write) = self
                 .writes
                 .get_mut(slot)
-                .filter(|write| write.duty != Duty::Waived)
+                .filter(|write| write.obligation != Obligation::Waived)
             {
                 write.confirmed = Some(world.now());
                 self.confirmations.add(world.now(), write);
-                self.judge(world, slot);
+                self.update_loss_status(world, slot);
             }
         }
         self.findings.unstored_writes += u64::from(self.is_unstored(plan, request.id));
@@ -134,14 +135,14 @@ impl Audit {
         let behind = plan.route(plan.part_of(queue), request.operation).stores;
         let was_unstored = self.is_unstored(plan, id);
         for store in behind
-            .without(self.assign_duties(world, request, &sources))
+            .without(self.assign_obligations(world, request, &sources))
             .iter()
         {
             if let Some(write) = self.writes.get_mut(self.slot(id, store))
-                && write.duty == Duty::Open
+                && write.obligation == Obligation::Open
                 && write.lost_by.is_none()
             {
-                write.duty = Duty::Waived;
+                write.obligation = Obligation::Waived;
                 if let Some(confirmed) = write.confirmed.take() {
                     self.confirmations.remove(confirmed, write);
                 }
@@ -152,35 +153,35 @@ impl Audit {
     }
 
     /// Notes what an answer means for each store, and returns those that should have the write.
-    fn assign_duties(
+    fn assign_obligations(
         &mut self,
         world: &World<Machine>,
         request: Request,
         sources: &Sources,
     ) -> Stores {
-        let mut liable = sources.promised();
+        let mut responsible = sources.promised();
         for store in sources.stored.iter() {
             if let Some(write) = self.writes.get_mut(self.slot(request.id, store)) {
-                write.duty = Duty::Accepted;
+                write.obligation = Obligation::Accepted;
             }
         }
         if !sources.skipped.is_empty() {
             self.add_skip(request.id, sources.skipped);
-            liable.include(Stores::of(self.last_resort(world, request, sources)));
+            responsible.include(Stores::of(self.fallback_store(world, request, sources)));
         }
-        for store in sources.skipped.without(liable).iter() {
-            let write = self.write(request, store, self.keeper(world, request, store));
-            if write.duty == Duty::Open {
-                write.duty = Duty::Skipped;
+        for store in sources.skipped.without(responsible).iter() {
+            let write = self.write(request, store, self.primary_for(world, request, store));
+            if write.obligation == Obligation::Open {
+                write.obligation = Obligation::Skipped;
             }
         }
-        liable.include(sources.skipped);
-        liable
+        responsible.include(sources.skipped);
+        responsible
     }
 
     /// The store that was skipped but is still responsible for the write, because no other has it.
     /// A call that has timed out may still be on its way there, so the write is not lost yet.
-    fn last_resort(
+    fn fallback_store(
         &mut self,
         world: &World<Machine>,
         request: Request,
@@ -192,18 +193,18 @@ impl Audit {
         } else {
             plan.keepers()
         };
-        let has_it = |store: &u8| {
+        let has_write = |store: &u8| {
             let write = self.writes.get(self.slot(request.id, *store));
             write.is_some_and(|write| write.copies > 0)
         };
         let skipped = keepers.among(sources.skipped);
         let others = keepers.without(sources.skipped);
-        if sources.promised().overlaps(keepers) || others.iter().any(|store| has_it(&store)) {
+        if sources.promised().overlaps(keepers) || others.iter().any(|store| has_write(&store)) {
             return None;
         }
-        let store = skipped.iter().find(has_it).or(skipped.iter().next())?;
+        let store = skipped.iter().find(has_write).or(skipped.iter().next())?;
         let slot = self.slot(request.id, store);
-        let machine = self.keeper(world, request, store);
+        let machine = self.primary_for(world, request, store);
         let write = self.write(request, store, machine);
         if write.stored_copies == 0 && write.lost_by.is_none() {
             write.machine = machine;
@@ -214,7 +215,7 @@ impl Audit {
     }
 
     /// The machine of a store that should take a write.
-    fn keeper(&self, world: &World<Machine>, request: Request, store: u8) -> NodeId {
+    fn primary_for(&self, world: &World<Machine>, request: Request, store: u8) -> NodeId {
         self.primary(world.config().keeper(store, request.key, world.now()))
     }
 }

@@ -1,4 +1,4 @@
-//! Whether a read returned what it should have.
+//! Checks whether a read returned a stale value, or the value of a write that has been lost.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -6,7 +6,7 @@ use std::rc::Rc;
 use faultline_design::Kind;
 use faultline_sim::{NodeId, Time, World};
 
-use super::{Audit, Duty, Write};
+use super::{Audit, Obligation, Write};
 use crate::Machine;
 use crate::message::{Answer, Outcome, Request, RequestId};
 use crate::status::{AnomalyKind, StaleCause};
@@ -37,27 +37,27 @@ impl Confirmation {
     }
 }
 
-fn key_in(store: u8, key: u32) -> u64 {
+fn store_key(store: u8, key: u32) -> u64 {
     u64::from(store) << 32 | u64::from(key)
 }
 
 impl Confirmations {
-    fn of(&mut self, write: &Write) -> &mut VecDeque<Confirmation> {
+    fn list_for(&mut self, write: &Write) -> &mut VecDeque<Confirmation> {
         Rc::make_mut(
             self.by_key
-                .get_or_insert_with(key_in(write.store, write.request.key), Rc::default),
+                .get_or_insert_with(store_key(write.store, write.request.key), Rc::default),
         )
     }
 
     pub fn add(&mut self, at: Time, write: &Write) {
-        let list = self.of(write);
+        let list = self.list_for(write);
         let new = Confirmation::new(at, write.request);
         list.insert(list.partition_point(|other| *other < new), new);
         self.count += 1;
     }
 
     pub fn remove(&mut self, at: Time, write: &Write) {
-        let list = self.of(write);
+        let list = self.list_for(write);
         if let Ok(index) = list.binary_search(&Confirmation::new(at, write.request)) {
             list.remove(index);
             self.count -= 1;
@@ -108,7 +108,7 @@ impl Audit {
                 write: write.request,
             });
         }
-        let list = self.confirmations.by_key.get(key_in(store, read.key))?;
+        let list = self.confirmations.by_key.get(store_key(store, read.key))?;
         let (began, confirmed) = source.map_or((Time::ZERO, None), |write| {
             (write.request.began, write.confirmed)
         });
@@ -121,8 +121,8 @@ impl Audit {
                 .filter(|_| confirmation.id != value.write)?;
             // A skipped write was never applied, so use the earliest time at which it could have
             // been.
-            let applied = match (write.duty, write.stored_copies) {
-                (Duty::Skipped, 0) => write.request.began,
+            let applied = match (write.obligation, write.stored_copies) {
+                (Obligation::Skipped, 0) => write.request.began,
                 _ => write.stored,
             };
             let is_newer =
@@ -134,11 +134,11 @@ impl Audit {
             .partition_point(|confirmation| confirmation.at < began)
             .min(end);
         let first = list.range(start..end).find_map(newer)?;
-        let own = list
+        let own_write = list
             .range(start..end)
             .filter(|confirmation| is_in_session && confirmation.user == (read.group, read.user))
             .find_map(newer);
-        let (confirmed, missed) = own.unwrap_or(first);
+        let (confirmed, missed) = own_write.unwrap_or(first);
         let cause = if missed.stored_copies > 0 && missed.stored <= value.stored {
             StaleCause::Overwritten
         } else {
@@ -148,7 +148,7 @@ impl Audit {
             missed: missed.request,
             confirmed,
             age: read.began.since(first.0),
-            own: own.is_some(),
+            own: own_write.is_some(),
             cause,
         })
     }
@@ -158,26 +158,26 @@ impl Audit {
         world: &World<Machine>,
         read: Request,
         missed: &Write,
-        by: NodeId,
+        responder: NodeId,
     ) -> StaleCause {
         let plan = world.config();
-        let holding = &self.holdings[plan.part_of(by)];
-        let is_replaced = world.node(by).part.is_primary() && holding.primary != by;
+        let holding = &self.holdings[plan.part_of(responder)];
+        let is_replaced = world.node(responder).part.is_primary() && holding.primary != responder;
         // Why the client had its confirmation, although the store could not serve the write.
-        let absence = if self.was_skipped(missed) {
+        let absence_cause = if self.was_skipped(missed) {
             StaleCause::Skipped
         } else if missed.was_queued {
             StaleCause::Queued
         } else {
             StaleCause::Missing
         };
-        match plan.parts[plan.part_of(by)].database {
-            _ if missed.stored_copies == 0 || missed.stored > read.began => absence,
+        match plan.parts[plan.part_of(responder)].database {
+            _ if missed.stored_copies == 0 || missed.stored > read.began => absence_cause,
             // A synchronous primary hides a write that it has stored until a replica has it too.
-            Some(_) if holding.primary == by && holding.since <= read.began => absence,
+            Some(_) if holding.primary == responder && holding.since <= read.began => absence_cause,
             Some(database) if database.replica_reads && !is_replaced => StaleCause::Replica,
             Some(_) => StaleCause::OldPrimary,
-            None if plan.kind_of(by) == Kind::Cache => StaleCause::Cache,
+            None if plan.kind_of(responder) == Kind::Cache => StaleCause::Cache,
             None => StaleCause::SharedFetch,
         }
     }

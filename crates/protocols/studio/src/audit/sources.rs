@@ -13,19 +13,19 @@ use crate::table::Table;
 
 /// The answers that services have gathered for the requests that are still open.
 #[derive(Clone, Default)]
-pub(super) struct Receipts(Table<Open>);
+pub(super) struct Receipts(Table<OpenRequest>);
 
 #[derive(Clone)]
-struct Open {
+struct OpenRequest {
     request: Request,
     /// How many parties still wait for the request: its client, and each copy in a queue.
     waiters: u32,
     /// The gathered answers, in the order of their receipts.
-    pieces: Vec<Piece>,
+    gathered: Vec<GatheredAnswer>,
 }
 
 #[derive(Clone, Copy)]
-struct Piece {
+struct GatheredAnswer {
     receipt: NonZeroU32,
     connection: u16,
     request: Request,
@@ -52,24 +52,24 @@ impl Sources {
         stores
     }
 
-    fn add(&mut self, plan: &Plan, pieces: &[Piece], request: Request, answer: Answer) {
-        let start = pieces.partition_point(|piece| Some(piece.receipt) < answer.receipt);
-        let end = pieces.partition_point(|piece| Some(piece.receipt) <= answer.receipt);
-        let behind = |part| plan.route(part, request.operation).stores;
-        for piece in &pieces[start..end] {
-            if piece.answer.outcome.failure().is_some() {
+    fn add(&mut self, plan: &Plan, gathered: &[GatheredAnswer], request: Request, answer: Answer) {
+        let start = gathered.partition_point(|entry| Some(entry.receipt) < answer.receipt);
+        let end = gathered.partition_point(|entry| Some(entry.receipt) <= answer.receipt);
+        let stores_behind = |part| plan.route(part, request.operation).stores;
+        for entry in &gathered[start..end] {
+            if entry.answer.outcome.failure().is_some() {
                 self.is_degraded = true;
                 self.skipped
-                    .include(behind(plan.links[usize::from(piece.connection)].to));
+                    .include(stores_behind(plan.links[usize::from(entry.connection)].to));
             } else {
-                self.add(plan, pieces, piece.request, piece.answer);
+                self.add(plan, gathered, entry.request, entry.answer);
             }
         }
         match answer.outcome {
             _ if start < end => {}
             Outcome::Value(_) if request.is_read() => self.reads.push((request, answer)),
             Outcome::Value(value) => self.stored.include(Stores::of(value.store)),
-            Outcome::Queued => self.queued.include(behind(plan.part_of(answer.by))),
+            Outcome::Queued => self.queued.include(stores_behind(plan.part_of(answer.by))),
             _ => {}
         }
     }
@@ -86,11 +86,11 @@ impl Receipts {
                 connection,
                 answer,
             } => {
-                if let Some(Open { pieces, .. }) = self.0.get_mut(request.id.0) {
-                    let place = pieces.partition_point(|piece| piece.receipt <= receipt);
-                    pieces.insert(
-                        place,
-                        Piece {
+                if let Some(OpenRequest { gathered, .. }) = self.0.get_mut(request.id.0) {
+                    let index = gathered.partition_point(|entry| entry.receipt <= receipt);
+                    gathered.insert(
+                        index,
+                        GatheredAnswer {
                             receipt,
                             connection,
                             request,
@@ -104,10 +104,10 @@ impl Receipts {
     }
 
     pub fn retain(&mut self, request: Request) {
-        let new = || Open {
+        let new = || OpenRequest {
             request,
             waiters: 0,
-            pieces: Vec::new(),
+            gathered: Vec::new(),
         };
         self.0.get_or_insert_with(request.id.0, new).waiters += 1;
     }
@@ -124,17 +124,20 @@ impl Receipts {
     }
 
     pub fn sources(&self, plan: &Plan, request: Request, answer: Answer) -> Sources {
-        let pieces = self.0.get(request.id.0).map(|open| &open.pieces[..]);
+        let gathered = self.0.get(request.id.0).map(|open| &open.gathered[..]);
         let mut sources = Sources::default();
-        sources.add(plan, pieces.unwrap_or_default(), request, answer);
+        sources.add(plan, gathered.unwrap_or_default(), request, answer);
         sources
     }
 
-    pub fn pieces(&self) -> usize {
-        self.0.iter_from(0).map(|(_, open)| open.pieces.len()).sum()
+    pub fn answer_count(&self) -> usize {
+        self.0
+            .iter_from(0)
+            .map(|(_, open)| open.gathered.len())
+            .sum()
     }
 
     pub fn size_bytes(&self) -> usize {
-        self.0.log_size_bytes() + self.pieces() * size_of::<Piece>()
+        self.0.log_size_bytes() + self.answer_count() * size_of::<GatheredAnswer>()
     }
 }

@@ -1,4 +1,4 @@
-//! A design as the parameters of a run, and back.
+//! Converts between a design and the parameters of a run.
 
 use std::cell::RefCell;
 use std::collections::{BTreeSet, VecDeque};
@@ -11,7 +11,7 @@ use faultline_runtime::design::{self, CUSTOM, DESIGN, DesignParams, mistake};
 use faultline_runtime::{ParamError, ParamSpec, Value, Values};
 
 /// How many parsed designs are cached: enough for the panes, and for a few steps of undo.
-const REMEMBERED: usize = 8;
+const PARSE_CACHE_SIZE: usize = 8;
 
 const OPTIONS: [(&str, &str); EXAMPLES.len()] = {
     let mut options = [("", ""); EXAMPLES.len()];
@@ -31,7 +31,7 @@ pub(super) const SPEC: ParamSpec = design::spec(&OPTIONS);
 ///
 /// If the values belong to another system, or were set one at a time so that the design is invalid.
 pub fn design_of(values: &Values) -> Design {
-    overridden(values).expect("`SystemInfo::values` has checked the design")
+    design_with_overrides(values).expect("`SystemInfo::values` has checked the design")
 }
 
 /// Adds the design to values that only name an example.
@@ -42,7 +42,7 @@ pub(super) fn with_design(values: &Values) -> Values {
     }
 }
 
-fn overridden(values: &Values) -> Result<Design, ParamError> {
+fn design_with_overrides(values: &Values) -> Result<Design, ParamError> {
     let source = values
         .design()
         .map_or(values.choice(DESIGN), |design| &design.text);
@@ -52,7 +52,10 @@ fn overridden(values: &Values) -> Result<Design, ParamError> {
     if overrides.is_empty() {
         Ok(parsed.design.clone())
     } else {
-        parsed.design.with_parameters(&overrides).map_err(refused)
+        parsed
+            .design
+            .with_parameters(&overrides)
+            .map_err(to_param_error)
     }
 }
 
@@ -68,7 +71,7 @@ fn read(source: &str) -> Result<Arc<DesignParams>, ParamError> {
     Ok(Arc::clone(&parse(source)?.params))
 }
 
-fn refused(error: DesignError) -> ParamError {
+fn to_param_error(error: DesignError) -> ParamError {
     // The code that displays a parameter's error adds the full stop.
     mistake(error.to_string().trim_end_matches('.').to_owned())
 }
@@ -94,11 +97,11 @@ fn parse(source: &str) -> Result<Rc<Parsed>, ParamError> {
         if let Some(known) = recent.iter().find(|parsed| parsed.params.text == text) {
             return Ok(Rc::clone(known));
         }
-        let design = Design::parse(text).map_err(refused)?;
+        let design = Design::parse(text).map_err(to_param_error)?;
         let params = Arc::new(params_of(&design));
         let parsed = Rc::new(Parsed { design, params });
         recent.push_front(Rc::clone(&parsed));
-        recent.truncate(REMEMBERED);
+        recent.truncate(PARSE_CACHE_SIZE);
         Ok(parsed)
     })
 }
@@ -117,7 +120,7 @@ fn params_of(design: &Design) -> DesignParams {
             .chain(settings.iter().map(|setting| setting.value))
             .collect(),
         reader: read,
-        check: |values| overridden(values).map(drop),
+        check: |values| design_with_overrides(values).map(drop),
         relevant,
     }
 }

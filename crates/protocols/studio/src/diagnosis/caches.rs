@@ -4,7 +4,7 @@ use faultline_design::Kind;
 use faultline_runtime::Scene;
 use faultline_sim::Span;
 
-use super::{FEW, Timeouts, Unresponsive, traffic};
+use super::{MIN_FAILURE_SHARE, Timeouts, Unresponsive, traffic};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -22,7 +22,9 @@ pub(super) fn timeouts(run: &Scene<Studio>, moment: &Moment) -> Option<CacheTime
     let share = |connection: usize| moment.status.connections[connection].timing_out();
     let connection = (moment.design.parts_of(Kind::Cache))
         .flat_map(|cache| moment.design.incoming(cache))
-        .filter(|&connection| share(connection) >= FEW && !has_outage(moment, connection))
+        .filter(|&connection| {
+            share(connection) >= MIN_FAILURE_SHARE && !has_outage(moment, connection)
+        })
         .max_by(|&first, &second| share(first).total_cmp(&share(second)))?;
     let (from, to) = moment.ends(connection);
     Some(CacheTimeouts {

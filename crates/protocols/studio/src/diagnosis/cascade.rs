@@ -1,4 +1,5 @@
-//! Trouble that spreads from a dependency to its callers, and the remedies that hold it back.
+//! Finds failures that cascade from a dependency to its callers, and the pools, bulkheads and
+//! breakers that contain them.
 
 use faultline_design::Kind;
 use faultline_design::settings::Excess;
@@ -135,14 +136,14 @@ impl Cascade {
             },
             pool: match symptom {
                 Symptom::Starved(_) => Pool::behind(run, moment, connection),
-                Symptom::Guarded(..) => further_pool(run, moment, connection),
+                Symptom::Guarded(..) => downstream_pool(run, moment, connection),
                 Symptom::Timeouts(..) | Symptom::Late => None,
             },
         }
     }
 }
 
-fn further_pool(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Option<Pool> {
+fn downstream_pool(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Option<Pool> {
     Pool::behind(run, moment, connection)
         .filter(|pool| (pool.from, pool.to) != moment.ends(connection))
 }
@@ -165,18 +166,18 @@ fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
     let hop = trace::last_hop(moment, connection);
     let caller = moment.ends(hop).0;
     let flow = &moment.status.connections[hop];
-    let out = Unresponsive::of(moment, part);
+    let unresponsive = Unresponsive::of(moment, part);
     let work = moment.load(part).work_time;
     let is_stalled =
         flow.timeouts > 0.0 || flow.ended == 0.0 || moment.status.parts[part].awaiting_replica > 0;
     let trouble = if moment.is_out(part) {
-        out.map(Trouble::Unresponsive)
+        unresponsive.map(Trouble::Unresponsive)
     } else if let Some(hindrance) = traffic::hindrance(run, moment, hop) {
         Some(Trouble::Hindered(caller, hindrance))
     } else if trace::is_at_capacity(moment, part) {
         Some(Trouble::Overloaded(load::strain(moment, part)))
-    } else if out.is_some() && is_stalled {
-        out.map(Trouble::Unresponsive)
+    } else if unresponsive.is_some() && is_stalled {
+        unresponsive.map(Trouble::Unresponsive)
     } else if let Some(share) = moment.rejected(part) {
         Some(Trouble::Rejecting(share))
     } else if let Some(rate) = trace::throttled_rate(moment, part) {
@@ -188,7 +189,7 @@ fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
 }
 
 pub(super) fn starved(run: &Scene<Studio>, moment: &Moment) -> Option<Cascade> {
-    let connection = trace::holding_workers(moment)?;
+    let connection = trace::connection_holding_workers(moment)?;
     let part = moment.ends(connection).0;
     let link = &run.config().links[connection].settings;
     let load = moment.load(part);
@@ -222,7 +223,7 @@ fn guard(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Guard {
 }
 
 pub(super) fn guarded(run: &Scene<Studio>, moment: &Moment) -> Option<Cascade> {
-    let connection = trace::holding_calls(moment)?;
+    let connection = trace::connection_holding_calls(moment)?;
     let flow = &moment.status.connections[connection];
     let symptom = Symptom::Guarded(
         guard(run, moment, connection),
@@ -233,7 +234,7 @@ pub(super) fn guarded(run: &Scene<Studio>, moment: &Moment) -> Option<Cascade> {
 
 /// Where the failures of a part's requests begin, if they are refused there or further on.
 fn refusal(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Root> {
-    let further = trace::failing_call(moment, part).and_then(|call| {
+    let downstream = trace::failing_call(moment, part).and_then(|call| {
         let flow = &moment.status.connections[call];
         let callee = moment.ends(call).1;
         if flow.refused <= flow.errors {
@@ -244,7 +245,7 @@ fn refusal(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Root> {
             trouble: Some(Trouble::Shielded(part, guard(run, moment, call))),
         })
     });
-    further.or_else(|| {
+    downstream.or_else(|| {
         let share = moment.rejected(part)?;
         Some(Root {
             part,
@@ -254,7 +255,7 @@ fn refusal(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Root> {
 }
 
 pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded> {
-    let connection = trace::skipping(moment)?;
+    let connection = trace::most_skipped_connection(moment)?;
     let (from, to) = moment.ends(connection);
     let flow = &moment.status.connections[connection];
     let mut root = root(run, moment, connection);
@@ -269,7 +270,7 @@ pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded>
         share: share_of_calls(flow.skipped, flow),
         guard: (2.0 * flow.refused > flow.skipped).then(|| guard(run, moment, connection)),
         root,
-        pool: further_pool(run, moment, connection),
+        pool: downstream_pool(run, moment, connection),
     })
 }
 

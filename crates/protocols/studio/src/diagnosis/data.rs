@@ -10,7 +10,7 @@ use crate::moment::Moment;
 use crate::status::{Anomaly, AnomalyKind, StaleCause};
 
 /// How long after a loss of writes it still ranks above failing requests.
-const FRESH: Span = Span::from_secs(5);
+const RECENT_LOSS_WINDOW: Span = Span::from_secs(5);
 /// Stale reads count as frequent when there are at least 10, and they are at least 1 request in 25.
 const STALE_COUNT_MIN: u64 = 10;
 const REQUESTS_PER_STALE_MAX: u64 = 25;
@@ -61,7 +61,7 @@ pub(super) fn loss(run: &Scene<Studio>, moment: &Moment) -> Option<Loss> {
         audit
             .findings
             .lost
-            .kept()
+            .iter_all()
             .filter(|anomaly| audit.is_lost(anomaly.request.id))
     };
     let latest = losses().next_back()?;
@@ -71,7 +71,7 @@ pub(super) fn loss(run: &Scene<Studio>, moment: &Moment) -> Option<Loss> {
     Some(Loss {
         part: moment.part_of(example.machine),
         example,
-        is_fresh: moment.status.now.since(latest.at) < FRESH,
+        is_fresh: moment.status.now.since(latest.at) < RECENT_LOSS_WINDOW,
         ghost: audit.findings.ghosts.iter().next().copied(),
     })
 }

@@ -97,12 +97,12 @@ impl Unresponsive {
     pub(super) fn among(
         moment: &Moment,
         part: usize,
-        is_wanted: impl Fn(&MachineStatus) -> bool,
+        filter: impl Fn(&MachineStatus) -> bool,
     ) -> Option<Self> {
         let machines: Vec<_> = moment
             .machines(part)
             .iter()
-            .filter(|machine| moment.is_unresponsive(machine) && is_wanted(machine))
+            .filter(|machine| moment.is_unresponsive(machine) && filter(machine))
             .map(|machine| (machine.node, Condition::of(moment, machine)))
             .collect();
         (!machines.is_empty()).then_some(Self { part, machines })
@@ -119,7 +119,7 @@ impl Unresponsive {
 impl Finding {
     /// The active faults that this finding accounts for.
     pub fn faults(&self) -> Vec<ActiveFault> {
-        let hindering = |hindrance| match hindrance {
+        let faults_of_hindrance = |hindrance| match hindrance {
             Some(Hindrance::Cut(..)) => vec![ActiveFault::Partition],
             Some(Hindrance::Loss(_)) => vec![ActiveFault::Loss],
             Some(Hindrance::Delay(_)) => vec![ActiveFault::Delay],
@@ -127,10 +127,12 @@ impl Finding {
             Some(Hindrance::Slow(node)) => vec![ActiveFault::Slow(node)],
             _ => Vec::new(),
         };
-        let straining = |part, strain: &Option<Strain>| match strain {
+        let faults_of_overload = |part, strain: &Option<Strain>| match strain {
             Some(Strain::Slow(node)) => vec![ActiveFault::Slow(*node)],
             Some(Strain::AllSlow) => vec![ActiveFault::AllSlow(part)],
-            Some(Strain::FewerInstances(out) | Strain::CacheDown(out)) => out.faults(),
+            Some(Strain::FewerInstances(unresponsive) | Strain::CacheDown(unresponsive)) => {
+                unresponsive.faults()
+            }
             _ => Vec::new(),
         };
         match self {
@@ -143,18 +145,18 @@ impl Finding {
                 .iter()
                 .flat_map(Unresponsive::faults)
                 .collect(),
-            Self::Overload(found) => straining(found.part, &found.cause),
+            Self::Overload(found) => faults_of_overload(found.part, &found.cause),
             Self::Cascade(Cascade { root, .. }) | Self::Degraded(Degraded { root, .. }) => {
                 match &root.trouble {
-                    Some(Trouble::Unresponsive(out)) => out.faults(),
-                    Some(Trouble::Hindered(_, cause)) => hindering(Some(*cause)),
-                    Some(Trouble::Overloaded(cause)) => straining(root.part, cause),
+                    Some(Trouble::Unresponsive(unresponsive)) => unresponsive.faults(),
+                    Some(Trouble::Hindered(_, cause)) => faults_of_hindrance(Some(*cause)),
+                    Some(Trouble::Overloaded(cause)) => faults_of_overload(root.part, cause),
                     _ => Vec::new(),
                 }
             }
-            Self::Timeouts(found) => hindering(found.cause),
-            Self::CacheTimeouts(found) => hindering(found.calls.cause),
-            Self::Late(found) => hindering(found.cause.map(|(.., cause)| cause)),
+            Self::Timeouts(found) => faults_of_hindrance(found.cause),
+            Self::CacheTimeouts(found) => faults_of_hindrance(found.calls.cause),
+            Self::Late(found) => faults_of_hindrance(found.cause.map(|(.., cause)| cause)),
             Self::Loss(found) => match found.example.kind {
                 AnomalyKind::Lost {
                     cause: LossCause::NotCopied { crashed: true, .. },

@@ -12,12 +12,12 @@ use crate::status::{Role, Second, StaleCause, Totals};
 
 /// Two parts are tied for busiest if the less busy one reaches these fractions of the other's
 /// utilisation: the first over the whole run, the second in the last second, which is much noisier.
-const TIED_OVERALL: f64 = 0.75;
-const TIED_LAST_SECOND: f64 = 0.5;
+const TIE_RATIO_OVERALL: f64 = 0.75;
+const TIE_RATIO_LAST_SECOND: f64 = 0.5;
 /// How many of a group's overdue requests are examined.
-const SAMPLE: usize = 1_000;
+const OVERDUE_SAMPLE_SIZE: usize = 1_000;
 /// With no more requests than this, a second can pass without a response by chance.
-const LIGHT_TRAFFIC: u32 = 10;
+const LIGHT_TRAFFIC_REQUESTS: u32 = 10;
 
 /// How the clients are faring.
 #[derive(Clone, Debug, PartialEq)]
@@ -110,13 +110,19 @@ impl Health {
 pub(super) fn overdue_requests(run: &Scene<Studio>) -> impl Iterator<Item = &Request> {
     let end = Time::from_secs(run.now().as_secs_f64() as u64);
     let groups = run.system.meters.groups.iter();
-    groups.flat_map(move |group| group.waits.requests_waiting(end).rev().take(SAMPLE))
+    groups.flat_map(move |group| {
+        group
+            .waits
+            .requests_waiting(end)
+            .rev()
+            .take(OVERDUE_SAMPLE_SIZE)
+    })
 }
 
 fn is_total_outage(moment: &Moment, has_overdue: bool) -> bool {
     let second = moment.second();
     second.succeeded == 0
-        && (second.failed > 0 || has_overdue || second.requests > LIGHT_TRAFFIC)
+        && (second.failed > 0 || has_overdue || second.requests > LIGHT_TRAFFIC_REQUESTS)
         && moment.status.totals.succeeded == moment.so_far(|second| second.succeeded)
 }
 
@@ -166,7 +172,7 @@ fn tail(moment: &Moment) -> Option<Tail> {
 }
 
 fn busiest(moment: &Moment) -> Option<Busiest> {
-    let busy = |part: usize| match moment.kind(part) {
+    let utilisation_of = |part: usize| match moment.kind(part) {
         _ if moment
             .machines(part)
             .iter()
@@ -186,29 +192,30 @@ fn busiest(moment: &Moment) -> Option<Busiest> {
     };
     let mut parts: Vec<_> = moment
         .parts()
-        .filter_map(|part| Some((part, busy(part)?)))
+        .filter_map(|part| Some((part, utilisation_of(part)?)))
         .collect();
     let (part, share) = *parts.iter().max_by(|a, b| a.1.total_cmp(&b.1))?;
     if moment.kind(part) == Kind::Limiter {
         return Some(Busiest::Limiter(part, share));
     }
-    let holds = |part| {
+    let holds_workers = |part| {
         moment.kind(part) == Kind::Service
             && moment.load(part).occupied > moment.load(part).utilisation
     };
-    if holds(part) && !moment.lacks_balancer(part) {
+    if holds_workers(part) && !moment.lacks_balancer(part) {
         return Some(Busiest::Occupied(part, share));
     }
     // Rank the parts by the figures on their cards, so that no other part looks busier than the two
     // that are named.
-    let usual = &moment.usually_busy;
+    let mean_utilisation = &moment.usually_busy;
     parts.sort_by(|a, b| b.1.total_cmp(&a.1));
     if let [a, b, ..] = parts[..]
-        && usual[a.0].min(usual[b.0]) > TIED_OVERALL * usual[a.0].max(usual[b.0])
-        && b.1 > TIED_LAST_SECOND * share
-        && [a.0, b.0]
-            .iter()
-            .all(|part| moment.has_workers(*part) && !holds(*part) && !moment.lacks_balancer(*part))
+        && mean_utilisation[a.0].min(mean_utilisation[b.0])
+            > TIE_RATIO_OVERALL * mean_utilisation[a.0].max(mean_utilisation[b.0])
+        && b.1 > TIE_RATIO_LAST_SECOND * share
+        && [a.0, b.0].iter().all(|part| {
+            moment.has_workers(*part) && !holds_workers(*part) && !moment.lacks_balancer(*part)
+        })
     {
         return Some(Busiest::Tied(if a.0 < b.0 { [a, b] } else { [b, a] }));
     }

@@ -7,17 +7,17 @@ use super::{Unresponsive, shards};
 use crate::moment::Moment;
 
 /// Retries are a storm once they are this share of the attempts on a connection.
-const STORM: f64 = 0.3;
+const STORM_RETRY_SHARE: f64 = 0.3;
 /// A shard is hot if its traffic exceeds every other's by this factor.
-const HOT: f64 = 2.0;
+const HOT_SHARD_FACTOR: f64 = 2.0;
 /// A cache hit rate below this is named as a cause of a database's overload.
-const POOR_HITS: f64 = 0.7;
+const POOR_HIT_RATE: f64 = 0.7;
 /// For this many seconds after a restart, a poor hit rate is attributed to the restart.
-const WARMING: u64 = 15;
+const WARM_UP_SECONDS: u64 = 15;
 /// A cache is not warming up while this share of the calls that would fill it fail.
-const STARVED: f64 = 0.9;
+const STARVED_FAILURE_SHARE: f64 = 0.9;
 /// Timeouts are mentioned alongside rejections if at least this share of the calls time out.
-const ALSO_FAILING: f64 = 0.05;
+const NOTABLE_TIMEOUT_SHARE: f64 = 0.05;
 
 /// A part that has more work than it can do.
 #[derive(Clone, Debug, PartialEq)]
@@ -88,14 +88,15 @@ pub(super) fn overloads(moment: &Moment) -> impl Iterator<Item = Overload> {
             let machines = moment.machines(part);
             let rejected = moment.rejected(part);
 
-            let times_out =
-                |index: usize| moment.status.connections[index].timing_out() >= ALSO_FAILING;
+            let times_out = |index: usize| {
+                moment.status.connections[index].timing_out() >= NOTABLE_TIMEOUT_SHARE
+            };
             Some(Overload {
                 part,
                 rate: moment.load(part).rate,
                 rejected,
                 also_times_out: rejected
-                    .is_some_and(|share| moment.failing() >= share + ALSO_FAILING)
+                    .is_some_and(|share| moment.failing() >= share + NOTABLE_TIMEOUT_SHARE)
                     && moment.upstream(part).into_iter().any(times_out),
                 wait: machines.iter().map(|machine| machine.load.wait).max()?,
                 cause: strain(moment, part),
@@ -125,7 +126,7 @@ fn storm(moment: &Moment, part: usize) -> Option<Storm> {
     moment.upstream(part).into_iter().find_map(|connection| {
         let flow = &moment.status.connections[connection];
         let retries = flow.retries / flow.rate.max(1.0);
-        (retries >= STORM).then(|| Storm {
+        (retries >= STORM_RETRY_SHARE).then(|| Storm {
             caller: moment.design.connections[connection].from,
             retries,
             timeouts: flow.timing_out(),
@@ -152,11 +153,11 @@ fn cause(moment: &Moment, part: usize) -> Option<Strain> {
         return Unresponsive::of(moment, part).map(Strain::FewerInstances);
     }
     // Until keys have moved, their old shard has their traffic, however evenly they are placed.
-    let takers = shards::joining(moment).filter(|takers| {
-        !takers.contains(&part)
-            && shards::siblings(moment, part).any(|other| takers.contains(&other))
+    let joining_shards = shards::joining(moment).filter(|joining_shards| {
+        !joining_shards.contains(&part)
+            && shards::siblings(moment, part).any(|other| joining_shards.contains(&other))
     });
-    takers
+    joining_shards
         .map(Strain::Moving)
         .or_else(|| cache_misses(moment, part))
         .or_else(|| hot_shard(moment, part))
@@ -169,10 +170,11 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
     let ends = &design.connections[connection];
     let cache = ends.to;
     let reads = keys.other_reads + keys.failed_reads;
-    if let Some(out) = Unresponsive::of(moment, cache) {
-        return (reads > 0.0).then_some(Strain::CacheDown(out));
+    if let Some(unresponsive) = Unresponsive::of(moment, cache) {
+        return (reads > 0.0).then_some(Strain::CacheDown(unresponsive));
     }
-    let is_cold = (moment.machines(cache).iter()).any(|machine| moment.is_back(machine, WARMING));
+    let is_cold =
+        (moment.machines(cache).iter()).any(|machine| moment.is_back(machine, WARM_UP_SECONDS));
     let flow = &moment.status.connections[connection];
     let has_only_outage = moment.is_recovering(cache) && flow.timeouts == flow.ended;
     let Some(hits) = moment.load(cache).hit_rate.filter(|_| !has_only_outage) else {
@@ -180,8 +182,8 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
     };
     let is_starved = design
         .next(ends.from)
-        .is_some_and(|index| moment.status.connections[index].failing() >= STARVED);
-    if hits >= POOR_HITS || reads <= keys.writes + keys.failed_writes {
+        .is_some_and(|index| moment.status.connections[index].failing() >= STARVED_FAILURE_SHARE);
+    if hits >= POOR_HIT_RATE || reads <= keys.writes + keys.failed_writes {
         None
     } else if is_starved {
         Some(Strain::CacheStarved(cache, hits))
@@ -197,7 +199,7 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
 fn is_warming(moment: &Moment, cache: usize) -> bool {
     let limits = settings::Cache::read(moment.settings(cache));
     moment.machines(cache).iter().any(|machine| {
-        moment.is_back(machine, WARMING)
+        moment.is_back(machine, WARM_UP_SECONDS)
             && machine.load.entries < limits.capacity
             && moment.status.now.since(machine.since) < limits.ttl
     })
@@ -211,8 +213,8 @@ fn hot_shard(moment: &Moment, part: usize) -> Option<Strain> {
         keys.other_reads + keys.writes + keys.failed_reads + keys.failed_writes
     };
     let others = || shards::siblings(moment, part).map(demand);
-    let own = demand(part);
-    let rest = others().sum::<f64>();
-    (rest > 0.0 && others().all(|rate| own > HOT * rate))
-        .then(|| Strain::HotShard(own / (own + rest)))
+    let shard_demand = demand(part);
+    let other_demand = others().sum::<f64>();
+    (other_demand > 0.0 && others().all(|rate| shard_demand > HOT_SHARD_FACTOR * rate))
+        .then(|| Strain::HotShard(shard_demand / (shard_demand + other_demand)))
 }

@@ -105,14 +105,14 @@ pub enum Workaround {
 /// The parts that are down with no substitute, except caches and clients, most urgent first. Those
 /// that clients wait for precede those behind a queue. Within each group, callers precede their
 /// dependencies, because no request gets past a caller that is down.
-pub(super) fn parts_out(moment: &Moment) -> Vec<usize> {
+pub(super) fn unavailable_parts(moment: &Moment) -> Vec<usize> {
     let mut parts = Vec::new();
     for is_queued in [false, true] {
         for &part in &moment.order {
             if moment.is_out(part)
                 && !matches!(moment.kind(part), Kind::Cache | Kind::Clients)
                 && moment.queue_before(part).is_some() == is_queued
-                && !has_stand_in(moment, part)
+                && !has_substitute(moment, part)
             {
                 parts.push(part);
             }
@@ -122,7 +122,7 @@ pub(super) fn parts_out(moment: &Moment) -> Vec<usize> {
 }
 
 /// Whether only balancers call this service, and each can route to another service that is up.
-fn has_stand_in(moment: &Moment, part: usize) -> bool {
+fn has_substitute(moment: &Moment, part: usize) -> bool {
     moment.callers(part).all(|caller| {
         moment.kind(caller) == Kind::Balancer
             && moment
@@ -133,9 +133,9 @@ fn has_stand_in(moment: &Moment, part: usize) -> bool {
 }
 
 /// Whether a part's work can still be done, by its own machines or by another service's.
-fn carries_on(moment: &Moment, part: usize) -> bool {
+fn is_still_served(moment: &Moment, part: usize) -> bool {
     !matches!(moment.kind(part), Kind::Cache | Kind::Clients)
-        && (!moment.is_out(part) || has_stand_in(moment, part))
+        && (!moment.is_out(part) || has_substitute(moment, part))
 }
 
 pub(super) fn outages(run: &Scene<Studio>, moment: &Moment) -> Vec<Finding> {
@@ -152,10 +152,13 @@ pub(super) fn outages(run: &Scene<Studio>, moment: &Moment) -> Vec<Finding> {
         let machines = Unresponsive::of(moment, part)?;
         Some(Finding::Outage(Outage { machines, impact }))
     };
-    parts_out(moment).into_iter().filter_map(finding).collect()
+    unavailable_parts(moment)
+        .into_iter()
+        .filter_map(finding)
+        .collect()
 }
 
-pub(super) fn silent_clients(moment: &Moment) -> impl Iterator<Item = Outage> {
+pub(super) fn client_outages(moment: &Moment) -> impl Iterator<Item = Outage> {
     moment.design.parts_of(Kind::Clients).filter_map(|part| {
         Some(Outage {
             machines: Unresponsive::of(moment, part)?,
@@ -179,7 +182,7 @@ pub(super) fn dead_instances(
 
 /// Why requests go to one of a part's machines that cannot answer, if any do.
 pub(super) fn misrouting(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Routing> {
-    if moment.kind(part) == Kind::Database || !carries_on(moment, part) {
+    if moment.kind(part) == Kind::Database || !is_still_served(moment, part) {
         return None;
     }
     moment.design.incoming(part).find_map(|index| {
@@ -207,14 +210,14 @@ impl Routing {
             Self::Unchecked(_) => true,
             Self::Undiscovered => {
                 let part = moment.part_of(dead.node);
-                let place = run.config().parts[part].index_of(dead.node);
+                let machine_index = run.config().parts[part].index_of(dead.node);
                 moment.design.incoming(part).any(|index| {
                     let caller = moment.ends(index).0;
                     run.config().links[index].listed.is_some()
                         && !matches!(moment.kind(caller), Kind::Balancer | Kind::Queue)
                         && moment.machines(caller).iter().any(|machine| {
                             moment.can_answer(machine)
-                                && run.node(machine.node).listed(index).contains(place)
+                                && run.node(machine.node).listed(index).contains(machine_index)
                         })
                 })
             }
@@ -235,12 +238,12 @@ pub(super) fn caches_down(moment: &Moment) -> impl Iterator<Item = CacheDown> {
 pub(super) fn survivals(moment: &Moment) -> impl Iterator<Item = Survival> {
     let parts = moment.order.iter().rev().copied();
     parts
-        .filter(|part| carries_on(moment, *part))
+        .filter(|part| is_still_served(moment, *part))
         .filter_map(|part| survival(moment, part))
 }
 
 /// The replicas that cannot reach a primary, if there are any.
-pub(super) fn apart_from(moment: &Moment, primary: NodeId) -> Option<Unresponsive> {
+pub(super) fn replicas_cut_off_from(moment: &Moment, primary: NodeId) -> Option<Unresponsive> {
     let part = moment.part_of(primary);
     let machines: Vec<_> = moment
         .machines(part)
@@ -254,13 +257,15 @@ pub(super) fn apart_from(moment: &Moment, primary: NodeId) -> Option<Unresponsiv
 fn survival(moment: &Moment, part: usize) -> Option<Survival> {
     let all = moment.machines(part);
     let primary = all.iter().find(|machine| is_primary(machine));
-    let machines = Unresponsive::of(moment, part).or_else(|| apart_from(moment, primary?.node))?;
+    let machines =
+        Unresponsive::of(moment, part).or_else(|| replicas_cut_off_from(moment, primary?.node))?;
     // Once the old primary has rejoined as a replica, the failover is over.
     let has_failed_over = all.iter().any(|machine| machine.role == Role::OldPrimary);
     let totals = &moment.status.totals;
-    let has_kept_all = totals.lost_writes + totals.recovered_writes + totals.unsaved_writes == 0;
+    let has_lost_nothing =
+        totals.lost_writes + totals.recovered_writes + totals.unsaved_writes == 0;
     let workaround = match primary {
-        Some(_) if has_failed_over && !has_kept_all => return None,
+        Some(_) if has_failed_over && !has_lost_nothing => return None,
         Some(new) if has_failed_over => {
             let replication = settings::Database::read(moment.settings(part)).replication;
             let is_synchronous = replication != settings::Replication::Async;

@@ -1,7 +1,7 @@
 //! A connection pool that is too small.
 //!
-//! Calls wait for it without using any part's workers, so its callers seem to be short of workers or
-//! of prefetch, or just slow. Giving them more only lengthens the wait.
+//! Calls wait for such a pool without using any part's workers, so the parts upstream seem to be
+//! short of workers or of prefetch, or just slow. Giving those parts more only lengthens the wait.
 
 use faultline_runtime::Scene;
 
@@ -11,7 +11,7 @@ use crate::moment::Moment;
 use crate::status::ConnectionStatus;
 
 /// A pool is full if this share of its calls have to wait.
-const FULL: f64 = 0.75;
+const FULL_POOL_WAIT_SHARE: f64 = 0.75;
 
 /// A pool that is the limit, although the parts behind it could take more calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,5 +57,5 @@ impl Pool {
 }
 
 fn is_full(flow: &ConnectionStatus) -> bool {
-    flow.waited > FULL * flow.rate || flow.rate == 0.0 && flow.pooled > 0
+    flow.waited > FULL_POOL_WAIT_SHARE * flow.rate || flow.rate == 0.0 && flow.pooled > 0
 }

@@ -11,10 +11,10 @@ use crate::message::Request;
 use crate::moment::{Moment, NEAR_LIMIT};
 
 /// A queue whose oldest message is older than this has a backlog.
-const BEHIND: Span = Span::from_secs(1);
+const BACKLOG_AGE: Span = Span::from_secs(1);
 /// How many queued messages are examined, in addition to those that the consumers can have in
 /// progress.
-const SAMPLE: usize = 200;
+const SAMPLE_SIZE: usize = 200;
 
 /// Writes that wait in a queue.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -73,11 +73,11 @@ pub(super) fn backlogs(run: &Scene<Studio>, moment: &Moment) -> impl Iterator<It
 
 pub(super) fn is_behind(moment: &Moment, part: usize) -> bool {
     moment.kind(part) == Kind::Queue
-        && (moment.load(part).lag > Some(BEHIND) || moment.rejected(part).is_some())
+        && (moment.load(part).lag > Some(BACKLOG_AGE) || moment.rejected(part).is_some())
 }
 
 /// The queues whose consumers lead to a shard.
-fn feeding(moment: &Moment, shard: usize) -> impl Iterator<Item = usize> {
+fn queues_feeding(moment: &Moment, shard: usize) -> impl Iterator<Item = usize> {
     moment
         .design
         .parts_of(Kind::Queue)
@@ -105,12 +105,12 @@ fn brake(run: &Scene<Studio>, moment: &Moment, queue: usize, delivery: usize) ->
         });
     // Failures come in waves, one for each round of redeliveries, so a second may have none.
     let machines = run.config().parts[queue].nodes();
-    let taken: u32 = machines
+    let slots_in_use: u32 = machines
         .filter(|node| run.is_up(*node))
         .filter_map(|node| Some(run.node(node).part.occupancy()?.0))
         .sum();
     is_limit.then(|| {
-        if 2 * flow.in_flight < taken {
+        if 2 * flow.in_flight < slots_in_use {
             Brake::Redeliveries
         } else {
             Brake::Prefetch(settings::Queue::read(moment.settings(queue)).prefetch)
@@ -126,10 +126,14 @@ fn messages(run: &Scene<Studio>, queue: usize) -> impl Iterator<Item = &Request>
 }
 
 /// The first queue in which writes for a shard are waiting.
-pub(super) fn holding(run: &Scene<Studio>, moment: &Moment, shard: usize) -> Option<usize> {
-    feeding(moment, shard).find(|queue| {
+pub(super) fn queue_with_writes_for(
+    run: &Scene<Studio>,
+    moment: &Moment,
+    shard: usize,
+) -> Option<usize> {
+    queues_feeding(moment, shard).find(|queue| {
         messages(run, *queue)
-            .take(SAMPLE)
+            .take(SAMPLE_SIZE)
             .any(|write| shard_of(run, shard, write.key) == Some(shard))
     })
 }
@@ -137,11 +141,12 @@ pub(super) fn holding(run: &Scene<Studio>, moment: &Moment, shard: usize) -> Opt
 /// Finds a queue in which writes for unavailable shards, including this one, block the writes for a
 /// working shard.
 pub(super) fn blockage(run: &Scene<Studio>, moment: &Moment, shard: usize) -> Option<Blockage> {
-    let is_own = |write: &Request| shard_of(run, shard, write.key) == Some(shard);
+    let is_for_shard = |write: &Request| shard_of(run, shard, write.key) == Some(shard);
     let is_stuck = |write: &Request| {
-        is_own(write) || shard_of(run, shard, write.key).is_some_and(|other| moment.is_out(other))
+        is_for_shard(write)
+            || shard_of(run, shard, write.key).is_some_and(|other| moment.is_out(other))
     };
-    feeding(moment, shard).find_map(|queue| {
+    queues_feeding(moment, shard).find_map(|queue| {
         let consumer = moment.design.connections[moment.design.outgoing(queue).next()?].to;
         let instances = moment
             .machines(consumer)
@@ -150,8 +155,8 @@ pub(super) fn blockage(run: &Scene<Studio>, moment: &Moment, shard: usize) -> Op
         let slots =
             instances.count() * settings::Queue::read(moment.settings(queue)).prefetch as usize;
         let head = || messages(run, queue).take(slots);
-        let is_blocked = head().all(is_stuck) && head().any(is_own);
-        (is_blocked && !messages(run, queue).take(slots + SAMPLE).all(is_stuck))
+        let is_blocked = head().all(is_stuck) && head().any(is_for_shard);
+        (is_blocked && !messages(run, queue).take(slots + SAMPLE_SIZE).all(is_stuck))
             .then_some(Blockage { queue, consumer })
     })
 }

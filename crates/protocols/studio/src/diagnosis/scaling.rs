@@ -1,13 +1,13 @@
-//! An autoscaler's response to the main problem.
+//! Diagnoses how an autoscaler is responding to a run's main problem.
 
 use faultline_sim::Time;
 
-use super::{Cascade, Finding, MANY, Symptom, load};
+use super::{Cascade, Finding, HIGH_FAILURE_SHARE, Symptom, load};
 use crate::moment::Moment;
 use crate::platform::TOLERANCE;
 use crate::status::ScalingChange;
 
-/// Why an autoscaler has not put things right.
+/// Why an autoscaler has not fixed the problem.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Scaler {
     /// This many instances are starting, and the first will be ready at this time.
@@ -47,6 +47,6 @@ pub(super) fn of(moment: &Moment, finding: Option<&Finding>) -> Option<(usize, S
 fn was_failing(moment: &Moment, at: Time) -> bool {
     let mut seconds = moment.status.seconds.iter().take(at.as_secs_f64() as usize);
     seconds.next_back().is_some_and(|second| {
-        f64::from(second.failed + second.overdue) > MANY * f64::from(second.requests)
+        f64::from(second.failed + second.overdue) > HIGH_FAILURE_SHARE * f64::from(second.requests)
     })
 }

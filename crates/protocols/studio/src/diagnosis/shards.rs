@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, Span, Status as State};
 
 use super::Unresponsive;
 use super::health::overdue_requests;
-use super::machines::apart_from;
+use super::machines::replicas_cut_off_from;
 use super::queues::{self, Blockage};
 use crate::Studio;
 use crate::message::Operation;
@@ -14,9 +14,9 @@ use crate::moment::{Moment, is_primary};
 use crate::status::Role;
 
 /// A shard's keys count as popular if they exceed an even share of requests by this factor.
-const POPULAR: f64 = 1.15;
+const POPULARITY_FACTOR: f64 = 1.15;
 /// Requests have been slowed down if their median latency has grown by this factor.
-const SLOWER: f64 = 1.5;
+const SLOWDOWN_FACTOR: f64 = 1.5;
 
 /// A database that cannot confirm writes.
 #[derive(Clone, Debug, PartialEq)]
@@ -161,23 +161,25 @@ pub(super) fn unconfirmed(
     moment: &Moment,
 ) -> impl Iterator<Item = Unavailable> {
     moment.design.parts_of(Kind::Database).filter_map(|part| {
-        let primary = stranded_primary(moment, part)?;
+        let primary = primary_lacking_replicas(moment, part)?;
         let mut found = Unavailable::new(run, moment, part, Primary::AwaitingReplicas(primary));
-        found.machines = found.machines.or_else(|| apart_from(moment, primary));
+        found.machines = found
+            .machines
+            .or_else(|| replicas_cut_off_from(moment, primary));
         Some(found)
     })
 }
 
 /// A database's primary, if it is synchronous and cannot reach enough replicas.
-pub(super) fn stranded_primary(moment: &Moment, part: usize) -> Option<NodeId> {
+pub(super) fn primary_lacking_replicas(moment: &Moment, part: usize) -> Option<NodeId> {
     let machines = moment.machines(part);
     let primary = machines.iter().find(|machine| is_primary(machine))?.node;
-    let in_touch = machines
+    let reachable = machines
         .iter()
         .filter(|other| other.state == State::Up && !moment.is_cut(primary, other.node));
     // The count includes the primary itself, which needs one replica, or two if there are four or
     // five.
-    let has_enough = in_touch.count() >= machines.len().div_ceil(2).max(2);
+    let has_enough = reachable.count() >= machines.len().div_ceil(2).max(2);
     (!has_enough && moment.status.parts[part].awaiting_replica > 0 && !moment.is_out(part))
         .then_some(primary)
 }
@@ -209,12 +211,12 @@ fn receives(run: &Scene<Studio>, moment: &Moment, part: usize, operation: Operat
         .parts_of(Kind::Clients)
         .zip(moment.clients())
         .any(|(group, mix)| {
-            let is_made = match operation {
+            let is_sent = match operation {
                 Operation::Read => mix.writes + mix.payments < 100,
                 Operation::Write => mix.writes > 0,
                 Operation::Payment => mix.payments > 0,
             };
-            is_made
+            is_sent
                 && plan
                     .route(group, operation)
                     .stores
@@ -267,16 +269,16 @@ fn reads(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reads> {
             (false, true) => {}
         }
     }
-    let fate = if keys.failed_reads > 0.0 {
+    let outcome = if keys.failed_reads > 0.0 {
         Fate::Fail
     } else {
         Fate::Unanswered
     };
     if caches_before(moment, part).all(|index| moment.is_out(moment.ends(index).1)) {
-        return Some(Reads::Unserved(fate));
+        return Some(Reads::Unserved(outcome));
     }
     if keys.cached_reads == 0.0 {
-        return Some(Reads::Uncached(fate));
+        return Some(Reads::Uncached(outcome));
     }
     // Wait for a full timeout after the fault. Hits end at once and misses only when they time out,
     // so an earlier measurement would overstate the cache's share.
@@ -290,7 +292,7 @@ fn reads(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reads> {
     let all = keys.cached_reads + keys.failed_reads + keys.other_reads;
     Some(Reads::Cached(
         is_steady.then(|| keys.cached_reads / all),
-        fate,
+        outcome,
     ))
 }
 
@@ -299,7 +301,10 @@ fn writes(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Fate> {
     [Operation::Write, Operation::Payment]
         .into_iter()
         .find(|operation| receives(run, moment, part, *operation))?;
-    match (queues::holding(run, moment, part), keys.failed_writes > 0.0) {
+    match (
+        queues::queue_with_writes_for(run, moment, part),
+        keys.failed_writes > 0.0,
+    ) {
         (Some(queue), true) => Some(Fate::FailOrQueued(queue)),
         (Some(queue), false) => Some(Fate::Queued(queue)),
         _ if has_acting_primary(moment, part) => None,
@@ -359,13 +364,13 @@ fn other_shards(
             || Unresponsive::of(moment, *other).is_some()
             || run.system.audit.findings.lost_by_part[*other] > 0
     };
-    let is_entangled = queues::holding(run, moment, part).is_some()
+    let may_be_affected = queues::queue_with_writes_for(run, moment, part).is_some()
         || joining(moment).is_some()
         || moment
             .clients()
             .any(|group| group.arrivals == settings::Arrivals::Closed)
         || others.iter().any(is_harmed);
-    Some(if is_entangled || !is_as_quick_as_before(run, moment) {
+    Some(if may_be_affected || !is_as_quick_as_before(run, moment) {
         OtherShards::Answering
     } else {
         OtherShards::Unaffected
@@ -374,12 +379,17 @@ fn other_shards(
 
 /// Whether the median latency is close to that of the last whole second before the first fault.
 fn is_as_quick_as_before(run: &Scene<Studio>, moment: &Moment) -> bool {
-    let healthy = run
+    let healthy_seconds = run
         .system
         .first_fault
         .map_or(0, |at| at.as_secs_f64() as usize);
-    let before = moment.status.seconds.iter().take(healthy).next_back();
-    before.is_some_and(|before| moment.second().p50 <= before.p50.scaled(SLOWER))
+    let before = moment
+        .status
+        .seconds
+        .iter()
+        .take(healthy_seconds)
+        .next_back();
+    before.is_some_and(|before| moment.second().p50 <= before.p50.scaled(SLOWDOWN_FACTOR))
 }
 
 /// Whether the numbers of requests that began and ended in the last second differ by a tenth or
@@ -395,19 +405,22 @@ fn is_piling_up(moment: &Moment) -> bool {
 fn popularity(moment: &Moment, part: usize, shards: usize) -> Option<f64> {
     let keys = &moment.status.parts[part].keys;
     let second = moment.second();
-    let own =
+    let shard_requests =
         keys.cached_reads + keys.other_reads + keys.failed_reads + keys.writes + keys.failed_writes;
-    let all = f64::from(second.succeeded + second.failed);
+    let all_requests = f64::from(second.succeeded + second.failed);
     let is_skewed = moment
         .clients()
         .any(|group| group.popularity != settings::Popularity::Uniform);
-    (all >= 100.0 && !is_piling_up(moment) && is_skewed && own * shards as f64 > POPULAR * all)
-        .then(|| own / all)
+    (all_requests >= 100.0
+        && !is_piling_up(moment)
+        && is_skewed
+        && shard_requests * shards as f64 > POPULARITY_FACTOR * all_requests)
+        .then(|| shard_requests / all_requests)
 }
 
 /// The shards to which keys are moving, if there are any.
 pub(super) fn joining(moment: &Moment) -> Option<Vec<usize>> {
-    let is_taking = |part: &usize| moment.status.parts[*part].moving.is_some();
-    let shards: Vec<_> = moment.parts().filter(is_taking).collect();
+    let is_receiving_keys = |part: &usize| moment.status.parts[*part].moving.is_some();
+    let shards: Vec<_> = moment.parts().filter(is_receiving_keys).collect();
     (!shards.is_empty()).then_some(shards)
 }

@@ -1,24 +1,25 @@
-//! Finding a connection on which a caller suffers, and following it to the part that is the cause.
+//! Finds the connection on which a caller's calls fail or pile up, and follows it downstream to the
+//! part that is the root cause.
 
 use faultline_design::Kind;
 use faultline_design::settings::{Algorithm, Limiter};
 use faultline_runtime::Scene;
 use faultline_sim::{NodeId, Span};
 
-use super::{FEW, Pool, load, traffic};
+use super::{MIN_FAILURE_SHARE, Pool, load, traffic};
 use crate::Studio;
 use crate::moment::{Moment, NEAR_LIMIT};
 use crate::status::ConnectionStatus;
 
 /// With fewer workers than this, a snapshot of the calls that they are waiting for is too noisy to
 /// use.
-const MANY_WORKERS: u32 = 8;
+const SNAPSHOT_WORKERS_MIN: u32 = 8;
 
 /// Service times vary, so in one second a healthy part may time out on this share of its calls.
-const STRAY_TIMEOUTS: f64 = 0.25;
+const HEALTHY_TIMEOUT_SHARE_MAX: f64 = 0.25;
 
 /// A part that is this busy can take nothing more, however short its queue is.
-const FULLY_BUSY: f64 = 0.97;
+const FULL_UTILISATION: f64 = 0.97;
 
 /// The calls that have been made and have yet to end.
 pub(super) fn open(flow: &ConnectionStatus) -> u32 {
@@ -34,7 +35,10 @@ pub(super) fn share_of_calls(count: f64, flow: &ConnectionStatus) -> f64 {
 }
 
 /// The connection with the highest score, if any has one above zero.
-fn highest(moment: &Moment, score: &dyn Fn(usize, &ConnectionStatus) -> f64) -> Option<usize> {
+fn highest_scoring(
+    moment: &Moment,
+    score: &dyn Fn(usize, &ConnectionStatus) -> f64,
+) -> Option<usize> {
     let mut best = 0.0;
     let mut found = None;
     for (index, flow) in moment.status.connections.iter().enumerate() {
@@ -48,14 +52,14 @@ fn highest(moment: &Moment, score: &dyn Fn(usize, &ConnectionStatus) -> f64) -> 
 }
 
 /// The connection that holds most workers, at the first service that has run out of them.
-pub(super) fn holding_workers(moment: &Moment) -> Option<usize> {
+pub(super) fn connection_holding_workers(moment: &Moment) -> Option<usize> {
     let mut parts = moment.order.iter().copied();
     let part = parts.find(|part| !moment.is_optional(*part) && moment.is_starved(*part))?;
     let open = mean_open(moment);
-    highest(moment, &|index, flow| {
+    highest_scoring(moment, &|index, flow| {
         if moment.ends(index).0 != part {
             0.0
-        } else if moment.load(part).workers < MANY_WORKERS {
+        } else if moment.load(part).workers < SNAPSHOT_WORKERS_MIN {
             open[index] / f64::from(moment.design.link(index).fan_out)
         } else {
             f64::from(flow.held + u32::from(flow.rate > 0.0))
@@ -64,11 +68,11 @@ pub(super) fn holding_workers(moment: &Moment) -> Option<usize> {
 }
 
 /// The required connection whose pool, bulkhead or breaker holds back the most calls.
-pub(super) fn holding_calls(moment: &Moment) -> Option<usize> {
-    highest(moment, &|index, flow| {
+pub(super) fn connection_holding_calls(moment: &Moment) -> Option<usize> {
+    highest_scoring(moment, &|index, flow| {
         // A short wait for a pool comes and goes, and is not worth reporting.
         let is_backed_up = flow.pooled > flow.in_flight && f64::from(flow.pooled) > 0.1 * flow.rate;
-        let is_notable = is_backed_up || share_of_calls(flow.refused, flow) >= FEW;
+        let is_notable = is_backed_up || share_of_calls(flow.refused, flow) >= MIN_FAILURE_SHARE;
         if is_notable && traffic::can_fail_requests(moment, index) {
             flow.refused + f64::from(flow.pooled)
         } else {
@@ -78,9 +82,9 @@ pub(super) fn holding_calls(moment: &Moment) -> Option<usize> {
 }
 
 /// The optional connection on which most calls fail.
-pub(super) fn skipping(moment: &Moment) -> Option<usize> {
-    highest(moment, &|_, flow| {
-        if share_of_calls(flow.skipped, flow) >= FEW {
+pub(super) fn most_skipped_connection(moment: &Moment) -> Option<usize> {
+    highest_scoring(moment, &|_, flow| {
+        if share_of_calls(flow.skipped, flow) >= MIN_FAILURE_SHARE {
             flow.skipped
         } else {
             0.0
@@ -89,8 +93,8 @@ pub(super) fn skipping(moment: &Moment) -> Option<usize> {
 }
 
 /// The connection on which most clients are waiting.
-pub(super) fn keeping_clients(moment: &Moment) -> Option<usize> {
-    highest(
+pub(super) fn most_awaited_by_clients(moment: &Moment) -> Option<usize> {
+    highest_scoring(
         moment,
         &|index, flow| match moment.kind(moment.ends(index).0) {
             Kind::Clients => open(flow).into(),
@@ -109,7 +113,7 @@ pub(super) fn is_at_capacity(moment: &Moment, part: usize) -> bool {
     };
     load::is_overloaded(moment, part)
         || load.utilisation >= Some(NEAR_LIMIT) && load.wait > load.work_time
-        || load.utilisation >= Some(FULLY_BUSY) && load.wait > Span::ZERO
+        || load.utilisation >= Some(FULL_UTILISATION) && load.wait > Span::ZERO
 }
 
 /// The rate of a leaky bucket that is at its limit. It delays requests instead of rejecting them,
@@ -133,7 +137,7 @@ pub(super) fn slow_machine(moment: &Moment, part: usize) -> Option<NodeId> {
 }
 
 /// Whether a part is in trouble of its own, rather than waiting for another.
-fn is_troubled(moment: &Moment, part: usize) -> bool {
+fn has_own_problem(moment: &Moment, part: usize) -> bool {
     moment.is_out(part)
         || is_at_capacity(moment, part)
         || slow_machine(moment, part).is_some()
@@ -178,7 +182,7 @@ pub(super) fn last_hop(moment: &Moment, connection: usize) -> usize {
     let open = mean_open(moment);
     let load = moment.load(part);
     let working = load.utilisation.unwrap_or(0.0) * f64::from(load.workers);
-    let next = highest(moment, &|index, flow| {
+    let next = highest_scoring(moment, &|index, flow| {
         let failures =
             if moment.optional_calls[index] || moment.kind(moment.ends(index).1) == Kind::Cache {
                 0.0
@@ -197,7 +201,9 @@ pub(super) fn last_hop(moment: &Moment, connection: usize) -> usize {
     // A slow part's own messages are slow, so it also seems to be waiting for others.
     let deeper = next.map(|next| last_hop(moment, next));
     deeper
-        .filter(|hop| !is_troubled(moment, part) || is_troubled(moment, moment.ends(*hop).1))
+        .filter(|hop| {
+            !has_own_problem(moment, part) || has_own_problem(moment, moment.ends(*hop).1)
+        })
         .unwrap_or(connection)
 }
 
@@ -206,7 +212,7 @@ pub(super) fn root(moment: &Moment, connection: usize) -> usize {
     let caller = moment.ends(connection).0;
     let last = moment.ends(last_hop(moment, connection)).1;
     match slow_machine(moment, caller) {
-        Some(_) if !is_troubled(moment, last) => caller,
+        Some(_) if !has_own_problem(moment, last) => caller,
         _ => last,
     }
 }
@@ -228,10 +234,10 @@ pub(super) fn is_healthy(run: &Scene<Studio>, moment: &Moment, connection: usize
                 || matches!(moment.kind(part), Kind::Service | Kind::Outside)
                     && load.wait + load.work_time < moment.settings(part).span("service_time") * 2;
             is_at_usual_speed
-                && flow.timing_out() < STRAY_TIMEOUTS
+                && flow.timing_out() < HEALTHY_TIMEOUT_SHARE_MAX
                 && flow.open_breakers == 0
                 && (index == connection || flow.pooled == 0)
-                && !is_troubled(moment, part)
+                && !has_own_problem(moment, part)
                 && !moment
                     .machines(part)
                     .iter()
@@ -270,7 +276,7 @@ pub(super) fn undersized(run: &Scene<Studio>, moment: &Moment, connection: usize
 
 /// The connection on which most of a part's own calls fail, among those that fail its requests.
 pub(super) fn failing_call(moment: &Moment, part: usize) -> Option<usize> {
-    highest(moment, &|index, flow| {
+    highest_scoring(moment, &|index, flow| {
         let (caller, callee) = moment.ends(index);
         let is_required = caller == part
             && !moment.optional_calls[index]
@@ -285,12 +291,16 @@ pub(super) fn failing_call(moment: &Moment, part: usize) -> Option<usize> {
 }
 
 /// Whether the calls on a connection wait for one of several dependencies further on.
-pub(super) fn leads_further(run: &Scene<Studio>, moment: &Moment, connection: usize) -> bool {
+pub(super) fn waits_on_deeper_dependency(
+    run: &Scene<Studio>,
+    moment: &Moment,
+    connection: usize,
+) -> bool {
     run.config().branches && {
         let hop = last_hop(moment, connection);
         let part = moment.ends(hop).1;
         hop != connection
-            && (is_troubled(moment, part)
+            && (has_own_problem(moment, part)
                 || moment.load(part).work_time * 2 > moment.timeouts[connection])
     }
 }

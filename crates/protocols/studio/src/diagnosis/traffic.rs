@@ -6,7 +6,7 @@ use faultline_sim::{NodeId, Span};
 
 use super::faults::longest_delay;
 use super::health::overdue_requests;
-use super::{Cascade, FEW, Finding, MANY, Pool, Symptom, trace};
+use super::{Cascade, Finding, HIGH_FAILURE_SHARE, MIN_FAILURE_SHARE, Pool, Symptom, trace};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -50,7 +50,7 @@ impl Hold {
         (limiter.algorithm == settings::Algorithm::LeakyBucket
             && is_filling
             && wait * 2 >= timeout
-            && moment.status.connections[connection].timing_out() >= FEW)
+            && moment.status.connections[connection].timing_out() >= MIN_FAILURE_SHARE)
             .then(|| Self {
                 limiter: part,
                 wait,
@@ -146,7 +146,7 @@ pub(super) fn failures(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> 
 
 /// The parts that clients wait for, furthest downstream first. Caches are left out, because their
 /// timeouts only count as misses.
-fn awaited(moment: &Moment) -> impl Iterator<Item = usize> {
+fn awaited_parts(moment: &Moment) -> impl Iterator<Item = usize> {
     let parts = moment.order.iter().rev().copied();
     parts.filter(|part| moment.kind(*part) != Kind::Cache && moment.queue_before(*part).is_none())
 }
@@ -181,12 +181,12 @@ pub(super) enum Origin {
 /// downstream, so the caller is blamed only if it has clearly more.
 pub(super) fn origin(run: &Scene<Studio>, moment: &Moment) -> Option<Origin> {
     let mut found: Option<(f64, Option<usize>, usize)> = None;
-    for part in awaited(moment).filter(|part| !moment.is_optional(*part)) {
+    for part in awaited_parts(moment).filter(|part| !moment.is_optional(*part)) {
         let timeouts = awaited_calls(moment, part)
             .filter(|index| can_fail_requests(moment, *index))
             .map(|index| (moment.status.connections[index].timeouts, Some(index)));
         for (count, connection) in [(moment.load(part).shed, None)].into_iter().chain(timeouts) {
-            if count > found.map_or(0.0, |(most, ..)| 2.0 * most) {
+            if count > found.map_or(0.0, |(max_count, ..)| 2.0 * max_count) {
                 found = Some((count, connection, part));
             }
         }
@@ -197,11 +197,13 @@ pub(super) fn origin(run: &Scene<Studio>, moment: &Moment) -> Option<Origin> {
             .then_some(Origin::Rejection(part));
     };
     let machines = || moment.machines(part).iter();
-    let back = machines().find(|machine| moment.is_back(machine, 2));
+    let just_restarted = machines().find(|machine| moment.is_back(machine, 2));
     match hindrance(run, moment, connection)
-        .or(back.map(|machine| Hindrance::Returned(machine.node)))
+        .or(just_restarted.map(|machine| Hindrance::Returned(machine.node)))
     {
-        None if trace::leads_further(run, moment, connection) => Some(Origin::Further(connection)),
+        None if trace::waits_on_deeper_dependency(run, moment, connection) => {
+            Some(Origin::Further(connection))
+        }
         // These are the last timeouts from a fault that the design has since worked around.
         None if machines().any(|machine| moment.is_unresponsive(machine)) => None,
         cause => Some(Origin::Timeouts(connection, cause)),
@@ -226,7 +228,7 @@ fn cause(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
                 timeout: moment.timeouts[connection],
                 cause,
                 pool: Pool::behind(run, moment, connection),
-                hold: awaited(moment)
+                hold: awaited_parts(moment)
                     .filter(|part| behind[*part])
                     .find_map(|part| Hold::of(moment, part, connection)),
             })
@@ -335,19 +337,20 @@ pub(super) fn are_many_late(moment: &Moment) -> bool {
     let second = moment.second();
     // Users who wait for their responses stop sending, so no new deadlines pass.
     let is_stuck = second.longest_wait.is_some() && second.succeeded == 0;
-    is_stuck || f64::from(second.overdue) > MANY * f64::from(second.requests)
+    is_stuck || f64::from(second.overdue) > HIGH_FAILURE_SHARE * f64::from(second.requests)
 }
 
 /// The clients' connection, if their requests are waiting for a dependency that is in trouble.
-pub(super) fn late_further(run: &Scene<Studio>, moment: &Moment) -> Option<usize> {
-    trace::keeping_clients(moment).filter(|index| trace::leads_further(run, moment, *index))
+pub(super) fn late_dependency_connection(run: &Scene<Studio>, moment: &Moment) -> Option<usize> {
+    trace::most_awaited_by_clients(moment)
+        .filter(|index| trace::waits_on_deeper_dependency(run, moment, *index))
 }
 
 pub(super) fn late_cause(
     run: &Scene<Studio>,
     moment: &Moment,
 ) -> Option<(usize, usize, Hindrance)> {
-    let mut calls = awaited(moment).flat_map(|part| awaited_calls(moment, part));
+    let mut calls = awaited_parts(moment).flat_map(|part| awaited_calls(moment, part));
     calls.find_map(|index| {
         let (from, to) = moment.ends(index);
         Some((from, to, hindrance(run, moment, index)?))
@@ -355,12 +358,12 @@ pub(super) fn late_cause(
 }
 
 pub(super) fn late(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
-    are_many_late(moment).then(|| match late_further(run, moment) {
+    are_many_late(moment).then(|| match late_dependency_connection(run, moment) {
         Some(connection) => Finding::Cascade(Cascade::on(run, moment, connection, Symptom::Late)),
         None => Finding::Late(Late {
             overdue: moment.second().overdue,
             cause: late_cause(run, moment),
-            pool: trace::keeping_clients(moment)
+            pool: trace::most_awaited_by_clients(moment)
                 .and_then(|connection| Pool::behind(run, moment, connection)),
         }),
     })

@@ -1,9 +1,10 @@
-//! Words for trouble that spreads from a dependency, and for what holds it back.
+//! Describes failures that cascade from a dependency, and the pools, bulkheads and breakers that
+//! contain them.
 
 use faultline_runtime::text::{counted, grouped};
 use faultline_view::chart::number;
 
-use super::health::toll;
+use super::health::failures_so_far;
 use super::load::strain;
 use super::traffic::hindrance;
 use super::words::{capitalised, duration, percent, share};
@@ -13,7 +14,7 @@ use crate::diagnosis::{
 };
 
 /// The problem at the root, as a clause.
-fn trouble(names: Names, root: &Root) -> Option<String> {
+fn root_cause_clause(names: Names, root: &Root) -> Option<String> {
     let name = names.part(root.part);
     Some(match root.trouble.as_ref()? {
         Trouble::Unresponsive(out) => names.condition(out),
@@ -39,9 +40,9 @@ fn trouble(names: Names, root: &Root) -> Option<String> {
     })
 }
 
-/// Adds the root cause of the trouble with calls to the part `to`.
+/// Adds the root cause of the problem with calls to the part `to`.
 fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
-    let cause = match trouble(names, root) {
+    let cause = match root_cause_clause(names, root) {
         clause if root.part == to || !names.0.reached_from(to)[root.part] => {
             clause.map(capitalised)
         }
@@ -59,7 +60,7 @@ fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
         // not fit.
         (Some(full), Some(Trouble::Hindered(_, cause))) if root.part == to => {
             let short = capitalised(hindrance(names, *cause, "there"));
-            draft.or_short(&format!(" {full}."), &format!(" {short}."))
+            draft.with_clause(&format!(" {full}."), &format!(" {short}."))
         }
         (cause, _) => draft.then(cause),
     };
@@ -78,7 +79,7 @@ pub(super) fn pool_limit(names: Names, pool: Pool) -> String {
 pub(super) fn with_pool(names: Names, draft: Draft, pool: Pool) -> Draft {
     let limit = pool_limit(names, pool);
     let calls = counted(pool.calls.into(), "call", "calls");
-    draft.or_short(
+    draft.with_clause(
         &format!(" {limit}, which allows {calls} at once from each instance."),
         &format!(" {limit}."),
     )
@@ -117,7 +118,7 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
             let effect = format!("The {} from {from} to {to} {state}", guard.noun());
             Draft::new(topic, ["", &effect, ""])
                 .with_extent(Extent::OneCause(refused))
-                .or_short(&reason, ".")
+                .with_clause(&reason, ".")
         }
         Symptom::Timeouts(timeouts, timeout) => {
             let calls = format!(
@@ -141,22 +142,22 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
             );
             let draft = Draft::new(Topic::Failures, ["", &effect, ", and are running late."]);
             return with_root(names, draft, found.root.part, &found.root)
-                .detail(Some(toll(health)));
+                .detail(Some(failures_so_far(health)));
         }
     };
     if let Some(pool) = found.pool {
         return with_pool(names, draft, pool);
     }
-    let is_root_well = |&limit: &usize| match found.root.trouble {
+    let is_root_healthy = |&limit: &usize| match found.root.trouble {
         Some(Trouble::Takes(_)) => true,
         None => limit != found.from,
         Some(_) => false,
     };
-    if let Some(part) = found.undersized.filter(is_root_well) {
+    if let Some(part) = found.undersized.filter(is_root_healthy) {
         let root = names.subject(found.root.part);
         let part = names.part(part);
         let full = format!(" {root} is healthy: the limit is at {part}.");
-        return draft.or_short(&full, &format!(" {root} is healthy."));
+        return draft.with_clause(&full, &format!(" {root} is healthy."));
     }
     with_root(names, draft, found.to, &found.root)
 }
@@ -194,8 +195,8 @@ fn starved(service: String, dependency: &str, found: Starvation, health: &Health
     let opening = format!("{service} is {only}{} busy, but ", share(found.busy));
     Draft::new(Topic::Cascade, [&opening, &waiting, ""])
         .with_extent(found.rejected.map_or(Extent::Unstated, Extent::OneCause))
-        .or_short(&effect, "")
-        .or_short(&extent, ".")
+        .with_clause(&effect, "")
+        .with_clause(&extent, ".")
 }
 
 pub(super) fn degraded(names: Names, found: &Degraded, health: &Health) -> Draft {
@@ -214,12 +215,12 @@ pub(super) fn degraded(names: Names, found: &Degraded, health: &Health) -> Draft
         ),
     };
     let draft = Draft::new(Topic::Survived, ["", &effect, ""])
-        .or_short(&reason, &format!(": {calls} fail."));
+        .with_clause(&reason, &format!(": {calls} fail."));
     let draft = match found.pool {
         Some(pool) => with_pool(names, draft, pool),
         None => with_root(names, draft, found.to, &found.root),
     };
-    draft.detail(Some(toll(health)))
+    draft.detail(Some(failures_so_far(health)))
 }
 
 pub(super) fn stragglers(names: Names, found: &Stragglers, health: &Health) -> Draft {
@@ -249,7 +250,7 @@ pub(super) fn stragglers(names: Names, found: &Stragglers, health: &Health) -> D
                 share(late as f64 / answered as f64)
             )
         }))
-        .detail((health.totals.failed > 0).then(|| toll(health)))
+        .detail((health.totals.failed > 0).then(|| failures_so_far(health)))
 }
 
 impl Guard {

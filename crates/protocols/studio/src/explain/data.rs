@@ -1,16 +1,16 @@
-//! Words for lost writes, duplicate payments and stale reads.
+//! Describes lost writes, duplicate payments and stale reads.
 
 use faultline_design::Kind;
 use faultline_runtime::text::{counted, grouped, listed};
 
-use super::health::toll;
+use super::health::failures_so_far;
 use super::words::{after, capitalised};
 use super::{Draft, Names, Topic};
 use crate::diagnosis::{Diagnosis, Finding, Health, Loss, Orphans, Traffic};
 use crate::follow::moment as time;
 use crate::status::{Anomaly, AnomalyKind, LossCause, Misdirection, StaleCause};
 
-const UNSAVED: &str = "Some confirmed writes are only in memory";
+const UNSAVED_WRITES_TEXT: &str = "Some confirmed writes are only in memory";
 
 /// The cause of an anomaly, as a clause in the past tense that follows a mention of the write.
 pub(super) fn cause(names: Names, anomaly: &Anomaly) -> String {
@@ -68,7 +68,7 @@ pub(super) fn anomaly(names: Names, example: &Anomaly, health: &Health) -> Draft
     let why = cause(names, example);
     match example.kind {
         AnomalyKind::Lost { confirmed, .. } => {
-            let story = format!(
+            let narrative = format!(
                 "{noun} {id} was confirmed at {}, but {why}, so ",
                 time(confirmed)
             );
@@ -77,7 +77,7 @@ pub(super) fn anomaly(names: Names, example: &Anomaly, health: &Health) -> Draft
                 count => format!(", along with {}.", counted(count - 1, "other", "others")),
             };
             let effect = format!("the {} is gone", noun.to_ascii_lowercase());
-            Draft::new(Topic::LostWrites, [&story, &effect, &rest])
+            Draft::new(Topic::LostWrites, [&narrative, &effect, &rest])
         }
         AnomalyKind::Duplicate { first, .. } => {
             let first = time(first);
@@ -91,11 +91,11 @@ pub(super) fn anomaly(names: Names, example: &Anomaly, health: &Health) -> Draft
             } else {
                 "the customer was charged twice"
             };
-            let story =
+            let narrative =
                 format!("{noun} {id} was applied at {first} and again at {again}. {why}, so ");
             let others = (health.totals.duplicate_writes > 1)
                 .then(|| "It is not the only duplicate".to_owned());
-            Draft::new(Topic::Duplicates, [&story, effect, "."]).detail(others)
+            Draft::new(Topic::Duplicates, [&narrative, effect, "."]).detail(others)
         }
         AnomalyKind::Stale {
             confirmed,
@@ -109,12 +109,12 @@ pub(super) fn anomaly(names: Names, example: &Anomaly, health: &Health) -> Draft
                 "a write"
             };
             let when = after(example.request.began.since(confirmed));
-            let story = format!(
+            let narrative = format!(
                 ". For example, read {id} missed {write} {when} it was confirmed, because {why}."
             );
             Draft::new(
                 Topic::StaleReads,
-                ["", "Some reads have been stale", &story],
+                ["", "Some reads have been stale", &narrative],
             )
             .aside(
                 stale_sources(health, Some(cause))
@@ -132,7 +132,7 @@ pub(super) fn loss(names: Names, loss: &Loss, health: &Health) -> Draft {
             "Requests are succeeding again, after {} failed",
             grouped(failed)
         )),
-        _ => Some(toll(health)),
+        _ => Some(failures_so_far(health)),
     };
     anomaly(names, &loss.example, health)
         .detail(requests)
@@ -140,7 +140,7 @@ pub(super) fn loss(names: Names, loss: &Loss, health: &Health) -> Draft {
 }
 
 pub(super) fn orphans(names: Names, found: &Orphans, health: &Health) -> Draft {
-    let story = format!(
+    let narrative = format!(
         "The customer was told that payment {} had failed, but ",
         found.example
     );
@@ -149,12 +149,13 @@ pub(super) fn orphans(names: Names, found: &Orphans, health: &Health) -> Draft {
         0 | 1 => ".".to_owned(),
         count => format!(". There are {} such orphaned charges.", grouped(count)),
     };
-    Draft::new(Topic::OrphanedCharges, [&story, &effect, &rest]).detail(Some(toll(health)))
+    Draft::new(Topic::OrphanedCharges, [&narrative, &effect, &rest])
+        .detail(Some(failures_so_far(health)))
 }
 
 pub(super) fn unsaved() -> Draft {
     let rest = ". The last disk that held them was lost, and they have yet to reach another.";
-    Draft::new(Topic::UnsavedWrites, ["", UNSAVED, rest])
+    Draft::new(Topic::UnsavedWrites, ["", UNSAVED_WRITES_TEXT, rest])
 }
 
 pub(super) fn misdirection(names: Names, found: Misdirection) -> String {
@@ -178,7 +179,11 @@ fn are_charges_retried(names: Names, diagnosis: &Diagnosis) -> bool {
 }
 
 /// The harm to the data that a sentence on this topic would leave out, worst first.
-pub(super) fn left_out(names: Names, diagnosis: &Diagnosis, topic: Topic) -> Vec<&'static str> {
+pub(super) fn unmentioned_harms(
+    names: Names,
+    diagnosis: &Diagnosis,
+    topic: Topic,
+) -> Vec<&'static str> {
     let totals = &diagnosis.health.totals;
     let mut harms = Vec::new();
     if topic != Topic::LostWrites {
@@ -234,7 +239,7 @@ pub(super) fn left_out(names: Names, diagnosis: &Diagnosis, topic: Topic) -> Vec
         harms.push("Some optional calls are failing");
     }
     if topic != Topic::UnsavedWrites && totals.unsaved_writes > 0 {
-        harms.push(UNSAVED);
+        harms.push(UNSAVED_WRITES_TEXT);
     }
     // Stale reads matter less than an outage, but are still mentioned when the main topic is good
     // or minor news.
@@ -251,7 +256,7 @@ pub(super) fn left_out(names: Names, diagnosis: &Diagnosis, topic: Topic) -> Vec
 
 /// The sources of stale reads, apart from the cause that has been `mentioned`.
 pub(super) fn stale_sources(health: &Health, mentioned: Option<StaleCause>) -> Option<String> {
-    let words = |cause: &StaleCause| match cause {
+    let describe = |cause: &StaleCause| match cause {
         StaleCause::Cache => "old values in the cache",
         StaleCause::SharedFetch => "shared fetches",
         StaleCause::Replica => "replication lag",
@@ -265,6 +270,6 @@ pub(super) fn stale_sources(health: &Health, mentioned: Option<StaleCause>) -> O
         .stale_causes
         .iter()
         .filter(|cause| Some(**cause) != mentioned);
-    let sources: Vec<_> = causes.map(words).collect();
+    let sources: Vec<_> = causes.map(describe).collect();
     (!sources.is_empty()).then(|| listed(sources, "and"))
 }

@@ -6,9 +6,9 @@ use std::ops::Range;
 use super::Topic;
 
 /// An aside is left out if the text would be longer than this, in characters.
-const ROOM: usize = 220;
+const MAX_CHARS_WITH_ASIDES: usize = 220;
 /// Beyond this length, details give way to their short forms.
-const LONGEST: usize = 260;
+const MAX_CHARS: usize = 260;
 
 /// How much of the clients' failures a draft accounts for.
 #[derive(Clone, Copy)]
@@ -41,7 +41,7 @@ impl Draft {
             clauses: Vec::new(),
             asides: Vec::new(),
         }
-        .or_short(after, after)
+        .with_clause(after, after)
     }
 
     pub fn with_extent(self, extent: Extent) -> Self {
@@ -53,21 +53,21 @@ impl Draft {
         self.clauses.len()
     }
 
-    /// Adds words that have a shorter form.
-    pub fn or_short(mut self, full: &str, short: &str) -> Self {
+    /// Adds a clause in its full form, with the short form to use if the text is too long.
+    pub fn with_clause(mut self, full: &str, short: &str) -> Self {
         self.clauses.push([full, short].map(String::from));
         self
     }
 
     /// Adds a sentence that is never dropped.
     pub fn then(self, sentence: Option<String>) -> Self {
-        let sentence = spaced(sentence);
-        self.or_short(&sentence, &sentence)
+        let sentence = as_sentence(sentence);
+        self.with_clause(&sentence, &sentence)
     }
 
     /// Adds a sentence that is dropped if the text is too long.
     pub fn detail(self, sentence: Option<String>) -> Self {
-        self.or_short(&spaced(sentence), "")
+        self.with_clause(&as_sentence(sentence), "")
     }
 
     /// Adds a sentence that takes priority over details. It is dropped only if it does not fit even
@@ -78,20 +78,20 @@ impl Draft {
     }
 
     /// Inserts a warning among the clauses.
-    pub fn warning_at(mut self, place: usize, sentence: &str) -> Self {
+    pub fn warning_at(mut self, index: usize, sentence: &str) -> Self {
         let sentence = format!(" {sentence}.");
         let shortest = self.clauses.iter().map(|[_, short]| short);
         let pieces = self.opening.iter().chain(shortest).chain([&sentence]);
         let length: usize = pieces.map(|piece| piece.chars().count()).sum();
-        if length <= LONGEST {
-            self.clauses.insert(place, [sentence.clone(), sentence]);
+        if length <= MAX_CHARS {
+            self.clauses.insert(index, [sentence.clone(), sentence]);
         }
         self
     }
 
     /// Adds a sentence at the very end, if there is plenty of room.
     pub fn aside(mut self, sentence: Option<String>) -> Self {
-        self.asides.push(spaced(sentence));
+        self.asides.push(as_sentence(sentence));
         self
     }
 
@@ -109,10 +109,10 @@ impl Draft {
         let mut text = (1..=self.clauses.len())
             .rev()
             .map(with_full)
-            .find(|text| text.chars().count() <= LONGEST)
+            .find(|text| text.chars().count() <= MAX_CHARS)
             .unwrap_or_else(|| with_full(0));
         for aside in &self.asides {
-            if text.chars().count() + aside.chars().count() <= ROOM {
+            if text.chars().count() + aside.chars().count() <= MAX_CHARS_WITH_ASIDES {
                 text += aside;
             }
         }
@@ -121,6 +121,6 @@ impl Draft {
     }
 }
 
-fn spaced(sentence: Option<String>) -> String {
+fn as_sentence(sentence: Option<String>) -> String {
     sentence.map_or_else(String::new, |sentence| format!(" {sentence}."))
 }

@@ -1,9 +1,9 @@
-//! Words for machines that are out, and for the faults that a finding leaves out.
+//! Describes machines that cannot answer, and the faults that a finding does not account for.
 
 use faultline_design::zone_letter;
 use faultline_runtime::text::{capitalised, counted, listed};
 
-use super::health::{busiest, toll};
+use super::health::{busiest, failures_so_far};
 use super::words::{is_numbered, rounded};
 use super::{Draft, Names, Topic};
 use crate::diagnosis::{
@@ -13,7 +13,7 @@ use crate::diagnosis::{
 use crate::status::ZoneState;
 
 /// More faults than this are only counted.
-const NAMED: usize = 3;
+const NAMED_FAULTS_MAX: usize = 3;
 
 pub(super) fn outage(names: Names, outage: &Outage) -> Draft {
     let part = outage.machines.part;
@@ -103,11 +103,12 @@ pub(super) fn survival(names: Names, survival: &Survival, health: &Health) -> Dr
             Topic::Survived,
             [&cause, "requests are being answered without it", "."],
         )
-        .then(Some(toll(health)))
+        .then(Some(failures_so_far(health)))
         .detail(busiest(names, health));
     }
     let cause = format!("{}, but ", names.fault(&survival.machines));
-    let say = |effect: String, rest: &str| Draft::new(Topic::Survived, [&cause, &effect, rest]);
+    let draft_with =
+        |effect: String, rest: &str| Draft::new(Topic::Survived, [&cause, &effect, rest]);
     let draft = match survival.workaround {
         Workaround::Failover {
             primary,
@@ -124,23 +125,25 @@ pub(super) fn survival(names: Names, survival: &Survival, health: &Health) -> Dr
             } else {
                 ". No confirmed write was lost this time, although asynchronous replication cannot promise that.".to_owned()
             };
-            say(format!("{name} has taken over"), &rest)
+            draft_with(format!("{name} has taken over"), &rest)
         }
-        Workaround::SamePrimary(primary) => say(
+        Workaround::SamePrimary(primary) => draft_with(
             format!("{} is still the primary", names.machine(primary)),
             ".",
         ),
-        Workaround::OtherServices => say("requests now go to another service".to_owned(), "."),
-        Workaround::OtherInstances { left, all } => say(
+        Workaround::OtherServices => {
+            draft_with("requests now go to another service".to_owned(), ".")
+        }
+        Workaround::OtherInstances { left, all } => draft_with(
             format!("{} carries on", names.part(survival.machines.part)),
             &format!(" with {left} of its {all} instances."),
         ),
     };
-    draft.detail(Some(toll(health)))
+    draft.detail(Some(failures_so_far(health)))
 }
 
 /// Adds the faults that are in effect, apart from those that have been `mentioned`.
-pub(super) fn left_out(
+pub(super) fn add_unmentioned(
     names: Names,
     draft: Draft,
     all: &[ActiveFault],
@@ -150,7 +153,7 @@ pub(super) fn left_out(
         .iter()
         .filter(|fault| !mentioned.contains(fault))
         .collect();
-    let words = |fault: &&ActiveFault| match **fault {
+    let describe = |fault: &&ActiveFault| match **fault {
         ActiveFault::Crash(node) => format!("{} is down", names.machine(node)),
         ActiveFault::Pause(node) => format!("{} is paused", names.machine(node)),
         ActiveFault::Slow(node) => format!("{} is slow", names.machine(node)),
@@ -173,10 +176,10 @@ pub(super) fn left_out(
         count => format!(" There are {count} {other}faults"),
     };
     let full = match others.len() {
-        ..=NAMED => format!("{count}: {}.", listed(others.iter().map(words), "and")),
+        ..=NAMED_FAULTS_MAX => format!("{count}: {}.", listed(others.iter().map(describe), "and")),
         _ => format!("{count}."),
     };
-    draft.or_short(&full, &format!("{count}."))
+    draft.with_clause(&full, &format!("{count}."))
 }
 
 /// Names the open breakers, if there are any.

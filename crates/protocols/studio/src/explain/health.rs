@@ -1,4 +1,4 @@
-//! Words for a run in which nothing in particular is wrong.
+//! Describes a run in which nothing in particular is wrong.
 
 use faultline_runtime::text::counted;
 
@@ -9,7 +9,7 @@ use crate::diagnosis::{Busiest, Health, Traffic};
 
 /// The overall failure rate is added to a sentence if it exceeds the share that the sentence quotes
 /// by this much.
-const UNDERSTATED: f64 = 0.1;
+const UNDERSTATEMENT_MARGIN: f64 = 0.1;
 
 pub(super) fn summary(names: Names, health: &Health) -> Draft {
     let totals = &health.totals;
@@ -19,7 +19,7 @@ pub(super) fn summary(names: Names, health: &Health) -> Draft {
         Traffic::Idle => {
             return quiet("No request has finished in the last second.")
                 .with_extent(Extent::Overall)
-                .then((totals.failed > 0).then(|| toll(health)));
+                .then((totals.failed > 0).then(|| failures_so_far(health)));
         }
         Traffic::PilingUp => {
             let counts = format!(
@@ -52,7 +52,7 @@ pub(super) fn summary(names: Names, health: &Health) -> Draft {
     };
     Draft::new(topic, ["", &verdict, "."])
         .detail(busiest(names, health))
-        .then((totals.failed > 0).then(|| toll(health)))
+        .then((totals.failed > 0).then(|| failures_so_far(health)))
         .aside(
             (totals.degraded > 0)
                 .then(|| "Some responses have gone without an optional call".to_owned()),
@@ -71,17 +71,21 @@ pub(super) fn overall(health: &Health, extent: Extent) -> Option<String> {
     match extent {
         Extent::Overall => None,
         _ if health.is_total_outage => Some("No request is succeeding".to_owned()),
-        Extent::OneCause(given) if health.failing >= given + UNDERSTATED => Some(format!(
-            "In all, {} of requests fail",
-            share(health.failing)
-        )),
+        Extent::OneCause(quoted_share)
+            if health.failing >= quoted_share + UNDERSTATEMENT_MARGIN =>
+        {
+            Some(format!(
+                "In all, {} of requests fail",
+                share(health.failing)
+            ))
+        }
         Extent::OneCause(_) | Extent::Unstated => None,
     }
 }
 
 /// Describes the failures so far, and any waiting: failures alone would flatter a design that keeps
 /// its requests waiting.
-pub(super) fn toll(health: &Health) -> String {
+pub(super) fn failures_so_far(health: &Health) -> String {
     let failed = health.totals.failed;
     let late = health.totals.outcomes.late;
     let failures = counted(failed, "request has", "requests have");

@@ -1,5 +1,5 @@
-//! A finding as a clause in the past tense, for a brief's verdict or a followed request.
-//! It never names the remedy, which a brief leaves to the learner.
+//! Describes a finding as a clause in the past tense, for a brief's verdict or a followed request.
+//! The clause never names the remedy, which a brief leaves to the learner.
 
 use faultline_design::Design;
 

@@ -1,4 +1,4 @@
-//! Words for bottlenecks and backlogs.
+//! Describes bottlenecks and backlogs.
 
 use faultline_runtime::text::counted;
 use faultline_sim::Time;
@@ -10,7 +10,7 @@ use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{Backlog, Brake, Health, Overload, Scaler, Strain};
 
 /// A smaller share of failures is not worth a clause.
-const NOTABLE: f64 = 0.01;
+const NOTABLE_FAILURE_SHARE: f64 = 0.01;
 
 pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft {
     let mut effect = match found.rejected {
@@ -25,7 +25,7 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
         effect += ". Others time out";
     }
     let mut extent = found.rejected.map_or(Extent::Unstated, Extent::OneCause);
-    if found.also_times_out || found.rejected.is_none() && health.failing >= NOTABLE {
+    if found.also_times_out || found.rejected.is_none() && health.failing >= NOTABLE_FAILURE_SHARE {
         effect += &format!(", and {} of all requests fail", share(health.failing));
         extent = Extent::Overall;
     }
@@ -37,17 +37,17 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
             ["", &format!("{name} is the bottleneck"), ""],
         )
         .with_extent(extent)
-        .or_short(&format!(": {effect}."), ".")
+        .with_clause(&format!(": {effect}."), ".")
         .then(cause);
     };
     let draft = Draft::new(
         Topic::RetryStorm,
         [&format!("{name} is overloaded in "), "a retry storm", ""],
     );
-    if storm.timeouts < NOTABLE {
+    if storm.timeouts < NOTABLE_FAILURE_SHARE {
         return draft
             .with_extent(extent)
-            .or_short(&format!(": {effect}."), ".")
+            .with_clause(&format!(": {effect}."), ".")
             .then(cause);
     }
     let calls = format!(
@@ -63,7 +63,7 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
             .rejected
             .map(|part| format!(", and rejects {} of new ones", share(part))),
     );
-    draft.or_short(&calls, ".").detail(Some(waste))
+    draft.with_clause(&calls, ".").detail(Some(waste))
 }
 
 pub(super) fn strain(names: Names, cause: &Strain) -> String {
@@ -141,7 +141,7 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
         ": it accepts writes at once, but the oldest has waited over {} s for {consumer}.",
         found.seconds
     );
-    let failing = (health.failing >= NOTABLE).then(|| {
+    let failing = (health.failing >= NOTABLE_FAILURE_SHARE).then(|| {
         format!(
             "Meanwhile, {} of requests are failing",
             share(health.failing)

@@ -1,4 +1,4 @@
-//! Words for a run that has reached its memory limit.
+//! Describes a run that has reached its memory limit.
 
 use faultline_design::Design;
 use faultline_sim::Time;

@@ -27,7 +27,7 @@ impl Names<'_> {
     }
 
     /// A machine's part, and its index within the part.
-    fn place(self, node: NodeId) -> (usize, usize) {
+    fn locate(self, node: NodeId) -> (usize, usize) {
         let mut part = 0;
         let mut index = node.0;
         while index >= self.0.parts[part].machines() {
@@ -38,28 +38,31 @@ impl Names<'_> {
     }
 
     pub fn kind(self, node: NodeId) -> Kind {
-        self.0.parts[self.place(node).0].kind
+        self.0.parts[self.locate(node).0].kind
     }
 
     /// Whether an instance of a service holds its workers while they wait for calls.
     pub fn holds_workers(self, node: NodeId) -> bool {
-        let settings = &self.0.parts[self.place(node).0].settings;
+        let settings = &self.0.parts[self.locate(node).0].settings;
         settings.read::<Waiting>("waiting") == Waiting::Hold
     }
 
     /// A machine within a sentence.
     pub fn machine(self, node: NodeId) -> String {
-        let (part, index) = self.place(node);
+        let (part, index) = self.locate(node);
         words::machine(self.0, part, index)
     }
 
-    pub fn machines(self, out: &Unresponsive) -> String {
-        match out.machines.len() {
+    pub fn machines(self, unresponsive: &Unresponsive) -> String {
+        match unresponsive.machines.len() {
             ..=3 => listed(
-                out.machines.iter().map(|(node, _)| self.machine(*node)),
+                unresponsive
+                    .machines
+                    .iter()
+                    .map(|(node, _)| self.machine(*node)),
                 "and",
             ),
-            count => format!("{count} machines of {}", self.part(out.part)),
+            count => format!("{count} machines of {}", self.part(unresponsive.part)),
         }
     }
 
@@ -71,24 +74,30 @@ impl Names<'_> {
     }
 
     /// The condition of some machines, as the start of a sentence: "A1 has crashed".
-    pub fn fault(self, out: &Unresponsive) -> String {
-        words::capitalised(self.condition(out))
+    pub fn fault(self, unresponsive: &Unresponsive) -> String {
+        words::capitalised(self.condition(unresponsive))
     }
 
     /// The condition of some machines, within a sentence.
-    pub fn condition(self, out: &Unresponsive) -> String {
-        let who = self.machines(out);
-        let (_, condition) = out.machines[0];
+    pub fn condition(self, unresponsive: &Unresponsive) -> String {
+        let machine_names = self.machines(unresponsive);
+        let (_, condition) = unresponsive.machines[0];
         let is_from_clients =
             |index: usize| self.0.parts[self.0.connections[index].from].kind == Kind::Clients;
         let [singular, plural] = match condition {
-            _ if out.machines.iter().any(|(_, other)| *other != condition) => {
-                return format!("{who} are not responding");
+            _ if unresponsive
+                .machines
+                .iter()
+                .any(|(_, other)| *other != condition) =>
+            {
+                return format!("{machine_names} are not responding");
             }
             Condition::ApartFrom(primary) => {
-                return format!("{who} cannot reach {}", self.machine(primary));
+                return format!("{machine_names} cannot reach {}", self.machine(primary));
             }
-            Condition::Muted => return format!("the responses from {who} are being lost"),
+            Condition::Muted => {
+                return format!("the responses from {machine_names} are being lost");
+            }
             Condition::Zone(_, ZoneState::Lost) => ["was lost", "were lost"],
             Condition::Unpowered | Condition::Zone(_, ZoneState::Unpowered) => {
                 ["has lost power", "have lost power"]
@@ -96,21 +105,24 @@ impl Names<'_> {
             Condition::Crashed => ["has crashed", "have crashed"],
             Condition::Paused => ["is paused", "are paused"],
             // Name the clients, because they may be the ones who have lost their connection.
-            Condition::CutOff if self.0.incoming(out.part).any(is_from_clients) => {
-                return format!("the clients cannot reach {}", self.machines(out));
+            Condition::CutOff if self.0.incoming(unresponsive.part).any(is_from_clients) => {
+                return format!("the clients cannot reach {}", self.machines(unresponsive));
             }
             Condition::CutOff | Condition::Zone(..) => ["is cut off", "are cut off"],
         };
-        let verb = if out.machines.len() == 1 {
+        let verb = if unresponsive.machines.len() == 1 {
             singular
         } else {
             plural
         };
         match condition {
             Condition::Zone(zone, _) => {
-                format!("{who} {verb} along with zone {}", zone_letter(zone))
+                format!(
+                    "{machine_names} {verb} along with zone {}",
+                    zone_letter(zone)
+                )
             }
-            _ => format!("{who} {verb}"),
+            _ => format!("{machine_names} {verb}"),
         }
     }
 }

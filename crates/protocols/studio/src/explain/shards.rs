@@ -1,4 +1,4 @@
-//! Words for a database that cannot confirm writes.
+//! Describes a database that cannot confirm writes.
 
 use super::words::{duration, share};
 use super::{Draft, Names, Topic};
@@ -6,11 +6,17 @@ use crate::diagnosis::{Fate, OtherShards, Primary, Reads, Unavailable};
 
 pub(super) fn unavailable(names: Names, found: &Unavailable) -> Draft {
     let (cause, name) = match (&found.machines, found.primary) {
-        (Some(out), Primary::AwaitingReplicas(_)) => (
-            format!("{}, and replication is synchronous, so ", names.fault(out)),
+        (Some(unresponsive), Primary::AwaitingReplicas(_)) => (
+            format!(
+                "{}, and replication is synchronous, so ",
+                names.fault(unresponsive)
+            ),
             names.part(found.part),
         ),
-        (Some(out), _) => (format!("{}, so ", names.fault(out)), names.part(found.part)),
+        (Some(unresponsive), _) => (
+            format!("{}, so ", names.fault(unresponsive)),
+            names.part(found.part),
+        ),
         (None, _) => (String::new(), names.subject(found.part)),
     };
     let (state, remark) = match found.primary {
@@ -31,44 +37,47 @@ pub(super) fn unavailable(names: Names, found: &Unavailable) -> Draft {
     };
     let popular = |part| format!("Popular keys give this one {} of requests", share(part));
     Draft::new(Topic::Outage, [&cause, &format!("{name} {state}"), ""])
-        .or_short(&full, remark)
+        .with_clause(&full, remark)
         .detail(requests(names, found))
         .then(others(names, found))
         .aside(found.popularity.map(popular))
 }
 
 fn requests(names: Names, found: &Unavailable) -> Option<String> {
-    let verb = |fate| match fate {
+    let verb = |outcome| match outcome {
         Fate::Fail => "fail".to_owned(),
         Fate::Unanswered => "go unanswered".to_owned(),
         Fate::Queued(queue) => format!("wait in {}", names.part(queue)),
         Fate::FailOrQueued(queue) => format!("fail or wait in {}", names.part(queue)),
     };
-    let (reads, fate) = match found.reads {
+    let (reads, outcome) = match found.reads {
         None => return Some(format!("Its writes {}", verb(found.writes?))),
         Some(Reads::Answered) => ("It still answers reads".to_owned(), None),
         Some(Reads::PartlyAnswered) => ("It answers only some reads".to_owned(), None),
-        Some(Reads::Unserved(fate)) => (format!("Reads of its keys {}", verb(fate)), Some(fate)),
-        Some(Reads::Uncached(fate)) => (
-            format!("Reads of its keys that miss the cache {}", verb(fate)),
-            Some(fate),
+        Some(Reads::Unserved(outcome)) => (
+            format!("Reads of its keys {}", verb(outcome)),
+            Some(outcome),
         ),
-        Some(Reads::Cached(hits, fate)) => {
+        Some(Reads::Uncached(outcome)) => (
+            format!("Reads of its keys that miss the cache {}", verb(outcome)),
+            Some(outcome),
+        ),
+        Some(Reads::Cached(hits, outcome)) => {
             let hits = hits.map_or("some of its reads".to_owned(), |hits| {
                 share(hits) + " of the reads of its keys"
             });
             (
                 format!(
                     "The cache still answers {hits}, but the rest {}",
-                    verb(fate)
+                    verb(outcome)
                 ),
-                Some(fate),
+                Some(outcome),
             )
         }
     };
     Some(match found.writes {
         None => reads,
-        writes if writes == fate => format!("{reads}, as do its writes"),
+        writes if writes == outcome => format!("{reads}, as do its writes"),
         Some(writes) if found.reads == Some(Reads::Answered) => {
             format!("{reads}, but its writes {}", verb(writes))
         }
@@ -98,7 +107,7 @@ fn others(names: Names, found: &Unavailable) -> Option<String> {
 }
 
 pub(super) fn resharding(names: Names, shards: &[usize], is_serving: bool) -> Draft {
-    let news = match shards.len() {
+    let opening = match shards.len() {
         1 => "A shard has joined, so ",
         _ => "The database has grown, so ",
     };
@@ -108,5 +117,5 @@ pub(super) fn resharding(names: Names, shards: &[usize], is_serving: bool) -> Dr
     } else {
         "."
     };
-    Draft::new(Topic::Resharding, [news, &effect, rest])
+    Draft::new(Topic::Resharding, [opening, &effect, rest])
 }

@@ -1,10 +1,10 @@
-//! Words for requests that fail or wait although no part is down or overloaded.
+//! Describes requests that fail or wait although no part is down or overloaded.
 
 use faultline_runtime::text::grouped;
 use faultline_view::chart::number;
 
 use super::cascade::with_pool;
-use super::health::{busiest, toll};
+use super::health::{busiest, failures_so_far};
 use super::words::{capitalised, duration, rounded, share};
 use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{
@@ -13,7 +13,7 @@ use crate::diagnosis::{
 
 /// A cache's timeouts are mentioned alongside another finding once this share of its calls time
 /// out.
-const NOTABLE: f64 = 0.1;
+const NOTABLE_TIMEOUT_SHARE: f64 = 0.1;
 
 pub(super) fn failures(failing: f64) -> Draft {
     let effect = format!("{} of requests failed", share(failing));
@@ -69,7 +69,7 @@ pub(super) fn rejection(names: Names, found: &Rejection) -> Draft {
         }
     };
     let draft = Draft::new(Topic::Rejection, ["", &effect, ""])
-        .or_short(&reason, ".")
+        .with_clause(&reason, ".")
         .with_extent(Extent::OneCause(found.share));
     let Some(hold) = found.hold else {
         return draft;
@@ -80,10 +80,10 @@ pub(super) fn rejection(names: Names, found: &Rejection) -> Draft {
         names.part(hold.caller),
         duration(hold.timeout)
     );
-    draft.or_short(&full, &format!("{holds}, and calls time out."))
+    draft.with_clause(&full, &format!("{holds}, and calls time out."))
 }
 
-fn holding(names: Names, hold: Hold) -> String {
+fn describe_bucket_delay(names: Names, hold: Hold) -> String {
     format!(
         "{} is over its limit, and can hold a request for up to {}",
         names.subject(hold.limiter),
@@ -91,8 +91,8 @@ fn holding(names: Names, hold: Hold) -> String {
     )
 }
 
-/// A clause about a hindrance on a connection. `there` is the phrase that says where.
-pub(super) fn hindrance(names: Names, cause: Hindrance, there: &str) -> String {
+/// A clause about a hindrance on a connection. `location` is the phrase that says where.
+pub(super) fn hindrance(names: Names, cause: Hindrance, location: &str) -> String {
     match cause {
         Hindrance::Cut(caller, callee) => format!(
             "{} cannot reach {}",
@@ -100,13 +100,16 @@ pub(super) fn hindrance(names: Names, cause: Hindrance, there: &str) -> String {
             names.machine(callee)
         ),
         Hindrance::ShortTimeout => {
-            format!("the timeout {there} is no longer than a round trip takes")
+            format!("the timeout {location} is no longer than a round trip takes")
         }
         Hindrance::Loss(percent) => {
-            format!("the network {there} drops {}% of messages", number(percent))
+            format!(
+                "the network {location} drops {}% of messages",
+                number(percent)
+            )
         }
         Hindrance::Delay(longest) => format!(
-            "the network {there} takes up to {} each way",
+            "the network {location} takes up to {} each way",
             duration(longest)
         ),
         Hindrance::AllSlow(part) => format!("{} is running slowly", names.part(part)),
@@ -119,9 +122,9 @@ pub(super) fn timeouts(names: Names, found: &Timeouts) -> Draft {
     let reason = match found.cause {
         None => ".".to_owned(),
         Some(cause @ Hindrance::Returned(_)) => {
-            let news = capitalised(hindrance(names, cause, ""));
+            let phrase = capitalised(hindrance(names, cause, ""));
             let rest = ", although requests that were sent while it was away have timed out.";
-            return Draft::new(Topic::Survived, ["", &news, rest]);
+            return Draft::new(Topic::Survived, ["", &phrase, rest]);
         }
         Some(Hindrance::ShortTimeout) => ", which is no longer than a round trip takes.".to_owned(),
         Some(cause) => format!(", and {}.", hindrance(names, cause, "there")),
@@ -137,7 +140,7 @@ pub(super) fn timeouts(names: Names, found: &Timeouts) -> Draft {
         .with_extent(Extent::OneCause(found.share));
     match found.pool {
         Some(pool) if found.cause.is_none() => with_pool(names, draft, pool),
-        _ => draft.detail(found.hold.map(|hold| holding(names, hold))),
+        _ => draft.detail(found.hold.map(|hold| describe_bucket_delay(names, hold))),
     }
 }
 
@@ -150,13 +153,15 @@ pub(super) fn cache_timeouts(names: Names, found: &CacheTimeouts, health: &Healt
             share(hits)
         )
     });
-    draft.detail(misses).detail(Some(toll(health)))
+    draft.detail(misses).detail(Some(failures_so_far(health)))
 }
 
 /// Mentions a cache's timeouts when another finding comes first.
-pub(super) fn cache_left_out(names: Names, findings: &[Finding]) -> Option<String> {
+pub(super) fn unmentioned_cache_timeouts(names: Names, findings: &[Finding]) -> Option<String> {
     findings.iter().skip(1).find_map(|finding| match finding {
-        Finding::CacheTimeouts(CacheTimeouts { calls, .. }) if calls.share >= NOTABLE => {
+        Finding::CacheTimeouts(CacheTimeouts { calls, .. })
+            if calls.share >= NOTABLE_TIMEOUT_SHARE =>
+        {
             Some(format!("Calls to {} are timing out", names.part(calls.to)))
         }
         _ => None,
@@ -190,6 +195,6 @@ pub(super) fn late(names: Names, found: &Late, health: &Health) -> Draft {
             None => draft.detail(busiest(names, health)),
         };
     };
-    let there = format!("between {} and {}", names.part(from), names.part(to));
-    draft.then(Some(capitalised(hindrance(names, cause, &there))))
+    let location = format!("between {} and {}", names.part(from), names.part(to));
+    draft.then(Some(capitalised(hindrance(names, cause, &location))))
 }

@@ -1,4 +1,5 @@
-//! Names, and figures that are rounded so that they are quick to read and seldom change.
+//! Formats names and figures for sentences. Figures are rounded, so that they are quick to read and
+//! seldom change.
 
 use faultline_design::{Design, Kind, Part};
 use faultline_runtime::text::grouped;

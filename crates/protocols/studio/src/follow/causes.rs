@@ -168,7 +168,7 @@ impl<'a> CauseChain<'a> {
             return false;
         };
         let (from, to) = (self.name(packet.id.from), self.name(packet.to));
-        self.fault(self.faults.behind_loss(packet));
+        self.fault(self.faults.cause_of_message_loss(packet));
         self.blame(
             packet.id.from,
             at,
@@ -238,7 +238,7 @@ impl<'a> CauseChain<'a> {
         }
     }
 
-    /// Adds steps for the fate of the copy that a replica needed by a certain time.
+    /// Adds steps for what happened to the copy that a replica needed by a certain time.
     fn missing_copy(&mut self, trail: &Trail, replica: NodeId, needed: Time) {
         let name = self.name(replica);
         let write = words::request(trail.request);
@@ -253,7 +253,7 @@ impl<'a> CauseChain<'a> {
             && !self.message_loss(packet, "copy")
         {
             let is_refused = packet.arrives <= needed && copied.is_none_or(|at| at > needed);
-            let fate = if is_refused {
+            let remark = if is_refused {
                 ", which cannot apply it yet"
             } else {
                 ""
@@ -263,7 +263,7 @@ impl<'a> CauseChain<'a> {
                 packet.sent,
                 Some(packet.id),
                 format!(
-                    "{} sends a copy to {name}{fate}.",
+                    "{} sends a copy to {name}{remark}.",
                     self.name(packet.id.from)
                 ),
             );
@@ -296,7 +296,7 @@ impl<'a> CauseChain<'a> {
             .await?;
         self.fault(
             self.faults
-                .behind_silence(old, new, (promoted - delay, promoted)),
+                .cause_of_silence(old, new, (promoted - delay, promoted)),
         );
         self.add_step(
             new,

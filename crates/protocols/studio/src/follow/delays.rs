@@ -1,4 +1,5 @@
-//! The main reason why a client waited, which may lie several calls below the timeout that it saw.
+//! Finds the main reason why a client waited, which may lie several calls below the timeout that
+//! the client saw.
 
 use faultline_sim::{Span, Time};
 
@@ -9,10 +10,10 @@ use super::{Phase, Step, Waterfall, words};
 pub(super) struct Delays {
     /// The total time spent in each place, over all attempts. The string completes a sentence that
     /// begins "It spent 5 ms".
-    stays: Vec<(Phase, String, Span)>,
+    time_by_place: Vec<(Phase, String, Span)>,
     /// The places where the request stayed after a caller had given up. Their bars in the waterfall
-    /// are longer than the times in `stays`.
-    pub outstayed: Vec<String>,
+    /// are longer than the times in `time_by_place`.
+    pub abandoned_in: Vec<String>,
     /// When each message was lost or machine crashed, which message it was, and a sentence about it.
     pub losses: Vec<(Time, Option<String>, String)>,
     /// The longest wait for the last of several parallel calls, and a sentence about it.
@@ -21,9 +22,13 @@ pub(super) struct Delays {
 
 impl Delays {
     pub fn add(&mut self, phase: Phase, place: String, span: Span) {
-        match self.stays.iter_mut().find(|(_, other, _)| *other == place) {
+        match self
+            .time_by_place
+            .iter_mut()
+            .find(|(_, other, _)| *other == place)
+        {
             Some((.., total)) => *total += span,
-            None => self.stays.push((phase, place, span)),
+            None => self.time_by_place.push((phase, place, span)),
         }
     }
 
@@ -47,14 +52,17 @@ impl Delays {
             .map(|(.., sentence)| sentence)
             .filter(|_| has_timeout);
         let is_unexplained = has_timeout && loss.is_none();
-        let longest = self.stays.into_iter().max_by_key(|(.., span)| *span);
+        let longest = self
+            .time_by_place
+            .into_iter()
+            .max_by_key(|(.., span)| *span);
         longest
             .filter(|(phase, _, span)| is_unexplained || is_wait(*phase) && *span * 2 > latency)
             // Cap the time at the latency, because a duplicated message waits alongside its
             // original and is counted twice.
             .map(|(_, place, span)| {
                 let time = words::duration(span.min(latency));
-                if self.outstayed.contains(&place) {
+                if self.abandoned_in.contains(&place) {
                     format!("Before its caller gave up, it spent {time} {place}.")
                 } else {
                     format!("It spent {time} {place}.")

@@ -35,7 +35,7 @@ impl Faults {
     }
 
     /// The power cut or lost zone that last harmed a machine's disk, unless it has been wiped since.
-    pub fn behind_disk(
+    pub fn cause_of_disk_loss(
         &self,
         node: NodeId,
         until: Time,
@@ -68,16 +68,16 @@ impl Faults {
         found.map(|(_, disruption)| *disruption)
     }
 
-    pub fn latest(&self, until: Time, is_wanted: impl Fn(&Fault) -> bool) -> Option<(Time, Fault)> {
+    pub fn latest(&self, until: Time, predicate: impl Fn(&Fault) -> bool) -> Option<(Time, Fault)> {
         self.0
             .iter()
-            .rfind(|(at, fault)| *at <= until && is_wanted(fault))
+            .rfind(|(at, fault)| *at <= until && predicate(fault))
             .cloned()
     }
 
     /// The injected fault that lost a message, or `None` if the loss came from the connection's own
     /// settings.
-    pub fn behind_loss(&self, packet: &Packet) -> Option<(Time, Fault)> {
+    pub fn cause_of_message_loss(&self, packet: &Packet) -> Option<(Time, Fault)> {
         let (at, loss) = packet.lost?;
         let found = self.latest(at, |fault| match loss {
             Loss::Down => *fault == Fault::Crash { node: packet.to },
@@ -88,7 +88,7 @@ impl Faults {
     }
 
     /// The latest fault that kept one machine from hearing another at some point in a stretch of time.
-    pub fn behind_silence(
+    pub fn cause_of_silence(
         &self,
         from: NodeId,
         to: NodeId,
@@ -99,14 +99,14 @@ impl Faults {
             _ => cuts(fault, from, to),
         };
         let found = self.0.iter().enumerate().rfind(|(index, (at, fault))| {
-            *at <= until && silences(fault) && self.repaired(*index) > since
+            *at <= until && silences(fault) && self.repair_time(*index) > since
         });
         found.map(|(_, fault)| fault.clone())
     }
 
     /// The heal or restart that repaired a fault, with its time.
     pub fn repair_of(&self, fault: &(Time, Fault)) -> Option<&(Time, Fault)> {
-        self.end(self.0.iter().position(|other| other == fault)?)
+        self.ending_fault(self.0.iter().position(|other| other == fault)?)
             .filter(|(_, end)| matches!(end, Fault::Heal | Fault::Restart { .. }))
     }
 
@@ -117,15 +117,15 @@ impl Faults {
             .iter()
             .enumerate()
             .filter(move |(_, (_, fault))| *fault == Fault::Pause { node });
-        pauses.map(|(index, (at, _))| (*at, self.repaired(index)))
+        pauses.map(|(index, (at, _))| (*at, self.repair_time(index)))
     }
 
     /// When a crash, pause, partition or cut ended.
-    fn repaired(&self, index: usize) -> Time {
-        self.end(index).map_or(Time::MAX, |(at, _)| *at)
+    fn repair_time(&self, index: usize) -> Time {
+        self.ending_fault(index).map_or(Time::MAX, |(at, _)| *at)
     }
 
-    fn end(&self, index: usize) -> Option<&(Time, Fault)> {
+    fn ending_fault(&self, index: usize) -> Option<&(Time, Fault)> {
         self.0[index + 1..]
             .iter()
             .find(|(_, later)| match (&self.0[index].1, later) {

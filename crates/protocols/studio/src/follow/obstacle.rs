@@ -1,4 +1,4 @@
-//! Which finding of the run's diagnosis stood in one request's way.
+//! Finds which finding of the run's diagnosis made one request fail or wait.
 
 use faultline_runtime::Scene;
 
@@ -28,33 +28,33 @@ pub(super) async fn of(trail: &Trail, replay: &mut Replay) -> Option<Finding> {
     // Diagnose halfway through the request's wait, because the obstacle may be gone by the end.
     let wait = ended.min(deadline).since(request.began);
     replay.seek(request.began + wait.scaled(0.5)).await;
-    let met = |run: &Scene<Studio>, is_wanted: fn(&Finding) -> bool| {
+    let find_obstacle = |run: &Scene<Studio>, predicate: fn(&Finding) -> bool| {
         let diagnosis = Diagnosis::of(run);
         let mut obstacles = diagnosis.obstacles();
         obstacles
-            .find(|finding| is_wanted(finding) && has_met(trail, finding, run.config()))
+            .find(|finding| predicate(finding) && was_affected_by(trail, finding, run.config()))
             .cloned()
     };
-    let found = met(replay.run(), |_| true);
+    let found = find_obstacle(replay.run(), |_| true);
     if found.is_some() || !replay.run().config().branches {
         return found;
     }
     // Look for stragglers at the cursor: they are there from the start, but take a while to show in
     // the figures.
     replay.seek(replay.cursor).await;
-    met(replay.run(), |finding| {
+    find_obstacle(replay.run(), |finding| {
         matches!(finding, Finding::Stragglers(_))
     })
 }
 
-fn has_met(trail: &Trail, finding: &Finding, plan: &Plan) -> bool {
+fn was_affected_by(trail: &Trail, finding: &Finding, plan: &Plan) -> bool {
     let ending = trail
         .finished
         .map(|(_, answer)| (answer.outcome, plan.part_of(answer.by)));
     let is_queued_in = |queue| ending == Some((Outcome::Queued, queue));
     let is_stopped_by = |breaker| ending == Some((Outcome::Failed(Failure::BreakerOpen), breaker));
-    let called = || trail.attempts.iter().map(|attempt| attempt.to);
-    let has_called = called().any(|node| Some(plan.part_of(node)) == finding.part());
+    let callees = || trail.attempts.iter().map(|attempt| attempt.to);
+    let has_called = callees().any(|node| Some(plan.part_of(node)) == finding.part());
     match finding {
         Finding::Unavailable(found) => match found.others {
             Some(OtherShards::Rejected(breaker)) if is_stopped_by(breaker) => true,
@@ -65,7 +65,7 @@ fn has_met(trail: &Trail, finding: &Finding, plan: &Plan) -> bool {
             _ => has_called,
         },
         Finding::Outage(outage) => has_called || outage.impact.queue().is_some_and(is_queued_in),
-        Finding::DeadInstance(dead) => called().any(|node| {
+        Finding::DeadInstance(dead) => callees().any(|node| {
             dead.machines
                 .machines
                 .iter()
@@ -74,13 +74,16 @@ fn has_met(trail: &Trail, finding: &Finding, plan: &Plan) -> bool {
         Finding::Overload(_) => has_called,
         Finding::Cascade(found) => {
             let connection = plan.design.connection(found.from, found.to);
-            let is_on_it = |extent: Extent| Some(extent.connection) == connection;
+            let is_on_connection = |extent: Extent| Some(extent.connection) == connection;
             match found.symptom {
-                Symptom::Starved(_) => called().any(|node| plan.part_of(node) == found.from),
+                Symptom::Starved(_) => callees().any(|node| plan.part_of(node) == found.from),
                 Symptom::Guarded(..) => {
-                    trail.unsent.iter().any(|call| is_on_it(call.extent))
+                    trail
+                        .unsent
+                        .iter()
+                        .any(|call| is_on_connection(call.extent))
                         || trail.attempts.iter().any(|attempt| {
-                            is_on_it(attempt.extent) && attempt.extent.began < attempt.sent
+                            is_on_connection(attempt.extent) && attempt.extent.began < attempt.sent
                         })
                 }
                 Symptom::Timeouts(..) | Symptom::Late => has_called,

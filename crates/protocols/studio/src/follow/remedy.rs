@@ -1,4 +1,5 @@
-//! The setting that would prevent an anomaly or an obstacle, and its price.
+//! Suggests the setting that would prevent an anomaly or a failed request, and says what that
+//! setting costs.
 
 use faultline_design::Kind;
 use faultline_design::settings::{self, Replication};
@@ -72,9 +73,9 @@ pub(super) fn of(anomaly: &Anomaly, trail: &Trail, studio: &Studio, plan: &Plan)
         }
         AnomalyKind::Stale { cause: StaleCause::Cache, .. } => {
             // A write invalidates only if it passes a service that uses this cache.
-            let uses_it = |service| design.connection(service, part).is_some();
+            let uses_cache = |service| design.connection(service, part).is_some();
             let stores = |service: &usize| !plan.branches || plan.parts[*service].source.is_some();
-            let helps = design.parts_of(Kind::Service).filter(stores).all(uses_it)
+            let helps = design.parts_of(Kind::Service).filter(stores).all(uses_cache)
                 && !settings::Cache::read(&design.parts[part].settings).invalidate;
             helps.then(|| {
                 format!("At {name}, turn on “Invalidate on write”. More reads then miss, and one that races with a write can still cache an old value.")
@@ -118,14 +119,14 @@ pub(super) fn of_obstacle(finding: &Finding, plan: &Plan) -> Option<String> {
         {
             let link = &plan.links[design.connection(found.from, found.to)?].settings;
             let [from, to] = [found.from, found.to].map(|part| called(design, part));
-            let price = if link.optional {
+            let trade_off = if link.optional {
                 format!("Some responses then go without {to}.")
             } else {
                 "A request whose call is rejected still fails, unless the call is optional."
                     .to_owned()
             };
             (link.max_calls == 0 && design.parts[found.to].kind != Kind::Cache).then(|| {
-format!("On the connection from {from} to {to}, set “Calls at once” well below an instance's workers. This bulkhead keeps the others free. {price}")
+format!("On the connection from {from} to {to}, set “Calls at once” well below an instance's workers. This bulkhead keeps the others free. {trade_off}")
 })
         }
         Finding::Stragglers(found) => {

@@ -1,4 +1,5 @@
-//! Moving a copy of the run through time, a slice at a time.
+//! Moves a copy of the run through time, yielding after each slice of events so that the page stays
+//! responsive.
 
 use std::future::poll_fn;
 use std::task::Poll;
@@ -22,20 +23,19 @@ const SLICE_EVENTS: u64 = 8_000;
 /// A seek may copy a checkpoint, which takes about as long as running this many events.
 const SEEK_EVENTS: u64 = 1_000;
 /// An interval this short is quicker to step through than to bisect.
-const STRETCH: Span = Span::from_millis(500);
+const MIN_BISECT_INTERVAL: Span = Span::from_millis(500);
 /// How long to follow an unanswered request after its last event. This exceeds the longest timeout,
 /// after which the client may never hear anything.
-const CLIENT_PATIENCE: Span = Span::from_secs(61);
+const UNANSWERED_FOLLOW_TIME: Span = Span::from_secs(61);
 /// How long to watch for work that goes on after the client has its answer.
-const AFTERMATH: Span = Span::from_secs(15);
-const INSTANT: Span = Span::from_nanos(1);
+const FOLLOW_TIME_AFTER_ANSWER: Span = Span::from_secs(15);
+const ONE_NANOSECOND: Span = Span::from_nanos(1);
 
 pub(super) struct Replay {
     lab: Lab,
     /// The cursor of the original run.
     pub cursor: Time,
-    /// The events since the last yield.
-    spent: u64,
+    events_since_yield: u64,
     /// How many lines had been logged before the last step.
     lines: u64,
 }
@@ -45,7 +45,7 @@ impl Replay {
         Self {
             lab: lab.untraced(),
             cursor: lab.now(),
-            spent: 0,
+            events_since_yield: 0,
             lines: 0,
         }
     }
@@ -71,13 +71,13 @@ impl Replay {
         Names(&self.run().names).message(id)
     }
 
-    async fn spend(&mut self, events: u64) {
-        self.spent += events;
+    async fn count_events_and_yield(&mut self, events: u64) {
+        self.events_since_yield += events;
         poll_fn(|_| {
-            if self.spent < SLICE_EVENTS {
+            if self.events_since_yield < SLICE_EVENTS {
                 return Poll::Ready(());
             }
-            self.spent = 0;
+            self.events_since_yield = 0;
             Poll::Pending
         })
         .await;
@@ -85,8 +85,9 @@ impl Replay {
 
     pub async fn seek(&mut self, to: Time) {
         loop {
-            let progress = self.lab.seek(to, SLICE_EVENTS - self.spent);
-            self.spend(progress.events + SEEK_EVENTS).await;
+            let progress = self.lab.seek(to, SLICE_EVENTS - self.events_since_yield);
+            self.count_events_and_yield(progress.events + SEEK_EVENTS)
+                .await;
             if progress.reached {
                 return;
             }
@@ -95,7 +96,7 @@ impl Replay {
 
     /// Runs the next event or command, unless it comes after `until`.
     async fn step(&mut self, until: Time) -> bool {
-        self.spend(1).await;
+        self.count_events_and_yield(1).await;
         self.lines = self.run().line_count();
         self.lab.next_time().is_some_and(|next| next <= until) && self.lab.step()
     }
@@ -107,29 +108,29 @@ impl Replay {
             .map(|&(_, node, event)| (node, event))
     }
 
-    /// Bisects to the step in which `holds` became true, and returns its time. Returns `None`
+    /// Bisects to the step in which `predicate` became true, and returns its time. Returns `None`
     /// unless it is true at `until`.
     pub async fn find(
         &mut self,
         mut until: Time,
-        holds: &dyn Fn(&Scene<Studio>) -> bool,
+        predicate: &dyn Fn(&Scene<Studio>) -> bool,
     ) -> Option<Time> {
         self.seek(until).await;
-        if !holds(self.run()) {
+        if !predicate(self.run()) {
             return None;
         }
         let mut from = Time::ZERO;
-        while until.since(from) > STRETCH {
+        while until.since(from) > MIN_BISECT_INTERVAL {
             let middle = from + until.since(from).scaled(0.5);
             self.seek(middle).await;
-            *(if holds(self.run()) {
+            *(if predicate(self.run()) {
                 &mut until
             } else {
                 &mut from
             }) = middle;
         }
         self.seek(from).await;
-        while self.step(until).await && !holds(self.run()) {}
+        while self.step(until).await && !predicate(self.run()) {}
         Some(self.lab.now())
     }
 
@@ -144,19 +145,19 @@ impl Replay {
     /// Finds an anomaly by its index. The audit keeps only the first and the latest cases, so for
     /// any other this replays to the moment when it was the latest.
     pub async fn find_anomaly(&mut self, category: Category, index: u64) -> Option<Anomaly> {
-        let kept = |run: &Scene<Studio>| {
+        let find_retained = |run: &Scene<Studio>| {
             cases(&run.system, category)?
-                .kept()
+                .iter_all()
                 .find(|anomaly| anomaly.index == index)
                 .copied()
         };
-        if kept(self.run()).is_none() {
+        if find_retained(self.run()).is_none() {
             self.find(self.cursor, &|run| {
                 cases(&run.system, category).is_some_and(|cases| cases.count > index)
             })
             .await?;
         }
-        kept(self.run())
+        find_retained(self.run())
     }
 
     /// How a write was lost, if it is lost at `until`.
@@ -171,7 +172,7 @@ impl Replay {
             .audit
             .findings
             .lost
-            .kept()
+            .iter_all()
             .rfind(|anomaly| anomaly.request.id == write.id)
             .copied()
     }
@@ -180,17 +181,17 @@ impl Replay {
     pub async fn find_fill(
         &mut self,
         cache: NodeId,
-        wanted: u32,
+        target_key: u32,
         mut until: Time,
     ) -> Option<(Time, RequestId)> {
-        let mut length = STRETCH;
+        let mut length = MIN_BISECT_INTERVAL;
         let mut found = None;
         while found.is_none() && until > Time::ZERO {
             let from = until - length;
             self.seek(from).await;
             while self.step(until).await {
                 let fill = self.reported().find_map(|(node, event)| match event {
-                    Event::Filled { id, key, .. } if (node, key) == (cache, wanted) => {
+                    Event::Filled { id, key, .. } if (node, key) == (cache, target_key) => {
                         Some((self.lab.now(), id))
                     }
                     _ => None,
@@ -203,14 +204,15 @@ impl Replay {
         found
     }
 
-    /// Watches a request until nothing more happens for it, and its trail `is_enough`.
+    /// Records the trail of a request until nothing more happens for the request and `is_enough`
+    /// accepts the trail.
     pub async fn trail(&mut self, request: Request, is_enough: impl Fn(&Trail) -> bool) -> Trail {
-        self.seek(request.began - INSTANT).await;
+        self.seek(request.began - ONE_NANOSECOND).await;
         let mut trail = Trail::new(request, self.run());
         while !(trail.is_over() && is_enough(&trail)) {
             let deadline = match trail.finished {
-                Some((at, _)) => at + AFTERMATH,
-                None => trail.last_event() + CLIENT_PATIENCE,
+                Some((at, _)) => at + FOLLOW_TIME_AFTER_ANSWER,
+                None => trail.last_event() + UNANSWERED_FOLLOW_TIME,
             };
             let events = self.lab.events();
             if !self.step(deadline.max(self.cursor)).await {

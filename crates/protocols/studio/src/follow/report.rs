@@ -126,7 +126,7 @@ impl Report {
 }
 
 impl Phase {
-    /// Its name in a legend.
+    /// The phase's name in a legend.
     pub fn label(self) -> &'static str {
         match self {
             Self::Network => "network",
@@ -173,7 +173,7 @@ impl Waterfall {
         totals
     }
 
-    /// When the last work on it ended, which may be long after the client had its answer.
+    /// When the last work on the request ended, which may be long after the client had its answer.
     pub fn end(&self) -> Time {
         let ends = self.segments.iter().map(|segment| segment.to);
         ends.max().unwrap_or(self.began)

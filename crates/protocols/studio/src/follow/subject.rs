@@ -39,14 +39,14 @@ impl Subject {
     /// The latest request that failed.
     pub const FAILED: Self = Self::Case(Category::Failed, 0);
 
-    /// An anomaly.
+    /// The subject that refers to this anomaly.
     pub fn of(anomaly: &Anomaly) -> Self {
         Self::Case(Category::of(anomaly), anomaly.index)
     }
 }
 
 impl Category {
-    /// All of them, in the order of a menu.
+    /// Every category, in the order of a menu.
     pub const ALL: [Self; 7] = [
         Self::Typical,
         Self::Slow,
@@ -67,7 +67,7 @@ impl Category {
         }
     }
 
-    /// Its name in a menu.
+    /// The category's name in a menu.
     pub fn label(self) -> &'static str {
         match self {
             Self::Typical => "Typical requests",

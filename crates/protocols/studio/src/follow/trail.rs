@@ -1,4 +1,5 @@
-//! Everything that happened for one request, as a tree of attempts and the visits that they led to.
+//! The *trail* of a request: everything that happened for it, as a tree of attempts (calls between
+//! machines) and visits (a machine's handling of an attempt).
 
 mod gathered;
 mod packets;
@@ -80,7 +81,7 @@ pub(super) struct Attempt {
 /// A machine's handling of an attempt. There are two if the network duplicates the message.
 pub(super) struct Visit {
     pub node: NodeId,
-    life: u32,
+    incarnation: u32,
     /// The attempt and the message that brought it.
     pub arrival: Option<(usize, MessageId)>,
     pub received: Time,
@@ -96,9 +97,9 @@ pub(super) struct Visit {
     /// When it was answered, or its machine crashed.
     pub ended: Option<Time>,
     /// When it last made progress, unless it is waiting for a call.
-    active: Option<Time>,
+    last_progress: Option<Time>,
     /// When it last made a call.
-    called: Option<Time>,
+    last_call: Option<Time>,
     /// How many events there had been when it replied.
     pub closed: usize,
     is_queue: bool,
@@ -126,7 +127,7 @@ impl Visit {
     fn new(node: NodeId, arrival: Option<(usize, MessageId)>, run: &Scene<Studio>) -> Self {
         Self {
             node,
-            life: run.life(node),
+            incarnation: run.life(node),
             arrival,
             received: run.now(),
             served: None,
@@ -136,8 +137,8 @@ impl Visit {
             shared: None,
             reply: None,
             ended: None,
-            active: Some(run.now()),
-            called: None,
+            last_progress: Some(run.now()),
+            last_call: None,
             closed: usize::MAX,
             is_queue: run.config().kind_of(node) == Kind::Queue,
         }
@@ -191,10 +192,11 @@ impl Trail {
     }
 
     pub fn visits_of(&self, attempt: usize) -> impl Iterator<Item = (usize, &Visit)> {
-        self.visits
-            .iter()
-            .enumerate()
-            .filter(move |(_, visit)| visit.arrival.is_some_and(|(own, _)| own == attempt))
+        self.visits.iter().enumerate().filter(move |(_, visit)| {
+            visit
+                .arrival
+                .is_some_and(|(visit_attempt, _)| visit_attempt == attempt)
+        })
     }
 
     /// The provider's visit that charged a payment, if the client was told that it had failed.
@@ -226,13 +228,13 @@ impl Trail {
             }
         }
         if is_relevant {
-            self.packets.note_flights(id, run);
+            self.packets.note_in_flight(id, run);
             let latest = run
                 .system
                 .audit
                 .findings
                 .kinds()
-                .map(|cases| cases.kept().next_back().copied());
+                .map(|cases| cases.iter_all().next_back().copied());
             self.anomaly = self.anomaly.or(latest
                 .into_iter()
                 .flatten()
@@ -252,9 +254,9 @@ impl Trail {
 
     fn note_crashes(&mut self, run: &Scene<Studio>) {
         for (index, visit) in self.visits.iter_mut().enumerate() {
-            if run.is_down(visit.node) || run.life(visit.node) != visit.life {
-                visit.life = run.life(visit.node);
-                visit.active = Some(visit.received);
+            if run.is_down(visit.node) || run.life(visit.node) != visit.incarnation {
+                visit.incarnation = run.life(visit.node);
+                visit.last_progress = Some(visit.received);
                 visit.is_queued &= run.disk(visit.node).backlog.len() > 0;
                 visit.ended.get_or_insert(self.now);
                 for attempt in self
@@ -282,39 +284,54 @@ impl Trail {
     /// The visit on whose behalf a machine is acting. A duplicated message gives two visits with
     /// the same origin, so this picks the one that has just made progress, or else the first that
     /// can.
-    fn acting(&self, node: NodeId, origin: Option<(NodeId, u64)>) -> Option<usize> {
+    fn find_active_visit(&self, node: NodeId, origin: Option<(NodeId, u64)>) -> Option<usize> {
         let attempt = origin.and_then(|(from, call)| self.attempt(from, call));
         let candidates = self.visits.iter().enumerate().filter(|(_, visit)| {
             let is_open = match attempt {
-                Some(_) => visit.arrival.map(|(own, _)| own) == attempt && visit.ended.is_none(),
+                Some(_) => {
+                    visit.arrival.map(|(visit_attempt, _)| visit_attempt) == attempt
+                        && visit.ended.is_none()
+                }
                 None => visit.ended.is_none() || visit.is_queued,
             };
-            visit.node == node && is_open && visit.active.is_some()
+            visit.node == node && is_open && visit.last_progress.is_some()
         });
-        let best = candidates
-            .min_by_key(|(_, visit)| (visit.active != Some(self.now), visit.served.is_none()));
+        let best = candidates.min_by_key(|(_, visit)| {
+            (
+                visit.last_progress != Some(self.now),
+                visit.served.is_none(),
+            )
+        });
         best.map(|(index, _)| index)
     }
 
-    /// Like `acting`, for when a visit may have other calls open, or may even have replied.
-    fn calling(&self, node: NodeId, origin: Option<(NodeId, u64)>, plan: &Plan) -> Option<usize> {
+    /// Like `find_active_visit`, for when a visit may have other calls open, or may even have replied.
+    fn find_calling_visit(
+        &self,
+        node: NodeId,
+        origin: Option<(NodeId, u64)>,
+        plan: &Plan,
+    ) -> Option<usize> {
         let attempt = origin.and_then(|(from, call)| self.attempt(from, call));
         let overlaps = plan.branches && plan.kind_of(node) == Kind::Service;
-        self.acting(node, origin).filter(|_| !overlaps).or_else(|| {
-            let candidates = self.visits.iter().enumerate().filter(|(_, visit)| {
-                visit.node == node && visit.arrival.map(|(own, _)| own) == attempt
-            });
-            let best = candidates.min_by_key(|(_, visit)| {
-                (
-                    visit.served.is_none(),
-                    visit.active != Some(self.now),
-                    visit.called != Some(self.now),
-                    visit.ended.is_some(),
-                    visit.active.is_none(),
-                )
-            });
-            best.map(|(index, _)| index)
-        })
+        self.find_active_visit(node, origin)
+            .filter(|_| !overlaps)
+            .or_else(|| {
+                let candidates = self.visits.iter().enumerate().filter(|(_, visit)| {
+                    visit.node == node
+                        && visit.arrival.map(|(visit_attempt, _)| visit_attempt) == attempt
+                });
+                let best = candidates.min_by_key(|(_, visit)| {
+                    (
+                        visit.served.is_none(),
+                        visit.last_progress != Some(self.now),
+                        visit.last_call != Some(self.now),
+                        visit.ended.is_some(),
+                        visit.last_progress.is_none(),
+                    )
+                });
+                best.map(|(index, _)| index)
+            })
     }
 
     fn begin_call(
@@ -325,9 +342,9 @@ impl Trail {
         branch: u32,
         plan: &Plan,
     ) -> Option<Unsent> {
-        let parent = self.calling(node, origin, plan)?;
-        self.visits[parent].active = None;
-        self.visits[parent].called = Some(self.now);
+        let parent = self.find_calling_visit(node, origin, plan)?;
+        self.visits[parent].last_progress = None;
+        self.visits[parent].last_call = Some(self.now);
         let extent = Extent {
             connection: connection.into(),
             branch,
@@ -358,7 +375,10 @@ impl Trail {
             call.ended.is_none()
                 && call.extent.connection == usize::from(connection)
                 && call.extent.branch == branch
-                && (visit.node, visit.arrival.map(|(own, _)| own)) == (node, attempt)
+                && (
+                    visit.node,
+                    visit.arrival.map(|(visit_attempt, _)| visit_attempt),
+                ) == (node, attempt)
         })?;
         Some(self.unsent.remove(index))
     }
@@ -416,7 +436,7 @@ impl Trail {
                 call.ended = Some(now);
                 call.failure = Some(failure);
                 call.extent.closed = count;
-                self.visits[call.parent].active = Some(now);
+                self.visits[call.parent].last_progress = Some(now);
                 self.unsent.push(call);
             }
             Event::Hedged { first, .. } => {
@@ -469,7 +489,7 @@ impl Trail {
                 let attempt = &mut self.attempts[index];
                 attempt.ended = Some((now, Some(answer)));
                 attempt.extent.closed = count;
-                self.visits[attempt.parent].active = Some(now);
+                self.visits[attempt.parent].last_progress = Some(now);
                 if !attempt.timed_out() {
                     let packet = self.packets.read(attempt.to, node, Content::Reply(call))?;
                     let repliers = self
@@ -500,7 +520,7 @@ impl Trail {
                 let (index, _) =
                     waiting.min_by_key(|(_, visit)| visit.received + waited + worked != now)?;
                 self.visits[index].served = Some((now, worked));
-                self.visits[index].active = Some(now);
+                self.visits[index].last_progress = Some(now);
             }
             Event::Replied {
                 to,
@@ -511,8 +531,8 @@ impl Trail {
             } => {
                 let origin = Some((to, call));
                 let index = self
-                    .acting(node, origin)
-                    .or_else(|| self.calling(node, origin, plan))?;
+                    .find_active_visit(node, origin)
+                    .or_else(|| self.find_calling_visit(node, origin, plan))?;
                 let visit = &mut self.visits[index];
                 visit.closed = count;
                 visit.reply = Some((answer, message));
@@ -521,7 +541,7 @@ impl Trail {
             }
             Event::Enqueued { .. } => self.visits.last_mut()?.is_queued = true,
             Event::Stored { .. } | Event::Deduplicated { .. } | Event::Dequeued { .. } => {
-                let index = self.acting(node, None)?;
+                let index = self.find_active_visit(node, None)?;
                 match event {
                     Event::Stored { .. } => self.visits[index].stored = Some(now),
                     Event::Deduplicated { .. } => self.visits[index].is_deduplicated = true,

@@ -1,4 +1,4 @@
-//! Turning a trail into stretches of time.
+//! Builds a request's waterfall chart from its trail, as segments of time.
 
 mod calls;
 
@@ -14,7 +14,7 @@ use crate::explain::words::is_numbered;
 use crate::message::{Failure, Outcome};
 
 /// Work that exceeds its mean by this factor needs explaining.
-const LONG_WORK: f64 = 3.0;
+const LONG_WORK_FACTOR: f64 = 3.0;
 
 /// Builds a request's waterfall, and collects the delays that the client met.
 pub(super) fn of(trail: &Trail, replay: &Replay) -> (Waterfall, Delays) {
@@ -107,7 +107,7 @@ impl Builder<'_> {
         if from < until {
             self.delays.add(phase, place.into(), until.since(from));
             if until < to {
-                self.delays.outstayed.push(place.into());
+                self.delays.abandoned_in.push(place.into());
             }
         }
     }
@@ -121,7 +121,7 @@ impl Builder<'_> {
         }
     }
 
-    /// The words that follow "It spent 5 ms" for a phase at a machine.
+    /// The phrase that follows "It spent 5 ms" for a phase at a machine.
     fn place(&self, phase: Phase, node: NodeId) -> String {
         let name = self.replay.name(node);
         // Queueing can be distinguished from work only once a worker has finished.
@@ -138,7 +138,7 @@ impl Builder<'_> {
     }
 
     /// A machine as the picture names it.
-    fn heading(&self, node: NodeId) -> String {
+    fn display_name(&self, node: NodeId) -> String {
         let plan = self.replay.run().config();
         if is_numbered(&plan.design.parts[plan.part_of(node)]) {
             plan.name(node)
@@ -148,7 +148,7 @@ impl Builder<'_> {
     }
 
     /// Adds segments for time spent at a machine, with separate ones for the machine's pauses.
-    fn stay(
+    fn add_time_at_machine(
         &mut self,
         phase: Phase,
         node: NodeId,
@@ -187,7 +187,7 @@ impl Builder<'_> {
 
     /// Adds a segment for a message, from when it was sent until it was `read`, or else as far as
     /// it got.
-    fn travel(&mut self, id: MessageId, sent: Time, read: Option<Time>, note: Option<String>) {
+    fn add_message(&mut self, id: MessageId, sent: Time, read: Option<Time>, note: Option<String>) {
         let Some(packet) = self.trail.packets.get(id) else {
             return;
         };
@@ -202,7 +202,7 @@ impl Builder<'_> {
         };
         self.note_delay(Phase::Network, (sent, to), "crossing the network");
         if let Some((at, loss)) = packet.lost {
-            let fate = match loss {
+            let description = match loss {
                 Loss::Down => format!("lost because {receiver} was down"),
                 _ => words::loss(loss, &receiver),
             };
@@ -210,11 +210,11 @@ impl Builder<'_> {
             self.note_loss(
                 at,
                 Some(id),
-                format!("A message from {sender} to {receiver} was {fate}."),
+                format!("A message from {sender} to {receiver} was {description}."),
             );
         }
         let label = [id.from, packet.to]
-            .map(|node| self.heading(node))
+            .map(|node| self.display_name(node))
             .join(" → ");
         let message = Some(self.replay.message_name(id));
         self.segments.push(Segment {
@@ -227,7 +227,7 @@ impl Builder<'_> {
             message,
             depth: self.depth,
         });
-        self.stay(
+        self.add_time_at_machine(
             Phase::Network,
             packet.to,
             (to, read.unwrap_or(to)),
@@ -254,7 +254,7 @@ impl Builder<'_> {
                 }
             });
             let start = start.max(visit.received);
-            self.stay(
+            self.add_time_at_machine(
                 Phase::Queueing,
                 node,
                 (visit.received, start),
@@ -268,9 +268,9 @@ impl Builder<'_> {
                 None => visit
                     .is_deduplicated
                     .then(|| "recognised as a repeat".into())
-                    .or_else(|| self.long_work(node, worked, done)),
+                    .or_else(|| self.explain_long_work(node, worked, done)),
             };
-            self.stay(
+            self.add_time_at_machine(
                 Phase::Work,
                 node,
                 (start, done),
@@ -280,7 +280,7 @@ impl Builder<'_> {
         }
         if self.kind(node) == Kind::Queue {
             let span = (visit.received, visit.ended.unwrap_or(self.trail.now));
-            self.stay(
+            self.add_time_at_machine(
                 Phase::Replication,
                 node,
                 span,
@@ -302,7 +302,7 @@ impl Builder<'_> {
     }
 
     /// Why work took far longer than its setting says.
-    fn long_work(&self, node: NodeId, worked: Span, done: Time) -> Option<String> {
+    fn explain_long_work(&self, node: NodeId, worked: Span, done: Time) -> Option<String> {
         let run = self.replay.run();
         let values = &run.system.design().parts[run.system.part_of(node)].settings;
         let mean = match self.kind(node) {
@@ -324,7 +324,7 @@ impl Builder<'_> {
             }
             _ => "service times vary",
         };
-        (worked > mean.scaled(LONG_WORK)).then(|| {
+        (worked > mean.scaled(LONG_WORK_FACTOR)).then(|| {
             format!(
                 "far above the mean of {}, because {why}",
                 words::duration(mean)
@@ -358,7 +358,7 @@ impl Builder<'_> {
                 format!("Queueing or unfinished work at {name}"),
             ),
         };
-        self.stay(phase, visit.node, span, &label, None);
+        self.add_time_at_machine(phase, visit.node, span, &label, None);
     }
 
     fn attempt(&mut self, index: usize, ended: Time) {
@@ -381,7 +381,7 @@ impl Builder<'_> {
                 attempt.sent,
                 ended,
                 label,
-                self.purpose(attempt),
+                self.attempt_note(attempt),
             );
             self.gave_up = outer
                 .into_iter()
@@ -399,7 +399,7 @@ impl Builder<'_> {
         let trail = self.trail;
         let attempt = &self.trail.attempts[index];
         if trail.visits_of(index).next().is_none() {
-            self.travel(attempt.message, attempt.sent, None, None);
+            self.add_message(attempt.message, attempt.sent, None, None);
         }
         for (visit, _) in trail
             .visits_of(index)
@@ -409,7 +409,7 @@ impl Builder<'_> {
         }
     }
 
-    fn purpose(&self, attempt: &Attempt) -> Option<String> {
+    fn attempt_note(&self, attempt: &Attempt) -> Option<String> {
         match (attempt.retry, self.kind(attempt.message.from)) {
             _ if attempt.hedge_of.is_some() => Some("hedge".into()),
             (0, _)
@@ -437,9 +437,9 @@ impl Builder<'_> {
         let note = if call.is_copy() {
             Some("duplicate".into())
         } else {
-            used.and(self.purpose(attempt))
+            used.and(self.attempt_note(attempt))
         };
-        self.travel(call, attempt.sent, Some(visit.received), note);
+        self.add_message(call, attempt.sent, Some(visit.received), note);
         self.visit(index);
         let (Some((answer, reply)), Some(sent)) = (visit.reply, visit.ended) else {
             return;
@@ -451,7 +451,7 @@ impl Builder<'_> {
             Outcome::Value(_) if self.kind(visit.node) == Kind::Cache => Some("hit".into()),
             _ => None,
         };
-        self.travel(
+        self.add_message(
             used.map_or(reply, |(id, _)| id),
             sent,
             used.map(|(_, at)| at),

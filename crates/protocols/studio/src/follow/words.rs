@@ -1,4 +1,4 @@
-//! Times, outcomes and faults in words.
+//! Formats the times, outcomes and faults in a followed request's report.
 
 use faultline_design::Kind;
 use faultline_runtime::Scene;
@@ -10,7 +10,7 @@ use super::Category;
 use super::trail::{Loss, Trail};
 use crate::Studio;
 use crate::diagnosis::Finding;
-use crate::disruption::{Disruption, pace};
+use crate::disruption::{Disruption, describe_speed};
 pub(super) use crate::explain::words::capitalised;
 use crate::explain::{called, in_hindsight};
 use crate::message::{Answer, Failure, Operation, Outcome, Request, Value};
@@ -75,10 +75,10 @@ pub(super) fn summary(
         .and_then(|finding| in_hindsight(&plan.design, finding))
         .map(|clause| format!("At the time, {clause}."));
     let sentences = [
-        Some(ending(trail, plan)),
+        Some(describe_outcome(trail, plan)),
         delay,
-        omissions(trail, plan),
-        aftermath(trail, plan).map(capitalised),
+        describe_skipped_calls(trail, plan),
+        describe_hidden_effects(trail, plan).map(capitalised),
         obstacle,
     ];
     sentences
@@ -88,7 +88,7 @@ pub(super) fn summary(
         .join(" ")
 }
 
-fn ending(trail: &Trail, plan: &Plan) -> String {
+fn describe_outcome(trail: &Trail, plan: &Plan) -> String {
     let Request { key, began, .. } = trail.request;
     // Leave out a payment's record key, which readers would mistake for its idempotency key.
     let record = match trail.request.operation {
@@ -124,7 +124,7 @@ pub(super) fn callee(plan: &Plan, connection: usize) -> String {
 }
 
 /// The optional calls that the client's answer went without.
-fn omissions(trail: &Trail, plan: &Plan) -> Option<String> {
+fn describe_skipped_calls(trail: &Trail, plan: &Plan) -> Option<String> {
     let mut parts = Vec::new();
     for skip in trail.skips(false) {
         let name = callee(plan, skip.connection);
@@ -170,7 +170,7 @@ pub(super) fn why_failed(answer: Answer, plan: &Plan) -> String {
 }
 
 /// Describes any effects of the request that the client's answer does not reveal.
-fn aftermath(trail: &Trail, plan: &Plan) -> Option<String> {
+fn describe_hidden_effects(trail: &Trail, plan: &Plan) -> Option<String> {
     let (_, answer) = trail.finished?;
     if let Some(charge) = trail.orphaned_charge(plan) {
         return Some(format!(
@@ -238,7 +238,7 @@ pub(super) fn fault(fault: &Fault, run: &Scene<Studio>) -> String {
         } => format!("{} restarts with an empty disk.", plan.called(node)),
         Fault::Restart { node, .. } => format!("{} restarts.", plan.called(node)),
         Fault::Resume { node } => format!("{} resumes.", plan.called(node)),
-        Fault::Slow { node, factor } => pace(&plan.called(node), factor),
+        Fault::Slow { node, factor } => describe_speed(&plan.called(node), factor),
         Fault::Heal => "The network heals.".into(),
         Fault::Partition { ref groups } => {
             format!(

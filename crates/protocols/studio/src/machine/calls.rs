@@ -22,7 +22,7 @@ const RETRY_COST: u32 = 100;
 const BUDGET_MAX: u32 = 10 * RETRY_COST;
 /// The extra wait before each further redirect. While a key is moving between two shards, each
 /// redirects to the other, so the router backs off.
-const REDIRECT_PAUSE: Span = Span::from_millis(2);
+const REDIRECT_BACKOFF: Span = Span::from_millis(2);
 const REDIRECTS_MAX: u8 = 16;
 
 /// A request that a machine owes an answer to.
@@ -30,7 +30,7 @@ const REDIRECTS_MAX: u8 = 16;
 pub struct Task {
     pub(crate) request: Request,
     pub(crate) from: NodeId,
-    /// The caller's number for it.
+    /// The caller's number for the attempt that brought the request.
     pub(crate) call: u64,
     pub(crate) leg: Leg,
 }
@@ -122,20 +122,20 @@ impl Machine {
 
     /// Each connection's index, with the number of calls that take up memory there. An attempt that
     /// has ended keeps its slot until all earlier ones have ended too.
-    pub(crate) fn remembered_calls(&self) -> impl Iterator<Item = (usize, usize)> {
+    pub(crate) fn calls_in_memory(&self) -> impl Iterator<Item = (usize, usize)> {
         self.lanes.iter().map(|lane| {
             let pooled = lane.guard.as_ref().map_or(0, |guard| guard.pool.len());
             (lane.connection, lane.open.len() + pooled)
         })
     }
 
-    /// Whether it awaits the answer to a call that it has made for a request.
+    /// Whether this machine awaits the answer to a call that it has made for a request.
     pub(crate) fn is_calling_for(&self, id: RequestId) -> bool {
         self.calls().any(|call| call.task.request.id == id)
     }
 
-    /// The requests for which it may yet send something: a retry, a call that is in a pool, or a
-    /// call to another dependency.
+    /// The requests for which this machine may yet send something: a retry, a call that is in a
+    /// pool, or a call to another dependency.
     pub(crate) fn unfinished_requests(&self) -> impl Iterator<Item = RequestId> {
         self.calls()
             .filter(|call| {
@@ -190,7 +190,11 @@ impl Lane {
 impl Context<'_, '_> {
     /// A call along the only connection of a part that always has one.
     pub fn onward(&self, task: Task, memo: Memo) -> Call {
-        Call::new(task, self.own().next.expect("the design is valid"), memo)
+        Call::new(
+            task,
+            self.own_part().next.expect("the design is valid"),
+            memo,
+        )
     }
 
     pub fn call(&mut self, call: Call) {
@@ -340,11 +344,12 @@ impl Context<'_, '_> {
             return None;
         };
         let deadline = oldest.sent + self.plan.links[lane.connection].settings.timeout;
-        let left = deadline.since(self.out.clock());
-        if left == Span::ZERO {
+        let remaining = deadline.since(self.out.clock());
+        if remaining == Span::ZERO {
             return lane.take(oldest.number);
         }
-        self.out.set_timer(Timer::Timeout { lane: index }, left);
+        self.out
+            .set_timer(Timer::Timeout { lane: index }, remaining);
         None
     }
 
@@ -357,7 +362,7 @@ impl Context<'_, '_> {
             let connection = self.plan.design.connection(self.part(), shard.into());
             call.connection = connection.unwrap_or(call.connection);
         }
-        let wait = REDIRECT_PAUSE * u64::from(call.redirects);
+        let wait = REDIRECT_BACKOFF * u64::from(call.redirects);
         call.redirects += 1;
         self.dispatch_after(wait, call);
         true

@@ -23,7 +23,7 @@ impl<'a> Context<'a, '_> {
         self.plan.part_of(self.out.me())
     }
 
-    pub fn own(&self) -> &'a PartPlan {
+    pub fn own_part(&self) -> &'a PartPlan {
         &self.plan.parts[self.part()]
     }
 
@@ -76,12 +76,14 @@ impl<'a> Context<'a, '_> {
     /// One of this machine's numbered random streams. Unlike the kernel's, they do not depend on
     /// its node's number, which an edit elsewhere in the design may change.
     pub fn stream(&self, number: u64) -> Stream {
-        let own = self.own();
-        let machine = (own.kind as u64) << 16
-            | u64::from(own.ordinal) << 8
-            | own.index_of(self.out.me()) as u64;
-        let life = u64::from(self.out.life() as u8);
-        self.out
-            .stream(Purpose::Workload, machine << 44 | life << 36 | number)
+        let part = self.own_part();
+        let machine = (part.kind as u64) << 16
+            | u64::from(part.ordinal) << 8
+            | part.index_of(self.out.me()) as u64;
+        let incarnation = u64::from(self.out.life() as u8);
+        self.out.stream(
+            Purpose::Workload,
+            machine << 44 | incarnation << 36 | number,
+        )
     }
 }

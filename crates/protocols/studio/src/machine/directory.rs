@@ -12,7 +12,7 @@ pub struct Members(u128);
 impl Members {
     pub(crate) const ALL: Self = Self(u128::MAX);
 
-    pub(crate) fn those(count: usize, is_member: &dyn Fn(usize) -> bool) -> Self {
+    pub(crate) fn from_predicate(count: usize, is_member: &dyn Fn(usize) -> bool) -> Self {
         let members = (0..count).filter(|index| is_member(*index));
         Self(members.map(|index| 1_u128 << index).sum())
     }
@@ -25,7 +25,7 @@ impl Members {
             Kind::Balancer | Kind::Router | Kind::Queue => part.machines() > 1,
             _ => false,
         };
-        is_listed.then(|| Self::those(part.settings.int("instances") as usize, &|_| true))
+        is_listed.then(|| Self::from_predicate(part.settings.int("instances") as usize, &|_| true))
     }
 
     pub(crate) fn contains(self, index: usize) -> bool {
@@ -51,14 +51,14 @@ impl Members {
 #[derive(Clone)]
 pub(super) struct Directory {
     pub members: Members,
-    turn: u32,
+    next_index: u32,
 }
 
 impl Directory {
     pub fn new(listed: Option<Members>) -> Self {
         Self {
             members: listed.unwrap_or(Members::ALL),
-            turn: 0,
+            next_index: 0,
         }
     }
 }
@@ -84,11 +84,11 @@ impl Context<'_, '_> {
     pub fn next_listed(&mut self, call: &Call) -> NodeId {
         let target = self.plan.target(call.connection);
         let directory = self.directory(call.connection);
-        let mut index = directory.members.next_from(directory.turn);
+        let mut index = directory.members.next_from(directory.next_index);
         if target.node(index as usize) == call.to {
             index = directory.members.next_from(index + 1);
         }
-        directory.turn = index + 1;
+        directory.next_index = index + 1;
         target.node(index as usize)
     }
 }

@@ -15,7 +15,7 @@ pub(crate) struct Effort {
 }
 
 impl Effort {
-    /// From the settings of a service or an outside service.
+    /// Reads the distribution from the settings of a service or an outside service.
     pub fn read(settings: &Values) -> Self {
         let mean = settings.span("service_time");
         Self {

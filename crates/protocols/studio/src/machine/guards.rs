@@ -34,7 +34,8 @@ struct Attempt {
 }
 
 impl Guard {
-    /// Returns `None` for a connection without remedies, which then has no overhead.
+    /// Returns `None` for a connection without a limit, a breaker or hedging, which then has no
+    /// overhead.
     pub fn new(link: &Link) -> Option<Box<Self>> {
         let rules = Rules {
             threshold: link.threshold,
@@ -58,7 +59,7 @@ impl Guard {
         self.attempts.len() >= self.limit
     }
 
-    /// Whether its breaker is refusing calls, apart from any probe.
+    /// Whether the breaker is refusing calls, apart from any probe.
     pub fn is_open(&self) -> bool {
         self.circuit
             .is_some_and(|circuit| circuit.state() != State::Closed)
@@ -74,7 +75,7 @@ impl Guard {
 impl Context<'_, '_> {
     fn guard(&mut self, connection: usize) -> &mut Guard {
         let lane = &mut self.lanes[self.plan.links[connection].lane];
-        lane.guard.as_mut().expect("the connection has a remedy")
+        lane.guard.as_mut().expect("the connection has a guard")
     }
 
     /// Sends an attempt to `call.to`, makes it wait, or refuses it.
@@ -153,9 +154,9 @@ impl Context<'_, '_> {
         let second = self.send_attempt(to, &copy);
         let attempts = &mut self.guard(call.connection).attempts;
         let permit = attempts.get(first).and_then(|attempt| attempt.permit);
-        for (own, twin) in [(first, second), (second, first)] {
+        for (number, twin) in [(first, second), (second, first)] {
             attempts.insert(
-                own,
+                number,
                 Attempt {
                     permit,
                     twin: Some(twin),
@@ -188,8 +189,8 @@ impl Context<'_, '_> {
         }
     }
 
-    /// Records the end of an attempt, and returns whether its answer stands. A failure does not
-    /// stand while the other attempt of a hedged pair may still succeed.
+    /// Records the end of an attempt, and returns whether its answer is final. A failure is not
+    /// final while the other attempt of a hedged pair may still succeed.
     pub(super) fn end_guarded(
         &mut self,
         call: &Call,
@@ -202,8 +203,8 @@ impl Context<'_, '_> {
             return true;
         };
         let twin = twin.filter(|twin| guard.attempts.get(*twin).is_some());
-        let stands = failure.is_none() || twin.is_none();
-        if stands && let Some(loser) = twin.and_then(|twin| self.take_call(twin)) {
+        let is_final = failure.is_none() || twin.is_none();
+        if is_final && let Some(loser) = twin.and_then(|twin| self.take_call(twin)) {
             self.guard(call.connection).attempts.remove(loser.number);
             self.report(Event::Cancelled {
                 id: loser.task.request.id,
@@ -211,11 +212,11 @@ impl Context<'_, '_> {
             });
             part.on_attempt_ended(&loser, self);
         }
-        if stands && let Some(permit) = permit {
+        if is_final && let Some(permit) = permit {
             self.update_breaker(call, permit, failure.is_none_or(Failure::is_redirect));
         }
         self.drain_pool(call.connection);
-        stands
+        is_final
     }
 
     /// Whether a call's receiver may be out of date after its wait in the pool, because of a
@@ -227,7 +228,7 @@ impl Context<'_, '_> {
         match target.database {
             Some(database) => !database.replica_reads || !call.task.request.is_read(),
             None => {
-                self.own().kind != Kind::Balancer
+                self.own_part().kind != Kind::Balancer
                     && !self.lanes[link.lane]
                         .directory
                         .members

@@ -12,7 +12,7 @@ use crate::plan::PartPlan;
 pub(super) struct KnownPrimary {
     pub node: NodeId,
     epoch: u32,
-    heard: Time,
+    last_heard: Time,
     /// A bit for each replica that may be read from.
     readers: u64,
     last_reader: u32,
@@ -23,7 +23,7 @@ impl KnownPrimary {
         Self {
             node,
             epoch: 0,
-            heard: Time::ZERO,
+            last_heard: Time::ZERO,
             readers: 0,
             last_reader: 0,
         }
@@ -42,7 +42,7 @@ impl KnownPrimary {
 
 impl Context<'_, '_> {
     /// The known primary of a machine's database, and that database's detection delay.
-    fn known(&mut self, machine: NodeId) -> Option<(&mut KnownPrimary, Span)> {
+    fn known_primary(&mut self, machine: NodeId) -> Option<(&mut KnownPrimary, Span)> {
         let plan = self.plan;
         let part = self.plan.part_of(machine);
         let lane = self
@@ -54,7 +54,7 @@ impl Context<'_, '_> {
 
     pub(super) fn find_primaries(&mut self) {
         for index in 0..self.lanes.len() {
-            self.lanes[index].primary.heard = self.out.clock();
+            self.lanes[index].primary.last_heard = self.out.clock();
             let target = self.plan.target(self.lanes[index].connection);
             for node in target.nodes().filter(|_| target.database.is_some()) {
                 self.send(node, Message::FindPrimary);
@@ -63,16 +63,16 @@ impl Context<'_, '_> {
     }
 
     pub(super) fn learn_primary(&mut self, node: NodeId, epoch: u32, readers: u64) {
-        let heard = self.out.clock();
+        let last_heard = self.out.clock();
         // Accept a lower epoch once the known primary has long been silent, because epochs start
         // again if disks are lost.
-        if let Some((known, delay)) = self.known(node)
-            && (epoch >= known.epoch || heard.since(known.heard) > delay * 2)
+        if let Some((known, delay)) = self.known_primary(node)
+            && (epoch >= known.epoch || last_heard.since(known.last_heard) > delay * 2)
         {
             *known = KnownPrimary {
                 node,
                 epoch,
-                heard,
+                last_heard,
                 readers,
                 ..*known
             };
@@ -83,8 +83,8 @@ impl Context<'_, '_> {
     /// heard from the primary either.
     pub(super) fn witness(&mut self, candidate: NodeId, epoch: u32) {
         let now = self.out.clock();
-        if let Some((known, delay)) = self.known(candidate)
-            && (known.node == candidate || now.since(known.heard) * 2 > delay)
+        if let Some((known, delay)) = self.known_primary(candidate)
+            && (known.node == candidate || now.since(known.last_heard) * 2 > delay)
         {
             self.send(
                 candidate,

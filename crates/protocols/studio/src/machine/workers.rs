@@ -28,14 +28,14 @@ pub(crate) struct Export {
 
 #[derive(Clone)]
 pub(crate) struct Workers {
-    /// Each job comes with the time for which it waited in `line`.
+    /// Each job comes with the time for which it waited in `wait_queue`.
     pub station: Station<(Work, Span)>,
     /// Whether a worker that has finished its work stays with the request until it is released.
     pub holds: bool,
     held: u32,
     /// The queue that is used when workers are held, because the station would give a held worker
     /// the next request. Each request comes with its amount of work and its arrival time.
-    line: VecDeque<(Task, Span, Time)>,
+    wait_queue: VecDeque<(Task, Span, Time)>,
     /// The timer for the next request to finish, and when that is in the machine's own time.
     timer: Option<(TimerId, Time)>,
     random: Option<Stream>,
@@ -53,7 +53,7 @@ impl Workers {
             station: Station::new(plan),
             holds: false,
             held: 0,
-            line: VecDeque::new(),
+            wait_queue: VecDeque::new(),
             timer: None,
             random: None,
         }
@@ -66,11 +66,11 @@ impl Workers {
 
     /// How many requests are waiting for a worker.
     pub fn waiting(&self) -> u32 {
-        (self.station.waiting() + self.line.len()) as u32
+        (self.station.waiting() + self.wait_queue.len()) as u32
     }
 
     pub fn size_bytes(&self) -> usize {
-        self.station.size_bytes() + self.line.len() * size_of::<(Task, Span, Time)>()
+        self.station.size_bytes() + self.wait_queue.len() * size_of::<(Task, Span, Time)>()
     }
 
     /// The requests that are being worked on, or are queued.
@@ -83,7 +83,7 @@ impl Workers {
             Work::Request(task) => Some(task.request.id),
             Work::Export(_) => None,
         })
-        .chain(self.line.iter().map(|(task, ..)| task.request.id))
+        .chain(self.wait_queue.iter().map(|(task, ..)| task.request.id))
     }
 
     /// Takes a task, or sheds it if the queue is full.
@@ -95,7 +95,7 @@ impl Workers {
         if !self.holds || self.station.busy() + self.held < workers {
             self.start(task, work, Span::ZERO, cx);
         } else if Some(workers + self.waiting()) < limit {
-            self.line.push_back((task, work, cx.out.own_time()));
+            self.wait_queue.push_back((task, work, cx.out.own_time()));
         } else {
             cx.refuse(task, Failure::Shed);
         }
@@ -104,7 +104,7 @@ impl Workers {
     /// Frees the worker of a request that has been answered, if it was held.
     pub fn release(&mut self, cx: &mut Context) {
         self.held -= u32::from(self.holds);
-        if let Some((task, work, arrived)) = self.line.pop_front() {
+        if let Some((task, work, arrived)) = self.wait_queue.pop_front() {
             self.start(task, work, cx.out.own_time().since(arrived), cx);
         }
     }

@@ -17,7 +17,7 @@ pub(crate) struct Counts {
     pub succeeded: u64,
     pub failed: u64,
     pub shed: u64,
-    /// The payments that failed for their clients because its queue was full.
+    /// The payments that failed for their clients because the queue at these machines was full.
     pub shed_payments: u64,
     pub hits: u64,
     pub misses: u64,
@@ -124,19 +124,19 @@ pub(crate) struct MachineMeter {
     pub(super) current: Counts,
     pub last: Counts,
     pub past: Counts,
-    /// The numbers of busy workers and of all workers, since `sampled`.
+    /// The numbers of busy workers and of all workers, since `sampled_at`.
     occupancy: (u32, u32),
     pub(super) held: u32,
-    sampled: Time,
+    sampled_at: Time,
     /// The messages on a queue's disk.
     pub(super) backlog: u32,
     /// The length of a replica's log after the last batch that was timed.
-    timed: u32,
-    /// When it last crashed, paused, resumed or started.
+    timed_log_length: u32,
+    /// When the machine last crashed, paused, resumed or started.
     pub since: Time,
-    /// When it last became a primary.
+    /// When the machine last became a primary.
     pub promoted: Time,
-    /// Its state under its autoscaler, if it has one.
+    /// The machine's state under its autoscaler, if it has one.
     pub instance: Option<Instance>,
 }
 
@@ -161,13 +161,15 @@ impl MachineMeter {
     /// is done when it reports the first write of the batch.
     pub(super) fn time_copies(&mut self, world: &World<Machine>, node: NodeId, first: RequestId) {
         let store = &world.disk(node).store;
-        let timed = std::mem::replace(&mut self.timed, store.length()).min(store.length());
-        let writes = store
-            .entries_after(timed)
-            .filter_map(|entry| match &entry.change {
-                Change::Write(record) => Some(record),
-                _ => None,
-            });
+        let timed_log_length =
+            std::mem::replace(&mut self.timed_log_length, store.length()).min(store.length());
+        let writes =
+            store
+                .entries_after(timed_log_length)
+                .filter_map(|entry| match &entry.change {
+                    Change::Write(record) => Some(record),
+                    _ => None,
+                });
         for record in writes.skip_while(|record| record.request.id != first) {
             self.current.copied += 1;
             self.current.copied_age_us += world.now().since(record.value.stored).0 / 1_000;
@@ -175,7 +177,7 @@ impl MachineMeter {
     }
 
     fn accumulate(&mut self, now: Time) {
-        let elapsed = now.since(std::mem::replace(&mut self.sampled, now)).0;
+        let elapsed = now.since(std::mem::replace(&mut self.sampled_at, now)).0;
         self.current.busy_ns += elapsed * u64::from(self.occupancy.0);
         self.current.held_ns += elapsed * u64::from(self.held);
         self.current.available_ns += elapsed * u64::from(self.occupancy.1);

@@ -1,7 +1,8 @@
 //! The outcome of every request that a group of clients wanted to make.
 //!
-//! Counting deadlines still leaves two ways for an outage to hide. A long deadline delays the bad
-//! news, and users in a closed loop stop sending while they wait (*coordinated omission*).
+//! Counting missed deadlines still leaves two ways for an outage to go unmeasured, and this module
+//! covers both. With a long deadline, stuck requests are not yet counted as missed, and users in a
+//! closed loop stop sending while they wait (*coordinated omission*).
 
 use std::collections::{VecDeque, vec_deque};
 
@@ -13,7 +14,7 @@ use crate::message::Request;
 use crate::status::Outcomes;
 
 /// However long the deadline is, a request is not presumed to be on time for longer than this.
-const PATIENCE_MAX: Span = Span::from_secs(1);
+const PRESUMED_ON_TIME_MAX: Span = Span::from_secs(1);
 
 #[derive(Clone)]
 pub(crate) struct Waits {
@@ -47,32 +48,32 @@ impl Waits {
         request: Request,
         now: Time,
         has_failed: bool,
-        all: &mut Latencies,
+        latencies: &mut Latencies,
     ) {
         if let Ok(index) = self.open.binary_search_by_key(&request.id, |open| open.id) {
             self.open.remove(index);
-            self.end(now.since(request.began), has_failed, all);
+            self.end(now.since(request.began), has_failed, latencies);
         }
     }
 
     /// Ends every open request as a failure, because the clients have crashed and can never get the
     /// answers.
-    pub(super) fn abandon(&mut self, now: Time, all: &mut Latencies) {
+    pub(super) fn abandon(&mut self, now: Time, latencies: &mut Latencies) {
         for Request { began, .. } in std::mem::take(&mut self.open) {
-            self.end(now.since(began), true, all);
+            self.end(now.since(began), true, latencies);
         }
     }
 
-    fn end(&mut self, wait: Span, has_failed: bool, all: &mut Latencies) {
+    fn end(&mut self, wait: Span, has_failed: bool, latencies: &mut Latencies) {
         if !has_failed && wait <= self.deadline {
             self.ended.on_time += 1;
             self.on_time_latency += wait;
-            return all.record(Time::ZERO, wait);
+            return latencies.record(Time::ZERO, wait);
         }
         self.ended.failed += u64::from(has_failed);
         self.ended.late += u64::from(!has_failed);
         self.ended.unsent += self.unsent_during(wait);
-        self.record_with_unsent(wait, all);
+        self.record_with_unsent(wait, latencies);
     }
 
     /// In a closed loop, the time from one of a user's requests to the next in a healthy system.
@@ -87,12 +88,12 @@ impl Waits {
 
     /// Records a wait, and corrects for coordinated omission by also recording the requests that
     /// the user would have made meanwhile, each of which has waited one cycle less.
-    fn record_with_unsent(&self, mut wait: Span, all: &mut Latencies) {
-        all.record(Time::ZERO, wait);
+    fn record_with_unsent(&self, mut wait: Span, latencies: &mut Latencies) {
+        latencies.record(Time::ZERO, wait);
         let Some(cycle) = self.cycle() else { return };
         while wait > cycle {
             wait = Span(wait.0 - cycle.0);
-            all.record(Time::ZERO, wait);
+            latencies.record(Time::ZERO, wait);
         }
     }
 
@@ -104,18 +105,18 @@ impl Waits {
     /// The requests that have been open for too long, oldest first.
     pub fn requests_waiting(&self, now: Time) -> vec_deque::Iter<'_, Request> {
         self.open
-            .range(..self.older_than(self.deadline.min(PATIENCE_MAX), now))
+            .range(..self.older_than(self.deadline.min(PRESUMED_ON_TIME_MAX), now))
     }
 
-    /// Their waits so far.
+    /// How long each of the requests that have been open for too long has waited.
     fn waiting(&self, now: Time) -> impl ExactSizeIterator<Item = Span> {
         self.requests_waiting(now)
             .map(move |request| now.since(request.began))
     }
 
-    pub(super) fn record_waiting(&self, now: Time, all: &mut Latencies) {
+    pub(super) fn record_waiting(&self, now: Time, latencies: &mut Latencies) {
         for wait in self.waiting(now) {
-            self.record_with_unsent(wait, all);
+            self.record_with_unsent(wait, latencies);
         }
     }
 

@@ -21,7 +21,7 @@ pub(crate) struct Balancer {
     spare: Vec<Worker>,
     /// How many checks each instance in service has been sent since it last answered one.
     unanswered: Vec<(NodeId, u32)>,
-    /// The connection to each part that it serves.
+    /// By part index, the balancer's connection to that part, if it has one.
     connections: Vec<Option<usize>>,
 }
 

@@ -36,7 +36,7 @@ impl Cache {
 
 /// The cache key for a service's key. Services with different stores can share a cache, so each
 /// store gets its own range.
-fn entry_of(key: u32, service: NodeId, plan: &Plan) -> u32 {
+fn cache_key(key: u32, service: NodeId, plan: &Plan) -> u32 {
     let source = plan.parts[plan.part_of(service)].source;
     source.map_or(plan.stores.len() as u32, u32::from) * plan.keys + key
 }
@@ -52,7 +52,7 @@ impl Behaviour for Cache {
 
     fn on_request(&mut self, task: Task, cx: &mut Context) {
         let Request { id, key, .. } = task.request;
-        let entry = entry_of(key, task.from, cx.plan);
+        let entry = cache_key(key, task.from, cx.plan);
         if !task.request.is_read() {
             self.entries.remove(entry);
             cx.report(Event::Invalidated { id, key });
@@ -74,7 +74,7 @@ impl Behaviour for Cache {
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         if let Message::Fill { id, key, value } = message {
             self.entries.insert(
-                entry_of(key, from, cx.plan),
+                cache_key(key, from, cx.plan),
                 (value, cx.out.clock() + self.ttl),
             );
             cx.report(Event::Filled { id, key, value });

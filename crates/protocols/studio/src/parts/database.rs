@@ -47,7 +47,7 @@ impl Context<'_, '_> {
 
     fn write_store<R>(&mut self, write: impl FnOnce(&mut Store) -> R) -> R {
         let now = self.out.now();
-        let settings = self.own().database.as_ref();
+        let settings = self.own_part().database.as_ref();
         let flush_every = settings.map_or(Span::ZERO, |settings| settings.flush_every);
         self.out.write_disk(|disk| {
             disk.store.defer_flush(now, flush_every);
@@ -58,7 +58,7 @@ impl Context<'_, '_> {
     /// The other machines of this database.
     fn peers(&self) -> impl Iterator<Item = NodeId> + use<> {
         let me = self.out.me();
-        self.own().nodes().filter(move |node| *node != me)
+        self.own_part().nodes().filter(move |node| *node != me)
     }
 }
 
@@ -91,9 +91,9 @@ impl Database {
     /// Why this machine cannot serve a task now, if it cannot.
     fn reason_to_refuse(&self, Task { request, .. }: &Task, cx: &Context) -> Option<Failure> {
         let store = cx.store();
-        let elsewhere = migration::other_owner(request.key, cx);
+        let other_shard = migration::other_owner(request.key, cx);
         match &self.role {
-            Role::Primary(_) if elsewhere.is_some() => elsewhere.map(Failure::Moved),
+            Role::Primary(_) if other_shard.is_some() => other_shard.map(Failure::Moved),
             // If a synchronous primary lacks a write that was confirmed to this user, it has been
             // replaced without knowing it.
             Role::Primary(primary) if request.is_read() => {
@@ -108,7 +108,7 @@ impl Database {
             Role::Replica(replica) if request.is_read() && self.settings.replica_reads => {
                 let is_current = replica.primary.is_some()
                     && store.in_sync
-                    && elsewhere.is_none()
+                    && other_shard.is_none()
                     && store.value(request.key).version >= request.at_least;
                 (!is_current).then_some(Failure::Behind)
             }
@@ -133,7 +133,7 @@ impl Database {
         };
         // Set the store here, because a key that has never been written has no record that names
         // it.
-        let store = cx.own().store;
+        let store = cx.own_part().store;
         cx.reply(task, Outcome::Value(Value { store, ..value }));
     }
 }
@@ -149,7 +149,7 @@ pub(super) fn apply(Task { request, .. }: Task, cx: &mut Context) -> Value {
         write: id,
         version: cx.store().value(request.key).version + 1,
         stored: cx.out.now(),
-        store: cx.own().store,
+        store: cx.own_part().store,
     };
     let position = cx.write_store(|store| store.append(Change::Write(Record { request, value })));
     cx.report(Event::Stored { id, position });
@@ -158,7 +158,7 @@ pub(super) fn apply(Task { request, .. }: Task, cx: &mut Context) -> Value {
 
 impl Behaviour for Database {
     fn on_start(&mut self, cx: &mut Context) {
-        self.take_first_role(cx);
+        self.assume_initial_role(cx);
         if self.settings.replicas > 0 {
             cx.out
                 .set_timer(Timer::Heartbeat, heartbeat_period(&self.settings));
@@ -224,7 +224,7 @@ impl Behaviour for Database {
                 primary.on_resend(from, length, cx)
             }
             (Message::Elect { epoch, end }, Role::Replica(replica)) => {
-                replica.consider(from, epoch, end, &self.settings, cx)
+                replica.on_vote_request(from, epoch, end, &self.settings, cx)
             }
             (Message::Vote { epoch, in_sync }, _) => self.count_vote(from, epoch, in_sync, cx),
             (Message::FindPrimary, Role::Primary(primary)) => {

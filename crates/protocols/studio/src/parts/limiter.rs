@@ -11,7 +11,7 @@ use crate::plan::Plan;
 
 #[derive(Clone)]
 pub(crate) struct Limiter {
-    /// One for each group of clients, or one for all.
+    /// The state of the limit: one gate for each group of clients, or one that all groups share.
     gates: Vec<Gate>,
 }
 

@@ -1,7 +1,7 @@
 //! A bounded, durable queue, which delivers each message at least once.
 //!
-//! Like RabbitMQ, it drops a consumer whose heartbeats stop, and requeues that consumer's messages.
-//! One that is merely slow keeps its connection.
+//! Like RabbitMQ, the queue drops a consumer whose heartbeats stop, and requeues that consumer's
+//! messages. A consumer that is merely slow keeps its connection.
 
 mod mirror;
 
@@ -26,7 +26,7 @@ const HEARTBEAT_TIMEOUT: Span = Span::from_secs(1);
 pub(crate) struct Backlog {
     messages: Table<Request>,
     end: u64,
-    /// Its copies of each peer's messages.
+    /// This machine's copies of each peer's messages.
     copies: Vec<Table<Request>>,
 }
 
@@ -35,7 +35,7 @@ impl Backlog {
         self.messages.len() as u32
     }
 
-    /// Its own messages, and its copies of its peers'.
+    /// How many messages the disk holds, including the copies of its peers' messages.
     pub fn records(&self) -> usize {
         self.messages.len() + self.copies.iter().map(Table::len).sum::<usize>()
     }
@@ -47,7 +47,7 @@ impl Backlog {
         self.end - 1
     }
 
-    /// Its own messages, oldest first.
+    /// This machine's own messages, oldest first.
     pub fn requests(&self) -> impl Iterator<Item = &Request> {
         self.messages.iter_from(0).map(|(_, request)| request)
     }
@@ -67,7 +67,7 @@ pub(crate) struct Queue {
     pub settings: settings::Queue,
     consumers: Vec<Consumer>,
     /// The index of the consumer that is next in the round robin.
-    turn: usize,
+    next_consumer: usize,
     /// The first position that has not been delivered since the machine started.
     undelivered: u64,
     /// Messages that were meant for a dropped consumer, which any other may take.
@@ -109,7 +109,7 @@ impl Queue {
         Self {
             settings: settings::Queue::read(&plan.design.parts[part].settings),
             consumers: nodes.map(consumer).collect(),
-            turn: 0,
+            next_consumer: 0,
             undelivered: 0,
             requeued: VecDeque::new(),
             listed: plan.parts[part]
@@ -154,19 +154,19 @@ impl Queue {
         while declined < self.consumers.len() {
             declined += 1;
             if let Some(call) = self.next_delivery(cx) {
-                let consumer = &mut self.consumers[self.turn];
+                let consumer = &mut self.consumers[self.next_consumer];
                 consumer.unacknowledged += 1;
                 cx.call_machine(consumer.node, call);
                 declined = 0;
             }
-            self.turn = (self.turn + 1) % self.consumers.len();
+            self.next_consumer = (self.next_consumer + 1) % self.consumers.len();
         }
     }
 
     fn next_delivery(&mut self, cx: &Context) -> Option<Call> {
-        let consumer = &mut self.consumers[self.turn];
+        let consumer = &mut self.consumers[self.next_consumer];
         if consumer.connection == Connection::Dropped
-            || !self.listed.contains(self.turn)
+            || !self.listed.contains(self.next_consumer)
             || consumer.unacknowledged >= self.settings.prefetch
         {
             return None;

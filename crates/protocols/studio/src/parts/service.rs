@@ -20,7 +20,8 @@ pub(crate) struct Service {
     is_idempotent: bool,
     is_parallel: bool,
     cache: Option<(usize, settings::Cache)>,
-    /// With single flight, the keys that it is fetching, and the other reads that wait for each.
+    /// With single flight, the keys that this instance is fetching, and the other reads that wait
+    /// for each.
     flights: Table<Vec<Task>>,
     jobs: Jobs,
 }
@@ -49,12 +50,14 @@ impl Service {
     }
 
     /// How many requests take up memory here, apart from their calls.
-    pub fn remembered_requests(&self) -> usize {
-        self.workers.waiting() as usize + self.jobs.slot_count() + self.sharing_reads()
+    pub fn requests_in_memory(&self) -> usize {
+        self.workers.waiting() as usize
+            + self.jobs.slot_count()
+            + self.reads_awaiting_shared_fetch()
     }
 
     /// How many reads are waiting for another's fetch.
-    fn sharing_reads(&self) -> usize {
+    fn reads_awaiting_shared_fetch(&self) -> usize {
         let flights = self.flights.iter_from(0);
         flights.map(|(_, tasks)| tasks.len()).sum()
     }
@@ -92,6 +95,6 @@ impl Behaviour for Service {
         self.workers.size_bytes()
             + self.jobs.size_bytes()
             + self.flights.size_bytes()
-            + self.sharing_reads() * size_of::<Task>()
+            + self.reads_awaiting_shared_fetch() * size_of::<Task>()
     }
 }

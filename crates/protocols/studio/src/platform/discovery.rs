@@ -58,7 +58,7 @@ impl Discovery {
                 // Balancers and queues detect failures themselves, with health checks and
                 // heartbeats.
                 Kind::Balancer | Kind::Queue => Members::ALL,
-                _ => Members::those(target.nodes().len(), &|index| {
+                _ => Members::from_predicate(target.nodes().len(), &|index| {
                     let node = target.node(index);
                     world.is_up(node)
                         && !network.is_cut(caller, node)
@@ -83,7 +83,7 @@ impl Discovery {
             let part = world.config().links[connection].to;
             let count = world.config().parts[part].nodes().len();
             let scaler = autoscalers.iter().find(|scaler| scaler.part == part);
-            let serving = Members::those(count, &|index| {
+            let serving = Members::from_predicate(count, &|index| {
                 scaler.is_none_or(|scaler| scaler.instances[index] == Instance::Serving)
             });
             let members = serving.preferring(*healthy);

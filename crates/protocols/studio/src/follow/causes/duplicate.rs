@@ -108,17 +108,17 @@ impl CauseChain<'_> {
 
     /// Adds steps for why the success was not reported back along these hops.
     pub(super) fn failure(&mut self, trail: &Trail, hops: &[Hop]) {
-        let known = trail.attempts[hops[0].0]
+        let first_hop_ended = trail.attempts[hops[0].0]
             .ended
             .map_or(Time::MAX, |(at, _)| at);
         // The answer from the next hop downstream, which this hop may only be passing back.
-        let mut inner = None;
+        let mut downstream_answer = None;
         for &(attempt, _, index) in hops.iter().rev() {
             let attempt = &trail.attempts[attempt];
             let visit = &trail.visits[index];
             let caller = self.name(attempt.message.from);
             let name = self.name(visit.node);
-            match (visit.ended.filter(|at| *at <= known), visit.reply) {
+            match (visit.ended.filter(|at| *at <= first_hop_ended), visit.reply) {
                 (Some(at), None) => self.blame(
                     visit.node,
                     at,
@@ -127,8 +127,9 @@ impl CauseChain<'_> {
                 ),
                 (Some(at), Some((answer, id))) => {
                     let plan = self.replay.run().config();
-                    let is_elsewhere =
-                        plan.branches && answer.by != visit.node && inner != Some(answer);
+                    let is_elsewhere = plan.branches
+                        && answer.by != visit.node
+                        && downstream_answer != Some(answer);
                     if is_elsewhere && answer.outcome.failure().is_some() {
                         let text = format!(
                             "Another of the payment's calls has failed, because {}, so {name} replies with an error.",
@@ -149,11 +150,11 @@ impl CauseChain<'_> {
                 }
                 (None, _) => {}
             }
-            inner = attempt
+            downstream_answer = attempt
                 .ended
-                .filter(|(at, _)| *at <= known)
+                .filter(|(at, _)| *at <= first_hop_ended)
                 .and_then(|(_, answer)| answer);
-            match attempt.ended.filter(|(at, _)| *at <= known) {
+            match attempt.ended.filter(|(at, _)| *at <= first_hop_ended) {
                 Some((at, None)) => self.blame(
                     attempt.message.from,
                     at,

@@ -9,7 +9,7 @@ use crate::status::{Anomaly, AnomalyKind, LossCause};
 impl CauseChain<'_> {
     fn blame_disruption(&mut self, machine: NodeId, until: Time) {
         let design = self.replay.run().system.design();
-        if let Some((at, disruption)) = self.faults.behind_disk(machine, until, design) {
+        if let Some((at, disruption)) = self.faults.cause_of_disk_loss(machine, until, design) {
             let sentence = disruption.sentence(design);
             self.blame(machine, at, None, sentence);
         }

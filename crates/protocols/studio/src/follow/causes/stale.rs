@@ -9,7 +9,7 @@ use crate::explain::words::after;
 use crate::message::{Outcome, Request, Value};
 use crate::status::{Anomaly, AnomalyKind, StaleCause};
 
-/// A machine that gave out a value.
+/// A machine that returned the value to a read.
 struct Source {
     node: NodeId,
     at: Time,
@@ -24,7 +24,7 @@ impl CauseChain<'_> {
         read: &Trail,
         missed: Request,
         confirmed: Time,
-        own: bool,
+        is_own_write: bool,
     ) {
         let value = read.value_of(anomaly).unwrap_or_default();
         let write = words::request(missed);
@@ -50,7 +50,7 @@ impl CauseChain<'_> {
                 self.lag(missed, node, at).await;
             }
         }
-        let whose = if own { "the same user's " } else { "" };
+        let whose = if is_own_write { "the same user's " } else { "" };
         let AnomalyKind::Stale { cause, .. } = anomaly.kind else {
             return;
         };
@@ -105,19 +105,19 @@ impl CauseChain<'_> {
         let mut earlier = None;
         loop {
             let trail: &Trail = earlier.as_ref().unwrap_or(read);
-            let givers =
+            let replies_with_value =
                 trail.visits.iter().filter_map(|visit| {
                     let (answer, message) = visit.reply?;
                     let at = visit.ended?;
                     // Match the machine too, because every key that a read fans out to has the same
                     // initial value.
-                    let is_wanted = earlier.is_some() || visit.node == anomaly.machine;
+                    let is_candidate = earlier.is_some() || visit.node == anomaly.machine;
                     let is_origin =
-                        is_wanted && (answer.by == visit.node || visit.shared.is_some());
+                        is_candidate && (answer.by == visit.node || visit.shared.is_some());
                     (is_origin && answer.outcome == Outcome::Value(value) && at < until)
                         .then_some((at, message, visit.shared))
                 });
-            let Some((at, message, shared)) = givers.max() else {
+            let Some((at, message, shared)) = replies_with_value.max() else {
                 break;
             };
             let node = message.from;
@@ -263,7 +263,10 @@ impl CauseChain<'_> {
     /// write's copy from reaching it.
     fn repair(&mut self, write: &Trail, replica: NodeId, answered: Time) {
         let copy = write.packets.sent_to(replica, Content::Copy).next();
-        let repair = copy.and_then(|copy| self.faults.repair_of(&self.faults.behind_loss(copy)?));
+        let repair = copy.and_then(|copy| {
+            self.faults
+                .repair_of(&self.faults.cause_of_message_loss(copy)?)
+        });
         if let Some((at, repair)) = repair.filter(|(at, _)| *at <= answered).cloned() {
             self.command(at, &repair, false);
         }

@@ -1,4 +1,4 @@
-//! The pieces of an answer that services assembled from several calls.
+//! Finds the answers from which services assembled the answer to a followed request.
 
 use faultline_sim::{NodeId, Time};
 
@@ -16,8 +16,8 @@ pub(crate) struct Skip {
 }
 
 impl Trail {
-    /// Collects, recursively, the final answers of the calls from which `whole` was assembled.
-    fn pieces(&self, whole: Answer, found: &mut Vec<(Time, NodeId, Event)>) {
+    /// Collects, recursively, the final answers of the calls from which `assembled` was assembled.
+    fn collect_gathered(&self, assembled: Answer, found: &mut Vec<(Time, NodeId, Event)>) {
         for &piece in &self.events {
             if let (
                 ..,
@@ -25,26 +25,26 @@ impl Trail {
                     receipt, answer, ..
                 },
             ) = piece
-                && Some(receipt) == whole.receipt
+                && Some(receipt) == assembled.receipt
             {
                 found.push(piece);
                 if answer.receipt.is_some() {
-                    self.pieces(answer, found);
+                    self.collect_gathered(answer, found);
                 }
             }
         }
     }
 
-    /// The failed optional calls behind the client's answer. If `is_queued_too`, also those behind
+    /// The failed optional calls behind the client's answer. If `include_queued`, also those behind
     /// a consumer's answer to its queue.
-    pub fn skips(&self, is_queued_too: bool) -> Vec<Skip> {
+    pub fn skips(&self, include_queued: bool) -> Vec<Skip> {
         let mut pieces = Vec::new();
         for attempt in &self.attempts {
             let parent = &self.visits[attempt.parent];
             if let Some(answer) = attempt.answer()
-                && (attempt.parent == 0 || is_queued_too && parent.is_queue)
+                && (attempt.parent == 0 || include_queued && parent.is_queue)
             {
-                self.pieces(answer, &mut pieces);
+                self.collect_gathered(answer, &mut pieces);
             }
         }
         let skip = |(at, caller, event)| match event {
@@ -63,9 +63,9 @@ impl Trail {
 
     /// The value in the client's answer that an anomaly is about.
     pub fn value_of(&self, anomaly: &Anomaly) -> Option<Value> {
-        let (_, whole) = self.finished?;
+        let (_, final_answer) = self.finished?;
         let mut pieces = Vec::new();
-        self.pieces(whole, &mut pieces);
+        self.collect_gathered(final_answer, &mut pieces);
         let answers = pieces.into_iter().filter_map(|(.., event)| match event {
             Event::Gathered {
                 request, answer, ..
@@ -78,7 +78,7 @@ impl Trail {
             _ => None,
         });
         answers
-            .chain([whole])
+            .chain([final_answer])
             .find_map(|answer| match answer.outcome {
                 Outcome::Value(value) => Some(value),
                 _ => None,

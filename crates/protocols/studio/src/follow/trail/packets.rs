@@ -84,9 +84,9 @@ impl Packets {
             .list
             .iter_mut()
             .filter(|packet| packet.lost.is_none() && !packet.is_read);
-        let alike = unread
+        let matching = unread
             .filter(|packet| (packet.id.from, packet.to, packet.content) == (from, to, content));
-        let packet = alike.min_by_key(|packet| packet.arrives)?;
+        let packet = matching.min_by_key(|packet| packet.arrives)?;
         packet.is_read = true;
         Some(*packet)
     }
@@ -109,7 +109,7 @@ impl Packets {
     /// Notes a message as it is sent, because one that is lost at once is never in flight.
     pub(super) fn note_sent(
         &mut self,
-        wanted: RequestId,
+        request_id: RequestId,
         node: NodeId,
         event: Event,
         run: &Scene<Studio>,
@@ -122,7 +122,7 @@ impl Packets {
                 .take(count as usize);
             entries
                 .filter_map(LogEntry::record)
-                .any(|record| record.request.id == wanted)
+                .any(|record| record.request.id == request_id)
         };
         let (message, to, content) = match event {
             Event::Called {
@@ -131,14 +131,14 @@ impl Packets {
                 to,
                 call,
                 ..
-            } if id == wanted => (message, to, Content::Call(call)),
+            } if id == request_id => (message, to, Content::Call(call)),
             Event::Replied {
                 id,
                 message,
                 to,
                 call,
                 ..
-            } if id == wanted => (message, to, Content::Reply(call)),
+            } if id == request_id => (message, to, Content::Reply(call)),
             Event::Shipped {
                 message,
                 to,
@@ -151,10 +151,10 @@ impl Packets {
         true
     }
 
-    pub(super) fn note_flights(&mut self, wanted: RequestId, run: &Scene<Studio>) {
+    pub(super) fn note_in_flight(&mut self, request_id: RequestId, run: &Scene<Studio>) {
         for flight in run
             .in_flight()
-            .filter(|flight| flight.message.concerns(wanted))
+            .filter(|flight| flight.message.concerns(request_id))
         {
             let content = match *flight.message {
                 Message::Call { call, .. } => Content::Call(call),

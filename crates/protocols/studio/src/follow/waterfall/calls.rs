@@ -13,7 +13,7 @@ use crate::message::Failure;
 
 /// With more calls than this beside the critical path, each of them gets only one row, after
 /// the whole path.
-const DETAILED_MAX: usize = 3;
+const DETAILED_CALLS_MAX: usize = 3;
 
 /// An attempt with any wait for a pool before it, or a call that was never sent.
 #[derive(Clone, Copy)]
@@ -52,7 +52,7 @@ impl Call<'_> {
         self.attempt?.1.hedge_of
     }
 
-    /// Whether it is a hedge or a retry, rather than a call in its own right.
+    /// Whether this is a hedge or a retry, rather than a call in its own right.
     fn is_repeat(&self, calls: &[Self]) -> bool {
         match self.attempt {
             Some((_, attempt)) => attempt.hedge_of.is_some() || attempt.retry > 0,
@@ -97,7 +97,7 @@ impl Builder<'_> {
             std::iter::successors(last, |call| call.predecessor(&calls, kind == Kind::Service))
                 .collect();
         calls.retain(|call| path.iter().all(|other| other.extent != call.extent));
-        let is_detailed = calls.len() <= DETAILED_MAX;
+        let is_detailed = calls.len() <= DETAILED_CALLS_MAX;
         let mut previous = None;
         while let Some(call) = path.pop() {
             self.wait(visit, previous, (from, call.extent.began));
@@ -110,7 +110,7 @@ impl Builder<'_> {
                 if other.extent.began == call.extent.began {
                     alongside.push(other)
                 } else {
-                    self.beside(visit.node, other, is_detailed)
+                    self.add_off_path_call(visit.node, other, is_detailed)
                 }
             }
             let hedge = path.last().filter(|next| next.hedge_of().is_some());
@@ -124,7 +124,7 @@ impl Builder<'_> {
                         began: attempt.sent,
                         ..call.extent
                     };
-                    self.beside(visit.node, Call { extent, ..call }, true);
+                    self.add_off_path_call(visit.node, Call { extent, ..call }, true);
                 }
                 (Some((number, _)), None) => {
                     self.note_slowest(index, call);
@@ -133,12 +133,12 @@ impl Builder<'_> {
                 (None, _) => {}
             }
             for other in alongside {
-                self.beside(visit.node, other, is_detailed);
+                self.add_off_path_call(visit.node, other, is_detailed);
             }
             previous = call.attempt.map(|(_, attempt)| attempt);
         }
         for other in calls {
-            self.beside(visit.node, other, is_detailed);
+            self.add_off_path_call(visit.node, other, is_detailed);
         }
         self.wait(visit, previous, (from, until));
     }
@@ -190,15 +190,15 @@ impl Builder<'_> {
         let name = self.replay.name(caller);
         let began = call.extent.began;
         let callee = words::callee(self.replay.run().config(), call.extent.connection);
-        let left = call.attempt.map_or(call.ended, |(_, attempt)| attempt.sent);
-        if began < left {
+        let left_pool_at = call.attempt.map_or(call.ended, |(_, attempt)| attempt.sent);
+        if began < left_pool_at {
             let place = format!("at {name}, waiting for a free connection to {callee}");
-            self.note_delay(Phase::Pool, (began, left), &place);
+            self.note_delay(Phase::Pool, (began, left_pool_at), &place);
             self.push(
                 Phase::Pool,
                 caller,
                 began,
-                left,
+                left_pool_at,
                 format!("{name} waits in its pool for {callee}"),
                 None,
             );
@@ -207,8 +207,8 @@ impl Builder<'_> {
             self.push(
                 Phase::Refused,
                 caller,
-                left,
-                left,
+                left_pool_at,
+                left_pool_at,
                 format!("{name} does not call {callee}"),
                 Some(failure.to_string()),
             );
@@ -216,7 +216,7 @@ impl Builder<'_> {
     }
 
     /// Adds segments for a call that is off the critical path, and so delays nobody.
-    fn beside(&mut self, caller: NodeId, call: Call, is_detailed: bool) {
+    fn add_off_path_call(&mut self, caller: NodeId, call: Call, is_detailed: bool) {
         let delays = std::mem::take(&mut self.delays);
         let depth = self.depth;
         self.depth += 1;

@@ -36,8 +36,8 @@ impl Workload {
             writes, payments, ..
         } = self.settings;
         match random.index(100) as u32 {
-            drawn if drawn < payments => Operation::Payment,
-            drawn if drawn < payments + writes => Operation::Write,
+            roll if roll < payments => Operation::Payment,
+            roll if roll < payments + writes => Operation::Write,
             _ => Operation::Read,
         }
     }
@@ -49,8 +49,8 @@ impl Workload {
             Popularity::Hot if keys == 1 || random.percent(self.settings.hot_share.into()) => 0,
             Popularity::Hot => 1 + random.index(keys - 1),
             Popularity::Zipf => {
-                let drawn = random.unit() * self.weights[keys - 1];
-                self.weights.partition_point(|total| *total < drawn)
+                let target_weight = random.unit() * self.weights[keys - 1];
+                self.weights.partition_point(|total| *total < target_weight)
             }
         };
         key as u32
@@ -77,7 +77,7 @@ impl Workload {
         };
         let now = now.as_secs_f64();
         let second = Span::from_secs(1);
-        let mut left = random.exp(rate.into());
+        let mut remaining = random.exp(rate.into());
         let mut gap = 0.0;
         for (from, until, factor, slope) in [
             (0.0, start, 1.0, 0.0),
@@ -86,13 +86,13 @@ impl Workload {
             let factor = factor + slope * (now + gap - from);
             let rest = (until - now - gap).max(0.0);
             let area = rest * (factor + slope * rest / 2.0);
-            if left < area {
-                let root = libm::sqrt(factor * factor + 2.0 * slope * left);
-                return second.scaled(gap + 2.0 * left / (factor + root));
+            if remaining < area {
+                let root = libm::sqrt(factor * factor + 2.0 * slope * remaining);
+                return second.scaled(gap + 2.0 * remaining / (factor + root));
             }
-            left -= area;
+            remaining -= area;
             gap += rest;
         }
-        second.scaled(gap + left / last)
+        second.scaled(gap + remaining / last)
     }
 }

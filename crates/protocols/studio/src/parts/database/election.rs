@@ -24,17 +24,17 @@ use crate::message::{Change, LogEnd, Message};
 #[derive(Clone, Default)]
 pub(super) struct Replica {
     pub primary: Option<NodeId>,
-    /// For how long it has not heard from a primary. It is counted in heartbeats, so a replica does
-    /// not blame the primary for its own pause.
+    /// How long this replica has not heard from a primary. The time is counted in heartbeats, so a
+    /// replica does not blame the primary for its own pause.
     silence: Span,
-    /// If it is a candidate, each voter and whether it is in sync.
+    /// If this replica is a candidate, each voter and whether that voter is in sync.
     votes: Vec<(NodeId, bool)>,
 }
 
 /// The first epoch after `known` that belongs to this machine.
 fn next_epoch(known: u32, cx: &Context) -> u32 {
-    let count = cx.own().nodes().len() as u32;
-    let index = cx.own().index_of(cx.out.me()) as u32;
+    let count = cx.own_part().nodes().len() as u32;
+    let index = cx.own_part().index_of(cx.out.me()) as u32;
     known + 1 + (index + count - known % count) % count
 }
 
@@ -46,8 +46,8 @@ impl Replica {
         }
     }
 
-    /// Answers a candidate.
-    pub fn consider(
+    /// Handles a candidate's request for a vote.
+    pub fn on_vote_request(
         &mut self,
         candidate: NodeId,
         epoch: u32,
@@ -90,15 +90,15 @@ impl Database {
         self.settings.replicas == 1 && self.settings.failover
     }
 
-    pub(super) fn take_first_role(&mut self, cx: &mut Context) {
-        let first = cx.own().node(0);
+    pub(super) fn assume_initial_role(&mut self, cx: &mut Context) {
+        let first = cx.own_part().node(0);
         if cx.out.life() == 0 {
-            let leads = cx.out.me() == first;
+            let is_first_primary = cx.out.me() == first;
             cx.write_store(|store| {
                 store.epoch = 1;
-                store.in_sync = !(leads && self.is_pair());
+                store.in_sync = !(is_first_primary && self.is_pair());
             });
-            self.role = if leads {
+            self.role = if is_first_primary {
                 Role::Primary(Primary::start(self.settings, false, cx))
             } else {
                 Role::Replica(Replica::following(first))
@@ -122,7 +122,7 @@ impl Database {
         if epoch > cx.store().epoch {
             cx.write_store(|store| store.epoch = epoch);
             match std::mem::replace(&mut self.role, Role::Replica(Replica::default())) {
-                Role::Primary(primary) => primary.resign(cx),
+                Role::Primary(primary) => primary.step_down(cx),
                 // A candidate tries again at its next heartbeat, with a later epoch.
                 Role::Replica(Replica { silence, .. }) => {
                     self.role = Role::Replica(Replica {
@@ -142,7 +142,7 @@ impl Database {
             return;
         };
         replica.silence += heartbeat_period(&self.settings);
-        let may_lead = self.settings.failover || me == cx.own().node(0);
+        let may_lead = self.settings.failover || me == cx.own_part().node(0);
         if replica.silence < self.settings.failover_after || !may_lead {
             return;
         }
@@ -169,7 +169,7 @@ impl Database {
         if !is_witness && votes.iter().all(|(voter, _)| *voter != from) {
             votes.push((from, in_sync));
         }
-        let machines = cx.own().nodes().len();
+        let machines = cx.own_part().nodes().len();
         let has_majority = 2 * votes.iter().filter(|(_, in_sync)| *in_sync).count() > machines;
         let needs_no_peer = cx.store().in_sync && (is_witness || !self.settings.failover);
         if votes.len() == machines || has_majority || needs_no_peer {

@@ -20,26 +20,26 @@ use crate::machine::{Context, Export, Timer};
 use crate::message::{Change, Handover, Message, Record};
 use crate::plan::Placement;
 
-/// A shard asks for its share of this many keys at a time, once every `PULL_EVERY`.
-const RANGE: u32 = 500;
-const PULL_EVERY: Span = Span::from_millis(100);
+/// A shard asks for its share of this many keys at a time, once every `PULL_INTERVAL`.
+const KEYS_PER_PULL: u32 = 500;
+const PULL_INTERVAL: Span = Span::from_millis(100);
 
 /// The placement of this store's shards, or `None` if no shard joins during the run.
-fn changing<'a>(cx: &Context<'a, '_>) -> Option<&'a Placement> {
+fn changing_placement<'a>(cx: &Context<'a, '_>) -> Option<&'a Placement> {
     cx.plan
         .shards_of(cx.part())
         .filter(|shards| shards.last_stage() > 0)
 }
 
 pub(super) fn schedule(cx: &mut Context) {
-    if changing(cx).is_some() {
-        cx.out.set_timer(Timer::MoveKeys, PULL_EVERY);
+    if changing_placement(cx).is_some() {
+        cx.out.set_timer(Timer::MoveKeys, PULL_INTERVAL);
     }
 }
 
 /// The shard to ask instead, unless this one has the key.
 pub(super) fn other_owner(key: u32, cx: &Context) -> Option<u16> {
-    let shards = changing(cx)?;
+    let shards = changing_placement(cx)?;
     let store = cx.store();
     let me = cx.part();
     let first = shards.owner(0, key);
@@ -61,7 +61,7 @@ pub(super) fn other_owner(key: u32, cx: &Context) -> Option<u16> {
 
 /// The (stage, source shard) pairs, up to stage `last`, for which this shard has yet to receive all
 /// its keys.
-fn outstanding(shards: &Placement, last: u16, cx: &Context) -> Vec<(u16, usize)> {
+fn outstanding_handovers(shards: &Placement, last: u16, cx: &Context) -> Vec<(u16, usize)> {
     let all = (1..=last).flat_map(|stage| {
         shards
             .sources(stage, cx.part())
@@ -71,18 +71,20 @@ fn outstanding(shards: &Placement, last: u16, cx: &Context) -> Vec<(u16, usize)>
         .collect()
 }
 
-fn moves(shards: &Placement, stage: u16, key: u32, from: usize, to: usize) -> bool {
+fn key_moves(shards: &Placement, stage: u16, key: u32, from: usize, to: usize) -> bool {
     shards.owner(stage, key) == to && shards.owner(stage - 1, key) == from
 }
 
 pub(super) fn pull(cx: &mut Context) {
-    let Some(shards) = changing(cx) else { return };
-    for (stage, source) in outstanding(shards, shards.stage_at(cx.out.clock()), cx) {
+    let Some(shards) = changing_placement(cx) else {
+        return;
+    };
+    for (stage, source) in outstanding_handovers(shards, shards.stage_at(cx.out.clock()), cx) {
         let first = cx.store().adopted(stage, source);
         let handover = Handover {
             stage,
             shard: cx.part() as u16,
-            below: cx.plan.keys.min(first + RANGE),
+            below: cx.plan.keys.min(first + KEYS_PER_PULL),
         };
         // Ask every machine of the source shard; only its current primary answers.
         for node in cx.plan.parts[source].nodes() {
@@ -93,7 +95,8 @@ pub(super) fn pull(cx: &mut Context) {
 
 impl Database {
     pub(super) fn on_pull(&mut self, export: Export, cx: &mut Context) {
-        let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing(cx)) else {
+        let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing_placement(cx))
+        else {
             return;
         };
         if self.exporting.contains(&export.to) || !may_release(primary, shards, export, cx) {
@@ -111,7 +114,7 @@ impl Database {
         {
             return release(primary, shards, export, cx);
         }
-        let work = self.settings.move_time * leaving(shards, export, cx.part()).count() as u64;
+        let work = self.settings.move_time * keys_leaving(shards, export, cx.part()).count() as u64;
         if self.workers.admit_export(export, work, cx) {
             self.exporting.push(export.to);
         }
@@ -119,7 +122,7 @@ impl Database {
 
     pub(super) fn on_exported(&mut self, export: Export, cx: &mut Context) {
         self.exporting.retain(|to| *to != export.to);
-        if let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing(cx))
+        if let (Role::Primary(primary), Some(shards)) = (&mut self.role, changing_placement(cx))
             && may_release(primary, shards, export, cx)
         {
             release(primary, shards, export, cx);
@@ -128,18 +131,18 @@ impl Database {
 }
 
 fn may_release(primary: &Primary, shards: &Placement, export: Export, cx: &Context) -> bool {
-    outstanding(shards, export.handover.stage - 1, cx).is_empty()
-        && !primary.owes(export.to)
+    outstanding_handovers(shards, export.handover.stage - 1, cx).is_empty()
+        && !primary.has_deferred_message_to(export.to)
         && primary.can_commit()
 }
 
-fn leaving(shards: &Placement, export: Export, from: usize) -> impl Iterator<Item = u32> {
+fn keys_leaving(shards: &Placement, export: Export, from: usize) -> impl Iterator<Item = u32> {
     let Handover {
         stage,
         shard,
         below,
     } = export.handover;
-    (export.first..below).filter(move |key| moves(shards, stage, *key, from, shard.into()))
+    (export.first..below).filter(move |key| key_moves(shards, stage, *key, from, shard.into()))
 }
 
 fn release(primary: &mut Primary, shards: &Placement, export: Export, cx: &mut Context) {
@@ -149,12 +152,12 @@ fn release(primary: &mut Primary, shards: &Placement, export: Export, cx: &mut C
         first,
     } = export;
     let stage = handover.stage;
-    let taker = usize::from(handover.shard);
+    let new_owner = usize::from(handover.shard);
     let me = cx.part();
-    if cx.store().released(stage, taker) < handover.below {
+    if cx.store().released(stage, new_owner) < handover.below {
         cx.write_store(|store| store.append(Change::Release(handover)));
     }
-    let entries = leaving(shards, export, me).flat_map(|key| cx.store().history(key));
+    let entries = keys_leaving(shards, export, me).flat_map(|key| cx.store().history(key));
     let records = entries
         .filter_map(|(_, entry)| entry.record().copied())
         .collect();
@@ -178,16 +181,18 @@ fn release(primary: &mut Primary, shards: &Placement, export: Export, cx: &mut C
 /// Releases every key that should have moved away by now, because a shard that restarts from empty
 /// disks has forgotten which ones it released.
 pub(super) fn release_all(cx: &mut Context) {
-    let Some(shards) = changing(cx) else { return };
+    let Some(shards) = changing_placement(cx) else {
+        return;
+    };
     for stage in 1..=shards.stage_at(cx.out.clock()) {
-        for taker in cx.plan.design.parts_of(Kind::Database) {
+        for new_owner in cx.plan.design.parts_of(Kind::Database) {
             if shards
-                .sources(stage, taker)
+                .sources(stage, new_owner)
                 .any(|source| source == cx.part())
             {
                 let handover = Handover {
                     stage,
-                    shard: taker as u16,
+                    shard: new_owner as u16,
                     below: cx.plan.keys,
                 };
                 cx.write_store(|store| store.append(Change::Release(handover)));
@@ -198,7 +203,9 @@ pub(super) fn release_all(cx: &mut Context) {
 
 /// Takes over a range of keys, whose records come newest first.
 pub(super) fn adopt(handover: Handover, first: u32, records: &[Record], cx: &mut Context) {
-    let Some(shards) = changing(cx) else { return };
+    let Some(shards) = changing_placement(cx) else {
+        return;
+    };
     let stage = handover.stage;
     let source = usize::from(handover.shard);
     let me = cx.part();
@@ -213,11 +220,11 @@ pub(super) fn adopt(handover: Handover, first: u32, records: &[Record], cx: &mut
         }
         store.append(Change::Adopt(handover));
     });
-    let keys = (first..handover.below).filter(|key| moves(shards, stage, *key, source, me));
+    let keys = (first..handover.below).filter(|key| key_moves(shards, stage, *key, source, me));
     cx.report(Event::Adopted {
         keys: keys.count() as u32,
     });
-    if outstanding(shards, stage, cx).is_empty() {
+    if outstanding_handovers(shards, stage, cx).is_empty() {
         cx.notice(Notice::Rebalanced);
     }
 }

@@ -11,9 +11,9 @@ use crate::machine::{Context, Task};
 use crate::message::{Failure, LogEnd, LogEntry, Message, Outcome, Value};
 
 /// The most entries in one message.
-const BATCH: u32 = 512;
+const BATCH_ENTRIES_MAX: u32 = 512;
 /// The longest time between two announcements to the callers.
-const ANNOUNCE_EVERY_MAX: Span = Span::from_millis(500);
+const ANNOUNCE_INTERVAL_MAX: Span = Span::from_millis(500);
 
 /// An action that a primary defers until its log is committed.
 #[derive(Clone)]
@@ -26,8 +26,8 @@ pub(super) enum Deferred {
 pub(super) struct Primary {
     settings: Database,
     followers: Vec<Follower>,
-    /// Whether it has taken over from its only peer, and so confirms writes alone until the peer is
-    /// back.
+    /// Whether this primary has taken over from its only peer, and so confirms writes alone until
+    /// the peer is back.
     is_alone: bool,
     /// The length of the log's prefix that may have been confirmed without these followers.
     inherited: u32,
@@ -66,7 +66,7 @@ impl Primary {
             due: length,
             deferred: VecDeque::new(),
             committed: 0,
-            since_announcement: ANNOUNCE_EVERY_MAX,
+            since_announcement: ANNOUNCE_INTERVAL_MAX,
         };
         primary.heartbeat(cx);
         primary
@@ -77,7 +77,7 @@ impl Primary {
     }
 
     /// Whether a message to a machine is already waiting for the replicas.
-    pub fn owes(&self, node: NodeId) -> bool {
+    pub fn has_deferred_message_to(&self, node: NodeId) -> bool {
         self.deferred
             .iter()
             .any(|(_, action)| matches!(action, Deferred::Send(to, _) if *to == node))
@@ -113,11 +113,11 @@ impl Primary {
 
     /// Whether enough replicas have been heard from lately for a commit to be likely to succeed.
     pub fn can_commit(&self) -> bool {
-        let heard = self
+        let responsive = self
             .followers
             .iter()
             .filter(|follower| follower.silence < self.settings.failover_after);
-        heard.count() >= self.quorum()
+        responsive.count() >= self.quorum()
     }
 
     /// How many replicas must acknowledge a write, so that with the primary they overlap every
@@ -131,12 +131,14 @@ impl Primary {
     }
 
     fn perform_committed(&mut self, cx: &mut Context) {
-        let safe = if self.quorum() > 0 {
+        let committed_length = if self.quorum() > 0 {
             self.committed
         } else {
             u32::MAX
         };
-        let count = self.deferred.partition_point(|(length, _)| *length <= safe);
+        let count = self
+            .deferred
+            .partition_point(|(length, _)| *length <= committed_length);
         for (_, action) in self.deferred.drain(..count) {
             match action {
                 Deferred::Confirm(task, value) => cx.reply(task, Outcome::Value(value)),
@@ -147,7 +149,7 @@ impl Primary {
 
     /// Steps down, and fails the writes that it can no longer confirm. The new primary may still
     /// have them.
-    pub fn resign(self, cx: &mut Context) {
+    pub fn step_down(self, cx: &mut Context) {
         cx.notice(Notice::Demoted);
         for (_, action) in self.deferred {
             if let Deferred::Confirm(task, _) = action {
@@ -170,7 +172,7 @@ impl Primary {
     fn send_batch(&mut self, index: usize, cx: &mut Context) {
         let follower = &mut self.followers[index];
         let store = cx.store();
-        let count = BATCH.min(self.due - follower.sent);
+        let count = BATCH_ENTRIES_MAX.min(self.due - follower.sent);
         let message = Message::Replicate {
             epoch: store.epoch,
             after: store.end_at(follower.sent),
@@ -210,7 +212,7 @@ impl Primary {
         }
         self.since_announcement += period;
         if self.since_announcement + period
-            > ANNOUNCE_EVERY_MAX.min(self.settings.failover_after.scaled(0.25))
+            > ANNOUNCE_INTERVAL_MAX.min(self.settings.failover_after.scaled(0.25))
         {
             self.since_announcement = Span::ZERO;
             for caller in cx.plan.callers(cx.part()) {
@@ -226,7 +228,7 @@ impl Primary {
                 && follower.acknowledged >= self.inherited
         });
         let alive = readable
-            .map(|follower| 1_u64 << cx.own().index_of(follower.node))
+            .map(|follower| 1_u64 << cx.own_part().index_of(follower.node))
             .sum();
         Message::Primary {
             epoch: cx.store().epoch,
@@ -234,7 +236,7 @@ impl Primary {
         }
     }
 
-    fn hear(&mut self, from: NodeId) -> Option<usize> {
+    fn mark_heard_from(&mut self, from: NodeId) -> Option<usize> {
         let index = self
             .followers
             .iter()
@@ -244,7 +246,9 @@ impl Primary {
     }
 
     pub fn on_replicated(&mut self, from: NodeId, length: u32, cx: &mut Context) {
-        let Some(index) = self.hear(from) else { return };
+        let Some(index) = self.mark_heard_from(from) else {
+            return;
+        };
         let follower = &mut self.followers[index];
         follower.acknowledged = follower.acknowledged.max(length);
         follower.sent = follower.sent.max(length).min(self.due);
@@ -268,7 +272,9 @@ impl Primary {
     }
 
     pub fn on_resend(&mut self, from: NodeId, length: u32, cx: &mut Context) {
-        let Some(index) = self.hear(from) else { return };
+        let Some(index) = self.mark_heard_from(from) else {
+            return;
+        };
         let follower = &mut self.followers[index];
         follower.sent = length.min(self.due);
         follower.acknowledged = follower.acknowledged.min(length);
@@ -294,11 +300,11 @@ pub(super) fn copy(
     if store.end_at(after.length) != after {
         return Message::Resend {
             epoch,
-            length: after.length.saturating_sub(BATCH / 2),
+            length: after.length.saturating_sub(BATCH_ENTRIES_MAX / 2),
         };
     }
     let pairs = store.entries_after(after.length).zip(entries);
-    let known = pairs.take_while(|(own, sent)| own == sent).count();
+    let known = pairs.take_while(|(local, sent)| local == sent).count();
     let new = &entries[known..];
     let length = after.length + entries.len() as u32;
     if !new.is_empty() {

@@ -7,7 +7,8 @@ use crate::table::Table;
 
 #[derive(Clone, Default)]
 pub(crate) struct Store {
-    /// The latest epoch that it knows of. It refuses the primaries of earlier ones.
+    /// The latest epoch that this machine knows of. The machine refuses the primaries of earlier
+    /// epochs.
     pub epoch: u32,
     /// Whether an election can rely on this log; see [`election`](super::election).
     pub in_sync: bool,

@@ -16,7 +16,7 @@ use crate::machine::{Context, Task, Timer};
 use crate::message::{Message, Outcome, Request};
 use crate::table::Table;
 
-const HEARTBEAT: Span = Span::from_millis(200);
+const HEARTBEAT_INTERVAL: Span = Span::from_millis(200);
 /// Each new disk numbers its messages from a higher multiple of this.
 const POSITIONS_PER_DISK: u64 = 1 << 32;
 
@@ -39,7 +39,7 @@ impl Context<'_, '_> {
 
     /// Removes this machine's copies of some of a peer's messages.
     fn take_copies(&mut self, owner: NodeId, positions: Range<u64>) -> Vec<Request> {
-        let index = self.own().index_of(owner);
+        let index = self.own_part().index_of(owner);
         let found: Vec<_> = self.out.disk().backlog.copies[index]
             .iter_from(positions.start)
             .map(|(position, _)| position)
@@ -54,11 +54,11 @@ impl Mirrors {
     pub fn start(&mut self, cx: &mut Context) {
         let me = cx.out.me();
         let plan = cx.plan;
-        let count = cx.own().nodes().len();
+        let count = cx.own_part().nodes().len();
         if count == 1 {
             return;
         }
-        let peers = cx.own().nodes().filter(|node| *node != me);
+        let peers = cx.own_part().nodes().filter(|node| *node != me);
         self.peers = peers.map(|node| (node, Span::ZERO)).collect();
         sort_by_rank(&mut self.peers, |(node, _)| {
             [plan.zone_of(*node) == plan.zone_of(me), *node < me].map(u64::from)
@@ -107,13 +107,13 @@ impl Mirrors {
 
     /// Resends whatever the network may have lost, and checks for silent peers.
     pub fn heartbeat(&mut self, cx: &mut Context) {
-        cx.out.set_timer(Timer::Heartbeat, HEARTBEAT);
+        cx.out.set_timer(Timer::Heartbeat, HEARTBEAT_INTERVAL);
         let backlog = &cx.out.disk().backlog;
         let oldest = backlog.messages.iter_from(0).next();
         let below = oldest.map_or(backlog.end, |(position, _)| position);
         let first = first_on_disk(below);
         for (peer, silence) in &mut self.peers {
-            *silence += HEARTBEAT;
+            *silence += HEARTBEAT_INTERVAL;
             cx.send(*peer, Message::Consumed { first, below });
         }
         for (position, &(request, task)) in std::mem::take(&mut self.uncopied).iter_from(0) {
@@ -143,7 +143,7 @@ impl Mirrors {
         }
         match message {
             Message::Mirror { position, request } => {
-                let owner = cx.own().index_of(from);
+                let owner = cx.own_part().index_of(from);
                 if cx.out.disk().backlog.copies[owner].get(position).is_none() {
                     cx.write_backlog(|backlog| backlog.copies[owner].insert(position, request));
                     cx.report(Event::Mirrored { request });

@@ -85,7 +85,7 @@ fn fill(connection: usize, Request { id, key, .. }: Request, outcome: Outcome, c
         Outcome::Value(value) => value,
         // With no database behind it, the service caches the fact that another service has done the
         // work.
-        Outcome::Done if cx.own().source.is_none() => Value::default(),
+        Outcome::Done if cx.own_part().source.is_none() => Value::default(),
         _ => return,
     };
     let cache = cx.plan.target(connection);

@@ -328,7 +328,7 @@ impl Meters {
         for store in stores.among(plan.databases).iter() {
             let is_cached = plan.kind_of(answer.by) == Kind::Cache
                 && matches!(answer.outcome, Outcome::Value(value) if value.store == Some(store));
-            let keys = &mut self.current.keys[plan.keeper(store, request.key, ended)];
+            let keys = &mut self.current.keys[plan.part_for_key(store, request.key, ended)];
             *match (request.is_read(), has_failed) {
                 (true, false) if is_cached => &mut keys.cached_reads,
                 (true, false) => &mut keys.other_reads,

@@ -1,4 +1,5 @@
-//! The stage: a design as cards and connections, with what the run measures on each.
+//! Draws the studio's stage: a design as cards and connections, with the run's measurements on
+//! each.
 
 mod badges;
 mod cards;
@@ -32,11 +33,11 @@ use crate::diagnosis::culprit;
 use crate::moment::Moment;
 
 /// The colour of traffic.
-const FLOW: Tone = Tone::Series(0);
+const TRAFFIC_TONE: Tone = Tone::Series(0);
 /// The colour of retries, and of whatever is near its limit.
-const STRAIN: Tone = Tone::Series(2);
+const WARNING_TONE: Tone = Tone::Series(2);
 /// The colour of a slow part, and of whatever waits for another part.
-const WAITING: Tone = Tone::Series(3);
+const WAITING_TONE: Tone = Tone::Series(3);
 
 /// The mark that highlights a part; see [`Focus`](faultline_view::mechanism::Focus).
 pub fn part_mark(design: &Design, part: usize) -> String {
@@ -131,13 +132,13 @@ impl Diagram for Architecture {
         // Register the machines' targets before the messages, so that the keyboard reaches them
         // first, but draw the cards later, so that messages pass beneath them.
         painter.machine_targets();
-        let heads = painter.connections();
+        let arrowheads = painter.connections();
         painter.messages();
         for part in moment.parts() {
             painter.card(part, highlighted.contains(&part));
         }
         // Arrowheads lie over a highlighted card's halo.
-        for (connection, head) in heads.into_iter().enumerate() {
+        for (connection, head) in arrowheads.into_iter().enumerate() {
             painter.arrowhead(connection, head);
         }
         painter.connection_labels();
@@ -179,7 +180,7 @@ impl Painter<'_, '_> {
             size: self.layout.sizes.small,
             ..self.pen.body(tone)
         };
-        if tone == Tone::Bad || tone == WAITING {
+        if tone == Tone::Bad || tone == WAITING_TONE {
             style.bold()
         } else {
             style

@@ -1,4 +1,5 @@
-//! A design in the form that its machines read: their configuration, which never changes.
+//! `Plan` is a design in the form that its machines read: their configuration, which never changes
+//! during a run.
 
 mod network;
 mod placement;
@@ -51,12 +52,13 @@ pub(crate) struct PartPlan {
     /// adding or renaming a part leaves the others' draws as they were.
     pub ordinal: u32,
     nodes: Range<u32>,
-    /// The connection on which it passes requests on.
+    /// The connection on which the part passes requests on.
     pub next: Option<usize>,
     /// For a cache, which node has each key.
     pub placement: Option<Placement>,
     pub database: Option<settings::Database>,
-    /// The store to which it belongs, and the one whose values it returns to reads.
+    /// The store to which the part belongs. `source` is the store whose values the part returns to
+    /// reads.
     pub store: Option<u8>,
     pub source: Option<u8>,
     /// The onward route of each operation.
@@ -148,15 +150,15 @@ impl Plan {
             .as_ref()
     }
 
-    /// The stores that keep their writes for good: databases and providers, but not queues.
-    pub(crate) fn keepers(&self) -> Stores {
+    /// The stores that keep their writes permanently: databases and providers, but not queues.
+    pub(crate) fn permanent_stores(&self) -> Stores {
         let mut stores = self.databases;
         stores.include(self.providers);
         stores
     }
 
     /// The part of a store that should have a key.
-    pub(crate) fn keeper(&self, store: u8, key: u32, now: Time) -> usize {
+    pub(crate) fn part_for_key(&self, store: u8, key: u32, now: Time) -> usize {
         let StorePlan { part, shards } = &self.stores[usize::from(store)];
         shards
             .as_ref()
@@ -199,7 +201,7 @@ impl Plan {
         self.design.parts[part].machine_name(self.parts[part].index_of(node) as u32)
     }
 
-    /// A machine within a sentence.
+    /// A machine's name as it appears within a sentence.
     pub(crate) fn called(&self, node: NodeId) -> String {
         let part = self.part_of(node);
         crate::explain::words::machine(&self.design, part, self.parts[part].index_of(node))

@@ -25,7 +25,7 @@ pub(crate) struct Platform {
     pub autoscalers: Vec<Autoscaler>,
     discovery: Discovery,
     pub zones: Zones,
-    /// When it next has something to do. This is cached, because every event reads it.
+    /// When the platform next has something to do. This is cached, because every event reads it.
     pub next_time: Option<Time>,
 }
 
@@ -86,7 +86,7 @@ impl Platform {
     }
 }
 
-/// Does whatever is due.
+/// Runs the autoscalers and service discovery, when one of them is due to act.
 pub(crate) fn act(run: &mut Scene<Studio>) {
     let world = &mut run.world;
     let studio = &mut run.system;

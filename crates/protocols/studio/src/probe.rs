@@ -1,4 +1,5 @@
-//! Queries that let a fault search strike at a critical moment, and show the harm.
+//! Queries on a run that let a fault search inject a fault at a critical moment, and then check the
+//! damage.
 
 use faultline_design::Kind;
 use faultline_runtime::Lab;
@@ -68,10 +69,14 @@ pub fn just_entrusted(lab: &Lab, machines: &[NodeId]) -> Option<RequestId> {
     let run = lab.scene::<Studio>();
     let mut latest = run.log().rev().take_while(|(at, ..)| *at == run.now());
     latest.find_map(|(_, node, event)| {
-        let is_own = machines.contains(node);
+        let is_selected = machines.contains(node);
         let id = match *event {
-            Event::Replied { id, answer, .. } if is_own && answer.outcome.failure().is_none() => id,
-            Event::Dequeued { id } | Event::Unmirrored { id } if !is_own => id,
+            Event::Replied { id, answer, .. }
+                if is_selected && answer.outcome.failure().is_none() =>
+            {
+                id
+            }
+            Event::Dequeued { id } | Event::Unmirrored { id } if !is_selected => id,
             _ => return None,
         };
         run.system.audit.fewest_copies(id).map(|_| id)

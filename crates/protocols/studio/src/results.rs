@@ -12,7 +12,7 @@ use crate::status::Outcomes;
 pub const FOOTNOTE: &str = "* Lower, but fewer requests succeeded.";
 /// Results count as comparable only if a design did at least this share of the other's work. With
 /// less, it had fewer chances to go wrong.
-const COMPARABLE: f64 = 0.95;
+const COMPARABLE_WORK_SHARE: f64 = 0.95;
 /// About how many characters fit across the side panel, or a phone.
 const LINE_CHARS: usize = 51;
 
@@ -65,10 +65,10 @@ const FIGURES: [(&str, [&str; 2], Figure); 11] = [
 
 /// A run's results at its cursor, beside those of any run that it is compared with.
 pub fn rows(lab: &Lab, reference: Option<&Lab>) -> Vec<Row> {
-    let own = Column::of(lab);
+    let current = Column::of(lab);
     let reference = reference.map(Column::of);
     let row = |(metric, labels, figure): (&'static str, [&'static str; 2], Figure)| {
-        let mut cell = own.cell(figure, metric);
+        let mut cell = current.cell(figure, metric);
         let mut other = reference.as_ref().map(|other| other.cell(figure, metric));
         if !cell.is_needed && !other.as_ref().is_some_and(|other| other.is_needed) {
             return None;
@@ -76,7 +76,7 @@ pub fn rows(lab: &Lab, reference: Option<&Lab>) -> Vec<Row> {
         let has_footnote = other
             .as_mut()
             .is_some_and(|other| cell.qualify(other) || other.qualify(&cell));
-        let case = own.case(figure, cell.value);
+        let case = current.case(figure, cell.value);
         Some(Row {
             metric,
             labels,
@@ -119,7 +119,7 @@ struct Cell {
     text: String,
     /// How many requests the value is based on, if serving fewer could make it look better.
     basis: Option<f64>,
-    /// Whether it is worth a row.
+    /// Whether the figure is worth a row in the table.
     is_needed: bool,
 }
 
@@ -130,12 +130,12 @@ impl Cell {
         let did_less = self
             .basis
             .zip(other.basis)
-            .is_some_and(|(own, other)| own < COMPARABLE * other);
-        let is_flattered = did_less && self.value < other.value && self.text != other.text;
-        if is_flattered {
+            .is_some_and(|(basis, other)| basis < COMPARABLE_WORK_SHARE * other);
+        let is_misleading = did_less && self.value < other.value && self.text != other.text;
+        if is_misleading {
             self.text.push('*');
         }
-        is_flattered
+        is_misleading
     }
 }
 
@@ -152,7 +152,7 @@ impl Column {
     }
 
     fn number(&self, name: &str) -> f64 {
-        match self.metrics.iter().find(|(own, _)| **own == *name) {
+        match self.metrics.iter().find(|(metric, _)| **metric == *name) {
             Some((_, MetricValue::Int(count))) => *count as f64,
             Some((_, MetricValue::Float(measure))) => *measure,
             _ => 0.0,

@@ -114,9 +114,9 @@ impl Audit {
     /// Whether no database or provider is expected to keep a write, although the design has a database.
     fn is_unstored(&self, plan: &Plan, id: RequestId) -> bool {
         !plan.databases.is_empty()
-            && !self
-                .writes_of(id)
-                .any(|write| write.confirmed.is_some() && plan.keepers().contains(write.store))
+            && !self.writes_of(id).any(|write| {
+                write.confirmed.is_some() && plan.permanent_stores().contains(write.store)
+            })
     }
 
     /// Handles a consumer's acknowledgement to its queue, which shows which stores the write really
@@ -188,18 +188,18 @@ impl Audit {
         sources: &Sources,
     ) -> Option<u8> {
         let plan = world.config();
-        let keepers = if sources.skipped.overlaps(plan.databases) {
+        let candidates = if sources.skipped.overlaps(plan.databases) {
             plan.databases
         } else {
-            plan.keepers()
+            plan.permanent_stores()
         };
         let has_write = |store: &u8| {
             let write = self.writes.get(self.slot(request.id, *store));
             write.is_some_and(|write| write.copies > 0)
         };
-        let skipped = keepers.among(sources.skipped);
-        let others = keepers.without(sources.skipped);
-        if sources.promised().overlaps(keepers) || others.iter().any(|store| has_write(&store)) {
+        let skipped = candidates.among(sources.skipped);
+        let others = candidates.without(sources.skipped);
+        if sources.promised().overlaps(candidates) || others.iter().any(|store| has_write(&store)) {
             return None;
         }
         let store = skipped.iter().find(has_write).or(skipped.iter().next())?;
@@ -216,6 +216,6 @@ impl Audit {
 
     /// The machine of a store that should take a write.
     fn primary_for(&self, world: &World<Machine>, request: Request, store: u8) -> NodeId {
-        self.primary(world.config().keeper(store, request.key, world.now()))
+        self.primary(world.config().part_for_key(store, request.key, world.now()))
     }
 }

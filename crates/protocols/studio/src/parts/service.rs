@@ -88,7 +88,7 @@ impl Behaviour for Service {
     }
 
     fn on_answer(&mut self, call: Call, answer: Answer, cx: &mut Context) {
-        self.proceed(call, answer, cx);
+        self.continue_call(call, answer, cx);
     }
 
     fn size_bytes(&self) -> usize {

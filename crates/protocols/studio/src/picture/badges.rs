@@ -1,4 +1,4 @@
-//! The badges on the bars of faulty instances.
+//! Draws a badge on the bar of each faulty instance on a part's card.
 
 use faultline_view::Tone;
 use faultline_view::display::{Point, Rect};
@@ -17,15 +17,17 @@ struct Mark {
 }
 
 impl Painter<'_, '_> {
-    /// Marks the bars of faulty instances, and returns the room that the badges take.
+    /// Marks the bars of faulty instances, and returns the rectangles that the badges occupy.
     ///
     /// Where badges would overlap, their bars share one and are filled in to show which they are.
     pub(super) fn bar_badges(&mut self, part: usize, card: &Card) -> Vec<Rect> {
         let radius = card.segment(0).height * 0.95;
-        let room = |at: Point| Rect::around(at, radius, radius);
+        let badge_bounds = |at: Point| Rect::around(at, radius, radius);
         let marks = self.marks(part, card, radius);
-        let mut taken = Vec::new();
-        for group in marks.chunk_by(|left, right| room(left.at).overlaps(&room(right.at))) {
+        let mut occupied = Vec::new();
+        for group in
+            marks.chunk_by(|left, right| badge_bounds(left.at).overlaps(&badge_bounds(right.at)))
+        {
             let (first, last) = (&group[0], &group[group.len() - 1]);
             if group.len() > 1 {
                 for mark in group {
@@ -35,9 +37,9 @@ impl Painter<'_, '_> {
             let crashed = group.iter().find(|mark| mark.badge.0 == Badge::Cross);
             let at = first.at.moved((last.at.x - first.at.x) / 2.0, 0.0);
             self.badge(at, radius, crashed.unwrap_or(first).badge);
-            taken.push(room(at));
+            occupied.push(badge_bounds(at));
         }
-        taken
+        occupied
     }
 
     /// The marks of a part's faulty instances, from left to right.

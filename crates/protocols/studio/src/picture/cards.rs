@@ -1,4 +1,4 @@
-//! A part's card: its name, one live figure, a bar for each machine, and its queue.
+//! Draws a part's card: its name, one live figure, a bar for each machine, and its queue.
 
 use faultline_design::{Kind, settings};
 use faultline_sim::Status as State;
@@ -7,7 +7,7 @@ use faultline_view::display::{Anchor, Bounds, Dash, Paint, Rect, Stroke, TargetK
 use faultline_view::mechanism::Badge;
 
 use super::layout::{Card, Detail, Form};
-use super::{FLOW, Painter, STRAIN, WAITING, figures, title};
+use super::{Painter, TRAFFIC_TONE, WAITING_TONE, WARNING_TONE, figures, title};
 use crate::moment::{Moment, NEAR_LIMIT};
 use crate::status::{Load, MachineStatus, Role};
 
@@ -33,13 +33,13 @@ impl Painter<'_, '_> {
     pub(super) fn machine_targets(&mut self) {
         for (card, part) in self.layout.cards.iter().zip(&self.moment.status.parts) {
             for (index, machine) in part.machines.iter().enumerate() {
-                let say = |out: &mut String| {
+                let describe = |out: &mut String| {
                     out.push_str(&figures::describe_machine(self.moment, machine))
                 };
                 let bounds = Bounds::Rect(card.machine(index));
                 self.pen
                     .list
-                    .add_target(TargetKind::Node, bounds, &machine.name, say);
+                    .add_target(TargetKind::Node, bounds, &machine.name, describe);
             }
         }
     }
@@ -103,7 +103,7 @@ impl Painter<'_, '_> {
                 badge,
             );
         }
-        self.words(part, card, serving.len());
+        self.name_and_figure(part, card, serving.len());
         self.pen
             .reserve(card.rect.inset(-card.overhang(), -card.overhang()));
     }
@@ -153,7 +153,7 @@ impl Painter<'_, '_> {
         }
     }
 
-    fn words(&mut self, part: usize, card: &Card, machines: usize) {
+    fn name_and_figure(&mut self, part: usize, card: &Card, machines: usize) {
         let figure = figures::of(self.moment, part, card.detail);
         let mut heading = self.pen.body(Tone::Ink).bold();
         let mut small = self.small(figure.tone);
@@ -180,9 +180,9 @@ impl Painter<'_, '_> {
             );
         }
         let row = card.figure();
-        let quiet = self.small(Tone::Muted);
+        let muted = self.small(Tone::Muted);
         let first = small.width(&figure.wordings[0]);
-        let spare = row.width - first - quiet.width(&figure.aside);
+        let spare = row.width - first - muted.width(&figure.aside);
         if figure.aside.is_empty() || spare < 0.0 {
             return self.write(&figure.wordings, row, small);
         }
@@ -193,7 +193,7 @@ impl Painter<'_, '_> {
         };
         let start = row.at(0.0, 0.5).moved(indent, 0.0);
         self.pen.text(&figure.wordings[0], start, small);
-        self.pen.text(&figure.aside, start.moved(first, 0.0), quiet);
+        self.pen.text(&figure.aside, start.moved(first, 0.0), muted);
     }
 
     fn bars(&mut self, part: usize, card: &Card) {
@@ -203,7 +203,7 @@ impl Painter<'_, '_> {
             let segment = card.segment(index);
             let load = &machine.load;
             if kind == Kind::Service && matches!(machine.role, Role::Spare | Role::Starting) {
-                self.vacancy(segment, machine.role);
+                self.spare_instance_outline(segment, machine.role);
                 continue;
             }
             if card.key_lines > 0 && machine.state == State::Up {
@@ -222,7 +222,7 @@ impl Painter<'_, '_> {
                     load.rate / f64::from(settings::Limiter::read(moment.settings(part)).rate)
                 }
                 Kind::Clients | Kind::Breaker => load.failing,
-                Kind::Service | Kind::Database if figures::is_swamped(machine) => 1.0,
+                Kind::Service | Kind::Database if figures::has_sudden_backlog(machine) => 1.0,
                 Kind::Service | Kind::Database | Kind::Outside => load.utilisation.unwrap_or(0.0),
             };
             let tone = match kind {
@@ -230,19 +230,20 @@ impl Painter<'_, '_> {
                 // is fuller.
                 Kind::Cache => Tone::Ok,
                 Kind::Clients | Kind::Breaker => Tone::Bad,
-                _ if moment.slow.contains(&machine.node) => WAITING,
+                _ if moment.slow.contains(&machine.node) => WAITING_TONE,
                 _ if load.shed > 0.0 || moment.is_saturated(machine) => Tone::Bad,
-                _ if share >= NEAR_LIMIT => STRAIN,
-                _ => FLOW,
+                _ if share >= NEAR_LIMIT => WARNING_TONE,
+                _ => TRAFFIC_TONE,
             };
             self.pen.bar(segment, share as f32, tone);
         }
     }
 
-    /// The outline of an instance that an autoscaler may add, in amber while it starts.
-    fn vacancy(&mut self, segment: Rect, role: Role) {
+    /// Draws the outline of an instance that an autoscaler may add, in amber while the instance
+    /// starts.
+    fn spare_instance_outline(&mut self, segment: Rect, role: Role) {
         let (fill, tone) = match role {
-            Role::Starting => (Some(Paint::new(STRAIN.area(), 0.3)), STRAIN),
+            Role::Starting => (Some(Paint::new(WARNING_TONE.area(), 0.3)), WARNING_TONE),
             _ => (None, Tone::Hair),
         };
         let radius = segment.height.min(segment.width) / 2.0;
@@ -265,7 +266,7 @@ impl Painter<'_, '_> {
         }
         rates.retain(|rate| *rate > 0.0);
         if rates.is_empty() {
-            return self.pen.bar(bar, 0.0, FLOW);
+            return self.pen.bar(bar, 0.0, TRAFFIC_TONE);
         }
         let gap = (bar.width / rates.len() as f32 * 0.2).min(self.pen.unit * 0.25);
         let scale = (bar.width - gap * (rates.len() - 1) as f32) / rates.iter().sum::<f32>();
@@ -274,28 +275,28 @@ impl Painter<'_, '_> {
             let radius = piece.height.min(piece.width) / 2.0;
             self.pen
                 .list
-                .rect(piece, radius, Some(Paint::new(FLOW, 0.3)), None);
+                .rect(piece, radius, Some(Paint::new(TRAFFIC_TONE, 0.3)), None);
             bar = rest.split_left(gap).1;
         }
     }
 
-    /// A dot for each waiting request, as far as the row goes, and clear of the badges.
+    /// Draws a dot for each waiting request, up to the length of the row, avoiding the badges.
     fn queue(&mut self, row: Rect, load: &Load, badges: &[Rect]) {
         let pitch = row.height * 1.3;
-        let places = (row.width / pitch) as u32;
-        let tone = if load.queue < places {
+        let max_dots = (row.width / pitch) as u32;
+        let tone = if load.queue < max_dots {
             Tone::Muted
         } else if load.shed > 0.0 {
             Tone::Bad
         } else {
-            STRAIN
+            WARNING_TONE
         };
         let dot = |index: u32| row.at(0.0, 0.5).moved((index as f32 + 0.4) * pitch, 0.0);
-        let dots = (0..places)
+        let dots = (0..max_dots)
             .map(dot)
             .filter(|at| {
-                let room = Rect::around(*at, row.height, row.height);
-                !badges.iter().any(|badge| badge.overlaps(&room))
+                let dot_bounds = Rect::around(*at, row.height, row.height);
+                !badges.iter().any(|badge| badge.overlaps(&dot_bounds))
             })
             .take(load.queue as usize);
         self.pen

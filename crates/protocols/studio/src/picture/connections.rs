@@ -1,4 +1,5 @@
-//! Connections: as wide as their traffic, with the shares that fail and that are retries.
+//! Draws the connections. The width of each line shows its traffic, and coloured cores show the
+//! shares of attempts that fail or are retries.
 
 use faultline_design::Kind;
 use faultline_view::Tone;
@@ -6,11 +7,11 @@ use faultline_view::display::{Bounds, Dash, Paint, Point, Rect, Stroke, TargetKi
 use faultline_view::mechanism::Badge;
 
 use super::layout::Route;
-use super::{FLOW, Painter, STRAIN, WAITING, connection_mark, labels, workers};
+use super::{Painter, TRAFFIC_TONE, WAITING_TONE, WARNING_TONE, connection_mark, labels, workers};
 use crate::moment::Moment;
 
 /// A smaller share of errors or retries is not shown.
-pub(super) const NOTABLE: f64 = 0.02;
+pub(super) const MIN_VISIBLE_SHARE: f64 = 0.02;
 
 /// The width of a connection's line, in units. The scale is the same for all designs, so that panes
 /// can be compared. The square root keeps both 10 and 10,000 requests a second visible.
@@ -20,7 +21,7 @@ fn width(rate: f64) -> f32 {
 }
 
 /// The shares of the attempts that failed and that were retries, where they are notable.
-pub(super) fn troubles(
+pub(super) fn error_and_retry_shares(
     moment: &Moment,
     connection: usize,
 ) -> [(Option<f64>, Tone, &'static str); 2] {
@@ -29,7 +30,7 @@ pub(super) fn troubles(
     // Hide the last second's failures once the callee has recovered, except on the clients'
     // connection, since clients still saw them.
     let is_current = moment.kind(ends.from) == Kind::Clients || !moment.is_recovering(ends.to);
-    let notable = |share: f64| (share >= NOTABLE).then_some(share);
+    let notable = |share: f64| (share >= MIN_VISIBLE_SHARE).then_some(share);
     [
         (
             notable(flow.failing()).filter(|_| is_current),
@@ -38,7 +39,7 @@ pub(super) fn troubles(
         ),
         (
             notable(flow.retries / flow.rate.max(1.0)),
-            STRAIN,
+            WARNING_TONE,
             "retries",
         ),
     ]
@@ -54,10 +55,10 @@ impl Painter<'_, '_> {
             let flow = &moment.status.connections[index];
             // Give a minimum width to a connection that holds up its caller's workers: it has
             // little traffic left, but matters most.
-            let (tone, width) = if workers::are_held_up(moment, index) {
-                (WAITING, width(flow.rate).max(0.35))
+            let (tone, width) = if workers::are_blocked_on(moment, index) {
+                (WAITING_TONE, width(flow.rate).max(0.35))
             } else {
-                (FLOW, width(flow.rate))
+                (TRAFFIC_TONE, width(flow.rate))
             };
             // The curves between rows are tighter than those between columns.
             let width = width * unit * if self.layout.is_vertical() { 0.8 } else { 1.0 };
@@ -66,7 +67,7 @@ impl Painter<'_, '_> {
                 self.stroke(route, Stroke::new(Tone::Paper, width));
             }
             let mut head = (0.0, Paint::new(Tone::Muted, 0.6));
-            if moment.is_dead(index) || labels::is_shut(moment, index) {
+            if moment.is_dead(index) || labels::is_breaker_open_everywhere(moment, index) {
                 self.stroke(
                     route,
                     Stroke::new(Tone::Muted, unit * 0.13)
@@ -75,13 +76,13 @@ impl Painter<'_, '_> {
                 );
             } else if flow.rate == 0.0 && flow.held == 0 {
                 self.stroke(route, Stroke::new(Tone::Muted, unit * 0.1).faded(0.5));
-            } else if tone == WAITING {
-                head = (width, WAITING.into());
-                self.stroke(route, Stroke::new(WAITING, width).faded(0.7));
+            } else if tone == WAITING_TONE {
+                head = (width, WAITING_TONE.into());
+                self.stroke(route, Stroke::new(WAITING_TONE, width).faded(0.7));
             } else {
                 head = (width, Paint::new(tone, 0.7));
                 self.stroke(route, Stroke::new(tone, width).faded(0.38));
-                let mut cores = troubles(moment, index);
+                let mut cores = error_and_retry_shares(moment, index);
                 if cores[0].0 < cores[1].0 {
                     cores.reverse();
                 }
@@ -131,7 +132,7 @@ impl Painter<'_, '_> {
             .polyline(route.points.iter().copied(), false, None, Some(stroke));
     }
 
-    /// A zigzag across a line, which heals the network when it is clicked.
+    /// Draws a zigzag across a cut link. Clicking the zigzag heals the network.
     pub(super) fn cut(&mut self, (at, heading): (Point, Point), reach: f32) {
         let [from, to] = [-reach, reach].map(|side| at.along(heading.perpendicular(), side));
         // A short zigzag needs finer teeth.
@@ -139,10 +140,10 @@ impl Painter<'_, '_> {
         self.pen.zigzag(from, to);
         self.pen.unit = self.layout.sizes.unit;
         self.pen.reserve(Rect::around(at, reach, reach));
-        let say = |out: &mut String| out.push_str("Click to heal the network");
+        let describe = |out: &mut String| out.push_str("Click to heal the network");
         self.pen
             .list
-            .add_target(TargetKind::Cut, Bounds::Line { from, to }, "heal", say);
+            .add_target(TargetKind::Cut, Bounds::Line { from, to }, "heal", describe);
     }
 
     /// Draws an arrowhead. An optional call's is hollow, which marks the call even where there is
@@ -174,12 +175,12 @@ impl Painter<'_, '_> {
     fn beside_button(&self, route: &Route, side: f32) -> (Point, Point) {
         let length = route.length();
         let unit = self.pen.unit;
-        let room = length * (0.5 + side * (0.5 - route.plus_share));
-        let aside = if room > 2.0 * unit {
+        let length_on_side = length * (0.5 + side * (0.5 - route.plus_share));
+        let offset = if length_on_side > 2.0 * unit {
             1.4 * unit / length
         } else {
             0.0
         };
-        route.at(route.plus_share + side * aside)
+        route.at(route.plus_share + side * offset)
     }
 }

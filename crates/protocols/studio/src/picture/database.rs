@@ -1,4 +1,4 @@
-//! A database's machines as cylinders, with their roles and the state of replication.
+//! Draws a database's machines as cylinders, with their roles and the state of replication.
 
 use faultline_sim::Status as State;
 use faultline_view::Tone;
@@ -7,7 +7,7 @@ use faultline_view::mechanism::Badge;
 
 use super::cards::fault_badge;
 use super::layout::{Card, Detail};
-use super::{FLOW, Painter, figures};
+use super::{Painter, TRAFFIC_TONE, figures};
 use crate::moment::is_primary;
 use crate::status::{MachineStatus, Role};
 
@@ -20,7 +20,7 @@ impl Painter<'_, '_> {
         for (index, machine) in machines.iter().enumerate() {
             let rect = card.machine(index);
             let tone = fault_badge(machine).map_or(Tone::Ink, |(_, tone)| tone);
-            let tint = is_primary(machine).then_some(Paint::new(FLOW, 0.18));
+            let tint = is_primary(machine).then_some(Paint::new(TRAFFIC_TONE, 0.18));
             self.shape(machine, rect, tint, self.pen.outline(tone));
 
             let style = self.pen.body(Tone::Ink).bold().centered();
@@ -57,9 +57,9 @@ impl Painter<'_, '_> {
     /// Draws the replication links. Every replica copies from the primary, so it is linked to that
     /// machine alone.
     fn replication(&mut self, card: &Card, machines: &[MachineStatus]) {
-        let leads =
+        let is_primary_role =
             |machine: &MachineStatus| matches!(machine.role, Role::Primary | Role::NewPrimary);
-        let primary = machines.iter().position(leads).unwrap_or(0);
+        let primary = machines.iter().position(is_primary_role).unwrap_or(0);
         for replica in (0..machines.len()).filter(|index| *index != primary) {
             let (first, last) = (primary.min(replica), primary.max(replica));
             if first / card.columns() == last / card.columns() {
@@ -80,7 +80,7 @@ impl Painter<'_, '_> {
                 .dashed(Dash::Dashed)
                 .faded(0.7)
         } else {
-            Stroke::new(FLOW, unit * 0.15).faded(0.3)
+            Stroke::new(TRAFFIC_TONE, unit * 0.15).faded(0.3)
         };
         self.pen
             .list
@@ -109,14 +109,14 @@ fn port(card: &Card, machine: usize, is_right: bool, unit: f32) -> Point {
 }
 
 /// The corners of a link that passes over a machine, from left to right.
-fn over(card: &Card, machine: usize, unit: f32) -> [Point; 2] {
+fn corners_above(card: &Card, machine: usize, unit: f32) -> [Point; 2] {
     let around = card.machine(machine).inset(-unit * 0.3, -unit * 0.22);
     [around.at(0.0, 0.0), around.at(1.0, 0.0)]
 }
 
 fn along_row(card: &Card, left: usize, right: usize, unit: f32) -> Vec<Point> {
     let mut points = vec![port(card, left, true, unit)];
-    points.extend((left + 1..right).flat_map(|between| over(card, between, unit)));
+    points.extend((left + 1..right).flat_map(|between| corners_above(card, between, unit)));
     points.push(port(card, right, false, unit));
     points
 }
@@ -132,9 +132,9 @@ fn across_rows(card: &Card, primary: usize, replica: usize, unit: f32) -> Vec<Po
     let end = port(card, replica, arrives_right, unit);
     let mut points = vec![start];
     if to > from + 1 {
-        points.extend(over(card, primary + 1, unit));
+        points.extend(corners_above(card, primary + 1, unit));
     } else if from > to + 1 {
-        points.extend(over(card, primary - 1, unit).into_iter().rev());
+        points.extend(corners_above(card, primary - 1, unit).into_iter().rev());
     }
     let level = points[points.len() - 1].y;
     points.extend([Point::new(turn, level), Point::new(turn, end.y), end]);

@@ -1,4 +1,4 @@
-//! The one live figure on each card, and the caption of each machine.
+//! Chooses the live figure on each card, such as "84% busy", and the caption of each machine.
 
 use faultline_design::settings::{self, Placement, Policy, Replication};
 use faultline_design::{Kind, zone_letter};
@@ -8,9 +8,9 @@ use faultline_view::Tone;
 use faultline_view::chart::number;
 
 use super::cards::in_service;
-use super::connections::NOTABLE;
+use super::connections::MIN_VISIBLE_SHARE;
 use super::layout::Detail;
-use super::{STRAIN, WAITING};
+use super::{WAITING_TONE, WARNING_TONE};
 use crate::explain::words::{duration, percent, rounded};
 use crate::moment::{Moment, NEAR_LIMIT, is_primary};
 use crate::status::{AnomalyKind, LossCause, MachineStatus, Role};
@@ -38,7 +38,7 @@ impl Figure {
 
 fn figure(tone: Tone, wordings: &[&str]) -> Figure {
     Figure {
-        wordings: wordings.iter().map(|words| (*words).to_owned()).collect(),
+        wordings: wordings.iter().map(|text| (*text).to_owned()).collect(),
         tone,
         aside: String::new(),
     }
@@ -63,7 +63,7 @@ pub(super) fn of(moment: &Moment, part: usize, detail: Detail) -> Figure {
         .or_else(|| loss(moment, part))
         .or_else(fault)
         .or_else(|| unflushed(moment, part))
-        .unwrap_or_else(|| usual(moment, part))
+        .unwrap_or_else(|| default_figure(moment, part))
 }
 
 /// The figure for a service whose instances are all slowed down. It takes priority over the queue,
@@ -84,7 +84,7 @@ fn slowness(moment: &Moment, part: usize) -> Option<Figure> {
     Some(
         if machines.iter().all(|machine| machine.slowness == factor) {
             figure(
-                WAITING,
+                WAITING_TONE,
                 &[
                     &format!("{times} times slower"),
                     &format!("{times}× slower"),
@@ -92,7 +92,7 @@ fn slowness(moment: &Moment, part: usize) -> Option<Figure> {
                 ],
             )
         } else {
-            figure(WAITING, &["slow"])
+            figure(WAITING_TONE, &["slow"])
         },
     )
 }
@@ -114,8 +114,8 @@ fn unflushed(moment: &Moment, part: usize) -> Option<Figure> {
     let flushes_later = moment.kind(part) == Kind::Database
         && moment.settings(part).span("flush_every") > Span::ZERO;
     (flushes_later && status.load.entries > 0).then(|| {
-        let words = format!("{} unflushed", rounded(status.unflushed.into()));
-        figure(STRAIN, &[&words, "unflushed"]).and(&usual(moment, part).wordings[0])
+        let text = format!("{} unflushed", rounded(status.unflushed.into()));
+        figure(WARNING_TONE, &[&text, "unflushed"]).and(&default_figure(moment, part).wordings[0])
     })
 }
 
@@ -133,7 +133,7 @@ pub(super) fn scaling(moment: &Moment, part: usize) -> Option<Figure> {
             ],
         ),
         count => figure(
-            STRAIN,
+            WARNING_TONE,
             &[
                 &format!("{count} more starting"),
                 &format!("{count} starting"),
@@ -143,7 +143,7 @@ pub(super) fn scaling(moment: &Moment, part: usize) -> Option<Figure> {
 }
 
 /// A machine's problem, in a word or two.
-fn trouble(moment: &Moment, machine: &MachineStatus) -> Option<&'static str> {
+fn fault_label(moment: &Moment, machine: &MachineStatus) -> Option<&'static str> {
     match machine.state {
         State::Down if machine.unpowered => Some("no power"),
         State::Down => Some("crashed"),
@@ -162,26 +162,28 @@ fn trouble(moment: &Moment, machine: &MachineStatus) -> Option<&'static str> {
 
 fn fault(moment: &Moment, part: usize) -> Option<Figure> {
     let machines = in_service(moment, part);
-    let troubles = || {
+    let error_and_retry_shares = || {
         machines
             .iter()
-            .filter_map(|machine| trouble(moment, machine))
+            .filter_map(|machine| fault_label(moment, machine))
     };
-    let word = troubles().next()?;
-    let count = troubles().filter(|other| *other == word).count();
-    let all = machines.len();
-    let word = if word == "no power" && count < all {
+    let word = error_and_retry_shares().next()?;
+    let count = error_and_retry_shares()
+        .filter(|other| *other == word)
+        .count();
+    let total = machines.len();
+    let word = if word == "no power" && count < total {
         "off"
     } else {
         word
     };
-    Some(if count == all {
+    Some(if count == total {
         figure(Tone::Bad, &[word])
     } else {
         figure(
             Tone::Bad,
             &[
-                &format!("{count} of {all} {word}"),
+                &format!("{count} of {total} {word}"),
                 &format!("{count} {word}"),
                 &format!("{count} faulty"),
             ],
@@ -201,7 +203,8 @@ fn overload(moment: &Moment, part: usize) -> Option<Figure> {
         // the failures shown beside the card.
         let mut incoming = moment.design.incoming(part);
         if is_saturated
-            && incoming.any(|index| moment.status.connections[index].timing_out() >= NOTABLE)
+            && incoming
+                .any(|index| moment.status.connections[index].timing_out() >= MIN_VISIBLE_SHARE)
         {
             return Some(figure(Tone::Bad, &["overloaded", "too busy"]));
         }
@@ -226,7 +229,7 @@ fn overload(moment: &Moment, part: usize) -> Option<Figure> {
 fn unanswered(moment: &Moment, part: usize) -> Option<Figure> {
     let load = moment.load(part);
     let waiting = moment.status.parts[part].outcomes.waiting as f64;
-    (waiting > load.rate && load.failing < NOTABLE).then(|| {
+    (waiting > load.rate && load.failing < MIN_VISIBLE_SHARE).then(|| {
         figure(
             Tone::Bad,
             &[&format!("{} waiting", rounded(waiting)), "waiting"],
@@ -235,7 +238,7 @@ fn unanswered(moment: &Moment, part: usize) -> Option<Figure> {
 }
 
 /// Whether a machine has a long queue now, although it had time to spare in the last whole second.
-pub(super) fn is_swamped(machine: &MachineStatus) -> bool {
+pub(super) fn has_sudden_backlog(machine: &MachineStatus) -> bool {
     let load = &machine.load;
     machine.state == State::Up && load.queue >= LONG_QUEUE && load.utilisation < Some(NEAR_LIMIT)
 }
@@ -253,7 +256,7 @@ fn loss(moment: &Moment, part: usize) -> Option<Figure> {
             ),
             _ => false,
         });
-    let fate = if has_other_cause {
+    let outcome = if has_other_cause {
         "lost"
     } else {
         "not copied"
@@ -261,7 +264,7 @@ fn loss(moment: &Moment, part: usize) -> Option<Figure> {
     Some(figure(
         Tone::Bad,
         &[
-            &format!("{} {fate}", counted(lost, "write was", "writes were")),
+            &format!("{} {outcome}", counted(lost, "write was", "writes were")),
             &counted(lost, "write lost", "writes lost"),
             &format!("{} lost", grouped(lost)),
             "data lost",
@@ -269,14 +272,14 @@ fn loss(moment: &Moment, part: usize) -> Option<Figure> {
     ))
 }
 
-fn usual(moment: &Moment, part: usize) -> Figure {
+fn default_figure(moment: &Moment, part: usize) -> Figure {
     let load = moment.load(part);
     let values = moment.settings(part);
-    let quiet = Tone::Muted;
+    let muted = Tone::Muted;
     if let Some(arrived) = moment.status.parts[part].moving {
         let share = percent(arrived);
         return figure(
-            STRAIN,
+            WARNING_TONE,
             &[
                 &format!("{share} of its keys moved"),
                 &format!("{share} moved"),
@@ -287,20 +290,20 @@ fn usual(moment: &Moment, part: usize) -> Figure {
     match (moment.kind(part), moment.machines(part)[0].role) {
         (Kind::Database, Role::Spare) => {
             let at = duration(settings::Database::read(values).joins_at);
-            figure(quiet, &[&format!("joins at {at}"), "joins later"])
+            figure(muted, &[&format!("joins at {at}"), "joins later"])
         }
         // There are no rates until a whole second has passed.
         (Kind::Clients | Kind::Limiter | Kind::Cache | Kind::Service | Kind::Database, _)
             if moment.status.seconds.is_empty() =>
         {
-            figure(quiet, &["starting"])
+            figure(muted, &["starting"])
         }
         (Kind::Clients | Kind::Limiter, _) => {
             let rate = rounded(load.rate);
-            figure(quiet, &[&format!("{rate} req/s"), &format!("{rate}/s")])
+            figure(muted, &[&format!("{rate} req/s"), &format!("{rate}/s")])
         }
         (Kind::Balancer, _) => figure(
-            quiet,
+            muted,
             match settings::Balancer::read(values).policy {
                 Policy::Random => &["random"],
                 Policy::RoundRobin => &["round robin", "in turn"],
@@ -310,35 +313,41 @@ fn usual(moment: &Moment, part: usize) -> Figure {
             },
         ),
         (Kind::Router, _) => match settings::Router::read(values).placement {
-            Placement::Modulo => figure(quiet, &["modulo"]),
-            Placement::Ring => figure(quiet, &["hash ring"]),
+            Placement::Modulo => figure(muted, &["modulo"]),
+            Placement::Ring => figure(muted, &["hash ring"]),
         },
         (Kind::Cache, _) => match load.hit_rate {
-            Some(share) => measured(quiet, &percent(share), "hits"),
-            None => figure(quiet, &["idle"]),
+            Some(share) => measured(muted, &percent(share), "hits"),
+            None => figure(muted, &["idle"]),
         },
         (Kind::Queue, _) => {
             let tone = if load.lag > Some(LONG_LAG) {
-                STRAIN
+                WARNING_TONE
             } else {
-                quiet
+                muted
             };
             measured(tone, &rounded(load.queue.into()), "waiting")
         }
         (Kind::Outside, _) => outside(moment, part),
-        (Kind::Breaker, Role::Closed) => figure(quiet, &["closed"]),
+        (Kind::Breaker, Role::Closed) => figure(muted, &["closed"]),
         (Kind::Breaker, state) => figure(Tone::Bad, &[role(state)]),
-        (Kind::Service | Kind::Database, _) if moment.machines(part).iter().any(is_swamped) => {
+        (Kind::Service | Kind::Database, _)
+            if moment.machines(part).iter().any(has_sudden_backlog) =>
+        {
             let waiting = format!("{} waiting", rounded(load.queue.into()));
-            figure(STRAIN, &[&waiting, "queueing"])
+            figure(WARNING_TONE, &[&waiting, "queueing"])
         }
         (Kind::Service | Kind::Database, _) if moment.is_recovering(part) => {
-            figure(quiet, &["resuming"])
+            figure(muted, &["resuming"])
         }
         (Kind::Service | Kind::Database, _) => {
             let busy = load.utilisation.unwrap_or(0.0);
             let figure = measured(
-                if busy >= NEAR_LIMIT { STRAIN } else { quiet },
+                if busy >= NEAR_LIMIT {
+                    WARNING_TONE
+                } else {
+                    muted
+                },
                 &percent(busy),
                 "busy",
             );
@@ -399,7 +408,7 @@ pub(super) fn caption(moment: &Moment, machine: &MachineStatus) -> Figure {
         .iter()
         .any(is_primary);
     let lag = stalled.max(machine.load.copy_delay).filter(|_| has_primary);
-    match (trouble(moment, machine), machine.role, lag) {
+    match (fault_label(moment, machine), machine.role, lag) {
         (Some(word), ..) => figure(Tone::Bad, &[word]),
         (_, Role::OldPrimary, _) => figure(Tone::Bad, &[role(machine.role)]),
         (_, Role::Replica, Some(lag)) if lag.as_nanos() > 0 => {
@@ -418,23 +427,23 @@ pub(super) fn caption(moment: &Moment, machine: &MachineStatus) -> Figure {
 
 /// For example, "A2, 40 ms behind, 12% busy".
 pub(super) fn describe_machine(moment: &Moment, machine: &MachineStatus) -> String {
-    let mut words = vec![
+    let mut phrases = vec![
         machine.name.to_string(),
         caption(moment, machine).wordings.swap_remove(0),
     ];
     let busy = machine.load.utilisation.filter(|_| {
         machine.state == State::Up
-            && !is_swamped(machine)
+            && !has_sudden_backlog(machine)
             && !moment.is_recovering(moment.part_of(machine.node))
     });
-    words.extend(busy.map(|share| format!("{} busy", percent(share))));
-    words.extend(
+    phrases.extend(busy.map(|share| format!("{} busy", percent(share))));
+    phrases.extend(
         machine
             .zone
             .map(|zone| format!("zone {}", zone_letter(zone))),
     );
-    words.retain(|word| !word.is_empty());
-    words.join(", ")
+    phrases.retain(|phrase| !phrase.is_empty());
+    phrases.join(", ")
 }
 
 /// A part's text alternative.

@@ -1,4 +1,4 @@
-//! The labels beside a connection: its purpose and its problems.
+//! Draws the labels beside a connection, which give its purpose and its problems.
 
 use faultline_design::Kind;
 use faultline_design::settings::{self, Excess, Link, Requests};
@@ -6,18 +6,18 @@ use faultline_view::Tone;
 use faultline_view::display::{Point, Rect};
 use faultline_view::mechanism::TextStyle;
 
-use super::connections::{NOTABLE, troubles};
+use super::connections::{MIN_VISIBLE_SHARE, error_and_retry_shares};
 use super::layout::Route;
-use super::{Painter, STRAIN};
+use super::{Painter, WARNING_TONE};
 use crate::explain::words::{percent, rounded};
 use crate::moment::Moment;
 use crate::status::Role;
 
 /// The candidate positions for a label, as fractions of the way along its connection, best first.
-const STOPS: [f32; 7] = [0.65, 0.35, 0.5, 0.8, 0.2, 0.92, 0.08];
+const LABEL_POSITIONS: [f32; 7] = [0.65, 0.35, 0.5, 0.8, 0.2, 0.92, 0.08];
 
-/// With more connections than this, trying every one of the `STOPS` would slow each frame down.
-const SEARCHED_MAX: usize = 64;
+/// With more connections than this, trying every one of the `LABEL_POSITIONS` would slow each frame down.
+const SEARCHED_ROUTES_MAX: usize = 64;
 
 /// The words that set a connection apart from an ordinary call, such as "optional" and "payments".
 pub(super) fn purpose(link: Link) -> Vec<String> {
@@ -34,7 +34,7 @@ pub(super) fn purpose(link: Link) -> Vec<String> {
 }
 
 /// Whether the breaker is open at every machine that calls along a connection.
-pub(super) fn is_shut(moment: &Moment, connection: usize) -> bool {
+pub(super) fn is_breaker_open_everywhere(moment: &Moment, connection: usize) -> bool {
     let open = moment.status.connections[connection].open_breakers as usize;
     let callers = moment
         .machines(moment.design.connections[connection].from)
@@ -55,9 +55,9 @@ pub(super) fn barrier(moment: &Moment, connection: usize) -> Option<([String; 2]
     }
     if flow.pooled > 0 {
         let waiting = format!("({} waiting)", rounded(flow.pooled.into()));
-        return Some((["pool full".to_owned(), waiting], STRAIN));
+        return Some((["pool full".to_owned(), waiting], WARNING_TONE));
     }
-    (refused >= NOTABLE).then(|| {
+    (refused >= MIN_VISIBLE_SHARE).then(|| {
         let link = moment.design.link(connection);
         let share = percent(refused);
         // Name the bulkhead only if there is no breaker, since a breaker that has closed again may
@@ -84,7 +84,7 @@ fn hedged(moment: &Moment, connection: usize) -> Option<[String; 2]> {
 }
 
 /// Whether a request may still succeed after it has failed on this connection.
-fn has_second_chance(moment: &Moment, connection: usize) -> bool {
+fn may_recover_from_failure(moment: &Moment, connection: usize) -> bool {
     let connections = &moment.design.connections;
     let mut path = moment
         .upstream(connections[connection].from)
@@ -116,32 +116,32 @@ impl Painter<'_, '_> {
         let radius = self.layout.plus_radius();
         let moment = self.moment;
         let design = &self.moment.design;
-        let quiet = self.small(Tone::Muted);
+        let muted = self.small(Tone::Muted);
         for route in routes {
             self.pen.reserve(Rect::around(route.plus, radius, radius));
         }
         self.tags();
         for (index, route) in routes.iter().enumerate() {
-            self.purpose_label(route, design.link(index), quiet);
+            self.purpose_label(route, design.link(index), muted);
         }
         for (index, route) in routes.iter().enumerate() {
             if let Some((words, tone)) = barrier(moment, index) {
                 let style = self.small(tone).bold();
                 _ = self.phrase(route, &words, " ", style) || self.label(route, &words[..1], style);
             }
-            self.trouble_labels(index, route);
+            self.error_and_retry_labels(index, route);
         }
         for (index, route) in routes.iter().enumerate() {
             if let Some(words) = hedged(moment, index) {
-                self.phrase(route, &words, " ", quiet);
+                self.phrase(route, &words, " ", muted);
             }
             if let Some(queue) = design.queue(design.connections[index].from)
                 && design.link(index).requests == Requests::All
             {
                 if queue == index {
-                    self.label(route, &["writes".to_owned()], quiet);
+                    self.label(route, &["writes".to_owned()], muted);
                 } else if design.ends(index).1 != Kind::Cache && !moment.write_calls[index] {
-                    self.label(route, &["reads".to_owned()], quiet);
+                    self.label(route, &["reads".to_owned()], muted);
                 }
             }
         }
@@ -169,7 +169,7 @@ impl Painter<'_, '_> {
     }
 
     /// Says what a connection's colours mean.
-    fn trouble_labels(&mut self, index: usize, route: &Route) {
+    fn error_and_retry_labels(&mut self, index: usize, route: &Route) {
         let moment = self.moment;
         let ends = &moment.design.connections[index];
         let flow = &moment.status.connections[index];
@@ -177,7 +177,7 @@ impl Painter<'_, '_> {
         let names_failures = moment.kind(ends.from) == Kind::Clients
             || !moment.is_dead(index)
                 && 2.0 * (flow.timeouts + moment.load(ends.to).shed) > flow.errors;
-        for (share, tone, noun) in troubles(moment, index)
+        for (share, tone, noun) in error_and_retry_shares(moment, index)
             .into_iter()
             .skip(usize::from(!names_failures))
         {
@@ -188,7 +188,7 @@ impl Painter<'_, '_> {
             let words = |noun: &str| [format!("{share} of"), noun.to_owned(), "fail".to_owned()];
             if tone == Tone::Bad && is_refusing(moment, index) {
                 self.phrase(route, &words("those sent"), " ", style);
-            } else if tone == Tone::Bad && has_second_chance(moment, index) {
+            } else if tone == Tone::Bad && may_recover_from_failure(moment, index) {
                 _ = self.phrase(route, &words("attempts"), " ", style)
                     || self.label(route, &words("tries"), style);
             } else {
@@ -198,9 +198,15 @@ impl Painter<'_, '_> {
     }
 
     /// Draws some words beside a connection on one line, or else on a line each.
-    fn phrase(&mut self, route: &Route, words: &[String], between: &str, style: TextStyle) -> bool {
+    fn phrase(
+        &mut self,
+        route: &Route,
+        words: &[String],
+        separator: &str,
+        style: TextStyle,
+    ) -> bool {
         words.is_empty()
-            || self.label(route, &[words.join(between)], style)
+            || self.label(route, &[words.join(separator)], style)
             || words.len() > 1 && self.label(route, words, style)
     }
 
@@ -217,49 +223,55 @@ impl Painter<'_, '_> {
     }
 
     /// Finds room for a label next to a connection's button, or else further along the connection.
-    /// Every other connection must be at least `lead` times as far from the label as this one.
-    fn beside(&self, route: &Route, (wide, high): (f32, f32), lead: f32) -> Option<Rect> {
+    /// Every other connection must be at least `distance_ratio` times as far from the label as this one.
+    fn beside(
+        &self,
+        route: &Route,
+        (half_width, half_height): (f32, f32),
+        distance_ratio: f32,
+    ) -> Option<Rect> {
         let margin = self.pen.unit * 0.5;
         let gap = self.layout.plus_radius() + 3.0;
         // Where there is a choice, avoid a place right beside a card, where the words would read as
         // part of its name.
-        let crowds = |rect: &Rect| {
+        let is_near_card = |rect: &Rect| {
             let mut cards = self.layout.cards.iter();
             cards.any(|card| card.rect.overlaps(&rect.inset(-margin, 0.0)))
         };
-        let is_own = |rect: &Rect, gap: f32| {
-            let around = rect.inset(-gap * lead, -gap * lead);
+        let is_unambiguous = |rect: &Rect, gap: f32| {
+            let around = rect.inset(-gap * distance_ratio, -gap * distance_ratio);
             !self.others(route).any(|other| other.crosses(around))
         };
         let area = self.pen.area.inset(0.1, 0.1);
         let near = |at: Point, gap: f32| {
             let sides = [
-                (0.0, -gap - high),
-                (0.0, gap + high),
-                (gap + wide, 0.0),
-                (-gap - wide, 0.0),
-                (margin, -gap - high),
-                (margin, gap + high),
-                (wide * 0.7, -gap - high),
-                (wide * 0.7, gap + high),
-                (-wide * 0.7, -gap - high),
-                (-wide * 0.7, gap + high),
-                (gap + wide, -high),
-                (-gap - wide, -high),
+                (0.0, -gap - half_height),
+                (0.0, gap + half_height),
+                (gap + half_width, 0.0),
+                (-gap - half_width, 0.0),
+                (margin, -gap - half_height),
+                (margin, gap + half_height),
+                (half_width * 0.7, -gap - half_height),
+                (half_width * 0.7, gap + half_height),
+                (-half_width * 0.7, -gap - half_height),
+                (-half_width * 0.7, gap + half_height),
+                (gap + half_width, -half_height),
+                (-gap - half_width, -half_height),
             ];
-            let places =
-                sides.map(|(x, y)| Rect::around(at.moved(x, y), wide, high).kept_within(area));
-            places
+            let candidates = sides.map(|(x, y)| {
+                Rect::around(at.moved(x, y), half_width, half_height).kept_within(area)
+            });
+            candidates
                 .into_iter()
-                .filter(|rect| self.is_clear(rect) && is_own(rect, gap))
-                .min_by_key(crowds)
+                .filter(|rect| self.is_clear(rect) && is_unambiguous(rect, gap))
+                .min_by_key(is_near_card)
         };
-        if self.layout.routes.len() > SEARCHED_MAX {
+        if self.layout.routes.len() > SEARCHED_ROUTES_MAX {
             return near(route.plus, gap);
         }
         near(route.plus, gap)
             .or_else(|| {
-                STOPS
+                LABEL_POSITIONS
                     .iter()
                     .find_map(|share| near(route.at(*share).0, margin * 1.2))
             })
@@ -268,11 +280,11 @@ impl Painter<'_, '_> {
 
     /// Clears a patch of background on a connection for a label, at a place where it hides no other
     /// connection.
-    fn patch(&mut self, route: &Route, (wide, high): (f32, f32)) -> Option<Rect> {
-        let mut places = STOPS
+    fn patch(&mut self, route: &Route, (half_width, half_height): (f32, f32)) -> Option<Rect> {
+        let mut candidates = LABEL_POSITIONS
             .iter()
-            .map(|share| Rect::around(route.at(*share).0, wide, high));
-        let rect = places.find(|rect| {
+            .map(|share| Rect::around(route.at(*share).0, half_width, half_height));
+        let rect = candidates.find(|rect| {
             self.pen.area.contains(rect)
                 && self.pen.is_free(*rect)
                 && !self.others(route).any(|other| other.crosses(*rect))
@@ -290,7 +302,7 @@ impl Painter<'_, '_> {
             .filter(move |other| !std::ptr::eq(*other, route))
     }
 
-    /// Whether words would touch nothing here, not even a message that passes.
+    /// Whether a label in `rect` would touch nothing, not even a passing message.
     pub(super) fn is_clear(&self, rect: &Rect) -> bool {
         let mut routes = self.layout.routes.iter();
         let margin = self.pen.unit * 0.33;
@@ -313,23 +325,22 @@ pub(super) fn describe(moment: &Moment, connection: usize) -> String {
     let ends = &moment.design.connections[connection];
     let flow = &moment.status.connections[connection];
     let (from, to) = (moment.label(ends.from), moment.label(ends.to));
-    let mut words = format!("From {from} to {to}: {} req/s", rounded(flow.rate));
+    let mut text = format!("From {from} to {to}: {} req/s", rounded(flow.rate));
     let mut notes = purpose(moment.design.link(connection));
-    notes.extend(barrier(moment, connection).map(|(words, _)| words.join(" ")));
-    notes.extend(hedged(moment, connection).map(|words| words.join(" ")));
-    words.extend(notes.iter().map(|note| format!(", {note}")));
-    for (share, tone, noun) in troubles(moment, connection) {
+    notes.extend(barrier(moment, connection).map(|(text, _)| text.join(" ")));
+    notes.extend(hedged(moment, connection).map(|text| text.join(" ")));
+    text.extend(notes.iter().map(|note| format!(", {note}")));
+    for (share, tone, noun) in error_and_retry_shares(moment, connection) {
         let noun = match tone {
             Tone::Bad if is_refusing(moment, connection) => "of those sent fail",
             Tone::Bad => "of attempts fail",
             _ => noun,
         };
-        words.extend(share.map(|share| format!(", {} {noun}", percent(share))));
+        text.extend(share.map(|share| format!(", {} {noun}", percent(share))));
     }
-    words
-        + if moment.cut_on(connection).is_some() {
-            ", with a cut link."
-        } else {
-            "."
-        }
+    text + if moment.cut_on(connection).is_some() {
+        ", with a cut link."
+    } else {
+        "."
+    }
 }

@@ -1,9 +1,9 @@
-//! Where the parts and connections of a design stand on a canvas.
+//! Lays out the parts and connections of a design on a canvas.
 //!
-//! This is a layered drawing after Sugiyama. Parts stand in tiers, a connection that skips a tier
-//! has a lane of its own there, and connections bend only where there is no part. It depends on
-//! nothing but the design and the canvas, so nothing moves during a run, and the page can lay real
-//! buttons over it.
+//! This is a layered drawing after Sugiyama. Parts are arranged in tiers, a connection that skips a
+//! tier has a lane of its own there, and connections bend only where there is no part. The layout
+//! depends on nothing but the design and the canvas, so nothing moves during a run, and the page
+//! can place real buttons over it.
 //!
 //! "Along" is the direction in which requests flow, and "across" the one within a tier.
 
@@ -19,28 +19,29 @@ mod tiers;
 use faultline_design::Design;
 use faultline_view::display::{Point, Rect, Size};
 
-pub(super) use card::{Card, Detail, Form, Type};
+pub(super) use card::{Card, Detail, Form, TextSizes};
 use plan::Plan;
 pub(super) use route::Route;
 use tiers::Tiers;
 
-/// The places of a design's parts and connections, which it names by their indexes.
+/// The positions of a design's parts and connections, which its methods take by index.
 #[derive(Clone, Debug)]
 pub struct Layout {
     pub(super) cards: Vec<Card>,
     pub(super) routes: Vec<Route>,
-    pub(super) sizes: Type,
+    pub(super) sizes: TextSizes,
     vertical: bool,
 }
 
-/// The canvas that a design needs in order to be legible: `room` itself if that will do.
-pub fn needed(design: &Design, room: Size) -> Size {
-    Plan::needed(&Tiers::of(design), room)
+/// The canvas that a design needs in order to be legible: `available` itself if that is large
+/// enough.
+pub fn needed(design: &Design, available: Size) -> Size {
+    Plan::needed(&Tiers::of(design), available)
 }
 
 /// The smallest canvas on which every card has all its detail, and every label has room.
-pub(super) fn roomy(design: &Design) -> Size {
-    Plan::roomy(&Tiers::of(design))
+pub(super) fn full_detail_size(design: &Design) -> Size {
+    Plan::full_detail_size(&Tiers::of(design))
 }
 
 impl Layout {
@@ -80,7 +81,7 @@ impl Layout {
         self.routes[connection].plus
     }
 
-    /// The radius for which those buttons have room.
+    /// The radius of the insert buttons, for which the layout leaves space.
     pub fn plus_radius(&self) -> f32 {
         self.sizes.plus_radius()
     }

@@ -1,4 +1,4 @@
-//! A sample of the messages that are really in flight.
+//! Draws a sample of the messages that are in flight.
 
 use faultline_runtime::MessageStyle;
 use faultline_sim::{NodeId, Payload};
@@ -10,7 +10,7 @@ use super::Painter;
 use crate::message::Message;
 
 /// Below this many requests a second, the eye can follow single messages, so they are larger.
-const SPARSE: f64 = 20.0;
+const SPARSE_RATE: f64 = 20.0;
 
 pub(super) fn style(message: &Message) -> MessageStyle {
     let name = message.label();
@@ -63,7 +63,8 @@ impl Painter<'_, '_> {
     }
 
     fn message(&mut self, message: &TopologyMessage, connection: usize, forwards: bool) {
-        let is_sparse = (1.0..SPARSE).contains(&self.moment.status.connections[connection].rate)
+        let is_sparse = (1.0..SPARSE_RATE)
+            .contains(&self.moment.status.connections[connection].rate)
             && message.tone != Tone::Muted;
         let radius = self.pen.unit
             * if is_sparse || message.is_held() {
@@ -92,12 +93,12 @@ impl Painter<'_, '_> {
             [message.from, message.to].map(|node| &*self.cluster.nodes[node as usize].name);
         let mut id = String::new();
         push_message_id(&mut id, from, message.number, message.copy);
-        let say = |out: &mut String| out.extend([&*message.label, ", ", from, " to ", to]);
+        let describe = |out: &mut String| out.extend([&*message.label, ", ", from, " to ", to]);
         self.pen.list.add_target(
             TargetKind::Message,
             Bounds::Circle { center, radius },
             &id,
-            say,
+            describe,
         );
     }
 }

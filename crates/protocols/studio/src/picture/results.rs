@@ -1,4 +1,4 @@
-//! The results over time: throughput, latency, instances, the backlog and anomalies.
+//! Charts of the results over time: throughput, latency, instances, the backlog and anomalies.
 
 use faultline_design::{Kind, Part, zone_letter};
 use faultline_runtime::commands::Words;
@@ -10,13 +10,13 @@ use faultline_view::chart::{Axis, Chart, Line, Stretch};
 use faultline_view::display::Dash;
 use faultline_view::picture::{Block, Picture, chart, column, either, figure, row};
 
-use super::{FLOW, STRAIN};
+use super::{TRAFFIC_TONE, WARNING_TONE};
 use crate::Studio;
 use crate::disruption::{Disruption, Target};
 use crate::status::{Second, Status};
 
 /// The time axis grows to this many seconds, and then scrolls.
-const LONGEST: usize = 120;
+const TIME_AXIS_SECONDS_MAX: usize = 120;
 
 /// A run's results up to the cursor, to compare those of the next design with.
 #[derive(Clone, Debug, PartialEq)]
@@ -53,7 +53,7 @@ fn outages(lab: &Lab) -> Option<Vec<Stretch>> {
         names.iter().find(|known| ***known == *name)?;
         let open = periods
             .iter()
-            .position(|(own, _, to)| *own == name && to.is_none());
+            .position(|(other, _, to)| *other == name && to.is_none());
         match (verb, open) {
             ("crash", None) => periods.push((name, command.at, None)),
             ("restart", Some(open)) => periods[open].2 = Some(command.at),
@@ -90,10 +90,10 @@ fn disruptions(lab: &Lab) -> Option<Vec<Stretch>> {
         .iter()
         .filter(|command| command.at <= lab.now())
     {
-        let zone = |zone, fate| {
+        let zone = |zone, state| {
             (
                 Target::Zone(zone),
-                Some(format!("zone {} {fate}", zone_letter(zone))),
+                Some(format!("zone {} {state}", zone_letter(zone))),
             )
         };
         let (target, label) =
@@ -147,13 +147,16 @@ fn all(
 ) -> Vec<Chart> {
     let empty = |axis: Axis| {
         let end = run.now().as_secs_f64().max(30.0);
-        let chart = Chart::new(Axis::time((end - LONGEST as f64).max(0.0), end), axis);
+        let chart = Chart::new(
+            Axis::time((end - TIME_AXIS_SECONDS_MAX as f64).max(0.0), end),
+            axis,
+        );
         match outages {
             Some(outages) => outages.iter().cloned().fold(chart, Chart::shade),
             None => run.mark_faults(chart),
         }
     };
-    let skipped = seconds.len().saturating_sub(LONGEST + 1);
+    let skipped = seconds.len().saturating_sub(TIME_AXIS_SECONDS_MAX + 1);
     let points =
         |seconds: &SharedVec<Second>, value: &mut dyn FnMut(&Second) -> f64| -> Vec<(f64, f64)> {
             // Map before skipping, because a running total must include the seconds that have
@@ -178,7 +181,7 @@ fn all(
     if seconds.iter().any(|second| second.retries > 0) {
         throughput = throughput.line(Line::new(
             "Retries",
-            STRAIN,
+            WARNING_TONE,
             points(seconds, &mut |second| second.retries.into()),
         ));
     }
@@ -203,11 +206,11 @@ fn all(
                 )
                 .dashed(Dash::Dashed),
             )
-            .line(Line::new("Answered", FLOW, points(seconds, &mut answered)).area()),
+            .line(Line::new("Answered", TRAFFIC_TONE, points(seconds, &mut answered)).area()),
         latency
             .line(Line::new(
                 "Median",
-                FLOW,
+                TRAFFIC_TONE,
                 points(seconds, &mut |second| milliseconds(second, second.p50)),
             ))
             .line(Line::new("p99", Tone::Series(3), points(seconds, &mut p99))),
@@ -231,11 +234,11 @@ fn all(
             .unlabelled_shades()
             .placeholder("No results yet")
             .line(
-                Line::new("Starting", STRAIN, starting)
+                Line::new("Starting", WARNING_TONE, starting)
                     .steps()
                     .dashed(Dash::Dashed),
             )
-            .line(Line::new("Serving", FLOW, points(seconds, &mut serving)).steps());
+            .line(Line::new("Serving", TRAFFIC_TONE, points(seconds, &mut serving)).steps());
         let before = previous.filter(|seconds| seconds.iter().any(|second| second.instances > 0));
         charts.push(match before {
             Some(before) => with_previous(
@@ -256,7 +259,7 @@ fn all(
         let backlog = empty(Axis::new("Backlog", "writes").whole())
             .unlabelled_shades()
             .placeholder("No results yet")
-            .line(Line::new("Queued", STRAIN, points(seconds, &mut queued)).area());
+            .line(Line::new("Queued", WARNING_TONE, points(seconds, &mut queued)).area());
         charts.push(match previous_backlog {
             Some(before) => with_previous(
                 backlog,
@@ -273,7 +276,7 @@ fn all(
     for (kind, (label, tone)) in [
         ("Lost", Tone::Bad),
         ("Duplicated", Tone::Series(3)),
-        ("Stale", FLOW),
+        ("Stale", TRAFFIC_TONE),
     ]
     .into_iter()
     .enumerate()
@@ -326,7 +329,8 @@ fn with_previous(
     }
 }
 
-/// A second in which nothing succeeded has no latency, and leaves a gap.
+/// A latency in milliseconds, or NaN if nothing succeeded in that second, which leaves a gap in the
+/// line.
 fn milliseconds(second: &Second, latency: Span) -> f64 {
     if second.succeeded == 0 {
         f64::NAN

@@ -22,7 +22,7 @@ use column::{BODY, Column, FIGURE, HEADING, NAME, SMALL, TITLE};
 const MARGIN: f32 = 32.0;
 const GUTTER: f32 = 28.0;
 /// The minimum width between the margins. A large design gets more.
-const WIDTH: f32 = 1_036.0;
+const MIN_WIDTH: f32 = 1_036.0;
 /// Room above and beneath the cards, for the notes that stand beside them.
 const HEADROOM: f32 = 70.0;
 const CHART: Size = Size::new(480.0, 210.0);
@@ -33,9 +33,9 @@ const FAULTS_MAX: usize = 12;
 
 /// One or more runs of the studio at their cursors, each beneath the last.
 pub struct Sheet {
-    /// Its shapes.
+    /// The shapes to draw.
     pub list: DisplayList,
-    /// The canvas that they need.
+    /// The size of the canvas that the shapes need.
     pub size: Size,
     title: String,
     description: String,
@@ -47,8 +47,8 @@ impl Sheet {
     pub fn of(runs: &[(&str, &Lab)]) -> Self {
         let widths = runs
             .iter()
-            .map(|(_, lab)| layout::roomy(design_of(lab)).width);
-        let mut page = Column::new(widths.fold(WIDTH, f32::max));
+            .map(|(_, lab)| layout::full_detail_size(design_of(lab)).width);
+        let mut page = Column::new(widths.fold(MIN_WIDTH, f32::max));
         let mut titles = Vec::new();
         for (side, lab) in runs {
             let title = match &design_of(lab).title {
@@ -75,11 +75,11 @@ impl Sheet {
 
     /// The sheet as a file, with its text alternative.
     pub fn svg(&self, theme: &Theme) -> String {
-        let words = Description {
+        let description = Description {
             title: &self.title,
             description: &self.description,
         };
-        svg::write(&self.list, self.size, theme, words)
+        svg::write(&self.list, self.size, theme, description)
     }
 }
 
@@ -88,7 +88,7 @@ fn design_of(lab: &Lab) -> &Design {
 }
 
 /// A time to the millisecond.
-fn readable(at: Time) -> String {
+fn format_time(at: Time) -> String {
     time_text(Span::from_millis(at.as_nanos() / 1_000_000))
 }
 
@@ -96,13 +96,13 @@ fn readable(at: Time) -> String {
 fn conditions(lab: &Lab) -> String {
     let mut commands = lab.commands();
     commands.retain(|command| command.at <= lab.now() && command.refused.is_none());
-    let shown = commands.iter().take(FAULTS_MAX);
-    let mut faults: Vec<_> = shown
+    let listed_commands = commands.iter().take(FAULTS_MAX);
+    let mut faults: Vec<_> = listed_commands
         .map(|command| {
             let sentence = command_sentence(&command.text, lab.scene());
             format!(
                 "At {}: {}",
-                readable(command.at),
+                format_time(command.at),
                 sentence.as_ref().unwrap_or(&command.text)
             )
         })
@@ -112,7 +112,7 @@ fn conditions(lab: &Lab) -> String {
     }
     let run = format!(
         "Simulated in Faultline for {} with seed {}",
-        readable(lab.now()),
+        format_time(lab.now()),
         lab.seed()
     );
     if faults.is_empty() {
@@ -127,7 +127,10 @@ fn diagram(page: &mut Column, lab: &Lab) {
     let mut list = DisplayList::new();
     // In a still picture, a message in flight is only an unexplained dot.
     view.cluster.messages.clear();
-    let size = Size::new(page.width, layout::roomy(design_of(lab)).height + HEADROOM);
+    let size = Size::new(
+        page.width,
+        layout::full_detail_size(design_of(lab)).height + HEADROOM,
+    );
     mechanism::paint(&view, size, &Focus::default(), &mut list);
     page.skip(8.0);
     page.picture(&list, size.height, view.mechanism.describe());

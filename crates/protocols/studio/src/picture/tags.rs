@@ -1,6 +1,7 @@
 //! The tag on a connection that is optional, or that only some requests use.
 //!
-//! Words beside a line need room, and can be mistaken for a neighbour's. A tag is on the line itself.
+//! A label beside a line needs space, and can be mistaken for a neighbouring line's. A tag is drawn
+//! on the line itself.
 
 use faultline_design::settings::{Link, Requests};
 use faultline_view::Tone;
@@ -13,7 +14,7 @@ use super::layout::Route;
 pub(super) const KEY: &str = "On a connection, ? and a hollow arrowhead mark an optional call, \
                               and R, W or $ one that only reads, writes or payments make.";
 /// How many places along a connection are tried.
-const PLACES: u8 = 24;
+const CANDIDATE_POSITIONS: u8 = 24;
 
 /// Such as "R?" for an optional call that is made only for reads.
 pub(super) fn tag(link: Link) -> Option<String> {
@@ -36,13 +37,13 @@ impl Painter<'_, '_> {
             let Some(tag) = tag(design.link(index)) else {
                 continue;
             };
-            let high = style.size * 0.6;
-            let wide = high.max(style.width(&tag) / 2.0 + style.size * 0.22);
-            if let Some(rect) = self.place_on(route, (wide, high)) {
+            let half_height = style.size * 0.6;
+            let half_width = half_height.max(style.width(&tag) / 2.0 + style.size * 0.22);
+            if let Some(rect) = self.place_on(route, (half_width, half_height)) {
                 let rim = Stroke::new(Tone::Muted, 1.0);
                 self.pen
                     .list
-                    .rect(rect, high * 0.5, Some(Tone::Paper.into()), Some(rim));
+                    .rect(rect, half_height * 0.5, Some(Tone::Paper.into()), Some(rim));
                 self.pen.text(&tag, rect.center(), style.centered());
                 self.pen.reserve(rect);
             }
@@ -51,18 +52,20 @@ impl Painter<'_, '_> {
 
     /// Finds room for a tag on a connection, as near to its arrowhead as possible. It prefers a
     /// place that no other connection crosses, and otherwise one that none crosses in the middle.
-    fn place_on(&self, route: &Route, (wide, high): (f32, f32)) -> Option<Rect> {
-        let shares = (1..PLACES).map(|step| 1.0 - f32::from(step) / f32::from(PLACES));
-        let places = shares.map(|share| Rect::around(route.at(share).0, wide, high));
-        let head = Rect::around(route.tip, high, high);
-        let free: Vec<_> = places
+    fn place_on(&self, route: &Route, (half_width, half_height): (f32, f32)) -> Option<Rect> {
+        let shares = (1..CANDIDATE_POSITIONS)
+            .map(|step| 1.0 - f32::from(step) / f32::from(CANDIDATE_POSITIONS));
+        let candidates =
+            shares.map(|share| Rect::around(route.at(share).0, half_width, half_height));
+        let head = Rect::around(route.tip, half_height, half_height);
+        let free: Vec<_> = candidates
             .filter(|rect| {
                 self.pen.area.contains(rect) && self.pen.is_free(*rect) && !rect.overlaps(&head)
             })
             .collect();
         [0.0, 0.6].into_iter().find_map(|inset| {
             free.iter().copied().find(|rect| {
-                let middle = rect.inset(wide * inset, high * inset);
+                let middle = rect.inset(half_width * inset, half_height * inset);
                 !self.others(route).any(|other| other.crosses(middle))
             })
         })

@@ -15,31 +15,32 @@ pub fn of(part: &Part, machines: u32) -> String {
 }
 
 /// The width at size 1.
-pub fn width(words: &str) -> f32 {
-    measure::width(words, 1.0, Weight::Strong, Family::Sans)
+pub fn width(text: &str) -> f32 {
+    measure::width(text, 1.0, Weight::Strong, Family::Sans)
 }
 
 /// Splits a name into two lines that are as even as possible. The second is empty if there is
 /// nowhere to break.
-pub fn halves(words: &str) -> [&str; 2] {
+pub fn halves(text: &str) -> [&str; 2] {
     // Chinese and Japanese may break after any character.
-    let breaks = words.match_indices(|c| matches!(c, ' ' | '-' | '_' | '\u{3040}'..='\u{9fff}'));
-    let splits =
-        breaks.map(|(at, sign)| <[&str; 2]>::from(words.split_at(at + sign.len())).map(str::trim));
+    let breaks = text.match_indices(|c| matches!(c, ' ' | '-' | '_' | '\u{3040}'..='\u{9fff}'));
+    let splits = breaks.map(|(at, separator)| {
+        <[&str; 2]>::from(text.split_at(at + separator.len())).map(str::trim)
+    });
     let wider = |[first, second]: &[&str; 2]| width(first).max(width(second));
     splits
         .min_by(|a, b| wider(a).total_cmp(&wider(b)))
-        .unwrap_or([words, ""])
+        .unwrap_or([text, ""])
 }
 
 /// Shortens a line to a width at size 1. A short last word stays, because that is often a number
 /// or a letter which tells two parts apart.
-pub fn shortened(words: &str, limit: f32) -> String {
-    if width(words) <= limit {
-        return words.to_owned();
+pub fn shortened(text: &str, limit: f32) -> String {
+    if width(text) <= limit {
+        return text.to_owned();
     }
-    let last = words.rfind(' ').filter(|at| width(&words[*at..]) < 3.0);
-    let (head, tail) = words.split_at(last.unwrap_or(words.len()));
+    let last = text.rfind(' ').filter(|at| width(&text[*at..]) < 3.0);
+    let (head, tail) = text.split_at(last.unwrap_or(text.len()));
     let (head, _) = measure::fit(head, limit - width(tail), 1.0, Weight::Strong, Family::Sans);
     format!("{head}…{tail}")
 }

@@ -1,4 +1,4 @@
-//! The workers of a service that holds them during its calls: working, waiting or free.
+//! Draws the workers of a service that holds them during its calls, as working, waiting or free.
 
 use faultline_design::settings::Waiting;
 use faultline_design::{Design, Kind};
@@ -8,7 +8,7 @@ use faultline_view::display::{Paint, Point, Rect, Stroke};
 
 use super::labels::barrier;
 use super::layout::Card;
-use super::{FLOW, Painter, WAITING, title};
+use super::{Painter, TRAFFIC_TONE, WAITING_TONE, title};
 use crate::moment::Moment;
 use crate::status::{Load, MachineStatus};
 
@@ -29,7 +29,7 @@ pub(super) fn are_held(design: &Design, part: usize) -> bool {
 }
 
 /// Whether a third of the caller's workers are waiting on one connection.
-pub(super) fn are_held_up(moment: &Moment, connection: usize) -> bool {
+pub(super) fn are_blocked_on(moment: &Moment, connection: usize) -> bool {
     let held = moment.status.connections[connection].held;
     held > 1
         && 3 * held
@@ -60,7 +60,7 @@ fn named_call(moment: &Moment, part: usize) -> Option<usize> {
         .outgoing(part)
         .max_by_key(held)
         .filter(|call| {
-            are_held_up(moment, *call) || held(call) > 0 && barrier(moment, *call).is_some()
+            are_blocked_on(moment, *call) || held(call) > 0 && barrier(moment, *call).is_some()
         })
 }
 
@@ -81,17 +81,18 @@ impl Painter<'_, '_> {
                 .count() as u32
         });
         let others = load.held.saturating_sub(waiting);
-        let each = row.width / load.workers.max(1) as f32;
+        let width_per_worker = row.width / load.workers.max(1) as f32;
         let unit = self.pen.unit;
-        if !card.has_rows || each < unit * 0.45 {
+        if !card.has_rows || width_per_worker < unit * 0.45 {
             let share = |count: u32| count as f32 / load.workers.max(1) as f32;
-            self.pen.bar(row, share(load.working + load.held), WAITING);
+            self.pen
+                .bar(row, share(load.working + load.held), WAITING_TONE);
             for (before, count, tone) in [
-                (0, load.working, FLOW.area()),
+                (0, load.working, TRAFFIC_TONE.area()),
                 (load.working + waiting, others, Tone::Muted),
             ] {
-                let rest = row.split_left(each * before as f32).1;
-                let piece = rest.split_left(each * count as f32).0;
+                let rest = row.split_left(width_per_worker * before as f32).1;
+                let piece = rest.split_left(width_per_worker * count as f32).0;
                 let radius = piece.height.min(piece.width) / 2.0;
                 if count > 0 {
                     self.pen.list.rect(piece, radius, Some(tone.into()), None);
@@ -99,7 +100,7 @@ impl Painter<'_, '_> {
             }
             return;
         }
-        let pitch = each.min(unit);
+        let pitch = width_per_worker.min(unit);
         let mut next = row.at(0.0, 0.5).moved(pitch / 2.0, 0.0);
         for (state, count) in [
             (State::Working, load.working),
@@ -117,8 +118,8 @@ impl Painter<'_, '_> {
     fn dots(&mut self, first: Point, pitch: f32, count: u32, state: State) {
         let edge = |tone| Stroke::new(tone, pitch * 0.1);
         let (fill, edge) = match state {
-            State::Working => (Some(FLOW.area().into()), edge(FLOW.area())),
-            State::Waiting => (Some(Paint::new(WAITING, 0.35)), edge(WAITING)),
+            State::Working => (Some(TRAFFIC_TONE.area().into()), edge(TRAFFIC_TONE.area())),
+            State::Waiting => (Some(Paint::new(WAITING_TONE, 0.35)), edge(WAITING_TONE)),
             State::WaitingForOthers => (None, edge(Tone::Muted)),
             State::Free => (None, edge(Tone::Muted).faded(0.55)),
         };
@@ -151,23 +152,29 @@ impl Painter<'_, '_> {
         if let Some(call) = cause {
             let name = awaited(&moment.design, call);
             let small = self.layout.sizes.small;
-            let room = card.key(0).width / small - 1.0;
+            let available_ems = card.key(0).width / small - 1.0;
             let mut wordings = vec![
                 format!("{waiting} waiting for"),
                 format!("{waiting} wait for"),
             ];
             if card.key_lines == 2 {
-                let short = title::shortened(&name, room);
-                self.key_line(card.key(1), None, &[name, short], WAITING);
+                let short = title::shortened(&name, available_ems);
+                self.key_line(card.key(1), None, &[name, short], WAITING_TONE);
             } else {
-                let short = title::shortened(&name, room - title::width(&wordings[1]) - 0.3);
+                let short =
+                    title::shortened(&name, available_ems - title::width(&wordings[1]) - 0.3);
                 wordings = vec![
                     format!("{} {name}", wordings[0]),
                     format!("{} {short}", wordings[1]),
                 ];
             }
             wordings.push(format!("{waiting} for"));
-            self.key_line(card.key(line), Some(State::Waiting), &wordings, WAITING);
+            self.key_line(
+                card.key(line),
+                Some(State::Waiting),
+                &wordings,
+                WAITING_TONE,
+            );
         } else {
             self.waiting_line(
                 card.key(line),
@@ -178,10 +185,10 @@ impl Painter<'_, '_> {
         }
         if card.key_lines == 3 {
             let working = format!("{} working", load.working);
-            let taken = (title::width(&working) + 1.4) * self.layout.sizes.small;
+            let used_width = (title::width(&working) + 1.4) * self.layout.sizes.small;
             self.key_line(card.key(0), Some(State::Working), &[working], Tone::Ink);
             if load.held > waiting {
-                let rest = card.key(0).split_left(taken).1;
+                let rest = card.key(0).split_left(used_width).1;
                 self.waiting_line(
                     rest,
                     State::WaitingForOthers,
@@ -200,17 +207,17 @@ impl Painter<'_, '_> {
         }
     }
 
-    fn waiting_line(&mut self, row: Rect, state: State, count: u32, in_full: &str) {
-        let wordings = [in_full, " waiting", " wait"].map(|words| format!("{count}{words}"));
+    fn waiting_line(&mut self, row: Rect, state: State, count: u32, full_suffix: &str) {
+        let wordings = [full_suffix, " waiting", " wait"].map(|suffix| format!("{count}{suffix}"));
         self.key_line(row, Some(state), &wordings, Tone::Ink);
     }
 
     fn key_line(&mut self, row: Rect, state: Option<State>, wordings: &[String], tone: Tone) {
-        let (dot, words) = row.split_left(self.layout.sizes.small);
+        let (dot, text_area) = row.split_left(self.layout.sizes.small);
         if let Some(state) = state {
             self.dots(dot.at(0.35, 0.5), dot.width * 0.85, 1, state);
         }
-        self.write(wordings, words, self.small(tone));
+        self.write(wordings, text_area, self.small(tone));
     }
 }
 

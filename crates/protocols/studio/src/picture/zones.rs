@@ -11,7 +11,7 @@ use super::layout::Card;
 use crate::moment::Moment;
 use crate::status::ZoneState;
 
-/// For each zone that is in trouble, a clause such as "Zone b is lost".
+/// For each zone that has a fault, a clause such as "Zone b is lost".
 pub(super) fn faults(moment: &Moment) -> impl Iterator<Item = String> {
     (0..).zip(&moment.status.zones).filter_map(|(index, zone)| {
         let fault = match zone.state {
@@ -55,13 +55,13 @@ impl Painter<'_, '_> {
     }
 
     fn zone_letter(&mut self, rect: Rect, zone: u32) {
-        let (ground, style) = match self.moment.status.zones[zone as usize].state {
+        let (background, style) = match self.moment.status.zones[zone as usize].state {
             ZoneState::Up => (Paint::new(Tone::Muted, 0.14), self.small(Tone::Muted)),
             _ => (Tone::Bad.into(), self.small(Tone::Bad).on(Tone::Bad)),
         };
         self.pen
             .list
-            .rect(rect, rect.width * 0.22, Some(ground), None);
+            .rect(rect, rect.width * 0.22, Some(background), None);
         self.pen.text(
             &zone_letter(zone).to_string(),
             rect.at(0.5, 0.46),
@@ -94,14 +94,14 @@ impl Painter<'_, '_> {
         let style = self.small(tone);
         let side = style.size * 1.1;
         let area = self.pen.area.inset(style.size * 0.6, style.size * 0.6);
-        for words in wordings {
-            let width = side * 1.4 + style.width(&words);
+        for text in wordings {
+            let width = side * 1.4 + style.width(&text);
             let corners = [(0.0, 0.0), (0.0, 1.0), (1.0, 1.0), (1.0, 0.0)].map(|(x, y)| {
                 Rect::around(area.at(x, y), width / 2.0, side / 2.0).kept_within(area)
             });
             if let Some(rect) = corners.into_iter().find(|rect| self.is_clear(rect)) {
                 self.zone_letter(rect.split_left(side).0, zone as u32);
-                self.pen.text(&words, rect.at(1.0, 0.5), style.right());
+                self.pen.text(&text, rect.at(1.0, 0.5), style.right());
                 return;
             }
         }

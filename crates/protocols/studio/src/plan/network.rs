@@ -18,8 +18,10 @@ impl Plan {
     /// A link with this latency, and more if it crosses zones.
     fn link_between(&self, from: NodeId, to: NodeId, latency: Span) -> Link {
         match (self.zone_of(from), self.zone_of(to)) {
-            (Some(zone), Some(other)) if zone != other => link_around(latency + self.zone_latency),
-            _ => link_around(latency),
+            (Some(zone), Some(other)) if zone != other => {
+                link_with_mean_latency(latency + self.zone_latency)
+            }
+            _ => link_with_mean_latency(latency),
         }
     }
 
@@ -40,8 +42,8 @@ impl Plan {
     pub(crate) fn network(&self) -> Network {
         // Use the lowest latency for the default link, because a fault replaces that link but can
         // only worsen the specific ones.
-        let quickest = self.links.iter().map(|link| link.settings.latency).min();
-        let common = link_around(quickest.unwrap_or_default());
+        let min_latency = self.links.iter().map(|link| link.settings.latency).min();
+        let common = link_with_mean_latency(min_latency.unwrap_or_default());
         let mut links = Vec::new();
         for (connection, plan) in self.design.connections.iter().zip(&self.links) {
             for from in self.parts[connection.from].nodes() {
@@ -73,7 +75,7 @@ impl Plan {
     }
 }
 
-fn link_around(mean: Span) -> Link {
+fn link_with_mean_latency(mean: Span) -> Link {
     Link::new(Latency::Uniform {
         min: mean.scaled(0.5),
         max: mean.scaled(1.5),

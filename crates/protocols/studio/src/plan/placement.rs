@@ -6,8 +6,8 @@ use faultline_design::{settings, sort_by_rank};
 use faultline_replication::sharding::hashing::{Hash, Placer, Strategy};
 use faultline_sim::Time;
 
-/// How many keys have their owners remembered. The lowest keys are the most popular.
-const REMEMBERED: usize = 1 << 14;
+/// How many keys have their owners cached. These are the lowest keys, which are the most popular.
+const CACHED_KEYS: usize = 1 << 14;
 
 /// The assignment of keys to members over time. Each time that members join starts a new *stage*,
 /// with an assignment of its own.
@@ -18,7 +18,7 @@ pub(crate) struct Placement {
     stages: Vec<(Time, Placer)>,
     /// A cache, by key, of the stage in which the key was last looked up (counted from 1) and its
     /// owner then. Every request asks several times, and searching the ring is slow.
-    owners: Box<[Cell<(u8, u8)>; REMEMBERED]>,
+    owners: Box<[Cell<(u8, u8)>; CACHED_KEYS]>,
 }
 
 impl Placement {
@@ -47,7 +47,7 @@ impl Placement {
             strategy,
             members,
             stages,
-            owners: Box::new([const { Cell::new((0, 0)) }; REMEMBERED]),
+            owners: Box::new([const { Cell::new((0, 0)) }; CACHED_KEYS]),
         }
     }
 
@@ -66,15 +66,15 @@ impl Placement {
         if let [(_, only)] = self.members[..] {
             return only;
         }
-        let unremembered = Cell::new((0, 0));
-        let known = self.owners.get(key as usize).unwrap_or(&unremembered);
-        if u16::from(known.get().0) != stage + 1 {
+        let uncached = Cell::new((0, 0));
+        let cached = self.owners.get(key as usize).unwrap_or(&uncached);
+        if u16::from(cached.get().0) != stage + 1 {
             let (_, placer) = &self.stages[usize::from(stage)];
             let (_, owner) = self.members[placer.owner(Hash::of_key(key.into())) as usize];
             // A design's limits keep both within a byte.
-            known.set((stage as u8 + 1, owner as u8));
+            cached.set((stage as u8 + 1, owner as u8));
         }
-        known.get().1.into()
+        cached.get().1.into()
     }
 
     pub fn owner_at(&self, now: Time, key: u32) -> usize {

@@ -10,9 +10,9 @@ use crate::message::Operation;
 pub(crate) struct Route {
     /// The calls that a service makes, in order. Any other part chooses one of them.
     pub steps: Vec<Step>,
-    /// The stores that it can reach from here.
+    /// The stores that the request can reach from this part.
     pub stores: Stores,
-    /// The stores that it reaches whichever service a balancer chooses.
+    /// The stores that the request reaches whichever service a balancer chooses.
     pub certain: Stores,
     /// Whether a service puts its answer together, rather than passing on that of a single call.
     pub gathers: bool,
@@ -21,7 +21,8 @@ pub(crate) struct Route {
 #[derive(Clone, Copy)]
 pub(crate) struct Step {
     pub connection: usize,
-    /// Whether it reads or changes the value that the service returns, and keeps in its cache.
+    /// Whether this call reads or changes the value that the service returns, and keeps in its
+    /// cache.
     pub is_main: bool,
     /// Whether an earlier step leads to one of the same stores.
     pub rejoins: bool,
@@ -50,10 +51,10 @@ impl Plan {
         let tiers = self.design.tiers();
         for tier in (0..tiers.len()).rev() {
             for part in (0..tiers.len()).filter(|&part| tiers[part] == tier) {
-                let own = &self.parts[part];
-                self.parts[part].source = match own.kind {
-                    Kind::Database => own.store,
-                    _ => own.next.and_then(|next| self.target(next).source),
+                let part_plan = &self.parts[part];
+                self.parts[part].source = match part_plan.kind {
+                    Kind::Database => part_plan.store,
+                    _ => part_plan.next.and_then(|next| self.target(next).source),
                 };
                 for operation in [Operation::Read, Operation::Write, Operation::Payment] {
                     let route = self.plan_route(part, operation);
@@ -82,11 +83,11 @@ impl Plan {
             [queue, call].map(|connection| self.route(self.links[connection].to, operation));
         let mut missed = direct.stores.without(queued.stores);
         missed.include(direct.certain.without(queued.certain));
-        self.design.is_queued(call) && !missed.overlaps(self.keepers())
+        self.design.is_queued(call) && !missed.overlaps(self.permanent_stores())
     }
 
     fn plan_route(&self, part: usize, operation: Operation) -> Route {
-        let own = &self.parts[part];
+        let part_plan = &self.parts[part];
         let mut route = Route::default();
         let queue = self
             .design
@@ -94,10 +95,10 @@ impl Plan {
             .filter(|&queue| self.carries(queue, operation));
         let is_queued =
             |connection| queue.is_some_and(|queue| self.replaces(queue, connection, operation));
-        let main = if own.next.is_some_and(is_queued) {
+        let main = if part_plan.next.is_some_and(is_queued) {
             queue
         } else {
-            own.next
+            part_plan.next
         };
         for connection in self.design.outgoing(part) {
             if !self.carries(connection, operation) || is_queued(connection) {
@@ -107,7 +108,7 @@ impl Plan {
             let &Route {
                 stores, certain, ..
             } = self.route(link.to, operation);
-            if own.kind == Kind::Balancer && !route.steps.is_empty() {
+            if part_plan.kind == Kind::Balancer && !route.steps.is_empty() {
                 route.certain = route.certain.among(certain);
             } else {
                 route.certain.include(certain);
@@ -115,16 +116,18 @@ impl Plan {
             route.steps.push(Step {
                 connection,
                 is_main: main == Some(connection)
-                    || operation != Operation::Read && stores.overlaps(Stores::of(own.source)),
+                    || operation != Operation::Read
+                        && stores.overlaps(Stores::of(part_plan.source)),
                 rejoins: stores.overlaps(route.stores),
             });
             route.stores.include(stores);
             route.gathers |= link.settings.optional || link.settings.fan_out > 1;
         }
-        route.gathers |= own.kind == Kind::Service && route.steps.len() > 1;
-        if route.stores.is_empty() && (own.kind != Kind::Outside || operation == Operation::Payment)
+        route.gathers |= part_plan.kind == Kind::Service && route.steps.len() > 1;
+        if route.stores.is_empty()
+            && (part_plan.kind != Kind::Outside || operation == Operation::Payment)
         {
-            route.stores = Stores::of(own.store);
+            route.stores = Stores::of(part_plan.store);
             route.certain = route.stores;
         }
         route

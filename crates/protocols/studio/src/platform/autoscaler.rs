@@ -25,7 +25,7 @@ pub(crate) const TOLERANCE: f64 = 0.1;
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Instance {
     Spare,
-    /// With the time at which it will be ready.
+    /// The instance is starting, and will be ready at this time.
     Starting(Time),
     Serving,
 }
@@ -62,10 +62,10 @@ impl Autoscaler {
         }
     }
 
-    fn count(&self, wanted: Instance) -> u32 {
+    fn count(&self, state: Instance) -> u32 {
         self.instances
             .iter()
-            .filter(|instance| **instance == wanted)
+            .filter(|instance| **instance == state)
             .count() as u32
     }
 
@@ -173,17 +173,17 @@ impl Autoscaler {
         self.seconds += 1;
     }
 
-    /// How many working instances it wants, given how many it has or is starting.
-    fn wanted(&self, current: u32) -> u32 {
+    /// How many working instances the service should have, given how many it has or is starting.
+    fn desired_instances(&self, current: u32) -> u32 {
         let needed = self.total_load() / READINGS as f64 / self.target();
         let lacks_readings = self.readings.iter().any(|(_, reports)| *reports == 0);
         let is_close = (needed - f64::from(current)).abs() <= TOLERANCE * f64::from(current);
-        let wanted = if lacks_readings || is_close {
+        let desired = if lacks_readings || is_close {
             current
         } else {
             needed.ceil() as u32
         };
-        wanted.max(self.settings.min_instances)
+        desired.max(self.settings.min_instances)
     }
 
     /// Adds the lowest spare instances or removes the highest, which keeps the zones even.
@@ -202,13 +202,13 @@ impl Autoscaler {
         sort_by_rank(&mut running, |index| {
             [u64::from(self.instances[*index] != Instance::Serving)]
         });
-        let wanted = self.wanted(running.len() as u32) as usize;
+        let desired = self.desired_instances(running.len() as u32) as usize;
         let from = self.running();
         let billed = self.instance_seconds(now);
-        for &index in spare.iter().take(wanted.saturating_sub(running.len())) {
+        for &index in spare.iter().take(desired.saturating_sub(running.len())) {
             self.instances[index] = Instance::Starting(now + self.settings.startup);
         }
-        for &index in running.iter().skip(wanted) {
+        for &index in running.iter().skip(desired) {
             self.instances[index] = Instance::Spare;
         }
         let to = self.running();

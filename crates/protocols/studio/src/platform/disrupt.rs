@@ -1,4 +1,4 @@
-//! Carrying out a [`Disruption`].
+//! Applies a [`Disruption`] to a run.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ pub(crate) fn apply(run: &mut Scene<Studio>, disruption: Disruption) -> Result<(
     }
     let faults = disruption.faults(&plan.design).into_iter();
     let faults: Vec<_> = faults
-        .filter_map(|fault| adapted(run, fault, &nodes))
+        .filter_map(|fault| adapt_fault(run, fault, &nodes))
         .collect();
     if let (Disruption::RestoreZone(_) | Disruption::PowerOn(_), []) = (disruption, &faults[..]) {
         return Err(refusal("is already up"));
@@ -35,7 +35,7 @@ pub(crate) fn apply(run: &mut Scene<Studio>, disruption: Disruption) -> Result<(
     match disruption {
         Disruption::LoseZone(_) => destroy_disks(run, &nodes),
         Disruption::PowerCut(_) => lose_unflushed(run, &nodes),
-        Disruption::Slow(_, factor) => spare_inner_links(run, &nodes, factor),
+        Disruption::Slow(_, factor) => compensate_inner_links(run, &nodes, factor),
         _ => {}
     }
     let world = &run.world;
@@ -52,7 +52,7 @@ pub(crate) fn apply(run: &mut Scene<Studio>, disruption: Disruption) -> Result<(
 }
 
 /// Adapts a fault to those already in force, or returns `None` if it would change nothing.
-fn adapted(run: &Scene<Studio>, fault: Fault, zone: &[NodeId]) -> Option<Fault> {
+fn adapt_fault(run: &Scene<Studio>, fault: Fault, zone: &[NodeId]) -> Option<Fault> {
     match fault {
         Fault::Crash { node } => (!run.is_down(node)).then_some(fault),
         Fault::Restart { node, .. } => run.is_down(node).then_some(fault),
@@ -119,7 +119,7 @@ fn lose_unflushed(run: &mut Scene<Studio>, nodes: &[NodeId]) {
 
 /// Compensates the links within a slowed part. The network slows a message once for each slow end,
 /// which would square the factor between a primary and its replicas.
-fn spare_inner_links(run: &mut Scene<Studio>, nodes: &[NodeId], factor: f64) {
+fn compensate_inner_links(run: &mut Scene<Studio>, nodes: &[NodeId], factor: f64) {
     for &from in nodes {
         for &to in nodes.iter().filter(|to| **to != from) {
             let usual = run.config().inner_link(from, to).map(|link| link.latency);

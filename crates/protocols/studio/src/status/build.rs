@@ -1,4 +1,4 @@
-//! Reading a [`Status`] from the meters, the audit and the machines.
+//! Builds a [`Status`] from the meters, the audit and the machines.
 
 use faultline_design::{Kind, sort_by_rank};
 use faultline_load::breaker::circuit_breaker::State;
@@ -14,7 +14,7 @@ use crate::parts::Part;
 use crate::platform::Instance;
 
 impl Status {
-    /// A run at its cursor.
+    /// The status of a run at its cursor.
     pub fn of(run: &Scene<Studio>) -> Self {
         let findings = &run.system.audit.findings;
         let meters = run.system.meters.at(run.now(), findings);
@@ -164,14 +164,14 @@ pub(crate) fn moving(run: &Scene<Studio>, part: usize) -> Option<f64> {
     let store = &run.disk(run.system.audit.primary(part)).store;
     let shards = plan.shards_of(part)?;
     let mut done = 0.0;
-    let mut all = 0.0;
+    let mut total = 0.0;
     for stage in 1..=shards.stage_at(run.now()) {
         for source in shards.sources(stage, part) {
             done += f64::from(store.adopted(stage, source));
-            all += f64::from(plan.keys);
+            total += f64::from(plan.keys);
         }
     }
-    (done < all).then(|| done / all)
+    (done < total).then(|| done / total)
 }
 
 fn machine(run: &Scene<Studio>, meters: &Meters, node: NodeId) -> MachineStatus {

@@ -9,34 +9,34 @@ use crate::machine::{Call, Context, Memo, Task};
 use crate::message::{Answer, Message, Outcome, Request, Value};
 
 impl Service {
-    /// Starts a call, which ends in [`Self::conclude`].
+    /// Starts a call, which ends in [`Self::on_final_answer`].
     pub(super) fn begin(&mut self, task: Task, cx: &mut Context) {
         match self.cache {
             Some((cache, _)) if task.request.is_read() && step_of(&task, cx).is_main => {
                 cx.call(Call::new(task, cache, Memo::None))
             }
-            _ => pass_on(task, Memo::None, cx),
+            _ => call_dependency(task, Memo::None, cx),
         }
     }
 
     /// Continues a call after the cache or the dependency has answered.
-    pub(super) fn proceed(&mut self, call: Call, answer: Answer, cx: &mut Context) {
+    pub(super) fn continue_call(&mut self, call: Call, answer: Answer, cx: &mut Context) {
         let task = call.task;
         let request = call.task.request;
         match self.cache {
             Some((connection, settings)) if connection == call.connection => {
                 match (call.memo, answer.outcome) {
                     // The write stands even if the invalidation timed out.
-                    (Memo::Answer(written), _) => self.conclude(task, written, cx),
-                    (_, Outcome::Value(_)) => self.conclude(task, answer, cx),
+                    (Memo::Answer(written), _) => self.on_final_answer(task, written, cx),
+                    (_, Outcome::Value(_)) => self.on_final_answer(task, answer, cx),
                     _ if settings.single_flight => self.fetch_once(task, cx),
-                    _ => pass_on(task, Memo::None, cx),
+                    _ => call_dependency(task, Memo::None, cx),
                 }
             }
-            Some(_) if !step_of(&task, cx).is_main => self.conclude(task, answer, cx),
+            Some(_) if !step_of(&task, cx).is_main => self.on_final_answer(task, answer, cx),
             Some((connection, _)) if request.is_read() => {
                 fill(connection, request, answer.outcome, cx);
-                self.conclude(task, answer, cx);
+                self.on_final_answer(task, answer, cx);
                 if let Memo::Shared = call.memo {
                     self.share(request, answer, cx);
                 }
@@ -46,7 +46,7 @@ impl Service {
             {
                 cx.call(Call::new(task, connection, Memo::Answer(answer)));
             }
-            _ => self.conclude(task, answer, cx),
+            _ => self.on_final_answer(task, answer, cx),
         }
     }
 
@@ -55,7 +55,7 @@ impl Service {
             return waiting.push(task);
         }
         self.flights.get_or_insert_with(task.request.key, Vec::new);
-        pass_on(task, Memo::Shared, cx);
+        call_dependency(task, Memo::Shared, cx);
     }
 
     /// Gives a fetch's answer to the reads that waited for it, unless their sessions need a newer one.
@@ -63,19 +63,19 @@ impl Service {
         for task in self.flights.remove(fetched.key).unwrap_or_default() {
             match answer.outcome {
                 Outcome::Value(value) if !cx.plan.satisfies(value, &task.request) => {
-                    pass_on(task, Memo::None, cx)
+                    call_dependency(task, Memo::None, cx)
                 }
                 // The database never saw this read, so the value is the service's own answer.
                 Outcome::Value(_) => {
-                    self.conclude(task, Answer::new(answer.outcome, cx.out.me()), cx)
+                    self.on_final_answer(task, Answer::new(answer.outcome, cx.out.me()), cx)
                 }
-                _ => self.conclude(task, answer, cx),
+                _ => self.on_final_answer(task, answer, cx),
             }
         }
     }
 }
 
-fn pass_on(task: Task, memo: Memo, cx: &mut Context) {
+fn call_dependency(task: Task, memo: Memo, cx: &mut Context) {
     cx.call(Call::new(task, step_of(&task, cx).connection, memo));
 }
 

@@ -1,4 +1,4 @@
-//! The requests for which a service makes several calls, or holds a worker.
+//! Jobs: the state of the requests for which a service makes several calls, or holds a worker.
 
 use std::num::NonZeroU32;
 
@@ -47,7 +47,7 @@ struct Job {
     /// How many steps have begun, and how many of their calls have yet to end.
     steps: usize,
     open: u32,
-    /// The answer that it will give if every required call succeeds.
+    /// The answer that the service will give if every required call succeeds.
     answer: Answer,
     is_answered: bool,
 }
@@ -129,7 +129,7 @@ impl Service {
 
     /// Takes a dependency's final answer. If a required call fails, so does the request, at once:
     /// calls that are under way go on, and those that have succeeded are not undone.
-    pub(super) fn conclude(&mut self, task: Task, answer: Answer, cx: &mut Context) {
+    pub(super) fn on_final_answer(&mut self, task: Task, answer: Answer, cx: &mut Context) {
         let Some(index) = task.leg.job() else {
             return cx.relay(task, answer);
         };
@@ -199,10 +199,10 @@ impl Job {
 /// The request for one of a step's calls.
 fn request_for(mut request: Request, step: Step, copy: u32, plan: &Plan) -> Request {
     if copy > 0 || step.rejoins {
-        let turn = (step.connection as u32 + 1) << 8 | copy;
+        let call_tag = (step.connection as u32 + 1) << 8 | copy;
         // Mix with Fibonacci hashing, so that different paths through the design give different
         // branches.
-        request.branch = (request.branch.rotate_left(15) ^ turn).wrapping_mul(0x9e37_79b9);
+        request.branch = (request.branch.rotate_left(15) ^ call_tag).wrapping_mul(0x9e37_79b9);
     }
     let key = (request.key + copy * KEY_STRIDE) % plan.keys;
     if request.is_read() && key != request.key {

@@ -1,4 +1,4 @@
-//! The size of a part's card, and where things stand on it.
+//! Computes the size of a part's card, and the positions of its name, figure and machines.
 
 use faultline_design::Kind;
 use faultline_view::display::{Point, Rect};
@@ -8,14 +8,14 @@ use super::contents::Contents;
 
 /// The two sizes of text, from which all other lengths follow.
 #[derive(Clone, Copy, Debug)]
-pub struct Type {
+pub struct TextSizes {
     /// The size of names.
     pub unit: f32,
     /// The size of figures and captions.
     pub small: f32,
 }
 
-impl Type {
+impl TextSizes {
     pub(super) fn new(unit: f32, scale: f32) -> Self {
         Self {
             unit: unit * scale,
@@ -51,14 +51,14 @@ pub enum Detail {
 }
 
 /// The minimum width of a figure, in ems: enough for "100% busy".
-const FIGURE: f32 = 5.1;
+const FIGURE_EMS: f32 = 5.1;
 /// The minimum widths of a dot with "100 waiting for", and of a zone's letter and bar.
-const WAITING: f32 = 8.0;
-const ZONE: f32 = 2.3;
+const WAITING_KEY_EMS: f32 = 8.0;
+const ZONE_EMS: f32 = 2.3;
 /// More instances than this share one row.
 const ROWS_MAX: usize = 4;
 
-/// A part's place on the canvas.
+/// A part's card, with its position on the canvas.
 #[derive(Clone, Copy, Debug)]
 pub struct Card {
     pub rect: Rect,
@@ -66,13 +66,14 @@ pub struct Card {
     pub detail: Detail,
     pub machines: usize,
     pub title_lines: usize,
-    /// How many zones it has letters for.
+    /// How many zones the card shows letters for.
     pub zones: usize,
     /// Whether each instance has a row of its own, for its workers.
     pub has_rows: bool,
-    /// How many lines say what its workers are doing.
+    /// How many lines the key to the workers has. The key says how many are working, waiting and
+    /// free.
     pub key_lines: usize,
-    /// Whether it has an extra line that says what its autoscaler is doing.
+    /// Whether the card has an extra line that says what the autoscaler is doing.
     pub autoscales: bool,
     /// An outside service has round ends and no bar.
     pub is_outside: bool,
@@ -80,7 +81,7 @@ pub struct Card {
     /// as a laptop with a label.
     laptop: Option<(f32, f32)>,
     vertical: bool,
-    pub(super) sizes: Type,
+    pub(super) sizes: TextSizes,
     title_width: f32,
 }
 
@@ -89,18 +90,21 @@ impl Card {
     pub(super) fn new(
         contents: &Contents,
         (form, detail): (Form, Detail),
-        sizes: Type,
+        sizes: TextSizes,
         vertical: bool,
     ) -> Self {
-        let Type { unit, small } = sizes;
+        let TextSizes { unit, small } = sizes;
         let is_outside = contents.kind == Kind::Outside;
         let is_hub = contents.is_hub && detail == Detail::Captions;
         let (key_lines, key) = match (contents.awaited, form) {
             (None, _) => (0, 0.0),
             (Some(name), Form::Full | Form::Compact) if is_hub => {
-                (3, WAITING + name.clamp(5.0, 10.0))
+                (3, WAITING_KEY_EMS + name.clamp(5.0, 10.0))
             }
-            (Some(name), Form::Flat) => (1, WAITING + name.min(if vertical { 10.0 } else { 4.0 })),
+            (Some(name), Form::Flat) => (
+                1,
+                WAITING_KEY_EMS + name.min(if vertical { 10.0 } else { 4.0 }),
+            ),
             (Some(name), _) if is_hub || contents.is_hub && !vertical => {
                 (2, 1.0 + name.clamp(6.0, 10.0))
             }
@@ -120,15 +124,15 @@ impl Card {
         let (figure, longest) = match form {
             Form::Full if is_laptop => (6.0, 8.0),
             Form::Full if is_outside => (8.8, 11.0),
-            Form::Compact if is_outside && vertical => (FIGURE, 5.6),
+            Form::Compact if is_outside && vertical => (FIGURE_EMS, 5.6),
             // A dependency with a long name is almost wide enough for a figure and its aside, so
             // widen it to fit them.
             Form::Full if contents.is_dependency && contents.title > 8.0 => (12.0, 11.0),
             Form::Compact if contents.is_dependency && !vertical => (6.2, 11.0),
             Form::Full => (7.9, 11.0),
             Form::Compact => (6.2, 9.0),
-            Form::Flat => (FIGURE, 10.0),
-            Form::Narrow => (FIGURE, 5.6),
+            Form::Flat => (FIGURE_EMS, 10.0),
+            Form::Narrow => (FIGURE_EMS, 5.6),
         };
         let longest = f32::max(
             longest,
@@ -168,7 +172,7 @@ impl Card {
             sizes,
             title_width: (title.min(longest) + 0.02) * unit,
         };
-        let foot = key.max(contents.zones as f32 * ZONE);
+        let foot = key.max(contents.zones as f32 * ZONE_EMS);
         (card.rect.width, card.rect.height) = card.size(figure * small, foot * small);
         card
     }
@@ -188,8 +192,10 @@ impl Card {
         let (side, top, foot) = self.padding();
         let (cell_width, cell_height) = self.cell_size();
         match self.laptop {
-            Some((wide, high)) if self.vertical => (wide + side + width, height.max(high)),
-            Some((_, high)) => (width, high + top + height),
+            Some((icon_width, icon_height)) if self.vertical => {
+                (icon_width + side + width, height.max(icon_height))
+            }
+            Some((_, icon_height)) => (width, icon_height + top + height),
             None => (
                 width
                     .max(foot_width)
@@ -209,13 +215,13 @@ impl Card {
         self.units(1.36, 1.2)
     }
 
-    /// A line of text, counting from the top of some room.
-    pub(super) fn line_of(&self, room: Rect, line: usize) -> Rect {
-        let rest = room.split_top(line as f32 * self.line()).1;
+    /// The rectangle of a line of text, counting from the top of `area`.
+    pub(super) fn line_of(&self, area: Rect, line: usize) -> Rect {
+        let rest = area.split_top(line as f32 * self.line()).1;
         rest.split_top(self.line()).0
     }
 
-    /// The room at each side, above the name, and at the foot for the bar and the queue.
+    /// The padding at each side, above the name, and at the foot for the bar and the queue.
     fn padding(&self) -> (f32, f32, f32) {
         let top = self.units(0.55, 0.27);
         if self.is_outside {
@@ -227,12 +233,12 @@ impl Card {
 
     /// How many cylinders stand in a row.
     pub fn columns(&self) -> usize {
-        let most = if self.form == Form::Narrow || self.machines == 4 {
+        let max_columns = if self.form == Form::Narrow || self.machines == 4 {
             2
         } else {
             3
         };
-        self.machines.clamp(1, most)
+        self.machines.clamp(1, max_columns)
     }
 
     fn cell_size(&self) -> (f32, f32) {
@@ -272,12 +278,22 @@ impl Card {
     }
 
     pub fn laptop(&self) -> Option<Rect> {
-        let (wide, high) = self.laptop?;
+        let (icon_width, icon_height) = self.laptop?;
         let middle = self.rect.center();
         Some(if self.vertical {
-            Rect::new(self.rect.x, middle.y - high / 2.0, wide, high)
+            Rect::new(
+                self.rect.x,
+                middle.y - icon_height / 2.0,
+                icon_width,
+                icon_height,
+            )
         } else {
-            Rect::new(middle.x - wide / 2.0, self.rect.y, wide, high)
+            Rect::new(
+                middle.x - icon_width / 2.0,
+                self.rect.y,
+                icon_width,
+                icon_height,
+            )
         })
     }
 
@@ -290,12 +306,12 @@ impl Card {
         self.laptop.is_some() && !self.vertical
     }
 
-    /// The room for the name, the cylinders and the figure.
+    /// The area for the name, the cylinders and the figure.
     pub(super) fn inner(&self) -> Rect {
         let (side, top, foot) = self.padding();
         match self.laptop {
-            Some((wide, _)) if self.vertical => self.rect.split_left(wide + side).1,
-            Some((_, high)) => self.rect.split_top(high + top).1,
+            Some((icon_width, _)) if self.vertical => self.rect.split_left(icon_width + side).1,
+            Some((_, icon_height)) => self.rect.split_top(icon_height + top).1,
             None => {
                 self.rect
                     .inset(side, 0.0)

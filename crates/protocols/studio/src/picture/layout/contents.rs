@@ -40,8 +40,8 @@ impl Contents {
 
     fn of(design: &Design, index: usize, is_hub: bool) -> Self {
         let part = &design.parts[index];
-        let words = title::of(part, part.machines());
-        let [first, second] = title::halves(&words).map(title::width);
+        let title_text = title::of(part, part.machines());
+        let [first, second] = title::halves(&title_text).map(title::width);
         let names = design
             .outgoing(index)
             .map(|call| title::width(&workers::awaited(design, call)));
@@ -53,7 +53,7 @@ impl Contents {
                 zone if zone == design.zone_of(index, 1) => 1,
                 _ => design.zones().min(part.machines()) as usize,
             },
-            title: title::width(&words),
+            title: title::width(&title_text),
             wrapped_title: first.max(second),
             awaited: workers::are_held(design, index).then(|| names.fold(0.0, f32::max)),
             is_hub,

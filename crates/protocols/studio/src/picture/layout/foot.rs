@@ -1,5 +1,5 @@
-//! Where things stand beneath a card's figure: the machines' bars with the letters of their zones,
-//! the queue, and the key to the workers.
+//! Lays out the foot of a card, beneath its figure: the machines' bars with the letters of their
+//! zones, the queue, and the key to the workers.
 
 use faultline_view::display::Rect;
 
@@ -33,7 +33,7 @@ impl Card {
         self.units(1.1, 0.68) + self.band_height() + key
     }
 
-    /// The room for all the bars and letters.
+    /// The area for all the bars and letters.
     fn band(&self) -> Rect {
         let inner = self.inner();
         let top = inner.bottom() + self.units(0.27, 0.08);
@@ -72,20 +72,20 @@ impl Card {
         let groups = self.groups();
         let small = self.sizes.small;
         let indent = if self.zones > 0 { small * 1.26 } else { 0.0 };
-        let room = self.group(machine % groups).split_left(indent).1;
-        let bars = room.inset(0.0, (room.height - self.bar_height()) / 2.0);
+        let area = self.group(machine % groups).split_left(indent).1;
+        let bars = area.inset(0.0, (area.height - self.bar_height()) / 2.0);
         let count = (self.machines - machine % groups).div_ceil(groups);
         column(bars, machine / groups, count, self.sizes.unit * 0.25)
     }
 
-    /// The row in which waiting requests stand.
+    /// The row of dots that shows waiting requests.
     pub fn queue(&self) -> Rect {
         let band = self.band();
         let top = band.bottom() + self.units(0.19, 0.11);
         Rect::new(band.x, top, band.width, self.units(0.36, 0.3))
     }
 
-    /// The room for one line of the key to the workers. The autoscaler's line follows the key's
+    /// The area for one line of the key to the workers. The autoscaler's line follows the key's
     /// last.
     pub fn key(&self, line: usize) -> Rect {
         let queue = self.queue();

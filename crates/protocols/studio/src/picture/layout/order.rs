@@ -1,4 +1,4 @@
-//! The order within each tier, chosen so that few connections cross.
+//! Orders the nodes within each tier, so that few connections cross.
 
 use faultline_design::sort_by_rank;
 
@@ -11,14 +11,14 @@ const SWEEPS: usize = 4;
 const ARRIVALS_MAX: usize = 80;
 
 /// How many of the edges that end at `first` cross those of a later node, which end at `second`.
-fn crossed(first: &[usize], second: &[usize], position: &[usize]) -> usize {
-    let passed = |end: &usize| {
+fn crossings_between(first: &[usize], second: &[usize], position: &[usize]) -> usize {
+    let crossings_of = |end: &usize| {
         let others = second.iter();
         others
             .filter(|other| position[**other] < position[*end])
             .count()
     };
-    first.iter().map(passed).sum()
+    first.iter().map(crossings_of).sum()
 }
 
 impl Tiers {
@@ -61,13 +61,13 @@ impl Tiers {
 
     /// Sorts a tier by the mean position of its nodes' neighbours in an adjacent one. A node that
     /// has none there stays where it is.
-    fn sort(&mut self, tier: usize, by: usize, position: &mut [usize]) {
-        let edges = if by < tier {
+    fn sort(&mut self, tier: usize, reference_tier: usize, position: &mut [usize]) {
+        let edges = if reference_tier < tier {
             &self.parents
         } else {
             &self.children
         };
-        let moves = |node: &usize| by != tier && !edges[*node].is_empty();
+        let moves = |node: &usize| reference_tier != tier && !edges[*node].is_empty();
         let mut moving = self.members[tier].clone();
         moving.retain(moves);
         sort_by_rank(&mut moving, |&node| {
@@ -76,16 +76,16 @@ impl Tiers {
             let side = self.side(node).abs_diff(i8::MIN).into();
             [mean, position[node], side, self.part[node]].map(|rank| rank as u64)
         });
-        let places = self.members[tier].iter_mut().filter(|node| moves(node));
-        places.zip(moving).for_each(|(place, node)| *place = node);
-        self.number(tier, position);
+        let slots = self.members[tier].iter_mut().filter(|node| moves(node));
+        slots.zip(moving).for_each(|(slot, node)| *slot = node);
+        self.record_positions(tier, position);
     }
 
     /// Moves each node of a tier in turn to the place where its edges cross the fewest others.
     fn sift(&mut self, tier: usize, position: &mut [usize]) {
         let cost = |first: usize, second: usize| {
-            (crossed(&self.parents[first], &self.parents[second], position)
-                + crossed(&self.children[first], &self.children[second], position))
+            (crossings_between(&self.parents[first], &self.parents[second], position)
+                + crossings_between(&self.children[first], &self.children[second], position))
                 as isize
         };
         let members = &mut self.members[tier];
@@ -93,16 +93,16 @@ impl Tiers {
             members.retain(|other| *other != node);
             let mut change = 0;
             let mut best = (0, position[node], 0);
-            for (place, &passed) in (1_usize..).zip(members.iter()) {
-                change += cost(passed, node) - cost(node, passed);
-                best = best.min((change, place.abs_diff(position[node]), place));
+            for (slot, &neighbour) in (1_usize..).zip(members.iter()) {
+                change += cost(neighbour, node) - cost(node, neighbour);
+                best = best.min((change, slot.abs_diff(position[node]), slot));
             }
             members.insert(best.2, node);
         }
-        self.number(tier, position);
+        self.record_positions(tier, position);
     }
 
-    fn number(&self, tier: usize, position: &mut [usize]) {
+    fn record_positions(&self, tier: usize, position: &mut [usize]) {
         for (index, node) in self.members[tier].iter().enumerate() {
             position[*node] = index;
         }
@@ -113,7 +113,8 @@ impl Tiers {
             let mut count = 0;
             for (index, second) in members.iter().enumerate() {
                 for first in &members[..index] {
-                    count += crossed(&self.parents[*first], &self.parents[*second], position);
+                    count +=
+                        crossings_between(&self.parents[*first], &self.parents[*second], position);
                 }
             }
             count

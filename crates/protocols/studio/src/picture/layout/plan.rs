@@ -3,7 +3,7 @@
 
 use faultline_view::display::{Point, Size};
 
-use super::card::{Card, Detail, Form, Type};
+use super::card::{Card, Detail, Form, TextSizes};
 use super::place;
 use super::tiers::Tiers;
 
@@ -35,15 +35,15 @@ const TOP_TO_BOTTOM: &[Level] = &[
 /// The levels for a canvas that has to scroll anyway: left to right, then top to bottom.
 const SCROLLING: [Level; 2] = [LEFT_TO_RIGHT[7], TOP_TO_BOTTOM[4]];
 
-/// The level for a canvas that can be as large as it likes.
-const ROOMY: Level = LEFT_TO_RIGHT[3];
+/// The level for a canvas of unlimited size.
+const FULL_DETAIL: Level = LEFT_TO_RIGHT[3];
 /// The gap, in units, that has room for a connection's label: left to right, then top to bottom.
-const LABELLED: [f32; 2] = [6.4, 5.2];
+const LABEL_GAPS: [f32; 2] = [6.4, 5.2];
 
-/// The cards of a design before they have their places.
+/// The cards of a design, sized but not yet positioned.
 pub(super) struct Plan {
     pub vertical: bool,
-    pub sizes: Type,
+    pub sizes: TextSizes,
     /// The card of each part.
     pub cards: Vec<Card>,
     /// For each tier, its length along the flow.
@@ -51,14 +51,14 @@ pub(super) struct Plan {
     /// For each tier, the minimum gap before it.
     pub gaps: Vec<f32>,
     /// For each tier, the extra gap that its labels would need.
-    pub wanted: Vec<f32>,
+    pub label_gaps: Vec<f32>,
     /// Whether every tier has the cards that the level asks for.
     is_uniform: bool,
 }
 
 /// Whether to prefer a top-to-bottom layout. A phone's stage always does, however short it is, so
 /// that the layout never rotates when a panel opens.
-fn is_upright(canvas: Size) -> bool {
+fn prefers_vertical(canvas: Size) -> bool {
     canvas.width < (canvas.height * 1.5).max(440.0 * canvas.scale)
 }
 
@@ -76,35 +76,35 @@ impl Plan {
         }
     }
 
-    pub fn needed(tiers: &Tiers, room: Size) -> Size {
-        if Self::fitting(tiers, room).is_ok() {
-            return room;
+    pub fn needed(tiers: &Tiers, available: Size) -> Size {
+        if Self::fitting(tiers, available).is_ok() {
+            return available;
         }
-        let vertical = is_upright(room);
+        let vertical = prefers_vertical(available);
         // Plan twice: more room across the flow can give a tier different cards, which may need
         // more room along it.
-        (0..2).fold(room, |canvas, _| {
+        (0..2).fold(available, |canvas, _| {
             let plan = Self::new(tiers, SCROLLING[usize::from(vertical)], vertical, canvas);
-            let least = plan.least(tiers, true);
+            let min_size = plan.minimum_size(tiers, true);
             Size {
-                width: canvas.width.max(least.x.ceil()),
-                height: canvas.height.max(least.y.ceil()),
+                width: canvas.width.max(min_size.x.ceil()),
+                height: canvas.height.max(min_size.y.ceil()),
                 ..canvas
             }
         })
     }
 
-    pub fn roomy(tiers: &Tiers) -> Size {
-        let plan = Self::new(tiers, ROOMY, false, Size::new(1e4, 1e4));
-        let least = plan.least(tiers, true);
-        Size::new(least.x.ceil(), (least.y * 1.2).ceil())
+    pub fn full_detail_size(tiers: &Tiers) -> Size {
+        let plan = Self::new(tiers, FULL_DETAIL, false, Size::new(1e4, 1e4));
+        let min_size = plan.minimum_size(tiers, true);
+        Size::new(min_size.x.ceil(), (min_size.y * 1.2).ceil())
     }
 
     /// The first plan that fits, or else the factor by which the nearest would have to shrink.
     fn fitting(tiers: &Tiers, canvas: Size) -> Result<Self, f32> {
         let largest = (canvas.width / 54.0).min(canvas.height / 21.0) / canvas.scale;
         let mut nearest = 0.0_f32;
-        for vertical in [is_upright(canvas), !is_upright(canvas)] {
+        for vertical in [prefers_vertical(canvas), !prefers_vertical(canvas)] {
             let levels = if vertical {
                 TOP_TO_BOTTOM
             } else {
@@ -112,8 +112,8 @@ impl Plan {
             };
             for &level in levels.iter().filter(|level| level.0 <= largest.max(15.0)) {
                 let plan = Self::new(tiers, level, vertical, canvas);
-                let least = plan.least(tiers, level.0 >= 14.0);
-                let fit = (canvas.width / least.x).min(canvas.height / least.y);
+                let min_size = plan.minimum_size(tiers, level.0 >= 14.0);
+                let fit = (canvas.width / min_size.x).min(canvas.height / min_size.y);
                 // Large text is not worth the loss of detail in a crowded tier.
                 if fit >= 1.0 && (plan.is_uniform || level.0 <= if vertical { 13.0 } else { 14.0 })
                 {
@@ -126,7 +126,7 @@ impl Plan {
     }
 
     fn new(tiers: &Tiers, (unit, form, detail, gap): Level, vertical: bool, canvas: Size) -> Self {
-        let sizes = Type::new(unit, canvas.scale);
+        let sizes = TextSizes::new(unit, canvas.scale);
         let card = |part: usize, style| Card::new(&tiers.contents[part], style, sizes, vertical);
         let count = tiers.contents.len();
         let mut plan = Self {
@@ -135,10 +135,10 @@ impl Plan {
             cards: (0..count).map(|part| card(part, (form, detail))).collect(),
             depths: Vec::new(),
             gaps: Vec::new(),
-            wanted: Vec::new(),
+            label_gaps: Vec::new(),
             is_uniform: true,
         };
-        let room = plan.turned(canvas.width, canvas.height).y - 2.0 * plan.margin().y;
+        let available = plan.oriented(canvas.width, canvas.height).y - 2.0 * plan.margin().y;
         let tight = if form == Form::Narrow {
             form
         } else {
@@ -158,14 +158,14 @@ impl Plan {
         for (tier, members) in tiers.members.iter().enumerate() {
             let parts = || members.iter().copied().filter(|node| *node < count);
             for style in smaller {
-                if plan.breadth(members) > room {
+                if plan.breadth(members) > available {
                     plan.is_uniform = false;
                     parts().for_each(|part| plan.cards[part] = card(part, *style));
                 }
             }
             let depth = |part: usize| {
                 let card = &plan.cards[part];
-                plan.turned(card.rect.width, card.rect.height).x + card.overhang()
+                plan.oriented(card.rect.width, card.rect.height).x + card.overhang()
             };
             let depth = parts().map(depth).fold(0.0, f32::max);
             plan.depths.push(depth);
@@ -178,27 +178,28 @@ impl Plan {
                 gap + 0.4 * crowd as f32
             };
             let has_labels = tiers.labelled.iter().any(|&(from, to)| {
-                let has_own_room = !vertical && members.len() > 1 && tiers.may_turn_off(from, to);
+                let has_own_room =
+                    !vertical && members.len() > 1 && tiers.may_exit_sideways(from, to);
                 tiers.tier[to] == tier && !has_own_room
             });
-            let wanted = if has_labels {
-                (LABELLED[usize::from(vertical)] - gap).max(0.0)
+            let label_gap = if has_labels {
+                (LABEL_GAPS[usize::from(vertical)] - gap).max(0.0)
             } else {
                 0.0
             };
             plan.gaps.push(gap * sizes.unit);
-            plan.wanted.push(wanted * sizes.unit);
+            plan.label_gaps.push(label_gap * sizes.unit);
         }
         if !tiers.is_chain && !vertical && plan.is_uniform {
-            plan.tuck(tiers, canvas.height);
+            plan.shorten_tiers(tiers, canvas.height);
         }
         plan
     }
 
     /// Shortens each tier whose longest cards have no outgoing connections, and so can extend
     /// alongside the next tier's cards.
-    fn tuck(&mut self, tiers: &Tiers, room: f32) {
-        let across = place::across(tiers, self, room);
+    fn shorten_tiers(&mut self, tiers: &Tiers, available: f32) {
+        let across = place::across(tiers, self, available);
         for (tier, pair) in tiers.members.windows(2).enumerate() {
             let (mut low, mut high) = (f32::MAX, f32::MIN);
             let callers = pair[1].iter().flat_map(|node| &tiers.parents[*node]);
@@ -224,7 +225,7 @@ impl Plan {
     }
 
     /// Converts lengths along and across into x and y, or back.
-    pub fn turned(&self, first: f32, second: f32) -> Point {
+    pub fn oriented(&self, first: f32, second: f32) -> Point {
         if self.vertical {
             Point::new(second, first)
         } else {
@@ -275,15 +276,15 @@ impl Plan {
     }
 
     /// The minimum width and height of the canvas.
-    fn least(&self, tiers: &Tiers, with_labels: bool) -> Point {
+    fn minimum_size(&self, tiers: &Tiers, with_labels: bool) -> Point {
         let labels = if with_labels {
-            self.wanted.iter().sum()
+            self.label_gaps.iter().sum()
         } else {
             0.0
         };
         let breadths = tiers.members.iter().map(|members| self.breadth(members));
         let margin = self.margin();
-        self.turned(
+        self.oriented(
             self.length() + labels + 2.0 * margin.x,
             breadths.fold(0.0, f32::max) + 2.0 * margin.y,
         )

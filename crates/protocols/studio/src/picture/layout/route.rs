@@ -1,4 +1,4 @@
-//! The curves of the connections, and the places of their buttons.
+//! Computes the curves of the connections, and the positions of their insert buttons.
 
 use faultline_design::sort_by_rank;
 use faultline_view::display::{Bounds, Point, Rect};
@@ -8,11 +8,11 @@ use super::plan::Plan;
 use super::tiers::Tiers;
 
 /// How many straight pieces make a curve.
-const PIECES: u8 = 20;
+const CURVE_SEGMENTS: u8 = 20;
 /// The length of an arrowhead, in units.
-const HEAD: f32 = 0.62;
+const ARROWHEAD_UNITS: f32 = 0.62;
 
-/// The way from one part to another.
+/// The path that a connection takes from one part to another.
 #[derive(Clone, Debug)]
 pub struct Route {
     pub points: Vec<Point>,
@@ -22,28 +22,28 @@ pub struct Route {
     bounds: Rect,
     vertical: bool,
     pub plus: Point,
-    /// The share of the way at which `plus` stands.
+    /// The position of `plus`, the insert button, as a fraction of the path's length.
     pub plus_share: f32,
 }
 
 impl Route {
-    fn pieces(&self) -> impl Iterator<Item = (Point, Point)> {
+    fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
         self.points.windows(2).map(|pair| (pair[0], pair[1]))
     }
 
     pub fn length(&self) -> f32 {
-        self.pieces().map(|(from, to)| from.distance(to)).sum()
+        self.segments().map(|(from, to)| from.distance(to)).sum()
     }
 
-    /// The place and the heading after a share of the way.
+    /// The point and the heading at a fraction of the path's length.
     pub fn at(&self, share: f32) -> (Point, Point) {
-        let mut left = self.length() * share.clamp(0.0, 0.9999);
-        for (from, to) in self.pieces() {
-            if left < from.distance(to) {
+        let mut remaining = self.length() * share.clamp(0.0, 0.9999);
+        for (from, to) in self.segments() {
+            if remaining < from.distance(to) {
                 let heading = from.direction_to(to);
-                return (from.along(heading, left), heading);
+                return (from.along(heading, remaining), heading);
             }
-            left -= from.distance(to);
+            remaining -= from.distance(to);
         }
         (self.points[0], Point::new(1.0, 0.0))
     }
@@ -52,18 +52,18 @@ impl Route {
     pub fn towards_tip(&self, share: f32) -> (Point, Point) {
         let length = self.length();
         let base = self.points[self.points.len() - 1];
-        let gone = share * (length + base.distance(self.tip));
+        let travelled = share * (length + base.distance(self.tip));
         let heading = base.direction_to(self.tip);
-        if gone < length {
-            self.at(gone / length)
+        if travelled < length {
+            self.at(travelled / length)
         } else {
-            (base.along(heading, gone - length), heading)
+            (base.along(heading, travelled - length), heading)
         }
     }
 
     pub fn distance(&self, at: Point) -> f32 {
         let distances = self
-            .pieces()
+            .segments()
             .map(|(from, to)| Bounds::Line { from, to }.distance(at));
         distances.fold(f32::MAX, f32::min)
     }
@@ -86,12 +86,12 @@ pub(super) fn all(tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<Route> {
     let route = |path: &Vec<usize>| {
         let points = corners(path, tiers, plan, places);
         let base = points[points.len() - 1];
-        let points: Vec<_> = points.iter().map(|at| plan.turned(at.x, at.y)).collect();
+        let points: Vec<_> = points.iter().map(|at| plan.oriented(at.x, at.y)).collect();
         Route {
             vertical: plan.vertical,
             bounds: bounds(&points),
             points,
-            tip: plan.turned(base.x + HEAD * plan.sizes.unit, base.y),
+            tip: plan.oriented(base.x + ARROWHEAD_UNITS * plan.sizes.unit, base.y),
             plus: Point::default(),
             plus_share: 0.5,
         }
@@ -121,20 +121,20 @@ fn bounds(points: &[Point]) -> Rect {
 fn corners(path: &[usize], tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<Point> {
     let body = |part: usize| {
         let rect = places.cards[part].body();
-        let corner = plan.turned(rect.x, rect.y);
-        let size = plan.turned(rect.width, rect.height);
+        let corner = plan.oriented(rect.x, rect.y);
+        let size = plan.oriented(rect.width, rect.height);
         Rect::new(corner.x, corner.y, size.x, size.y)
     };
     // Connections that share a side of a card spread out along it, in the order of their far ends.
     let port = |part: usize, towards: usize, sharing: usize| {
         let half = body(part).height / 2.0;
-        let off = places.across[towards] - places.across[part];
-        let lean = if sharing > 1 {
-            0.8 * half * off / (off.abs() + 2.0 * half)
+        let offset = places.across[towards] - places.across[part];
+        let shift = if sharing > 1 {
+            0.8 * half * offset / (offset.abs() + 2.0 * half)
         } else {
             0.0
         };
-        places.across[part] + lean
+        places.across[part] + shift
     };
     let (from, to) = (path[0], path[path.len() - 1]);
     let mut lines: Vec<f32> = path.iter().map(|node| places.across[*node]).collect();
@@ -143,35 +143,35 @@ fn corners(path: &[usize], tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<P
 
     let source = body(from);
     let first = tiers.tier[from];
-    let off = lines[1] - places.across[from];
-    let turns_off = tiers.may_turn_off(from, path[1])
-        && f32::from(tiers.side(path[1])) * off > source.height / 2.0 + 2.0 * plan.sizes.unit;
+    let offset = lines[1] - places.across[from];
+    let exits_sideways = tiers.may_exit_sideways(from, path[1])
+        && f32::from(tiers.side(path[1])) * offset > source.height / 2.0 + 2.0 * plan.sizes.unit;
     // Of several that leave by one side, the one that goes furthest leaves first.
     let siblings = tiers.children[from].iter();
     let outer =
-        siblings.filter(|other| (places.across[**other] - places.across[path[1]]) * off > 0.0);
+        siblings.filter(|other| (places.across[**other] - places.across[path[1]]) * offset > 0.0);
     let turn = 0.9 - 0.8 / (2 + outer.count()) as f32;
     let stack = if plan.vertical {
         places.cards[to].overhang()
     } else {
         0.0
     };
-    let base = body(to).x - stack - HEAD * plan.sizes.unit;
+    let base = body(to).x - stack - ARROWHEAD_UNITS * plan.sizes.unit;
     // A laptop's screen is narrower than its base.
     let exit = if places.cards[from].is_centred() {
         0.89
     } else {
         1.0
     };
-    let mut points = vec![if turns_off {
-        source.at(turn, if off < 0.0 { 0.0 } else { 1.0 })
+    let mut points = vec![if exits_sideways {
+        source.at(turn, if offset < 0.0 { 0.0 } else { 1.0 })
     } else {
         Point::new(source.at(exit, 0.0).x, lines[0])
     }];
     for (step, pair) in lines.windows(2).enumerate() {
         let start = Point::new(places.along[first + step].1, pair[0]);
         let end = Point::new(places.along[first + step + 1].0.min(base), pair[1]);
-        if step == 0 && turns_off {
+        if step == 0 && exits_sideways {
             let start = points[0];
             let corner = Point::new(points[0].x, end.y);
             points.extend(bezier([
@@ -197,8 +197,8 @@ fn corners(path: &[usize], tiers: &Tiers, plan: &Plan, places: &Places) -> Vec<P
 
 /// A cubic Bézier curve, by de Casteljau's construction.
 fn bezier([a, b, c, d]: [Point; 4]) -> impl Iterator<Item = Point> {
-    (0..=PIECES).map(move |step| {
-        let t = f32::from(step) / f32::from(PIECES);
+    (0..=CURVE_SEGMENTS).map(move |step| {
+        let t = f32::from(step) / f32::from(CURVE_SEGMENTS);
         let middle = b.toward(c, t);
         a.toward(b, t)
             .toward(middle, t)

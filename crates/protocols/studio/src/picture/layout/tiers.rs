@@ -105,7 +105,7 @@ impl Tiers {
     }
 
     /// Whether a connection to one side can leave by that side of a card, with nothing in its way.
-    pub fn may_turn_off(&self, from: usize, to: usize) -> bool {
+    pub fn may_exit_sideways(&self, from: usize, to: usize) -> bool {
         // Clients are excluded, because the name beside their laptop would be in the way.
         self.contents[self.part[from]].kind != Kind::Clients
             && self.side(to) != 0

@@ -45,8 +45,8 @@ impl Column {
         self.skip(30.0);
     }
 
-    pub fn paragraph(&mut self, words: &str, font: Font, tone: Tone) {
-        self.wrap(words, " ", font, tone);
+    pub fn paragraph(&mut self, text: &str, font: Font, tone: Tone) {
+        self.wrap(text, " ", font, tone);
     }
 
     /// Short phrases, with lines broken between them rather than within one.

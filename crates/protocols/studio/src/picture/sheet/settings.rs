@@ -12,7 +12,8 @@ const ESSENTIAL: &[&str] = &[
     "budget", "excess", "threshold", "recovery",
 ];
 
-/// The headings, and what stands under each. A part's calls are listed in the order it makes them.
+/// The headings, each with the items listed under it. A part's calls are listed in the order in
+/// which it makes them.
 pub fn sections(design: &Design) -> [(&'static str, Vec<Item>); 2] {
     let parts = 0..design.parts.len();
     let site = (design.zones() > 1).then_some(Item::Site);

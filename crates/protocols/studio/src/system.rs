@@ -41,14 +41,14 @@ pub(crate) const CHARTS: &[&str] = &[
 /// The faults under which a sound design must keep its data. Disk loss is left out because no
 /// design survives losing all its disks, and message duplication because it would fail a design
 /// that rightly never retries.
-const TOLERATED: &[FaultKind] = &[
+const TOLERATED_FAULTS: &[FaultKind] = &[
     FaultKind::Crash,
     FaultKind::Partition,
     FaultKind::Loss,
     FaultKind::Pause,
 ];
 
-/// Runs a design, and watches what happens.
+/// The system that runs a design, with the meters and the audit that observe the run.
 #[derive(Clone)]
 pub struct Studio {
     plan: Rc<Plan>,
@@ -235,13 +235,13 @@ impl System for Studio {
         monitor.always(
             "no_lost_writes",
             "No confirmed write is lost",
-            TOLERATED,
+            TOLERATED_FAULTS,
             |run| run.system.audit.findings.lost.count == 0,
         );
         monitor.always(
             "no_duplicate_payments",
             "No payment is taken twice",
-            TOLERATED,
+            TOLERATED_FAULTS,
             |run| run.system.audit.findings.duplicates.count == 0,
         );
         // Any cache causes stale reads, so check this property only if the design turns on
@@ -250,7 +250,7 @@ impl System for Studio {
             monitor.always(
                 "read_your_writes",
                 "Users read their own writes",
-                TOLERATED,
+                TOLERATED_FAULTS,
                 |run| run.system.audit.findings.own_writes_missed == 0,
             );
         }

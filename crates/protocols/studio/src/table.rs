@@ -1,11 +1,11 @@
-//! An ordered map from numbers, which checkpoints can copy cheaply.
+//! An ordered map with integer keys, which checkpoints can copy cheaply.
 
 use std::rc::Rc;
 
 /// Entries whose numbers differ only in their last byte, sorted by that byte.
 type Page<V> = Rc<Vec<(u8, V)>>;
 
-/// An ordered map from numbers, with copy-on-write pages: clones share their pages, and a change
+/// An ordered map with integer keys and copy-on-write pages: clones share their pages, and a change
 /// copies only the page that it touches.
 #[derive(Clone)]
 pub(crate) struct Table<V> {
@@ -24,11 +24,11 @@ impl<V> Default for Table<V> {
 }
 
 /// A binary search that first tries where the number would be if there were no gaps.
-fn find<K: Copy + Ord + Into<u64>, V>(list: &[(K, V)], wanted: K) -> Result<usize, usize> {
-    let guess = wanted.into() as usize;
+fn find<K: Copy + Ord + Into<u64>, V>(list: &[(K, V)], target: K) -> Result<usize, usize> {
+    let guess = target.into() as usize;
     match list.get(guess) {
-        Some((number, _)) if *number == wanted => Ok(guess),
-        _ => list.binary_search_by_key(&wanted, |(number, _)| *number),
+        Some((number, _)) if *number == target => Ok(guess),
+        _ => list.binary_search_by_key(&target, |(number, _)| *number),
     }
 }
 

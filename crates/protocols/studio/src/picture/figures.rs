@@ -162,15 +162,13 @@ fn fault_label(moment: &Moment, machine: &MachineStatus) -> Option<&'static str>
 
 fn fault(moment: &Moment, part: usize) -> Option<Figure> {
     let machines = in_service(moment, part);
-    let error_and_retry_shares = || {
+    let fault_labels = || {
         machines
             .iter()
             .filter_map(|machine| fault_label(moment, machine))
     };
-    let word = error_and_retry_shares().next()?;
-    let count = error_and_retry_shares()
-        .filter(|other| *other == word)
-        .count();
+    let word = fault_labels().next()?;
+    let count = fault_labels().filter(|other| *other == word).count();
     let total = machines.len();
     let word = if word == "no power" && count < total {
         "off"

@@ -27,7 +27,8 @@ pub struct Outcomes {
 }
 
 impl Outcomes {
-    /// A number of requests as a share of them all, if there are any.
+    /// `count` as a share of all requests, including the unsent ones, or `None` if none has been
+    /// sent.
     pub fn share(&self, count: u64) -> Option<f64> {
         let sent = self.on_time + self.late + self.failed + self.waiting;
         (sent > 0).then(|| count as f64 / (sent as f64 + self.unsent))

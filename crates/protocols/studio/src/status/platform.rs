@@ -40,9 +40,9 @@ pub struct Scaling {
     pub serving: u32,
     /// Those that are not ready yet.
     pub starting: u32,
-    /// The fewest that it keeps.
+    /// The minimum number of instances.
     pub min: u32,
-    /// The most that it may have.
+    /// The maximum number of instances.
     pub max: u32,
     /// The utilisation that it has measured over the last few seconds.
     pub signal: f64,
@@ -61,7 +61,7 @@ pub struct ScalingChange {
     pub at: Time,
     /// How many instances were serving or starting before it.
     pub from: u32,
-    /// How many were after it.
+    /// How many instances were serving or starting after it.
     pub to: u32,
     /// The utilisation that led to it.
     pub signal: f64,

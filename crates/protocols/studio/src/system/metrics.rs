@@ -78,7 +78,7 @@ impl Studio {
         /// The 99th percentile latency in the last whole second.
         "recent_latency_ms_p99" ["ms"] = last_second(run).p99;
         /// The share of requests answered on time, counting those still waiting or held back by a wait.
-        "served_percent" ["%"] = 100.0 * served(run);
+        "served_percent" ["%"] = 100.0 * served_share(run);
         /// The 99th percentile wait, including requests that failed or are still waiting.
         "wait_ms_p99" ["ms"] = run.system.meters.wait_p99(run.now());
         /// Requests that succeeded after their deadline.
@@ -228,10 +228,10 @@ fn can_shed(kind: Kind) -> bool {
     has_queue(kind) || matches!(kind, Kind::Limiter | Kind::Breaker)
 }
 
-fn parts(run: &Scene<Studio>, is_wanted: fn(Kind) -> bool) -> Vec<(String, usize)> {
+fn parts(run: &Scene<Studio>, filter: fn(Kind) -> bool) -> Vec<(String, usize)> {
     let parts = run.system.design().parts.iter().enumerate();
     parts
-        .filter(|(_, part)| is_wanted(part.kind))
+        .filter(|(_, part)| filter(part.kind))
         .map(|(index, part)| (part.id(), index))
         .collect()
 }
@@ -244,9 +244,10 @@ fn counts(run: &Scene<Studio>, part: usize) -> Counts {
     run.system.meters.total(nodes(run, part), run.now())
 }
 
-/// Kinds under names that an expression can use, whether or not the design has such a part.
-fn kinds(is_wanted: fn(Kind) -> bool) -> impl Iterator<Item = (String, Kind)> {
-    let kinds = Kind::ALL.into_iter().filter(move |kind| is_wanted(*kind));
+/// The kinds that pass `filter`, each with a name that a metric expression can use, whether or not
+/// the design has such a part.
+fn kinds(filter: fn(Kind) -> bool) -> impl Iterator<Item = (String, Kind)> {
+    let kinds = Kind::ALL.into_iter().filter(move |kind| filter(*kind));
     kinds.map(|kind| (kind.name().replace('-', "_"), kind))
 }
 
@@ -306,7 +307,7 @@ fn timeliness(run: &Scene<Studio>) -> Timeliness {
         .sum()
 }
 
-fn served(run: &Scene<Studio>) -> f64 {
+fn served_share(run: &Scene<Studio>) -> f64 {
     let outcomes = Studio::outcomes(run);
     outcomes.share(outcomes.on_time).unwrap_or(1.0)
 }

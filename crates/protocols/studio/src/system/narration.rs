@@ -1,4 +1,4 @@
-//! A run in words: its latest events, and the summary that the command line prints.
+//! Describes a run as text: its latest events, and the summary that the command line prints.
 
 use std::ops::Range;
 
@@ -21,7 +21,7 @@ pub(crate) struct Narrator {
     pub journal: Journal,
     /// The trace entries of each disruption, which the journal summarises in a single sentence.
     pub summarised: Vec<Range<EntryId>>,
-    /// How many anomalies of each kind it has seen.
+    /// How many anomalies of each kind the narrator has seen.
     seen: [u64; 4],
 }
 
@@ -47,7 +47,7 @@ impl Narrator {
                 Some(failure) => self.journal.sometimes(now, "failure", || {
                     format!(
                         "{} fails, because {} {}.",
-                        named(request),
+                        request_name(request),
                         plan.called(answer.by),
                         failure_reason(failure)
                     )
@@ -55,7 +55,7 @@ impl Narrator {
                 None => self.journal.routine(now, || {
                     format!(
                         "{} succeeds after {}.",
-                        named(request),
+                        request_name(request),
                         milliseconds(now.since(request.began))
                     )
                 }),
@@ -76,7 +76,7 @@ impl Narrator {
     }
 }
 
-fn named(request: Request) -> String {
+fn request_name(request: Request) -> String {
     format!("{} {}", request.operation.label(), request.id)
 }
 
@@ -101,7 +101,7 @@ fn failure_reason(failure: Failure) -> &'static str {
 }
 
 fn describe(plan: &Plan, anomaly: &Anomaly) -> String {
-    let request = named(anomaly.request);
+    let request = request_name(anomaly.request);
     let machine = plan.name(anomaly.machine);
     match anomaly.kind {
         AnomalyKind::Lost { cause, .. } => {
@@ -147,7 +147,7 @@ fn describe(plan: &Plan, anomaly: &Anomaly) -> String {
 }
 
 /// The counts that are not zero, each after a comma and before its label.
-fn others(counts: &[(u64, &str)]) -> String {
+fn nonzero_counts(counts: &[(u64, &str)]) -> String {
     let counts = counts.iter().filter(|(count, _)| *count > 0);
     let each: Vec<_> = counts
         .map(|(count, label)| format!(", {count} {label}"))
@@ -159,7 +159,7 @@ fn requests(outcomes: &Outcomes) -> String {
     if outcomes.share(outcomes.on_time).is_none() {
         return "none has finished yet".into();
     }
-    let rest = others(&[
+    let rest = nonzero_counts(&[
         (outcomes.late, "answered late"),
         (outcomes.failed, "failed"),
         (outcomes.waiting, "still waiting"),
@@ -190,7 +190,7 @@ fn data(totals: &Totals, findings: &Findings) -> String {
     let confirmed = findings.confirmed_writes;
     let uncharged = totals.uncharged_payments;
     let misdirected = findings.misdirected_reads;
-    let rest = others(&[
+    let rest = nonzero_counts(&[
         (totals.recovered_writes, "lost and later recovered"),
         (totals.unsaved_writes, "only in memory"),
         (totals.pending_writes, "still queued"),
@@ -241,7 +241,7 @@ pub(super) fn summary(run: &Scene<Studio>) -> String {
         format!(
             "Requests: {}{}",
             requests(&totals.outcomes),
-            others(&[(totals.degraded, "answered without an optional call")])
+            nonzero_counts(&[(totals.degraded, "answered without an optional call")])
         ),
         format!("Latency:  {}", latency(&totals, meters.wait_p99(run.now()))),
         format!("Data:     {}", data(&totals, &audit.findings)),
@@ -279,14 +279,14 @@ pub(super) fn summary(run: &Scene<Studio>) -> String {
     }
     lines.push(String::new());
     for anomaly in anomalies.iter().filter(|anomaly| anomaly.index == 0) {
-        let sequel = match anomaly.kind {
+        let recovery_note = match anomaly.kind {
             AnomalyKind::Lost { .. } if !audit.is_lost(anomaly.request.id) => {
                 " It comes back later."
             }
             _ => "",
         };
         lines.push(format!(
-            "{:8.3} s  {}{sequel}",
+            "{:8.3} s  {}{recovery_note}",
             anomaly.at.as_secs_f64(),
             describe(plan, anomaly)
         ));

@@ -1,4 +1,4 @@
-//! The audit against brute force, under random faults.
+//! Compares the audit with a brute-force check, under random faults.
 //!
 //! The brute-force check knows only what clients saw, and what the databases contain at the end. It
 //! gets their contents by restarting a replica with an empty disk, and reading the whole log that
@@ -47,8 +47,9 @@ const DESIGNS: [(&str, &str); 6] = [
     ),
 ];
 
-/// One of several careless designs at time 0, with 20 s of random faults ahead of it.
-pub(crate) fn troubled(seed: u64) -> Lab {
+/// A run at time 0 of one of several designs that lack safeguards, with 20 s of random faults
+/// scheduled.
+pub(crate) fn with_random_faults(seed: u64) -> Lab {
     let (routes, set) = DESIGNS[seed as usize % DESIGNS.len()];
     let mut lab = play_seed(
         routes,
@@ -212,9 +213,12 @@ fn check(mut lab: Lab) -> [usize; 3] {
     let mut vanished = 0;
     for id in &payments {
         let counted = repeats.get(id).copied().unwrap_or(0);
-        let [surviving, made] =
+        let [surviving, applied] =
             [copies(*id), stored.get(id).map_or(0, Vec::len)].map(|count| count.saturating_sub(1));
-        assert!((surviving..=made).contains(&counted), "payment {id}: {run}");
+        assert!(
+            (surviving..=applied).contains(&counted),
+            "payment {id}: {run}"
+        );
         vanished += counted - surviving;
     }
     assert_eq!(
@@ -238,9 +242,9 @@ fn check(mut lab: Lab) -> [usize; 3] {
                     && write.request.id != value.write
             })
         };
-        let may_be = others().any(|write| {
+        let may_be_stale = others().any(|write| {
             keys.get(&value.write)
-                .is_none_or(|own| own.began <= write.ended)
+                .is_none_or(|source| source.began <= write.ended)
         });
         let missed = others()
             .filter(|write| was_never_lost(write.request.id))
@@ -248,9 +252,13 @@ fn check(mut lab: Lab) -> [usize; 3] {
                 value.stored < write.request.began
                     || writes
                         .get(&value.write)
-                        .is_some_and(|own| own.ended < write.request.began)
+                        .is_some_and(|source| source.ended < write.request.began)
             });
-        assert!(may_be || !is_stale, "read {} is not stale: {run}", read.id);
+        assert!(
+            may_be_stale || !is_stale,
+            "read {} is not stale: {run}",
+            read.id
+        );
         assert!(
             missed.is_none() || is_stale || is_ghost,
             "{read:?} returned {value:?} after {missed:?}: {run}"
@@ -266,7 +274,9 @@ fn check(mut lab: Lab) -> [usize; 3] {
 
 #[test]
 fn the_audit_agrees_with_brute_force() {
-    let found: Vec<_> = seeds(18, 600).map(|seed| check(troubled(seed))).collect();
+    let found: Vec<_> = seeds(18, 600)
+        .map(|seed| check(with_random_faults(seed)))
+        .collect();
     let totals = [0, 1, 2].map(|kind| found.iter().map(|counts| counts[kind]).sum::<usize>());
     println!(
         "lost, duplicated and stale in {} runs: {totals:?}",

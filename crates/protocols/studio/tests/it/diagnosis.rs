@@ -1,4 +1,4 @@
-//! A finding has evidence, and no fault goes unmentioned.
+//! Tests that every finding of the diagnosis has evidence, and that no fault goes unmentioned.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use crate::parts::play;
 use crate::picture;
 use crate::watch::watch;
 
-/// Routes, settings, commands, a time, words of the sentence, and words that it must not have.
+/// One case per line: routes, settings, commands, a time, text that the sentence must contain, and
+/// text that it must not.
 const CASES: &str = "
 SHARDS | | B_DIES | 6s | The other shard is unaffected | other fault
 SHARDS | | B_DIES | 2100ms | Database B is down | The other shard
@@ -80,17 +81,17 @@ fn a_sentence_claims_only_what_the_run_shows() {
             "Users.payments=50 Shop.A.retries=3 Shop.A.loss=10 Shop.A.timeout=50ms",
         )
         .replace("PATIENT", "Users.Shop.timeout=30s");
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for case in cases.trim().lines() {
         let fields: Vec<&str> = case.split('|').map(str::trim).collect();
-        let [routes, settings, commands, at, wanted, unwanted] = fields.try_into().unwrap();
+        let [routes, settings, commands, at, expected, forbidden] = fields.try_into().unwrap();
         let text = explain(&play(routes, settings, commands, at)).text;
         println!("{text}");
-        if !text.contains(wanted) || text.contains(unwanted) {
-            wrong.push(format!("{case}\n    {text}"));
+        if !text.contains(expected) || text.contains(forbidden) {
+            failures.push(format!("{case}\n    {text}"));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -115,9 +116,9 @@ fn one_of_two_queues_is_called_by_its_name() {
     );
 }
 
-/// The clients' own events are the oracle, rather than the meters that the diagnosis reads.
+/// Uses the clients' own events as the oracle, rather than the meters that the diagnosis reads.
 #[test]
-fn under_random_faults_good_news_is_true_and_no_dead_machine_is_ignored() {
+fn under_random_faults_a_healthy_verdict_is_true_and_every_dead_machine_is_mentioned() {
     for seed in faultline_testing::seeds(6, 150) {
         let set = "Users.rate=40 Users.Balancer.timeout=30s Shop.instances=2";
         let mut lab = play(
@@ -160,10 +161,10 @@ fn under_random_faults_good_news_is_true_and_no_dead_machine_is_ignored() {
                 "No request has finished",
             ]
             .iter()
-            .any(|words| text.contains(words));
+            .any(|phrase| text.contains(phrase));
             let says_all = ["100% of all requests fail", "100% of requests failed"]
                 .iter()
-                .any(|words| text.contains(words));
+                .any(|phrase| text.contains(phrase));
             assert_eq!(says_none || says_all, !has_succeeded, "seed {seed}: {text}");
             let parts = crate::parts::status(&lab).parts;
             for machine in parts.iter().flat_map(|part| &part.machines) {

@@ -1,4 +1,5 @@
-//! The sentence names the cause, is true, and can be read during playback.
+//! Tests that the sentence that explains a run names the cause, is true, and can be read during
+//! playback.
 
 use faultline_design::{Item, Kind};
 use faultline_runtime::testing::{number, seek, troubles};
@@ -10,7 +11,8 @@ use faultline_studio::status::Status;
 use crate::graph::explain::expect_same_culprit;
 use crate::picture::{edited, play, variant};
 
-/// An example, its settings, commands, a time, the part to blame, and words of the sentence.
+/// One case per line: an example, its settings, commands, a time, the part to blame, and text that
+/// the sentence must contain.
 const CASES: &str = "
 starter | | | 3s | | Shop is nearest its limit
 starter | Customers.rate=900 A.workers=64 | | 4s | Shop | Shop is the bottleneck
@@ -52,19 +54,22 @@ noisy-neighbour | RateLimiter.per_group=true | | 10s | Rate limiter | other clie
 
 #[test]
 fn the_sentence_blames_the_cause() {
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for case in CASES.trim().lines() {
         let fields: Vec<&str> = case.split('|').map(str::trim).collect();
-        let [name, settings, commands, at, part, words] = fields.try_into().unwrap();
+        let [name, settings, commands, at, part, expected] = fields.try_into().unwrap();
         let design = variant(name, settings);
         let lab = play(&design, commands, at);
-        let said = explain(&lab);
+        let explanation = explain(&lab);
         expect_same_culprit(&lab);
-        if said.part != design.find(part) || !said.text.contains(words) {
-            wrong.push(format!("{case}\n    {:?}: {}", said.part, said.text));
+        if explanation.part != design.find(part) || !explanation.text.contains(expected) {
+            failures.push(format!(
+                "{case}\n    {:?}: {}",
+                explanation.part, explanation.text
+            ));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -83,19 +88,19 @@ fn a_dead_shard_is_explained_during_the_outage_and_afterwards() {
     assert!(keys.writes == 0.0 && keys.failed_writes > 0.0);
     let during = explain(&lab);
     assert_eq!(during.pieces()[1], "Database A has no primary");
-    let fate = format!(
+    let expected_during = format!(
         "answers {share}% of the reads of its keys, but the rest fail, as do its writes. The other shard is unaffected."
     );
-    assert!(during.text.ends_with(&fate), "{}", during.text);
+    assert!(during.text.ends_with(&expected_during), "{}", during.text);
 
     seek(&mut lab, "15s");
     let after = explain(&lab);
     let others = number(&lab, "lost_writes") - 1.0;
     let failed = number(&lab, "failed");
-    let toll = format!(
+    let expected_after = format!(
         "A1 crashed and A2 took over without it, so the write is gone, along with {others} others. Requests are succeeding again, after {failed} failed."
     );
-    assert!(after.text.contains(&toll), "{}", after.text);
+    assert!(after.text.contains(&expected_after), "{}", after.text);
     assert_eq!(after.follow, Some(Subject::Case(Category::Lost, 0)));
 }
 
@@ -114,7 +119,7 @@ fn an_open_breaker_is_not_blamed_for_the_outage_behind_it() {
 }
 
 #[test]
-fn the_sentence_stands_still_within_a_second() {
+fn the_sentence_does_not_change_within_a_second() {
     for name in [
         "starter",
         "retry-storm",
@@ -131,7 +136,7 @@ fn the_sentence_stands_still_within_a_second() {
 }
 
 #[test]
-fn random_faults_never_get_false_comfort() {
+fn under_random_faults_a_run_is_never_wrongly_called_healthy() {
     // Seed 103 has a cascade between parts with long names.
     for seed in faultline_testing::seeds(6, 150).chain([103]) {
         let mut lab = play(&edited(seed), "", "0s");
@@ -142,17 +147,21 @@ fn random_faults_never_get_false_comfort() {
         }
         for second in 1..12 {
             seek(&mut lab, &format!("{second}s"));
-            let said = explain(&lab);
+            let explanation = explain(&lab);
             let status = Status::of(lab.scene::<Studio>());
             assert!(
-                said.text.ends_with('.') && said.text.chars().count() <= 260,
-                "{said:?}"
+                explanation.text.ends_with('.') && explanation.text.chars().count() <= 260,
+                "{explanation:?}"
             );
-            if matches!(said.topic, Topic::Healthy | Topic::Quiet) {
+            if matches!(explanation.topic, Topic::Healthy | Topic::Quiet) {
                 let last = status.seconds[second - 1];
                 let totals = status.totals;
-                assert_eq!(totals.lost_writes + totals.duplicate_writes, 0, "{said:?}");
-                assert!(last.failed * 99 <= last.succeeded, "{said:?}");
+                assert_eq!(
+                    totals.lost_writes + totals.duplicate_writes,
+                    0,
+                    "{explanation:?}"
+                );
+                assert!(last.failed * 99 <= last.succeeded, "{explanation:?}");
             }
         }
     }
@@ -176,7 +185,7 @@ fn counts_are_those_at_the_cursor() {
 }
 
 #[test]
-fn two_parts_that_are_nearly_tied_do_not_take_turns() {
+fn two_nearly_tied_parts_do_not_alternate_as_the_busiest() {
     let settings = "Users.rate=200 Shop.service_time=10ms A.read_time=10ms";
     let mut lab = crate::parts::play("Users>Shop>A", settings, "", "2s");
     for second in 2..20 {
@@ -194,14 +203,14 @@ fn no_part_is_busier_than_those_that_are_called_nearest_their_limits() {
         seek(&mut lab, &format!("{second}s"));
         let text = explain(&lab).text;
         let status = crate::parts::status(&lab);
-        let mut shown: Vec<_> = (status.parts[1..4].iter())
+        let mut by_utilisation: Vec<_> = (status.parts[1..4].iter())
             .zip(["Shop", "Search", "Stock"])
             .map(|(part, name)| (part.load.utilisation.unwrap(), name))
             .collect();
-        shown.sort_by(|first, second| first.0.total_cmp(&second.0));
+        by_utilisation.sort_by(|first, second| first.0.total_cmp(&second.0));
         assert!(
-            text.contains(shown[2].1) && !text.contains(shown[0].1),
-            "{shown:?}: {text}"
+            text.contains(by_utilisation[2].1) && !text.contains(by_utilisation[0].1),
+            "{by_utilisation:?}: {text}"
         );
     }
 }
@@ -234,10 +243,10 @@ fn popular_keys_explain_why_one_of_two_shards_takes_most_requests_with_it() {
 }
 
 #[test]
-fn an_overload_is_put_down_to_what_is_really_happening() {
+fn an_overload_is_attributed_to_its_real_cause() {
     let cached = "Users>Shop>A Shop>Cache";
     let restart = "2s crash Cache1; 2100ms restart Cache1";
-    for (routes, settings, commands, words) in [
+    for (routes, settings, commands, expected) in [
         (
             "Users>Shop>A",
             "Shop.A.timeout=100ms",
@@ -279,7 +288,7 @@ fn an_overload_is_put_down_to_what_is_really_happening() {
             "Users.rate=200 Users.popularity=uniform Shop.workers=64 A.workers=1 A.read_time=20ms {settings}"
         );
         let text = explain(&crate::parts::play(routes, &settings, commands, "5s")).text;
-        assert!(text.contains(words), "{settings}: {text}");
+        assert!(text.contains(expected), "{settings}: {text}");
     }
 }
 

@@ -6,11 +6,11 @@ use faultline_sim::Time;
 use faultline_studio::picture::charts;
 use faultline_testing::seeds;
 
-use crate::audit::troubled;
+use crate::audit::with_random_faults;
 use crate::parts::{expect, play, status};
 
-/// Where the chart's line with this label ends, if there is one.
-fn charted(lab: &Lab, label: &str) -> Option<f64> {
+/// The last value of the chart's line with this label, if there is such a line.
+fn last_chart_value(lab: &Lab, label: &str) -> Option<f64> {
     let charts = charts(lab, None);
     let mut lines = charts.iter().flat_map(|chart| chart.lines());
     Some(lines.find(|line| line.label() == label)?.points().last()?.1)
@@ -25,12 +25,12 @@ fn no_timeout_deadline_or_closed_loop_hides_an_outage() {
         "Users.arrivals=closed Users.users=2 Users.think_time=5ms",
         "Users.arrivals=closed Users.deadline=10s",
     ] {
-        for (timeout, least_wait) in [("1s", 950), ("30s", 7_000)] {
+        for (timeout, min_wait) in [("1s", 950), ("30s", 7_000)] {
             let set = format!("{clients} Users.Shop.timeout={timeout}");
             let lab = play("Users>Shop", &set, "4s crash Shop1", "12s");
             // Shop was up for a third of the run.
             expect(&lab, "served_percent", 30..=39);
-            expect(&lab, "wait_ms_p99", least_wait..8_100);
+            expect(&lab, "wait_ms_p99", min_wait..8_100);
             expect(&lab, "recent_availability_percent", ..=0);
         }
     }
@@ -44,7 +44,7 @@ fn unanswered_requests_are_in_the_headline_the_card_the_chart_and_the_summary() 
     assert!(outcomes.headline().starts_with('≥'));
     expect_said(&lab, &[&outcomes.headline()]);
     assert!(lab.view().mechanism.describe()[1].ends_with("0 waiting."));
-    assert!(charted(&lab, "Unanswered") > Some(4_900.0));
+    assert!(last_chart_value(&lab, "Unanswered") > Some(4_900.0));
     assert!(
         lab.text()
             .contains(&format!("{} still waiting", outcomes.waiting))
@@ -67,7 +67,7 @@ fn a_healthy_run_is_not_marked_down_and_rejections_do_not_shorten_the_wait() {
         let lab = play("Users>Limiter>Shop", set, "", "3s");
         expect(&lab, "served_percent", served);
         assert_eq!(number(&lab, "wait_ms_p99"), number(&lab, "latency_ms_p99"));
-        assert_eq!(charted(&lab, "Unanswered"), None);
+        assert_eq!(last_chart_value(&lab, "Unanswered"), None);
     }
 }
 
@@ -80,25 +80,25 @@ fn a_backlog_is_charted_as_it_grows_and_drains() {
         commands,
         "3s",
     );
-    assert!(charted(&lab, "Queued") > Some(250.0));
+    assert!(last_chart_value(&lab, "Queued") > Some(250.0));
     seek(&mut lab, "8s");
-    assert!(charted(&lab, "Queued").unwrap() < 10.0);
+    assert!(last_chart_value(&lab, "Queued").unwrap() < 10.0);
 }
 
 #[test]
 fn under_random_faults_the_verdicts_metrics_summary_and_charts_agree() {
     for seed in seeds(12, 300) {
-        let mut lab = troubled(seed);
+        let mut lab = with_random_faults(seed);
         let mut before = [0.0; 2];
         let names = lab.node_names();
         let disks: Vec<_> = names
             .iter()
             .filter(|name| ["A1", "A2", "B1", "Queue"].contains(&&***name))
             .collect();
-        for (turn, at) in [5_300, 5_500, 9_700].into_iter().enumerate() {
+        for (round, at) in [5_300, 5_500, 9_700].into_iter().enumerate() {
             let wipe = format!(
                 "restart {} --empty",
-                disks[(seed as usize / 6 + turn) % disks.len()]
+                disks[(seed as usize / 6 + round) % disks.len()]
             );
             lab.insert(Time::from_millis(at), &wipe).unwrap();
         }
@@ -136,7 +136,7 @@ fn under_random_faults_the_verdicts_metrics_summary_and_charts_agree() {
             lab.seek(Time::from_secs(second), u64::MAX);
             let lines = ["Lost", "Duplicated", "Stale", "Queued"];
             assert_eq!(
-                lines.map(|line| charted(&lab, line).unwrap_or(0.0)),
+                lines.map(|line| last_chart_value(&lab, line).unwrap_or(0.0)),
                 [lost, duplicates, stale, queued],
                 "{run}"
             );

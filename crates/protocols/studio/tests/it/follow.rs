@@ -10,7 +10,7 @@ use faultline_studio::follow::{Category, Follower, Phase, Report, Subject, durat
 use faultline_studio::message::RequestId;
 use faultline_testing::seeds;
 
-use crate::audit::troubled;
+use crate::audit::with_random_faults;
 use crate::parts::play;
 use crate::picture;
 use crate::watch::watch;
@@ -29,7 +29,7 @@ fn try_follow(lab: &Lab, subject: Subject) -> Result<Report, String> {
     }
 }
 
-/// Follows something, and checks that its critical path has no gap or overlap.
+/// Follows a request or an anomaly, and checks that its critical path has no gap or overlap.
 pub(crate) fn follow(lab: &Lab, subject: Subject) -> Report {
     let report = try_follow(lab, subject).unwrap();
     let mut at = report.request.began;
@@ -70,7 +70,8 @@ pub(crate) fn text(report: &Report) -> String {
     text.replace('\u{a0}', " ")
 }
 
-/// Expects one of the first cases to say these things, in this order.
+/// Asserts that the report of one of the first 16 cases contains `phrases`, which are separated by
+/// " | ", in that order.
 #[track_caller]
 pub(crate) fn expect_report(lab: &Lab, category: Category, phrases: &str) {
     let mut report_text = String::new();
@@ -102,7 +103,7 @@ pub(crate) fn expect_report(lab: &Lab, category: Category, phrases: &str) {
 #[test]
 fn under_random_faults_every_waterfall_adds_up_and_every_anomaly_has_a_cause() {
     for seed in seeds(6, 120) {
-        let mut lab = troubled(seed);
+        let mut lab = with_random_faults(seed);
         let mut latencies = BTreeMap::new();
         watch(&mut lab, Time::from_secs(15), |lab, event| {
             if let Event::Finished { request, .. } = event {
@@ -384,7 +385,7 @@ fn a_stale_read_is_followed_to_where_its_value_came_from() {
 }
 
 #[test]
-fn every_case_is_within_reach_however_many_there_are() {
+fn every_case_can_be_followed_however_many_there_are() {
     let lab = play(
         PLAIN,
         "Users.writes=100 A.replicate_every=10s",
@@ -454,7 +455,7 @@ fn long_work_is_put_down_to_chance_or_to_a_slow_machine() {
 fn a_remedy_is_named_only_where_it_works() {
     let remedy = |lab: &Lab, category| follow(lab, Subject::Case(category, 0)).remedy;
     let count = |lab: &Lab, category| Follower::new(lab, Subject::TYPICAL).count(category);
-    for (routes, faults, category, [before, after], words) in [
+    for (routes, faults, category, [before, after], expected) in [
         (
             PLAIN,
             "1s crash A1",
@@ -492,14 +493,14 @@ fn a_remedy_is_named_only_where_it_works() {
                 "5s",
             )
         });
-        assert!(remedy(&before, category).unwrap().contains(words));
+        assert!(remedy(&before, category).unwrap().contains(expected));
         // The cache's remedy admits that races remain.
         let allowed = if routes == CACHED {
             count(&before, category) / 10
         } else {
             0
         };
-        assert!(count(&after, category) <= allowed, "{words}");
+        assert!(count(&after, category) <= allowed, "{expected}");
     }
     let lab = play(
         QUEUED,

@@ -1,7 +1,8 @@
 //! Laws that hold for every design, checked on random ones.
 //!
-//! Each law is judged from the machines' events and from a small model of the manual's rules, never
-//! from the plan or the audit. Each has a test that shows it catching a broken case.
+//! A law is a property that every run must have. Each is checked against the machines' events and a
+//! small model of the manual's rules, never against the plan or the audit. Each has a test that
+//! shows it catching a broken case.
 
 mod findings;
 mod forwarding;
@@ -17,9 +18,9 @@ use faultline_testing::seeds;
 use crate::parts::file;
 
 /// Checks a law on every seed before it fails, so that one sweep shows how widespread a fault is.
-fn sweep(few: u64, all: u64, mut breaches: impl FnMut(u64) -> Vec<String>) {
+fn sweep(few: u64, all: u64, mut violations: impl FnMut(u64) -> Vec<String>) {
     let found: Vec<_> = seeds(few, all)
-        .filter_map(|seed| Some(format!("seed {seed}: {}", breaches(seed).first()?)))
+        .filter_map(|seed| Some(format!("seed {seed}: {}", violations(seed).first()?)))
         .collect();
     assert!(
         found.is_empty(),
@@ -30,7 +31,7 @@ fn sweep(few: u64, all: u64, mut breaches: impl FnMut(u64) -> Vec<String>) {
 }
 
 /// A design from routes such as "Users>Shop>A", and settings such as "A.replicas=0".
-fn drawn(routes: &str, settings: &str) -> Design {
+fn design_from_routes(routes: &str, settings: &str) -> Design {
     let settings: Vec<_> = settings
         .split_whitespace()
         .filter_map(|setting| setting.split_once('='))

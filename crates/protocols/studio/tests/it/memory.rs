@@ -9,8 +9,8 @@ use faultline_testing::seeds;
 use crate::graph::explain::expect_same_culprit;
 use crate::parts::{expect_none, play};
 
-/// Routes, settings, commands, and what takes the most memory. Each takes a few seconds and up to a
-/// gigabyte, so only a full sweep goes beyond the first.
+/// One case per line: routes, settings, commands, and the largest use of memory. Each case takes a
+/// few seconds and up to a gigabyte, so only a full sweep goes beyond the first.
 const CASES: &str = "
 Users>Shop>Provider | FLOOD Shop.Provider.timeout=60s Shop.Provider.max_calls=1 Shop.Provider.excess=wait | | calls from Shop to Provider
 Users>Shop>Provider | FLOOD Shop.Provider.timeout=60s | | calls from Shop to Provider
@@ -52,8 +52,12 @@ fn a_run_ends_at_its_memory_limit_and_nothing_restarts_it() {
         assert_eq!(lab.early_end().map(|end| end.at), Some(ended));
         expect_none(&lab, "lost_writes");
         expect_same_culprit(&lab);
-        let said = explain(&lab);
-        assert_eq!(said.topic, Topic::Stopped);
-        assert!(said.text.contains("memory limit"), "{}", said.text);
+        let explanation = explain(&lab);
+        assert_eq!(explanation.topic, Topic::Stopped);
+        assert!(
+            explanation.text.contains("memory limit"),
+            "{}",
+            explanation.text
+        );
     }
 }

@@ -115,8 +115,9 @@ pub(crate) fn loss_causes(lab: &Lab) -> Vec<LossCause> {
     causes
 }
 
-pub(crate) fn is_stale_because(lab: &Lab, wanted: StaleCause) -> bool {
+pub(crate) fn is_stale_because(lab: &Lab, expected: StaleCause) -> bool {
     let mut anomalies = status(lab).anomalies.into_iter();
-    anomalies
-        .any(|anomaly| matches!(anomaly.kind, AnomalyKind::Stale { cause, .. } if cause == wanted))
+    anomalies.any(
+        |anomaly| matches!(anomaly.kind, AnomalyKind::Stale { cause, .. } if cause == expected),
+    )
 }

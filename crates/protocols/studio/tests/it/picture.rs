@@ -22,7 +22,7 @@ const LAPTOP: Size = Size::new(960.0, 380.0);
 const PHONE: Size = Size::new(358.0, 330.0);
 /// The canvas sizes to test: a laptop, a phone, a taller phone, a pane of Compare, an embedded
 /// figure and a projector.
-const ROOMS: [Size; 6] = [
+const CANVAS_SIZES: [Size; 6] = [
     LAPTOP,
     PHONE,
     Size::new(358.0, 400.0),
@@ -75,8 +75,8 @@ fn paint(lab: &Lab, size: Size, marks: &[String]) -> DisplayList {
     list
 }
 
-fn says(list: &DisplayList, words: &str) -> bool {
-    list.texts().into_iter().any(|text| text.contains(words))
+fn has_text(list: &DisplayList, needle: &str) -> bool {
+    list.texts().into_iter().any(|text| text.contains(needle))
 }
 
 /// An example after up to 30 random edits.
@@ -115,11 +115,11 @@ pub fn edited(seed: u64) -> Design {
     design
 }
 
-fn untidiness(design: &Design, size: Size) -> Vec<String> {
+fn layout_problems(design: &Design, size: Size) -> Vec<String> {
     let layout = Layout::new(design, size);
     let mut found = Vec::new();
-    let mut expect = |holds: bool, item: Item, fault: &str| {
-        found.extend((!holds).then(|| format!("{} {fault}", design.label(item))));
+    let mut expect = |holds: bool, item: Item, problem: &str| {
+        found.extend((!holds).then(|| format!("{} {problem}", design.label(item))));
     };
     let cards: Vec<Rect> = (0..design.parts.len())
         .map(|part| layout.part(part))
@@ -167,19 +167,19 @@ fn untidiness(design: &Design, size: Size) -> Vec<String> {
 
 fn check(design: &Design, lab: &Lab, case: &str) -> Vec<String> {
     let mut found = Vec::new();
-    for room in ROOMS {
-        let size = needed(design, room);
+    for canvas in CANVAS_SIZES {
+        let size = needed(design, canvas);
         let list = paint(lab, size, &[]);
         let faults = [
-            untidiness(design, size),
-            untidiness(design, room),
+            layout_problems(design, size),
+            layout_problems(design, canvas),
             legibility::faults(&list, size),
         ];
         found.extend(
             faults
                 .concat()
                 .iter()
-                .map(|fault| format!("{case}, {}x{}: {fault}", room.width, room.height)),
+                .map(|fault| format!("{case}, {}x{}: {fault}", canvas.width, canvas.height)),
         );
         for name in design.machine_names() {
             assert!(
@@ -203,7 +203,7 @@ fn the_examples_are_legible_through_a_failover() {
         for at in ["0s", "2s", "4s", "7s", "14s"] {
             seek(&mut lab, at);
             found.extend(check(&design, &lab, &format!("{} at {at}", example.name)));
-            for size in ROOMS {
+            for size in CANVAS_SIZES {
                 let mut list = DisplayList::new();
                 Stage::new([(&lab.view(), size)], &[]).paint([&mut list]);
                 found.extend(legibility::faults(&list, size).iter().map(|fault| {
@@ -277,15 +277,15 @@ fn a_failover_is_plain_to_see() {
     let [router, a] = ["Shard router", "A"].map(|name| design.find(name).unwrap());
     let to_a = design.connection(router, a).unwrap();
     let stroke = |list: &DisplayList, connection| -> Stroke {
-        let is_it = |geometry| matches!(geometry, Geometry::Polyline { points, .. } if list.points(points) == layout.connection(connection));
+        let is_connection = |geometry| matches!(geometry, Geometry::Polyline { points, .. } if list.points(points) == layout.connection(connection));
         list.shapes()
             .iter()
-            .find(|shape| is_it(shape.geometry))
+            .find(|shape| is_connection(shape.geometry))
             .unwrap()
             .stroke
             .unwrap()
     };
-    let is_lit = |list: &DisplayList, part| {
+    let is_highlighted = |list: &DisplayList, part| {
         let mut halos = list
             .shapes()
             .iter()
@@ -293,22 +293,33 @@ fn a_failover_is_plain_to_see() {
         halos.any(|shape| matches!(shape.geometry, Geometry::Rect { rect, .. } if rect.contains(&layout.part(part))))
     };
     let mut lab = play(&design, "2700ms crash A1", "500ms");
-    assert!(!says(&paint(&lab, LAPTOP, &[]), "0 req/s"));
+    assert!(!has_text(&paint(&lab, LAPTOP, &[]), "0 req/s"));
     seek(&mut lab, "2500ms");
-    let calm = paint(&lab, LAPTOP, &[]);
-    assert!(stroke(&calm, 0).width > stroke(&calm, to_a).width && !is_lit(&calm, a));
+    let healthy = paint(&lab, LAPTOP, &[]);
+    assert!(
+        stroke(&healthy, 0).width > stroke(&healthy, to_a).width && !is_highlighted(&healthy, a)
+    );
 
     seek(&mut lab, "3s");
     let outage = paint(&lab, LAPTOP, &[]);
-    assert!(says(&outage, "crashed") && says(&outage, "no primary") && is_lit(&outage, a));
+    assert!(
+        has_text(&outage, "crashed")
+            && has_text(&outage, "no primary")
+            && is_highlighted(&outage, a)
+    );
     assert_eq!(stroke(&outage, to_a).dash, Dash::Dashed);
 
     seek(&mut lab, "8s");
     let after = paint(&lab, LAPTOP, &[part_mark(&design, router)]);
     let lost = faultline_runtime::testing::number(&lab, "lost_writes");
-    assert!(says(&after, "new primary") && says(&after, &format!("{lost} writes were not copied")));
     assert!(
-        stroke(&after, to_a).dash == Dash::Solid && is_lit(&after, router) && !is_lit(&after, a)
+        has_text(&after, "new primary")
+            && has_text(&after, &format!("{lost} writes were not copied"))
+    );
+    assert!(
+        stroke(&after, to_a).dash == Dash::Solid
+            && is_highlighted(&after, router)
+            && !is_highlighted(&after, a)
     );
 }
 
@@ -338,18 +349,24 @@ fn the_previous_result_is_on_top_and_is_not_labelled_far_from_its_end() {
 }
 
 #[test]
-fn reads_and_writes_are_labelled_where_they_part() {
+fn reads_and_writes_are_labelled_where_their_routes_diverge() {
     let list = paint(&play(&variant("flash-sale", ""), "", "2s"), LAPTOP, &[]);
-    assert_eq!([says(&list, "reads"), says(&list, "writes")], [true; 2]);
+    assert_eq!(
+        [has_text(&list, "reads"), has_text(&list, "writes")],
+        [true; 2]
+    );
 }
 
 #[test]
 fn rejection_has_one_name_at_every_size() {
     let design = variant("starter", "Customers.rate=900");
     let lab = play(&design, "", "3s");
-    for room in ROOMS {
-        let list = paint(&lab, needed(&design, room), &[]);
-        assert!(says(&list, "reject") && !says(&list, "shed"), "{room:?}");
+    for canvas in CANVAS_SIZES {
+        let list = paint(&lab, needed(&design, canvas), &[]);
+        assert!(
+            has_text(&list, "reject") && !has_text(&list, "shed"),
+            "{canvas:?}"
+        );
     }
 }
 
@@ -363,7 +380,7 @@ fn failures_that_retries_hide_are_called_attempts() {
     for size in [LAPTOP, PHONE] {
         let list = paint(&lab, size, &[]);
         assert!(
-            says(&list, "% of") && !says(&list, "% fail"),
+            has_text(&list, "% of") && !has_text(&list, "% fail"),
             "{:?}",
             list.texts()
         );
@@ -377,12 +394,12 @@ fn a_machine_is_marked_as_down_from_its_own_crash() {
         "1s crash A1; 2s crash A2; 4s restart A1; 5s restart A2",
         "6s",
     );
-    let words = charts(&lab, None)[0].describe().join(" ");
-    let after = words.split_once("A2 down").unwrap().1;
+    let description = charts(&lab, None)[0].describe().join(" ");
+    let after = description.split_once("A2 down").unwrap().1;
     assert_eq!(
         after.chars().find(char::is_ascii_digit),
         Some('2'),
-        "{words}"
+        "{description}"
     );
 }
 
@@ -424,7 +441,7 @@ fn a_sudden_queue_replaces_the_last_seconds_utilisation() {
     let design = variant("starter", "");
     for (until, is_swamped) in [("1900ms", false), ("2800ms", true)] {
         let list = paint(&play(&design, "2s slow A1 100", until), LAPTOP, &[]);
-        assert_eq!(says(&list, "waiting"), is_swamped, "{:?}", list.texts());
+        assert_eq!(has_text(&list, "waiting"), is_swamped, "{:?}", list.texts());
     }
 }
 
@@ -434,7 +451,7 @@ fn a_new_primary_is_not_given_the_figures_of_the_outage() {
     let mut lab = play(&design, "1200ms crash A1", "3900ms");
     let list = paint(&lab, LAPTOP, &[]);
     assert!(
-        says(&list, "new primary") && says(&list, "resuming"),
+        has_text(&list, "new primary") && has_text(&list, "resuming"),
         "{:?}",
         list.texts()
     );
@@ -445,7 +462,7 @@ fn a_new_primary_is_not_given_the_figures_of_the_outage() {
         .filter(|text| text.contains("fail"));
     assert_eq!(failures.count(), 1);
     seek(&mut lab, "5s");
-    assert!(!says(&paint(&lab, LAPTOP, &[]), "resuming"));
+    assert!(!has_text(&paint(&lab, LAPTOP, &[]), "resuming"));
 }
 
 #[test]
@@ -454,9 +471,9 @@ fn a_replica_that_stalls_shows_the_age_of_the_write_that_it_lacks() {
     let lab = play(&design, "2s cut A1>A2", "2600ms");
     let lag = faultline_runtime::testing::number(&lab, "part.A.lag_ms");
     let list = paint(&lab, LAPTOP, &[]);
-    let shown = (lag / 10.0).round() * 10.0;
+    let rounded_lag = (lag / 10.0).round() * 10.0;
     assert!(
-        lag > 100.0 && says(&list, &format!("{shown} ms")),
+        lag > 100.0 && has_text(&list, &format!("{rounded_lag} ms")),
         "{lag} {:?}",
         list.texts()
     );
@@ -471,7 +488,7 @@ fn no_share_is_called_rejected_when_the_rest_time_out() {
             LAPTOP,
             &[],
         );
-        assert!(says(&list, figure), "{:?}", list.texts());
+        assert!(has_text(&list, figure), "{:?}", list.texts());
     }
 }
 
@@ -479,8 +496,12 @@ fn no_share_is_called_rejected_when_the_rest_time_out() {
 fn least_connections_keeps_its_name_at_every_size() {
     let design = variant("starter", "LoadBalancer.policy=least-connections");
     let lab = play(&design, "", "1s");
-    for room in ROOMS {
-        let list = paint(&lab, needed(&design, room), &[]);
-        assert!(says(&list, "least conn"), "{room:?} {:?}", list.texts());
+    for canvas in CANVAS_SIZES {
+        let list = paint(&lab, needed(&design, canvas), &[]);
+        assert!(
+            has_text(&list, "least conn"),
+            "{canvas:?} {:?}",
+            list.texts()
+        );
     }
 }

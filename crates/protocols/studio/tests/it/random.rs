@@ -71,7 +71,7 @@ pub(crate) fn start(design: &Design, seed: u64) -> Lab {
 }
 
 /// Faults on every machine, and as many again on the databases, until all are repaired at 15 s.
-pub(crate) fn troubled(design: &Design, seed: u64) -> Lab {
+pub(crate) fn with_random_faults(design: &Design, seed: u64) -> Lab {
     let mut lab = start(design, seed);
     let databases = design
         .parts_of(Kind::Database)
@@ -92,7 +92,7 @@ fn a_careful_design_keeps_its_data_and_a_careless_one_is_caught() {
     let harm = ["lost_writes", "duplicate_writes", "ghost_reads"];
     for seed in seeds(10, 300) {
         let design = edited(seed, &Kind::ALL);
-        let mut lab = troubled(
+        let mut lab = with_random_faults(
             &everywhere(
                 &design,
                 "replication=sync idempotency=on pass_key=on optional=off",
@@ -105,7 +105,7 @@ fn a_careful_design_keeps_its_data_and_a_careless_one_is_caught() {
     }
     let mut caught = [false; 2];
     let mut careless = (1..=100).map(|seed| {
-        troubled(
+        with_random_faults(
             &everywhere(
                 &edited(seed, &Kind::ALL),
                 "replication=async idempotency=off",
@@ -136,7 +136,7 @@ fn without_copies_or_queues_no_read_is_stale() {
         // A replaced primary can serve stale reads, so only a design without replicas gets faults.
         for mut lab in [
             start(&design, seed),
-            troubled(&everywhere(&design, "replicas=0"), seed),
+            with_random_faults(&everywhere(&design, "replicas=0"), seed),
         ] {
             seek(&mut lab, "20s");
             assert_eq!(
@@ -163,7 +163,7 @@ fn a_design_with_room_to_spare_recovers_once_its_faults_are_repaired() {
         {
             limiter.settings.set("rate", "max").unwrap();
         }
-        let mut lab = troubled(&design, seed);
+        let mut lab = with_random_faults(&design, seed);
         seek(&mut lab, "35s");
         let [available, served] =
             numbers(&lab, ["recent_availability_percent", "recent_throughput"]);
@@ -194,7 +194,7 @@ fn odd_designs_with_extreme_settings_can_be_run_explained_and_rewound() {
                 .filter(|next| next.peak_rate() < 200.0)
                 .unwrap_or(design);
         }
-        let mut lab = troubled(&design, seed);
+        let mut lab = with_random_faults(&design, seed);
         for second in [4, 9] {
             let wipe = format!("restart {} --empty", pick(random, &design.machine_names()));
             lab.insert(Time::from_secs(second), &wipe).unwrap();

@@ -139,8 +139,8 @@ fn a_queue_takes_over_no_call_that_leads_to_a_store_which_it_could_miss() {
         ),
     ] {
         let lab = run(routes, set, "5s crash Users");
-        let [received, made] = numbers(&lab, ["part.B.requests", "requests"]);
-        assert!(received >= made, "{routes}: {received} of {made}");
+        let [received, requests] = numbers(&lab, ["part.B.requests", "requests"]);
+        assert!(received >= requests, "{routes}: {received} of {requests}");
     }
 }
 
@@ -198,7 +198,7 @@ fn reads_that_cannot_meet_the_writes_are_reported() {
     const SPLIT: &str = "Users>Shop>A Shop>B";
     const FROM_B: &str = "Reads from Database B miss writes that go to Database A instead";
     let apart = "Shop.A.requests=writes Shop.B.requests=reads";
-    for (routes, set, words) in [
+    for (routes, set, expected_text) in [
         (SPLIT, apart, Some(FROM_B)),
         ("Users>Shop>A Shop>B Shop>Cache", apart, Some(FROM_B)),
         (
@@ -237,11 +237,17 @@ fn reads_that_cannot_meet_the_writes_are_reported() {
         let lab = run(routes, set, "");
         let count = number(&lab, "misdirected_reads");
         let text = explain(&lab).text;
-        match words {
-            Some(words) => assert!(count > 20.0 && text.contains(words), "{routes}: {text}"),
+        match expected_text {
+            Some(expected_text) => assert!(
+                count > 20.0 && text.contains(expected_text),
+                "{routes}: {text}"
+            ),
             None => assert!(count == 0.0 && !text.contains("miss writes"), "{routes}"),
         }
-        assert_eq!(lab.text().contains("could not see"), words.is_some());
+        assert_eq!(
+            lab.text().contains("could not see"),
+            expected_text.is_some()
+        );
     }
 }
 
@@ -257,7 +263,7 @@ fn only_a_read_from_the_store_that_has_sessions_tests_them() {
 
 #[test]
 fn a_write_that_waits_for_a_replica_is_blamed_on_whatever_confirmed_it_early() {
-    for (routes, set, wanted) in [
+    for (routes, set, expected_cause) in [
         ("Users>Shop>A Shop>Queue>Worker>A", "", StaleCause::Queued),
         (
             "Users>Shop>A Shop>Stock>A",
@@ -269,9 +275,10 @@ fn a_write_that_waits_for_a_replica_is_blamed_on_whatever_confirmed_it_early() {
         let causes = Diagnosis::of(run(routes, &set, "").scene())
             .health
             .stale_causes;
-        let is_true = |cause: &StaleCause| [wanted, StaleCause::Overwritten].contains(cause);
+        let is_true =
+            |cause: &StaleCause| [expected_cause, StaleCause::Overwritten].contains(cause);
         assert!(
-            causes.contains(&wanted) && causes.iter().all(is_true),
+            causes.contains(&expected_cause) && causes.iter().all(is_true),
             "{causes:?}"
         );
     }
@@ -321,7 +328,7 @@ fn two_routes_to_a_provider_charge_twice_unless_both_pass_the_key() {
 }
 
 #[test]
-fn a_charge_can_outlive_its_order_or_be_lost() {
+fn a_charge_can_be_orphaned_or_lost() {
     let routes = "Users>Shop>Provider Shop>A";
     let healthy = run(routes, "", "");
     expect_sound(&healthy);
@@ -382,7 +389,7 @@ fn a_session_covers_its_own_store_and_does_not_disturb_another() {
 }
 
 #[test]
-fn a_queue_owes_its_messages_to_whatever_lies_behind_it() {
+fn a_queue_that_loses_undelivered_messages_has_lost_writes() {
     for routes in [
         QUEUED,
         "Users>Shop>A Shop>Queue>Worker>Provider",

@@ -1,4 +1,4 @@
-//! How a service makes its calls, and what a connection's remedies do.
+//! Tests how a service makes its calls, and what a connection's limits, breakers and hedges do.
 
 use faultline_runtime::testing::{number, numbers, seek};
 use faultline_sim::Time;

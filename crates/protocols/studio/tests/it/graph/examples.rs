@@ -1,4 +1,4 @@
-//! The surprise in each example that has several dependencies, and its remedy.
+//! Tests the problem that each example with several dependencies demonstrates, and its remedy.
 
 use faultline_runtime::testing::{number, play};
 use faultline_studio::Studio;

@@ -11,10 +11,10 @@ use faultline_testing::seeds;
 use super::random::graph;
 use crate::parts::{self, status};
 use crate::picture::{self, variant};
-use crate::random::{everywhere, start, troubled};
+use crate::random::{everywhere, start, with_random_faults};
 
-/// An example or routes, settings, commands, a time, the part to blame, words of the sentence, and
-/// words that it must not have.
+/// One case per line: an example or routes, settings, commands, a time, the part to blame, text
+/// that the sentence must contain, and text that it must not.
 const CASES: &str = "
 dependencies | | | 2s | | Every request is being answered | fault
 dependencies | | SLOW | 4s | Recommendations | workers are waiting for Recommendations, so it rejects | fault
@@ -93,7 +93,7 @@ pub(super) fn disrupted(seed: u64) -> (Design, Lab) {
     let design = graph(seed, true)
         .with_parameters(&[("zones", zones)])
         .unwrap();
-    let mut lab = troubled(&design, seed);
+    let mut lab = with_random_faults(&design, seed);
     if has_zones {
         let fault = ["lose-zone b", "isolate-zone b", "power-cut zone b"][seed as usize % 3];
         for (at, command) in [("1500ms", fault), ("7s", "restore-zone b")] {
@@ -114,20 +114,27 @@ fn the_sentence_blames_the_root_and_claims_no_more() {
     let cases = CASES
         .replace("SLOW", "1s slow-part Recommendations 35")
         .replace("HOLD", "Shop.waiting=hold Shop.queue=5");
-    let mut wrong = Vec::new();
+    let mut failures = Vec::new();
     for case in cases.trim().lines() {
         let fields: Vec<&str> = case.split('|').map(str::trim).collect();
-        let [design, settings, commands, at, part, wanted, unwanted] = fields.try_into().unwrap();
+        let [design, settings, commands, at, part, expected, forbidden] =
+            fields.try_into().unwrap();
         let lab = play(design, settings, commands, at);
-        let said = explain(&lab);
+        let explanation = explain(&lab);
         let part = lab.scene::<Studio>().system.design().find(part);
-        println!("{}", said.text);
+        println!("{}", explanation.text);
         expect_same_culprit(&lab);
-        if said.part != part || !said.text.contains(wanted) || said.text.contains(unwanted) {
-            wrong.push(format!("{case}\n    {:?}: {}", said.part, said.text));
+        if explanation.part != part
+            || !explanation.text.contains(expected)
+            || explanation.text.contains(forbidden)
+        {
+            failures.push(format!(
+                "{case}\n    {:?}: {}",
+                explanation.part, explanation.text
+            ));
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
@@ -152,12 +159,12 @@ fn a_cascade_keeps_its_topic_and_its_root_while_it_lasts() {
         let first = explain(&lab);
         for tenth in 31..60 {
             seek(&mut lab, &format!("{tenth}00ms"));
-            let said = explain(&lab);
+            let explanation = explain(&lab);
             assert_eq!(
-                (said.topic, said.part),
+                (explanation.topic, explanation.part),
                 (first.topic, first.part),
                 "{}",
-                said.text
+                explanation.text
             );
         }
     }
@@ -167,7 +174,7 @@ fn a_cascade_keeps_its_topic_and_its_root_while_it_lasts() {
 fn the_picture_and_the_sentence_agree_on_every_example() {
     for seed in seeds(1, 20) {
         for (example, offset) in faultline_design::EXAMPLES.iter().zip(0..) {
-            let mut lab = troubled(
+            let mut lab = with_random_faults(
                 &everywhere(&example.design(), "rate=30"),
                 100 * seed + offset,
             );

@@ -13,7 +13,8 @@ use super::explain::{disrupted, play};
 use crate::follow::{expect_report, follow, text};
 use crate::watch::watch;
 
-/// An example or routes, settings, commands, a category, what one of its cases says, and its remedy.
+/// One case per line: an example or routes, settings, commands, a category, phrases that the report
+/// of one of the category's cases must contain, and the remedy.
 const CASES: &str = "
 news-feed # # # Slow # the slowest of 20 parallel calls | one of its slow requests | > Feed | in parallel # Hedge reads after
 news-feed # Feed.Posts.hedge_after=40ms # # Slow # before it hedges:  40.0 ms | overtaken by its hedge | too late | : hedge #
@@ -42,7 +43,7 @@ fn each_wait_and_anomaly_of_a_graph_is_reported_with_its_remedy() {
         let lab = play(design, settings, commands, "3s");
         expect_report(&lab, category, phrases);
         match follow(&lab, Subject::Case(category, 0)).remedy {
-            Some(given) => assert!(!remedy.is_empty() && given.contains(remedy), "{given}"),
+            Some(actual) => assert!(!remedy.is_empty() && actual.contains(remedy), "{actual}"),
             None => assert_eq!(remedy, ""),
         }
     }
@@ -72,8 +73,8 @@ fn the_critical_path_takes_the_slower_of_two_parallel_calls() {
             text(&report).contains("> > Work at Stock1"),
             calls == "parallel"
         );
-        let place = |words: &str| text(&report).find(words).unwrap();
-        assert!(place("Work at Search1") < place("Work at Stock1"));
+        let position_of = |phrase: &str| text(&report).find(phrase).unwrap();
+        assert!(position_of("Work at Search1") < position_of("Work at Stock1"));
     }
 }
 
@@ -205,8 +206,8 @@ fn a_hedged_or_retried_call_counts_once_and_from_its_first_attempt() {
                         .unwrap()
                 };
                 let waited = step("Shop1 → Users").from.since(step("Work at Shop1").to);
-                let words = format!("waited {} for the slowest of 20 ", duration(waited));
-                assert!(report.summary.contains(&words), "{}", text(&report));
+                let expected = format!("waited {} for the slowest of 20 ", duration(waited));
+                assert!(report.summary.contains(&expected), "{}", text(&report));
                 repeats += 1;
             }
         }

@@ -11,11 +11,11 @@ use faultline_studio::message::Outcome;
 use faultline_testing::seeds;
 
 use crate::parts::{expect_none, file, status};
-use crate::random::{TRAFFIC, everywhere, pick, start, troubled};
+use crate::random::{TRAFFIC, everywhere, pick, start, with_random_faults};
 use crate::watch::watch;
 
 const SERVICES: [&str; 4] = ["Shop", "Search", "Stock", "Worker"];
-const CAREFUL: &str = "replication=sync idempotency=on pass_key=on";
+const SAFE_SETTINGS: &str = "replication=sync idempotency=on pass_key=on";
 
 /// Four services, two stores and a provider, with random connections and remedies.
 pub(super) fn graph(seed: u64, has_asides: bool) -> Design {
@@ -63,7 +63,7 @@ pub(super) fn graph(seed: u64, has_asides: bool) -> Design {
     everywhere(&design, "service_time=3ms workers=16 failover_after=400ms")
 }
 
-/// No limit is exceeded, and every held worker waits for something.
+/// Asserts that no limit is exceeded, and that every held worker waits for some call.
 fn check_limits(design: &Design, lab: &Lab) {
     let now = status(lab);
     for (index, part) in now.parts.iter().enumerate() {
@@ -81,15 +81,15 @@ fn check_limits(design: &Design, lab: &Lab) {
 }
 
 #[test]
-fn a_careful_graph_keeps_its_data_and_its_limits_and_leaks_nothing() {
+fn a_graph_with_safe_settings_keeps_its_data_and_its_limits_and_leaks_nothing() {
     let mut confirmed = 0.0;
     for seed in seeds(8, 200) {
-        let mut design = everywhere(&graph(seed, true), CAREFUL);
+        let mut design = everywhere(&graph(seed, true), SAFE_SETTINGS);
         // Behind a queue, an optional call may be the only one that stores a write.
         if design.is_queued(2) {
             design = everywhere(&design, "optional=off");
         }
-        let mut lab = troubled(&design, seed);
+        let mut lab = with_random_faults(&design, seed);
         lab.insert(Time::from_secs(20), "crash Users").unwrap();
         for second in 1..=20 {
             seek(&mut lab, &format!("{second}s"));
@@ -116,7 +116,7 @@ fn a_careful_graph_keeps_its_data_and_its_limits_and_leaks_nothing() {
 }
 
 #[test]
-fn a_careless_graph_is_caught() {
+fn a_graph_without_safeguards_shows_every_kind_of_anomaly() {
     let harm = [
         "part.A.lost_writes",
         "part.B.lost_writes",
@@ -125,7 +125,8 @@ fn a_careless_graph_is_caught() {
     ];
     let mut caught = [false; 4];
     let has_caught_all = (1..=60).any(|seed| {
-        let mut lab = troubled(&everywhere(&graph(seed, true), "replicate_every=2s"), seed);
+        let mut lab =
+            with_random_faults(&everywhere(&graph(seed, true), "replicate_every=2s"), seed);
         seek(&mut lab, "18s");
         let counts = numbers(&lab, harm);
         caught = std::array::from_fn(|index| caught[index] || counts[index] > 0.0);
@@ -138,10 +139,10 @@ fn a_careless_graph_is_caught() {
 fn without_copies_or_queues_only_a_skipped_write_makes_a_read_stale() {
     for seed in seeds(5, 200) {
         let required = if seed % 2 == 1 { "optional=off" } else { "" };
-        let mut lab = troubled(
+        let mut lab = with_random_faults(
             &everywhere(
                 &graph(seed, false),
-                &format!("{CAREFUL} replicas=0 {required}"),
+                &format!("{SAFE_SETTINGS} replicas=0 {required}"),
             ),
             seed,
         );

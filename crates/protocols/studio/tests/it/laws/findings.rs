@@ -13,7 +13,7 @@ use faultline_studio::status::{Anomaly, AnomalyKind, LossCause, StaleCause, Stat
 use super::generator::{self, Balancers};
 use super::limits::{named_pool, tighten};
 use super::record::Record;
-use super::{drawn, sweep};
+use super::{design_from_routes, sweep};
 use crate::parts::status;
 
 /// Queries about the run so far.
@@ -42,7 +42,12 @@ impl Record {
         })
     }
 
-    fn has_on(&self, from: usize, to: usize, connection_of: fn(Event) -> Option<u16>) -> bool {
+    fn has_event_on_connection(
+        &self,
+        from: usize,
+        to: usize,
+        connection_of: fn(Event) -> Option<u16>,
+    ) -> bool {
         let call = self.design().connection(from, to);
         call.is_some() && self.any(|_, event| connection_of(event).map(usize::from) == call)
     }
@@ -98,15 +103,16 @@ fn skipped(event: Event) -> Option<u16> {
 fn supports_anomaly(record: &Record, anomaly: &Anomaly) -> bool {
     let id = anomaly.request.id;
     let part = record.part_of(anomaly.machine);
-    let own = &record.design().parts[part];
+    let design_part = &record.design().parts[part];
     match anomaly.kind {
         AnomalyKind::Stale { missed, cause, .. } => match cause {
-            StaleCause::Cache => own.kind == Kind::Cache,
-            StaleCause::SharedFetch => own.kind == Kind::Service,
+            StaleCause::Cache => design_part.kind == Kind::Cache,
+            StaleCause::SharedFetch => design_part.kind == Kind::Service,
             StaleCause::Replica => {
-                let is_first =
-                    *record.lab.scene::<Studio>().name(anomaly.machine) == *own.machine_name(0);
-                own.settings.bool("replica_reads") && (!is_first || record.has_failed_over(part))
+                let is_first = *record.lab.scene::<Studio>().name(anomaly.machine)
+                    == *design_part.machine_name(0);
+                design_part.settings.bool("replica_reads")
+                    && (!is_first || record.has_failed_over(part))
             }
             StaleCause::OldPrimary => record.has_failed_over(part),
             StaleCause::Queued => record.any(
@@ -144,14 +150,20 @@ fn supports_finding(record: &Record, finding: &Finding) -> bool {
                 record.design().parts[found.from].settings.choice("waiting") == "hold"
                     && (workers.rejected.is_none() || record.has_rejected(found.from))
             }
-            Symptom::Guarded(Guard::Pool(_), _) => record.has_on(found.from, found.to, pooled),
-            Symptom::Guarded(..) => record.has_on(found.from, found.to, refused),
-            Symptom::Timeouts(..) => record.has_on(found.from, found.to, timed_out),
+            Symptom::Guarded(Guard::Pool(_), _) => {
+                record.has_event_on_connection(found.from, found.to, pooled)
+            }
+            Symptom::Guarded(..) => record.has_event_on_connection(found.from, found.to, refused),
+            Symptom::Timeouts(..) => {
+                record.has_event_on_connection(found.from, found.to, timed_out)
+            }
             Symptom::Late => true,
         },
-        Finding::Degraded(found) => record.has_on(found.from, found.to, skipped),
-        Finding::Timeouts(found) => record.has_on(found.from, found.to, timed_out),
-        Finding::CacheTimeouts(found) => record.has_on(found.calls.from, found.calls.to, timed_out),
+        Finding::Degraded(found) => record.has_event_on_connection(found.from, found.to, skipped),
+        Finding::Timeouts(found) => record.has_event_on_connection(found.from, found.to, timed_out),
+        Finding::CacheTimeouts(found) => {
+            record.has_event_on_connection(found.calls.from, found.calls.to, timed_out)
+        }
         Finding::Rejection(found) => record.has_rejected(found.part),
         Finding::Backlog(found) => {
             record.any(|part, event| part == found.queue && matches!(event, Event::Enqueued { .. }))
@@ -182,7 +194,8 @@ fn supports_finding(record: &Record, finding: &Finding) -> bool {
     let mut faults = finding.faults().into_iter();
     is_supported
         && faults.all(|fault| record.has_injected(fault))
-        && named_pool(finding).is_none_or(|(from, to)| record.has_on(from, to, pooled))
+        && named_pool(finding)
+            .is_none_or(|(from, to)| record.has_event_on_connection(from, to, pooled))
 }
 
 /// Whether no other service's or database's card shows a higher figure than the busiest parts'.
@@ -198,12 +211,12 @@ fn supports_ranking(record: &Record, status: &Status, busiest: Busiest) -> bool 
         .chain(design.parts_of(Kind::Database))
         .filter(|other| named.iter().all(|(part, _)| part != other));
     others.all(|other| {
-        let shown = status.parts[other].load.utilisation;
-        named.iter().all(|(_, busy)| shown <= Some(*busy))
+        let utilisation = status.parts[other].load.utilisation;
+        named.iter().all(|(_, busy)| utilisation <= Some(*busy))
     })
 }
 
-fn breaches(record: &Record, diagnosis: &Diagnosis, status: &Status) -> Vec<String> {
+fn violations(record: &Record, diagnosis: &Diagnosis, status: &Status) -> Vec<String> {
     let mut found = Vec::new();
     for finding in diagnosis.findings.iter().chain(&diagnosis.rare_failures) {
         found.extend((!supports_finding(record, finding)).then(|| format!("{finding:?}")));
@@ -221,9 +234,9 @@ fn breaches(record: &Record, diagnosis: &Diagnosis, status: &Status) -> Vec<Stri
     found
 }
 
-fn breaches_now(record: &Record) -> Vec<String> {
+fn violations_now(record: &Record) -> Vec<String> {
     let diagnosis = Diagnosis::of(record.lab.scene());
-    breaches(record, &diagnosis, &status(&record.lab))
+    violations(record, &diagnosis, &status(&record.lab))
 }
 
 #[test]
@@ -233,12 +246,12 @@ fn a_finding_names_only_what_happened() {
         if seed.is_multiple_of(2) {
             design = tighten(&design, seed).tight;
         }
-        let commands = generator::trouble(&mut design, seed);
+        let commands = generator::random_faults(&mut design, seed);
         let mut record = Record::new(&design, commands, seed);
         let mut found = Vec::new();
         for second in 1..=5 {
             record.run_until(second);
-            found.extend(breaches_now(&record));
+            found.extend(violations_now(&record));
         }
         found
     });
@@ -247,18 +260,18 @@ fn a_finding_names_only_what_happened() {
 #[test]
 fn an_invented_failover_or_ranking_is_caught() {
     let settings = "Users.writes=50 Users.keys=3 Users.read_back=100 A.replication=sync";
-    let design = drawn("Users>Shop>A Shop>Queue>Worker>A", settings);
-    let [mut calm, mut crashed] = [vec![], vec![(1, "crash A1".to_owned())]]
+    let design = design_from_routes("Users>Shop>A Shop>Queue>Worker>A", settings);
+    let [mut healthy, mut crashed] = [vec![], vec![(1, "crash A1".to_owned())]]
         .map(|commands| Record::new(&design, commands, 1));
-    calm.run_until(2);
+    healthy.run_until(2);
     crashed.run_until(2);
-    assert_eq!([&calm, &crashed].map(breaches_now), [[""; 0]; 2]);
+    assert_eq!([&healthy, &crashed].map(violations_now), [[""; 0]; 2]);
 
-    let mut diagnosis = Diagnosis::of(calm.lab.scene());
-    let mut now = status(&calm.lab);
-    assert!(!breaches(&calm, &Diagnosis::of(crashed.lab.scene()), &now).is_empty());
+    let mut diagnosis = Diagnosis::of(healthy.lab.scene());
+    let mut now = status(&healthy.lab);
+    assert!(!violations(&healthy, &Diagnosis::of(crashed.lab.scene()), &now).is_empty());
     diagnosis.health.busiest = Some(Busiest::Part(1, 0.01));
-    assert_eq!(breaches(&calm, &diagnosis, &now), ["Part(1, 0.01)"]);
+    assert_eq!(violations(&healthy, &diagnosis, &now), ["Part(1, 0.01)"]);
 
     diagnosis.health.busiest = None;
     for anomaly in &mut now.anomalies {
@@ -266,5 +279,5 @@ fn an_invented_failover_or_ranking_is_caught() {
             *cause = StaleCause::OldPrimary;
         }
     }
-    assert!(breaches(&calm, &diagnosis, &now)[0].contains("OldPrimary"));
+    assert!(violations(&healthy, &diagnosis, &now)[0].contains("OldPrimary"));
 }

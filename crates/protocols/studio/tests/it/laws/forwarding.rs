@@ -5,12 +5,12 @@ use faultline_sim::{Purpose, Stream};
 
 use super::generator::{self, Balancers, set};
 use super::record::Record;
-use super::{drawn, sweep};
+use super::{design_from_routes, sweep};
 
 /// How many of a design's connections are tried.
-const PLACES: usize = 4;
+const CONNECTIONS_TRIED: usize = 4;
 
-/// The design with a service on a connection, if one may stand there.
+/// The design with a forwarding service inserted on a connection, if the result is valid.
 fn with_forwarder(design: &Design, call: usize) -> Option<Design> {
     // Skip caches and queues, which would have a different job if they were attached to the
     // forwarder.
@@ -55,7 +55,7 @@ fn a_service_that_only_forwards_changes_no_store() {
         calls
             .into_iter()
             .filter_map(|call| Some((call, with_forwarder(&design, call)?)))
-            .take(PLACES)
+            .take(CONNECTIONS_TRIED)
             .filter_map(|(call, edited)| {
                 let place = design.label(Item::Connection(call));
                 Some(format!(
@@ -69,7 +69,7 @@ fn a_service_that_only_forwards_changes_no_store() {
 
 #[test]
 fn a_forwarder_that_drops_or_repeats_writes_is_caught() {
-    let design = drawn(
+    let design = design_from_routes(
         "Users>Shop>Provider Shop>A Shop>Queue>Worker>Provider",
         "Users.writes=30 Users.payments=20",
     );

@@ -1,11 +1,11 @@
-//! Random designs that have room to spare, and random trouble for them.
+//! Generates random designs that have spare capacity, and random faults for them.
 //!
-//! They are built part by part, because the editor's edits make only the usual shapes.
+//! The designs are built part by part, because the editor's edits make only the usual shapes.
 
 use faultline_design::{Connection, Design, Item, Kind, Part};
 use faultline_sim::{Purpose, Stream};
 
-use super::drawn;
+use super::design_from_routes;
 use crate::random::pick;
 
 const TRAFFIC: &str = "Users.rate=60 Users.writes=30 Users.payments=30 Users.keys=20 Users.users=3
@@ -31,7 +31,7 @@ pub(super) fn design(seed: u64, balancers: Balancers) -> Design {
     let random = &mut Stream::derive(seed, Purpose::Chaos, 4);
     loop {
         let mut builder = Builder {
-            design: drawn("Users>Shop", TRAFFIC),
+            design: design_from_routes("Users>Shop", TRAFFIC),
             random,
             balancers,
         };
@@ -43,9 +43,9 @@ pub(super) fn design(seed: u64, balancers: Balancers) -> Design {
     }
 }
 
-/// Gives some optional calls a short timeout, and returns commands that harm one machine or part
-/// from 1 s to 2 s. A third of the seeds get no trouble.
-pub(super) fn trouble(design: &mut Design, seed: u64) -> Vec<(u64, String)> {
+/// Gives some optional calls a short timeout, and returns commands that inject a fault into one
+/// machine or part from 1 s to 2 s. A third of the seeds get no fault.
+pub(super) fn random_faults(design: &mut Design, seed: u64) -> Vec<(u64, String)> {
     if seed.is_multiple_of(3) {
         return Vec::new();
     }
@@ -102,7 +102,7 @@ impl Builder<'_> {
         router
     }
 
-    /// Calls only go to later services, so there is no cycle.
+    /// Adds the services, stores and calls. Calls only go to later services, so there is no cycle.
     fn add_parts(&mut self) {
         let mut callees = vec![SHOP];
         for _ in 0..self.random.index(5) {

@@ -12,11 +12,11 @@ use faultline_studio::explain::explain;
 
 use super::generator::{self, Balancers, set};
 use super::record::start;
-use super::{drawn, sweep};
+use super::{design_from_routes, sweep};
 use crate::parts::status;
 use crate::random::pick;
 
-/// A place with fewer requests a second than this is too noisy to be measured.
+/// A part or connection with fewer requests a second than this is too noisy to be measured.
 const RATE_MIN: f64 = 20.0;
 /// A limit that costs fewer requests than this does no harm worth naming.
 const HARM_MIN: f64 = 60.0;
@@ -30,7 +30,8 @@ pub(super) struct Variants {
     pub tight: Design,
 }
 
-/// Slows one place down until it needs room for two requests at once, and gives it room for one.
+/// Slows one part or connection down until it needs capacity for two requests at once, and then
+/// limits it to one.
 pub(super) fn tighten(design: &Design, seed: u64) -> Variants {
     let mut lab = start(design, &[], seed);
     seek(&mut lab, "2s");
@@ -88,7 +89,7 @@ pub(super) fn tighten(design: &Design, seed: u64) -> Variants {
     Variants { ample, tight }
 }
 
-/// The two ends of a pool that a finding gives as the cause of other trouble.
+/// The two ends of a pool that a finding gives as the cause of another problem.
 pub(super) fn named_pool(finding: &Finding) -> Option<(usize, usize)> {
     let pool = match finding {
         Finding::Cascade(found) => found.pool,
@@ -205,7 +206,7 @@ fn relieving_the_limit_that_a_diagnosis_names_helps() {
 
 #[test]
 fn prefetch_is_not_blamed_while_failed_deliveries_take_it_up() {
-    let design = drawn(
+    let design = design_from_routes(
         "Users>Shop>Queue>Worker>A",
         "Users.writes=100 Queue.prefetch=32 Worker.workers=48 Worker.service_time=2ms
         Worker.A.latency=16ms Worker.A.max_calls=1",
@@ -223,7 +224,7 @@ fn prefetch_is_not_blamed_while_failed_deliveries_take_it_up() {
 
 #[test]
 fn more_workers_in_front_of_a_small_pool_do_not_count_as_help() {
-    let design = drawn(
+    let design = design_from_routes(
         "Users>Shop>A",
         "Users.rate=150 Users.writes=0 Users.Shop.timeout=3s Shop.workers=32 Shop.waiting=hold
         A.read_time=20ms A.workers=16 Shop.A.max_calls=2 Shop.A.excess=wait",

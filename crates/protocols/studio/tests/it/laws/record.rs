@@ -67,10 +67,10 @@ impl Record {
         self.lab.scene::<Studio>().system.design()
     }
 
-    pub fn any(&self, is_wanted: impl Fn(usize, Event) -> bool) -> bool {
+    pub fn any(&self, predicate: impl Fn(usize, Event) -> bool) -> bool {
         self.events
             .iter()
-            .any(|&(part, event)| is_wanted(part, event))
+            .any(|&(part, event)| predicate(part, event))
     }
 
     /// The writes and payments that clients were told had succeeded.

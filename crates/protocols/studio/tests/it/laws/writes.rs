@@ -8,7 +8,7 @@ use faultline_runtime::testing::number;
 use super::generator::{self, Balancers};
 use super::manual::reach;
 use super::record::Record;
-use super::{drawn, sweep};
+use super::{design_from_routes, sweep};
 
 /// Counts of a run's confirmed writes, by outcome.
 #[derive(Default)]
@@ -16,9 +16,9 @@ struct Tally {
     /// They lack a store that they were certain to reach.
     incomplete: u32,
     /// They are in a store that no route leads to.
-    strayed: u32,
+    off_route: u32,
     /// They are in no store.
-    nowhere: u32,
+    in_no_store: u32,
     /// An optional call failed.
     degraded: u32,
     /// They were certain to reach a provider, and none has them.
@@ -41,8 +41,8 @@ fn tally(design: &Design, record: &Record) -> Tally {
         let stores: BTreeSet<usize> = copies.map(|(store, _)| *store).collect();
         let is_degraded = degraded.contains(&write.id);
         tally.incomplete += u32::from(!stores.is_superset(&expected.certain));
-        tally.strayed += u32::from(!stores.is_subset(&expected.possible));
-        tally.nowhere += u32::from(stores.is_empty());
+        tally.off_route += u32::from(!stores.is_subset(&expected.possible));
+        tally.in_no_store += u32::from(stores.is_empty());
         tally.degraded += u32::from(is_degraded);
         tally.unpaid += u32::from(has_provider(&expected.certain) && !has_provider(&stores));
         tally.perhaps_unpaid += u32::from(is_degraded && !has_provider(&stores));
@@ -50,7 +50,7 @@ fn tally(design: &Design, record: &Record) -> Tally {
     tally
 }
 
-fn breaches(design: &Design, record: &Record) -> Vec<String> {
+fn violations(design: &Design, record: &Record) -> Vec<String> {
     let found = tally(design, record);
     let [pending, skipped, unstored, uncharged] = [
         "pending_writes",
@@ -61,10 +61,10 @@ fn breaches(design: &Design, record: &Record) -> Vec<String> {
     .map(|name| number(&record.lab, name) as u32);
     let bounds = [
         ("missed a store", found.incomplete, skipped + pending),
-        ("reached a store off their route", found.strayed, 0),
+        ("reached a store off their route", found.off_route, 0),
         (
             "are in no store",
-            found.nowhere,
+            found.in_no_store,
             unstored + skipped + pending,
         ),
         ("were never charged", found.unpaid, uncharged + pending),
@@ -72,13 +72,15 @@ fn breaches(design: &Design, record: &Record) -> Vec<String> {
         ("count as uncharged", uncharged, found.perhaps_unpaid),
     ];
     // After a fault, an attempt that nobody waited for may have stored a write by another route.
-    let is_calm = record.commands.len() == 1;
-    let exact = is_calm.then_some(("count as unstored", unstored, found.nowhere));
+    let has_no_faults = record.commands.len() == 1;
+    let exact = has_no_faults.then_some(("count as unstored", unstored, found.in_no_store));
     bounds
         .into_iter()
         .chain(exact)
-        .filter(|(_, count, most)| count > most)
-        .map(|(what, count, most)| format!("{count} writes {what}, but only {most} are explained"))
+        .filter(|(_, count, limit)| count > limit)
+        .map(|(what, count, limit)| {
+            format!("{count} writes {what}, but only {limit} are explained")
+        })
         .collect()
 }
 
@@ -86,8 +88,8 @@ fn breaches(design: &Design, record: &Record) -> Vec<String> {
 fn every_confirmed_write_reaches_its_stores_or_is_reported() {
     sweep(100, 1_000, |seed| {
         let mut design = generator::design(seed, Balancers::SeveralServices);
-        let commands = generator::trouble(&mut design, seed);
-        breaches(&design, &Record::drained(&design, commands, seed))
+        let commands = generator::random_faults(&mut design, seed);
+        violations(&design, &Record::drained(&design, commands, seed))
     });
 }
 
@@ -95,11 +97,11 @@ fn every_confirmed_write_reaches_its_stores_or_is_reported() {
 fn a_route_that_swallows_writes_is_caught() {
     let routes = "Users>Shop>Stock>A Stock>B Shop>Queue>Worker>A Worker>B";
     let settings = "Users.writes=30 Users.payments=20 Worker.B.requests=payments";
-    let design = drawn(routes, settings);
-    let judge = |run: &Design| breaches(&design, &Record::drained(run, Vec::new(), 1));
-    assert_eq!(judge(&design), [""; 0]);
+    let design = design_from_routes(routes, settings);
+    let violations_with = |run: &Design| violations(&design, &Record::drained(run, Vec::new(), 1));
+    assert_eq!(violations_with(&design), [""; 0]);
     // This variant behaves as the design would if the queue wrongly took over the whole call to
     // Stock.
-    let swallowing = drawn(routes, &format!("{settings} Shop.Stock.requests=reads"));
-    assert!(judge(&swallowing)[0].contains("missed a store"));
+    let swallowing = design_from_routes(routes, &format!("{settings} Shop.Stock.requests=reads"));
+    assert!(violations_with(&swallowing)[0].contains("missed a store"));
 }

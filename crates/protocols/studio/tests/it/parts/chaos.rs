@@ -21,7 +21,8 @@ fn databases(names: &str, replication: &str, seed: u64) -> String {
     names.split(' ').map(settings).collect()
 }
 
-/// Twelve seconds of overlapping faults, and then time to recover.
+/// Runs twelve seconds of overlapping random faults, allows time to recover, and asserts that the
+/// design has recovered.
 fn run_with_chaos(routes: &str, set: &str, restart: &str, seed: u64) -> Lab {
     let mut lab = play_seed(routes, &format!("{PAYING} {set}"), "", "0s", seed);
     let mut names = lab.node_names();
@@ -71,7 +72,7 @@ fn expect_sound(lab: &Lab) {
 }
 
 #[test]
-fn a_synchronous_database_keeps_every_promise() {
+fn a_synchronous_database_violates_no_property() {
     let mut failovers = 0.0;
     for seed in seeds(15, 600) {
         let set = format!("A.read_your_writes=true {}", databases("A", "sync", seed));
@@ -83,7 +84,7 @@ fn a_synchronous_database_keeps_every_promise() {
 }
 
 #[test]
-fn synchronous_shards_keep_every_promise_while_keys_move() {
+fn synchronous_shards_violate_no_property_while_keys_move() {
     for seed in seeds(10, 300) {
         let set = format!(
             "B.joins_at=3s C.joins_at=5s Router.placement=modulo A.read_your_writes=true {}",
@@ -94,7 +95,7 @@ fn synchronous_shards_keep_every_promise_while_keys_move() {
 }
 
 #[test]
-fn a_queue_keeps_every_promise() {
+fn a_queue_violates_no_property() {
     for seed in seeds(5, 200) {
         expect_sound(&run_with_chaos(
             "Users>Balancer>Shop>A Shop>Queue>Worker>A",

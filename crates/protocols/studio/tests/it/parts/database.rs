@@ -52,13 +52,17 @@ fn a_write_is_lost_at_the_failover_and_the_old_primary_then_discards_it() {
 
 #[test]
 fn a_primary_that_returns_with_its_disk_has_lost_nothing() {
-    for (set, back) in [
+    for (set, restart_second) in [
         ("A.replicas=0", 7),
         ("A.failover=false", 7),
         ("", 4),
         ("A.replicas=2", 4),
     ] {
-        let lab = database(set, &format!("3s crash A1; {back}s restart A1"), "9s");
+        let lab = database(
+            set,
+            &format!("3s crash A1; {restart_second}s restart A1"),
+            "9s",
+        );
         expect_none(&lab, "lost_writes stale_reads failovers");
         expect_healthy(&lab);
     }
@@ -114,7 +118,7 @@ fn a_synchronous_primary_confirms_nothing_without_a_replica() {
 }
 
 #[test]
-fn a_replica_does_not_take_over_because_of_its_own_trouble() {
+fn a_replica_does_not_take_over_because_of_its_own_fault() {
     for commands in [
         "1s partition A2; 6s heal",
         "1s pause A2; 6s resume A2",

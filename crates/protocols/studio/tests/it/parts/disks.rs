@@ -21,7 +21,7 @@ fn a_write_is_lost_with_its_last_disk_although_there_is_no_primary() {
 }
 
 #[test]
-fn the_last_disk_may_be_any_machines() {
+fn a_write_is_lost_only_with_the_last_disk_in_any_order_of_wiping() {
     for [first, second, last] in [[1, 2, 3], [3, 1, 2], [2, 3, 1]] {
         let commands = format!(
             "1s crash Users; 2s crash A1; 2s crash A2; 2s crash A3; 3s restart A{first} --empty; 4s restart A{second} --empty; 5s restart A{last} --empty"
@@ -48,7 +48,7 @@ fn a_write_on_its_way_to_a_replica_is_lost_only_if_it_does_not_arrive() {
 }
 
 #[test]
-fn a_write_in_a_consumers_hands_is_lost_only_if_it_is_not_stored() {
+fn a_write_that_a_consumer_is_handling_is_lost_only_if_it_is_not_stored() {
     for (routes, fault, is_lost) in [
         (QUEUED, "", false),
         ("Users>Shop>Queue>Worker", "", false),

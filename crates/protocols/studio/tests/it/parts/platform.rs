@@ -1,4 +1,4 @@
-//! Zones, redundant parts, autoscalers, power cuts and the commands that strike them.
+//! Tests zones, redundant parts, autoscalers, power cuts and the commands that inject those faults.
 
 use faultline_design::example;
 use faultline_runtime::testing::{seek, told};
@@ -195,9 +195,9 @@ fn any_command_that_is_accepted_reads_back_from_its_normal_form() {
     for spec in faultline_studio::INFO.commands.iter().cycle().take(2_000) {
         let [first, second] = [(); 2].map(|()| words[random.index(words.len())]);
         let command = format!("{} {first} {second}", spec.usage.split(' ').next().unwrap());
-        if let Some(read) = Disruption::of(&command, &design) {
+        if let Some(parsed) = Disruption::of(&command, &design) {
             assert!(
-                Disruption::of(&read.command(&design), &design) == Some(read),
+                Disruption::of(&parsed.command(&design), &design) == Some(parsed),
                 "{command}"
             );
             accepted += 1;

@@ -1,4 +1,4 @@
-//! A queue's promise: at least once, for as long as it has its disk.
+//! Tests that a queue delivers each message at least once, for as long as it has its disk.
 
 use faultline_runtime::testing::{is_violated, seek};
 

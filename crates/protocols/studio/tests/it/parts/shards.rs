@@ -22,7 +22,7 @@ fn a_dead_shard_takes_only_its_own_keys_with_it() {
 }
 
 #[test]
-fn a_shard_joins_without_anybody_noticing() {
+fn a_shard_joins_without_failures_or_anomalies() {
     for (placement, moved) in [("ring", 550..800), ("modulo", 1_250..1_420)] {
         let lab = sharded(
             &format!("C.joins_at=3s Router.placement={placement}"),

@@ -58,7 +58,7 @@ fn an_overloaded_service_sheds_requests_and_recovers() {
 }
 
 #[test]
-fn abandoned_work_still_costs() {
+fn abandoned_requests_still_occupy_workers() {
     let lab = play(
         "Users>Shop",
         "Shop.distribution=constant Users.Shop.timeout=5ms Users.Shop.retries=1",

@@ -71,13 +71,13 @@ pub fn crossings(design: &Design, layout: &Layout) -> usize {
         (line[1].x - line[0].x) * (at.y - line[0].y) - (line[1].y - line[0].y) * (at.x - line[0].x)
             > 0.0
     };
-    let parts = |line: &[Point], other: &[Point]| side(line, other[0]) != side(line, other[1]);
-    let pieces = |index| layout.connection(index).windows(2);
+    let separates = |line: &[Point], other: &[Point]| side(line, other[0]) != side(line, other[1]);
+    let segments = |index| layout.connection(index).windows(2);
     let pairs =
         (0..design.connections.len()).flat_map(|index| (0..index).map(move |other| (index, other)));
     pairs
         .filter(|&(index, other)| {
-            pieces(index).any(|a| pieces(other).any(|b| parts(a, b) && parts(b, a)))
+            segments(index).any(|a| segments(other).any(|b| separates(a, b) && separates(b, a)))
         })
         .count()
 }
@@ -104,16 +104,16 @@ fn random_graphs_are_tidy_and_legible() {
 fn no_connections_cross_in_a_tree() {
     for seed in faultline_testing::seeds(4, 100) {
         let design = graph(seed, 30, 0);
-        for room in [LAPTOP, PHONE] {
-            let layout = Layout::new(&design, needed(&design, room));
-            assert_eq!(crossings(&design, &layout), 0, "seed {seed}, {room:?}");
+        for canvas in [LAPTOP, PHONE] {
+            let layout = Layout::new(&design, needed(&design, canvas));
+            assert_eq!(crossings(&design, &layout), 0, "seed {seed}, {canvas:?}");
         }
     }
 }
 
 #[test]
 fn callers_that_share_a_dependency_become_neighbours() {
-    let tangled = |calls: &str| {
+    let count_crossings = |calls: &str| {
         let mut text = "format = 7\ntitle = \"Test\"\n".to_owned();
         for name in "UGABCXY".chars() {
             let kind = if name == 'U' { "clients" } else { "service" };
@@ -126,7 +126,7 @@ fn callers_that_share_a_dependency_become_neighbours() {
         let design = Design::parse(&text).unwrap();
         crossings(&design, &Layout::new(&design, LAPTOP))
     };
-    assert_eq!(tangled("AX BY CX"), 0);
+    assert_eq!(count_crossings("AX BY CX"), 0);
     // Two callers that share two dependencies cannot avoid one crossing.
-    assert_eq!(tangled("AX AY CX CY"), 1);
+    assert_eq!(count_crossings("AX AY CX CY"), 1);
 }

@@ -8,10 +8,10 @@ use super::{paint, play, variant};
 
 #[test]
 fn every_replica_has_a_link_that_crosses_no_machine_whichever_row_it_is_in() {
-    let room = Size::new(1_400.0, 700.0);
+    let canvas = Size::new(1_400.0, 700.0);
     for replicas in 1..=5 {
         let design = variant("starter", &format!("A.replicas={replicas}"));
-        let layout = Layout::new(&design, room);
+        let layout = Layout::new(&design, canvas);
         let part = design.find("A").unwrap();
         let machines = layout.machines(part);
         let nearest = |point: Point| {
@@ -20,7 +20,7 @@ fn every_replica_has_a_link_that_crosses_no_machine_whichever_row_it_is_in() {
                 .min_by(|a, b| distance(a).total_cmp(&distance(b)))
                 .unwrap()
         };
-        let list = paint(&play(&design, "", "1s"), room, &[]);
+        let list = paint(&play(&design, "", "1s"), canvas, &[]);
         let mut linked = Vec::new();
         for shape in list.shapes() {
             let (Geometry::Polyline { points, .. }, Some(stroke)) = (shape.geometry, shape.stroke)

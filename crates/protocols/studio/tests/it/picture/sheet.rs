@@ -6,10 +6,10 @@ use faultline_view::legibility;
 use faultline_view::theme::Theme;
 
 use super::graphs::graph;
-use super::{edited, play, says, variant};
+use super::{edited, has_text, play, variant};
 
 #[test]
-fn it_has_the_title_faults_settings_and_results() {
+fn the_sheet_has_the_title_faults_settings_and_results() {
     let design = variant("starter", "A.replicate_every=1s Shop.A.timeout=250ms");
     let lab = play(
         &design,
@@ -17,7 +17,7 @@ fn it_has_the_title_faults_settings_and_results() {
         "5s",
     );
     let sheet = Sheet::of(&[("", &lab)]);
-    for words in [
+    for expected in [
         &design.title,
         "At 1.7",
         "s: A1 crashes.",
@@ -27,12 +27,12 @@ fn it_has_the_title_faults_settings_and_results() {
         "Replicate every: 1 s",
     ] {
         assert!(
-            says(&sheet.list, words),
-            "{words}: {:?}",
+            has_text(&sheet.list, expected),
+            "{expected}: {:?}",
             sheet.list.texts()
         );
     }
-    assert!(!says(&sheet.list, "restart") && !says(&sheet.list, "Skew"));
+    assert!(!has_text(&sheet.list, "restart") && !has_text(&sheet.list, "Skew"));
     let lost = number(&lab, "lost_writes").to_string();
     assert!(
         lost != "0"
@@ -45,7 +45,7 @@ fn it_has_the_title_faults_settings_and_results() {
 }
 
 #[test]
-fn it_grows_to_keep_any_designs_legible() {
+fn the_sheet_grows_to_keep_any_designs_legible() {
     for seed in faultline_testing::seeds(3, 60) {
         let mut other = edited(seed);
         other.title = format!("<b>{}", "W".repeat(56));

@@ -1,4 +1,5 @@
-//! Each sign appears when the run calls for it, in the picture and in its text alternative.
+//! Tests that each sign of a problem or a safeguard appears when the run calls for it, in the
+//! picture and in its text alternative.
 
 use faultline_runtime::Lab;
 use faultline_studio::Studio;
@@ -7,22 +8,22 @@ use faultline_studio::status::Status;
 use faultline_view::Tone;
 use faultline_view::display::{Geometry, Rect, Size};
 
-use super::{LAPTOP, PHONE, ROOMS, check, paint, play, variant};
+use super::{CANVAS_SIZES, LAPTOP, PHONE, check, paint, play, variant};
 
 const SLOW: &str = "1s slow-part Recommendations 40";
 
-/// The picture's words on a laptop and on a phone, and its text alternative.
-fn words(lab: &Lab) -> [String; 3] {
+/// The picture's text on a laptop and on a phone, and its text alternative.
+fn picture_texts(lab: &Lab) -> [String; 3] {
     let design = lab.scene::<Studio>().system.design();
-    let drawn = |room| {
-        paint(lab, needed(design, room), &[])
+    let text_on = |canvas| {
+        paint(lab, needed(design, canvas), &[])
             .texts()
             .join(" ")
             .replace("- ", "-")
     };
     [
-        drawn(LAPTOP),
-        drawn(PHONE),
+        text_on(LAPTOP),
+        text_on(PHONE),
         lab.view().mechanism.describe().join(" "),
     ]
 }
@@ -35,7 +36,7 @@ fn a_cascade_shows_how_many_workers_wait_and_for_whom() {
     let held =
         Status::of(lab.scene::<Studio>()).connections[design.connection(shop, slow).unwrap()].held;
     assert!(held > 40, "{held}");
-    for words in words(&lab) {
+    for text in picture_texts(&lab) {
         for sign in [
             &format!("{held} waiting for Recommendations"),
             "slow",
@@ -43,7 +44,7 @@ fn a_cascade_shows_how_many_workers_wait_and_for_whom() {
             "payments",
             "outside",
         ] {
-            assert!(words.contains(sign), "{sign}: {words}");
+            assert!(text.contains(sign), "{sign}: {text}");
         }
     }
     assert!(
@@ -60,12 +61,12 @@ fn a_projected_card_still_names_the_part_that_it_waits_for() {
     let design = variant("dependencies", "");
     let lab = play(&design, SLOW, "3s");
     for scale in [1.3, 1.35, 1.4] {
-        let room = Size {
+        let canvas = Size {
             scale,
             ..Size::new(944.0, 402.0)
         };
-        assert_eq!(needed(&design, room), room);
-        let list = paint(&lab, room, &[]);
+        assert_eq!(needed(&design, canvas), canvas);
+        let list = paint(&lab, canvas, &[]);
         // The name appears once on its own card, and once on Shop's.
         assert_eq!(
             list.texts().concat().matches("Recommendations").count(),
@@ -82,11 +83,11 @@ fn beside_refusals_failures_are_a_share_of_the_calls_that_were_sent() {
         "dependencies",
         "Shop.Recommendations.max_calls=4 Shop.Recommendations.timeout=500ms",
     );
-    let [drawn, _, described] = words(&play(&design, SLOW, "3s"));
-    for words in [drawn, described] {
+    let [laptop_text, _, described] = picture_texts(&play(&design, SLOW, "3s"));
+    for text in [laptop_text, described] {
         assert!(
-            words.contains("% refused") && words.contains("% of those sent fail"),
-            "{words}"
+            text.contains("% refused") && text.contains("% of those sent fail"),
+            "{text}"
         );
     }
 }
@@ -129,8 +130,8 @@ fn workers_that_wait_for_other_parts_have_a_count_of_their_own() {
 #[test]
 fn a_slow_card_gives_the_faults_factor_from_the_start() {
     for until in ["1100ms", "2s", "4s"] {
-        let [drawn, ..] = words(&play(&variant("dependencies", ""), SLOW, until));
-        assert!(drawn.contains("40 times slower"), "{drawn}");
+        let [laptop_text, ..] = picture_texts(&play(&variant("dependencies", ""), SLOW, until));
+        assert!(laptop_text.contains("40 times slower"), "{laptop_text}");
     }
 }
 
@@ -157,20 +158,20 @@ fn each_sign_appears_only_with_its_cause() {
         let design = variant(example, settings);
         let lab = play(&design, faults, "3s");
         let plain = play(&variant(example, ""), "", "3s");
-        let lacking = words(&lab)
+        let lacking = picture_texts(&lab)
             .into_iter()
-            .filter(|words| !words.contains(sign));
-        found.extend(lacking.map(|words| format!("no {sign:?} in {words}")));
+            .filter(|text| !text.contains(sign));
+        found.extend(lacking.map(|text| format!("no {sign:?} in {text}")));
         found.extend(check(&design, &lab, sign));
-        assert!(!words(&plain).concat().contains(sign), "{sign}");
+        assert!(!picture_texts(&plain).concat().contains(sign), "{sign}");
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// The room that each badge on Shop's bars takes.
-fn badges_on_bars(lab: &Lab, room: Size) -> Vec<Rect> {
+/// The bounding box of each badge on Shop's bars.
+fn badges_on_bars(lab: &Lab, canvas: Size) -> Vec<Rect> {
     let design = lab.scene::<Studio>().system.design();
-    let size = needed(design, room);
+    let size = needed(design, canvas);
     let bars = Layout::new(design, size).machines(design.find("Shop").unwrap());
     let list = paint(lab, size, &[]);
     // A badge is a disc on a larger one in the colour of the paper.
@@ -195,9 +196,9 @@ fn the_badges_of_crashed_instances_never_cover_each_other() {
         for instances in [3, 6, 10, 20] {
             let settings = format!("Site.zones={zones} Shop.instances={instances}");
             let lab = play(&variant("starter", &settings), fault, "1100ms");
-            for room in ROOMS {
-                let badges = badges_on_bars(&lab, room);
-                let case = (&settings, room);
+            for canvas in CANVAS_SIZES {
+                let badges = badges_on_bars(&lab, canvas);
+                let case = (&settings, canvas);
                 if instances == 3 {
                     assert_eq!(badges.len(), 3 / zones, "{case:?}");
                 }
@@ -219,9 +220,16 @@ fn an_autoscaled_service_counts_only_the_instances_that_serve() {
     );
     for (until, serving, is_starting) in [("6s", 2, true), ("14s", 5, false)] {
         let lab = play(&design, "", until);
-        let [drawn, ..] = words(&lab);
-        assert!(drawn.contains(&format!("Shop ×\u{a0}{serving}")), "{drawn}");
-        assert_eq!(drawn.contains("3 more starting"), is_starting, "{drawn}");
+        let [laptop_text, ..] = picture_texts(&lab);
+        assert!(
+            laptop_text.contains(&format!("Shop ×\u{a0}{serving}")),
+            "{laptop_text}"
+        );
+        assert_eq!(
+            laptop_text.contains("3 more starting"),
+            is_starting,
+            "{laptop_text}"
+        );
         let charts = charts(&lab, None);
         assert_eq!(
             charts[2].lines()[1].points().last().unwrap().1,

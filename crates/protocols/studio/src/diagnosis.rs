@@ -23,19 +23,19 @@ mod traffic;
 use faultline_runtime::Scene;
 
 pub use caches::CacheTimeouts;
-pub use cascade::{Cascade, Degraded, Guard, Root, Starvation, Stragglers, Symptom, Trouble};
+pub use cascade::{Cascade, Degraded, Guard, Root, RootProblem, Starvation, Stragglers, Symptom};
 pub(crate) use culprit::culprit;
 pub use culprit::highlighted;
 pub use data::{Duplicates, Loss, Orphans, StaleReads};
 pub use faults::{ActiveFault, Condition, Unresponsive};
 pub use health::{Busiest, Health, Tail, Traffic};
-pub use load::{Overload, Storm, Strain};
+pub use load::{Overload, OverloadCause, Storm};
 pub use machines::{CacheDown, DeadInstance, Impact, Outage, Routing, Survival, Workaround};
 pub use pools::Pool;
-pub use queues::{Backlog, Blockage, Brake};
-pub use scaling::Scaler;
-pub use shards::{Fate, OtherShards, Primary, Reads, Unavailable};
-pub use traffic::{Hindrance, Hold, Late, Neighbours, Rejection, Rule, Timeouts};
+pub use queues::{Backlog, BacklogCause, Blockage};
+pub use scaling::AutoscalerState;
+pub use shards::{OtherShards, Primary, Reads, RequestOutcome, Unavailable};
+pub use traffic::{BucketDelay, Hindrance, Late, Neighbours, Rejection, Rule, Timeouts};
 
 use crate::Studio;
 use crate::moment::Moment;
@@ -55,7 +55,7 @@ pub struct Diagnosis {
     /// The two ends of each connection on which a caller's own breaker is open.
     pub open_circuits: Vec<(usize, usize)>,
     /// An autoscaled service that bears on the first finding, and what its autoscaler is doing.
-    pub scaler: Option<(usize, Scaler)>,
+    pub scaler: Option<(usize, AutoscalerState)>,
     /// Whether the first finding is about something that requests can do without.
     is_minor: bool,
     /// How the clients are faring.

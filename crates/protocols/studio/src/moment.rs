@@ -35,7 +35,7 @@ pub(crate) struct Moment {
     /// The parts, callers first.
     pub order: Vec<usize>,
     /// For each part, the utilisation of its busiest machine over all whole seconds.
-    pub usually_busy: Vec<f64>,
+    pub mean_utilisation_by_part: Vec<f64>,
     /// The database machines whose logs an election can rely on.
     pub in_sync: Vec<NodeId>,
     /// For each connection, whether a request goes on if its call fails.
@@ -126,7 +126,7 @@ impl Moment {
             optional_calls,
             write_calls: run.config().write_calls(),
             required,
-            usually_busy: parts
+            mean_utilisation_by_part: parts
                 .clone()
                 .map(|part| nodes(part).map(busy).fold(0.0, f64::max))
                 .collect(),
@@ -355,7 +355,7 @@ impl Moment {
     }
 
     /// Whether a part that is in use has no machine that can do its job.
-    pub fn is_out(&self, part: usize) -> bool {
+    pub fn is_unavailable(&self, part: usize) -> bool {
         let in_use = || {
             self.machines(part)
                 .iter()
@@ -375,7 +375,8 @@ impl Moment {
     /// Whether no request on a connection can be answered.
     pub fn is_dead(&self, connection: usize) -> bool {
         let ends = &self.design.connections[connection];
-        self.is_out(ends.from) || self.is_out(ends.to) && !self.reads_from_replica(ends.to)
+        self.is_unavailable(ends.from)
+            || self.is_unavailable(ends.to) && !self.reads_from_replica(ends.to)
     }
 
     /// Whether a machine has more work than its workers can do.
@@ -403,12 +404,12 @@ impl Moment {
         };
         self.kind(part) == Kind::Service
             && mostly_waits(self.load(part))
-            && !self.is_out(part)
+            && !self.is_unavailable(part)
             && (self.rejected(part).is_some() || self.machines(part).iter().any(is_full))
     }
 
     /// Whether a machine has restarted or resumed within the last `seconds`.
-    pub fn is_back(&self, machine: &MachineStatus, seconds: u64) -> bool {
+    pub fn has_recently_returned(&self, machine: &MachineStatus, seconds: u64) -> bool {
         machine.state == State::Up
             && machine.since > Time::ZERO
             && self.status.now.since(machine.since) < Span::from_secs(seconds)

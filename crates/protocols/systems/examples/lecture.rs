@@ -14,7 +14,7 @@ mod playground;
 const FRAME: Span = Span::from_millis(16);
 const FRAMES: usize = 600;
 
-/// The median over ten seconds of frames, in microseconds.
+/// The median time to compute a frame, over ten seconds of frames, in microseconds.
 fn frame_micros(lab: &mut Lab, from: Time) -> f64 {
     lab.seek(from, u64::MAX);
     let frame = |_| {
@@ -31,7 +31,8 @@ fn main() {
     let chosen: Vec<String> = std::env::args().skip(1).collect();
     println!("| system | scenario | µs after 6 min | µs after 60 min | ratio |");
     println!("| --- | --- | --- | --- | --- |");
-    let is_chosen = |name: &str| chosen.is_empty() || chosen.iter().any(|wanted| wanted == name);
+    let is_chosen =
+        |name: &str| chosen.is_empty() || chosen.iter().any(|selected| selected == name);
     for system in registry().iter().filter(|system| is_chosen(system.name)) {
         for (title, mut lab) in playground::scenarios(system) {
             let [early, late] = [360, 3_600].map(|at| frame_micros(&mut lab, Time::from_secs(at)));

@@ -67,8 +67,9 @@ pub fn find(name: &str) -> Option<&'static SystemInfo> {
     built_in.or_else(|| crate::protocol::find(&|info, _| info.name == name))
 }
 
-/// The name of a system's module: the system's name with an underscore for each hyphen. The lab's
-/// is `own_nodes`, because [`lab`](crate::lab) is the runtime's module for runs.
+/// The name of a system's module: the system's name with an underscore for each hyphen. The system
+/// `lab` is in the module `own_nodes`, because [`lab`](crate::lab) is the runtime's module for
+/// runs.
 pub fn module_name(system: &str) -> String {
     match system {
         "lab" => "own_nodes".into(),

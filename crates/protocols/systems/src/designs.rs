@@ -7,14 +7,17 @@ use faultline_sim::{Span, Time};
 
 use crate::{Value, Values};
 
-/// How long a trial continues after its last scheduled event. Its end is rounded up to `ROUND`.
-const AFTERMATH: Span = Span::from_secs(6);
-const ROUND: Span = Span::from_secs(5);
+/// How long a trial continues after its last scheduled event. Its end is rounded up to `END_GRANULARITY`.
+const SETTLING_TIME: Span = Span::from_secs(6);
+const END_GRANULARITY: Span = Span::from_secs(5);
 /// The loads of the first sweep, as percentages of the design's own.
-const LOADS: [i64; 6] = [50, 100, 150, 200, 300, 400];
+const LOAD_PERCENTAGES: [i64; 6] = [50, 100, 150, 200, 300, 400];
 
 /// Each part that has a setting, with its value.
-fn each(values: &Values, setting: &str) -> impl Iterator<Item = (&'static str, Value)> {
+fn parts_with_setting(
+    values: &Values,
+    setting: &str,
+) -> impl Iterator<Item = (&'static str, Value)> {
     values.iter().filter_map(move |(spec, value)| {
         let (part, name) = spec.name.rsplit_once('.')?;
         (name == setting).then_some((part, value))
@@ -29,29 +32,33 @@ pub fn trial_end(values: &Values, last_command: Time) -> Option<Time> {
         Value::Span(span) => span.as_nanos(),
         _ => 0,
     };
-    let of = |part, setting| values.get(&format!("{part}.{setting}")).map_or(0, nanos);
-    let longest =
-        |setting| each(values, setting).fold(0, |most, (_, value)| nanos(value).max(most));
-    let due = each(values, "traffic")
+    let setting_nanos = |part, setting| values.get(&format!("{part}.{setting}")).map_or(0, nanos);
+    let longest = |setting| {
+        parts_with_setting(values, setting)
+            .fold(0, |max_nanos, (_, value)| nanos(value).max(max_nanos))
+    };
+    let last_event = parts_with_setting(values, "traffic")
         .filter(|(_, traffic)| *traffic != Value::Choice("steady"))
-        .map(|(part, _)| of(part, "surge_at") + of(part, "surge_for"))
+        .map(|(part, _)| setting_nanos(part, "surge_at") + setting_nanos(part, "surge_for"))
         .chain(["joins_at", "node_joins_at"].map(longest))
         .fold(last_command.as_nanos(), u64::max);
-    let end = due + 2 * longest("failover_after") + AFTERMATH.as_nanos();
-    Some(Time::from_nanos(end.next_multiple_of(ROUND.as_nanos())))
+    let end = last_event + 2 * longest("failover_after") + SETTLING_TIME.as_nanos();
+    Some(Time::from_nanos(
+        end.next_multiple_of(END_GRANULARITY.as_nanos()),
+    ))
 }
 
 /// The first sweep's axis, as `--vary` takes it: the load from the first group of clients, as far
 /// as the limits allow. None for any other system.
 pub fn load_axis(values: &Values) -> Option<String> {
     let design = values.design()?;
-    let param = match each(values, "arrivals").next()? {
+    let param = match parts_with_setting(values, "arrivals").next()? {
         (part, Value::Choice("closed")) => format!("{part}.users"),
         (part, _) => format!("{part}.rate"),
     };
-    let own = values.int(&param);
-    let mut loads = LOADS
-        .map(|percent| (own * percent / 100).to_string())
+    let base_load = values.int(&param);
+    let mut loads = LOAD_PERCENTAGES
+        .map(|percent| (base_load * percent / 100).to_string())
         .to_vec();
     loads.dedup();
     loads.retain(|load| {

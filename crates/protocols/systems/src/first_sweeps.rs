@@ -1,5 +1,5 @@
-//! The sweep that *Plot a sweep* opens with, for each system. They are listed here rather than with
-//! the systems, so that they add nothing to a first visit's download.
+//! The sweep that *Plot a sweep* opens with, for each system. The sweeps are listed here rather
+//! than with the systems, so that they add nothing to a first visit's download.
 
 use crate::{Value, Values};
 

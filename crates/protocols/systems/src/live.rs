@@ -49,12 +49,14 @@ pub fn can_change(lab: &Lab, param: &str) -> bool {
     }
 }
 
-/// Whether a value cannot be applied in mid-run: the data centre's highest rate asks for a search.
+/// Whether a value cannot be applied in mid-run. That is so for the data centre's highest rate,
+/// which asks for a search.
 pub fn needs_replay(spec: &ParamSpec, value: Value) -> bool {
     DataCenter::asks_for_search(spec, value)
 }
 
-/// A sentence if the program or the timeline overrides a parameter.
+/// A sentence for the user if the program or the timeline overrides this parameter, and otherwise
+/// `None`.
 pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
     match (lab.info().name, param) {
         ("datacenter", "rate") => {
@@ -78,9 +80,10 @@ pub fn overridden(lab: &Lab, param: &str) -> Option<String> {
     }
 }
 
-/// The value of such a parameter at the lab's cursor, whichever command last changed it.
+/// The value, at the lab's cursor, of a parameter that a command can change, whichever command last
+/// changed it.
 ///
-/// It can lie outside the parameter's range: `rate 0` gives a rate or an interval of zero.
+/// The value can lie outside the parameter's range: `rate 0` gives a rate or an interval of zero.
 pub fn value(lab: &Lab, param: &str) -> Option<Value> {
     match find(lab.info().name, param) {
         Some((_, read)) => Some(read(lab)),

@@ -1,7 +1,7 @@
 //! Formulas that predict a metric, drawn beside the points of a sweep.
 //!
-//! They are listed here rather than with their systems, so that they add nothing to the download on
-//! a lesson's first visit.
+//! The formulas are listed here rather than with their systems, so that they add nothing to the
+//! download on a lesson's first visit.
 
 mod consensus;
 mod load;
@@ -15,7 +15,7 @@ use crate::Values;
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Conditions<'a> {
-    /// Its parameters.
+    /// The run's parameters.
     pub values: &'a Values,
     /// The run's commands, each as its time in nanoseconds and its text.
     pub commands: &'a [(u64, String)],

@@ -21,7 +21,7 @@ pub enum PlayError {
     Program(Box<ProgramError>),
 }
 
-fn foul(why: impl ToString) -> PlayError {
+fn rule_violation(why: impl ToString) -> PlayError {
     PlayError::Foul(why.to_string())
 }
 
@@ -33,8 +33,8 @@ pub struct Headless<'a> {
 }
 
 impl<'a> Headless<'a> {
-    /// Takes up the attempt in a run, such as the goal's own start. The run's program is never
-    /// executed: the goal's takes its place.
+    /// Resumes the attempt in a run, such as the goal's own start. The run's program is never
+    /// executed: the goal's program takes its place.
     ///
     /// # Errors
     /// The run is not an attempt at this goal, or breaks its rules.
@@ -45,7 +45,7 @@ impl<'a> Headless<'a> {
         engine: Option<&'a dyn Engine>,
     ) -> Result<Self, PlayError> {
         if run.system != goal.start.system {
-            return Err(foul("its system differs from the goal's"));
+            return Err(rule_violation("its system differs from the goal's"));
         }
         // No time passes until the run is known to have the goal's parameters.
         let run = Run {
@@ -54,15 +54,17 @@ impl<'a> Headless<'a> {
             steps: 0,
             ..run.clone()
         };
-        let mut session = Session::open(course, run).map_err(foul)?;
-        let play = Play::new(Rc::new(goal.clone()), &mut session).map_err(foul)?;
+        let mut session = Session::open(course, run).map_err(rule_violation)?;
+        let play = Play::new(Rc::new(goal.clone()), &mut session).map_err(rule_violation)?;
         let mut attempt = Self {
             session,
             play,
             engine,
         };
         match attempt.settle() {
-            Err(why @ PlayError::Program(_)) => return Err(attempt.first_foul().unwrap_or(why)),
+            Err(why @ PlayError::Program(_)) => {
+                return Err(attempt.first_rule_violation().unwrap_or(why));
+            }
             settled => settled?,
         }
         attempt
@@ -91,14 +93,17 @@ impl<'a> Headless<'a> {
     /// # Errors
     /// The input is not allowed. The attempt is then unchanged.
     pub fn act(&mut self, input: &Input) -> Result<Board, PlayError> {
-        let acted = self.play.act(&mut self.session, input).map_err(foul);
-        let acted = acted.and_then(|()| self.settle());
-        if matches!(acted, Err(PlayError::Program(_))) {
+        let result = self
+            .play
+            .act(&mut self.session, input)
+            .map_err(rule_violation);
+        let result = result.and_then(|()| self.settle());
+        if matches!(result, Err(PlayError::Program(_))) {
             self.play
                 .act(&mut self.session, &Input::Undo)
-                .map_err(foul)?;
+                .map_err(rule_violation)?;
         }
-        acted.and(self.settle()).map(|()| self.board())
+        result.and(self.settle()).map(|()| self.board())
     }
 
     /// Follows a script and plays the attempt to its end, calling back at each pause. The returned
@@ -114,7 +119,9 @@ impl<'a> Headless<'a> {
         self.play.follow(script);
         while self.play.is_following() {
             watch(self);
-            self.play.advance_script(&mut self.session).map_err(foul)?;
+            self.play
+                .advance_script(&mut self.session)
+                .map_err(rule_violation)?;
             self.settle()?;
         }
         Ok(self.board())
@@ -132,14 +139,14 @@ impl<'a> Headless<'a> {
 
     /// Finds the first forbidden move by replaying the moves one by one, since such a move may be
     /// what made the program fail.
-    fn first_foul(mut self) -> Option<PlayError> {
+    fn first_rule_violation(mut self) -> Option<PlayError> {
         let goal = self.play.goal();
         let mut script = Vec::new();
-        for made in moves_in(&self.session, &goal.start).ok()? {
+        for placed in moves_in(&self.session, &goal.start).ok()? {
             if goal.kind() == Kind::Break {
-                script.push(format!("at {}ns", made.at.as_nanos()));
+                script.push(format!("at {}ns", placed.at.as_nanos()));
             }
-            script.push(made.text);
+            script.push(placed.text);
         }
         self.act(&Input::Restart).ok()?;
         self.session
@@ -152,13 +159,15 @@ impl<'a> Headless<'a> {
             if let Some(request) = self.session.wanted_recording() {
                 let engine = self
                     .engine
-                    .ok_or_else(|| foul("it needs the Python engine"))?;
+                    .ok_or_else(|| rule_violation("it needs the Python engine"))?;
                 let recorded = engine
                     .record(&request)
                     .map_err(|why| PlayError::Program(Box::new(why)))?;
-                self.session.play(recorded).map_err(foul)?;
+                self.session.play(recorded).map_err(rule_violation)?;
             }
-            self.play.update(&mut self.session).map_err(foul)?;
+            self.play
+                .update(&mut self.session)
+                .map_err(rule_violation)?;
         }
         if let Some(destination) = self.play.take_destination() {
             self.session.seek(destination, u64::MAX);

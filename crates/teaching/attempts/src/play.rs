@@ -39,9 +39,10 @@ pub struct Play {
     game: Box<dyn Game>,
     /// The start of the variant that is being played.
     variant: Option<Run>,
-    /// The run that the game last judged, without its cursor.
-    judged: Option<Run>,
-    /// Only the first part of that run was judged, because it is [streamed](Session::stream).
+    /// The run that the game last checked, without its cursor.
+    last_checked: Option<Run>,
+    /// Whether only the first part of that run was checked, because it is
+    /// [streamed](Session::stream).
     is_provisional: bool,
     /// The earlier runs, for Undo.
     history: Vec<Run>,
@@ -58,7 +59,8 @@ fn without_cursor(session: &Session) -> Run {
 }
 
 impl Play {
-    /// Takes up the attempt that a session holds, and [confines](Session::confine) the session to it.
+    /// Resumes the attempt that a session holds, and [confines](Session::confine) the session to
+    /// it.
     ///
     /// # Errors
     /// How the session's run differs from any that the goal could lead to.
@@ -80,7 +82,7 @@ impl Play {
             goal,
             game,
             variant: variant.flatten(),
-            judged: None,
+            last_checked: None,
             is_provisional: false,
             history: Vec::new(),
             destination: None,
@@ -98,7 +100,7 @@ impl Play {
         self.game.is_busy()
             || session.needs_recording()
             || self.is_provisional && session.recorded_until() >= self.goal.until
-            || self.judged != Some(without_cursor(session))
+            || self.last_checked != Some(without_cursor(session))
     }
 
     /// Judges the session's run, once that is recorded.
@@ -109,7 +111,7 @@ impl Play {
         if session.needs_recording() {
             return Ok(());
         }
-        self.judged = Some(without_cursor(session));
+        self.last_checked = Some(without_cursor(session));
         self.is_provisional = session.recorded_until() < self.goal.until;
         match self.game.judge(session) {
             Ok(destination) => {
@@ -119,11 +121,11 @@ impl Play {
             Err(why) => {
                 self.script = None;
                 let before = self.history.pop();
-                let refused = self.judged.take();
+                let refused = self.last_checked.take();
                 self.return_to(session, before)?;
-                // A faulty goal can refuse its own starting run. Mark that run as judged, to avoid
+                // A faulty goal can refuse its own starting run. Mark that run as checked, to avoid
                 // an endless loop.
-                self.judged = refused.filter(|run| *run == without_cursor(session));
+                self.last_checked = refused.filter(|run| *run == without_cursor(session));
                 Err(why)
             }
         }
@@ -174,7 +176,7 @@ impl Play {
         let before = session.edits();
         match input {
             Input::Move(command) => {
-                self.judged = None;
+                self.last_checked = None;
                 self.game.make(session, command)?;
                 self.history.push(before);
             }
@@ -218,7 +220,7 @@ impl Play {
         let last = moves.pop()?;
         match self.goal.kind() {
             Kind::Break | Kind::Diagnose => {}
-            Kind::Decide => moves.retain(|made| made.at < last.at),
+            Kind::Decide => moves.retain(|earlier| earlier.at < last.at),
             // Settings are not on the timeline.
             _ => return None,
         }
@@ -226,8 +228,8 @@ impl Play {
             at: last.at.as_nanos(),
             ..start
         };
-        for made in moves {
-            run.place(TimedCommand::new(made.at.as_nanos(), made.text));
+        for earlier in moves {
+            run.place(TimedCommand::new(earlier.at.as_nanos(), earlier.text));
         }
         Some(run)
     }
@@ -235,7 +237,7 @@ impl Play {
     /// Goes back to a run, or else to the start.
     fn return_to(&mut self, session: &mut Session, run: Option<Run>) -> Result<(), String> {
         self.game.forget();
-        self.judged = None;
+        self.last_checked = None;
         self.destination = None;
         let start = self.variant.as_ref().unwrap_or(&self.goal.start);
         go_to(session, run.as_ref().unwrap_or(start))
@@ -281,13 +283,13 @@ impl Play {
             return Ok(());
         };
         let board = self.board(session);
-        let leads_on = board.button.is_some();
+        let has_button = board.button.is_some();
         let line = match self.goal.kind() {
-            Kind::Decide if leads_on => None,
+            Kind::Decide if has_button => None,
             _ => script.pop_front(),
         };
         match line.as_deref() {
-            None if !leads_on => return Ok(()),
+            None if !has_button => return Ok(()),
             None | Some(WAIT) => self.apply(session, &Input::Onward)?,
             Some(line) => match time_in(line) {
                 Some(at) if (session.now()..=self.goal.until).contains(&at) => {

@@ -15,7 +15,7 @@ pub struct Tried {
     pub puzzle: Puzzle,
     /// Whether the learner has begun since the answer was shown.
     pub begun: bool,
-    /// The run that broke it with the fewest faults.
+    /// The learner's run that violated the puzzle's property with the fewest faults.
     pub best: Option<Run>,
 }
 
@@ -96,11 +96,11 @@ impl Puzzles {
             )
         };
         for other in others.0 {
-            let wanted = task(&other.puzzle);
+            let other_task = task(&other.puzzle);
             let Some(known) = self
                 .0
                 .iter_mut()
-                .find(|tried| task(&tried.puzzle) == wanted)
+                .find(|tried| task(&tried.puzzle) == other_task)
             else {
                 self.0.push(other);
                 continue;

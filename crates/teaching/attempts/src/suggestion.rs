@@ -13,30 +13,32 @@ pub(crate) fn suggestion(line: &str, board: &Board) -> String {
     let stops = board.dials.iter().flat_map(|dial| &dial.stops);
     let offers: Vec<_> = board.offers.iter().chain(stops).collect();
     // The line may be just the verb of a move, because a shell splits an unquoted move.
-    let begun = offers.iter().find(|offer| {
+    let same_verb = offers.iter().find(|offer| {
         let verb = offer.command.split_once(' ').map(|(verb, _)| verb);
         verb == Some(line)
     });
-    let example = begun.map(|offer| &*offer.command);
+    let example = same_verb.map(|offer| &*offer.command);
     if let Some(example) = example.or((line == "at").then_some("at 2s")) {
         return format!("; write the whole move in quotes, as in \"{example}\"");
     }
-    let quoted = |is_meant: &dyn Fn(&Offer) -> bool| -> Vec<String> {
-        let meant = offers.iter().filter(|offer| is_meant(offer));
-        meant.map(|offer| format!("{:?}", offer.command)).collect()
+    let quoted = |filter: &dyn Fn(&Offer) -> bool| -> Vec<String> {
+        let candidates = offers.iter().filter(|offer| filter(offer));
+        candidates
+            .map(|offer| format!("{:?}", offer.command))
+            .collect()
     };
-    let mut meant = quoted(&|offer| {
+    let mut candidates = quoted(&|offer| {
         let (_, value) = offer.command.split_once([' ', '=']).unwrap_or_default();
         let names = [value, offer.label.as_str()];
         offer.command != line && names.iter().any(|name| name.eq_ignore_ascii_case(line))
     });
-    if meant.is_empty() && !is_answer(line) {
-        meant = quoted(&|offer| is_answer(&offer.command));
+    if candidates.is_empty() && !is_answer(line) {
+        candidates = quoted(&|offer| is_answer(&offer.command));
     }
-    match meant.len() {
+    match candidates.len() {
         0 => String::new(),
-        1..=MOVES_MAX => format!("; use {}", listed(&meant, "or")),
-        _ => format!("; use a move such as {}", meant[0]),
+        1..=MOVES_MAX => format!("; use {}", listed(&candidates, "or")),
+        _ => format!("; use a move such as {}", candidates[0]),
     }
 }
 

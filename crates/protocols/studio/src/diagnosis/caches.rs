@@ -48,5 +48,6 @@ fn has_outage(moment: &Moment, connection: usize) -> bool {
     let aftermath = moment.timeouts[connection] + Span::from_secs(2);
     let seconds = aftermath.as_secs_f64().ceil() as u64;
     Unresponsive::of(moment, cache).is_some()
-        || (moment.machines(cache).iter()).any(|machine| moment.is_back(machine, seconds))
+        || (moment.machines(cache).iter())
+            .any(|machine| moment.has_recently_returned(machine, seconds))
 }

@@ -7,7 +7,7 @@ use faultline_runtime::Scene;
 use faultline_sim::Span;
 
 use super::trace::{self, share_of_calls};
-use super::{Hindrance, Pool, Strain, Unresponsive, load, traffic};
+use super::{Hindrance, OverloadCause, Pool, Unresponsive, load, traffic};
 use crate::Studio;
 use crate::moment::Moment;
 
@@ -20,7 +20,7 @@ pub struct Cascade {
     pub to: usize,
     /// The effect on the caller.
     pub symptom: Symptom,
-    /// Where the trouble begins.
+    /// Where the problem begins.
     pub root: Root,
     /// If the root is healthy, the part that has too few workers or connections to wait for it.
     pub undersized: Option<usize>,
@@ -75,18 +75,18 @@ pub struct Root {
     /// The part.
     pub part: usize,
     /// The problem there, if it is known.
-    pub trouble: Option<Trouble>,
+    pub problem: Option<RootProblem>,
 }
 
 /// The problem at the root of a cascade.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Trouble {
+pub enum RootProblem {
     /// These machines cannot answer.
     Unresponsive(Unresponsive),
     /// The calls to it from the given part meet the given hindrance.
     Hindered(usize, Hindrance),
     /// It has more work than it can do.
-    Overloaded(Option<Strain>),
+    Overloaded(Option<OverloadCause>),
     /// It rejects this share of its requests.
     Rejecting(f64),
     /// The given part's guard fails calls to it without sending them.
@@ -94,7 +94,7 @@ pub enum Trouble {
     /// It is a rate limiter that delays requests, and lets this many through each second.
     Throttling(u32),
     /// Nothing has failed, but it works on each request for this long on average.
-    Takes(Span),
+    MeanWorkTime(Span),
 }
 
 /// A caller that carries on without optional calls.
@@ -108,7 +108,7 @@ pub struct Degraded {
     pub share: f64,
     /// The guard that stops them, if most are never sent.
     pub guard: Option<Guard>,
-    /// Where the trouble begins.
+    /// Where the problem begins.
     pub root: Root,
     /// A pool further on that is too small.
     pub pool: Option<Pool>,
@@ -160,7 +160,7 @@ fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
         });
         return Root {
             part,
-            trouble: slow.map(|slow| Trouble::Hindered(part, slow)),
+            problem: slow.map(|slow| RootProblem::Hindered(part, slow)),
         };
     }
     let hop = trace::last_hop(moment, connection);
@@ -170,22 +170,22 @@ fn root(run: &Scene<Studio>, moment: &Moment, connection: usize) -> Root {
     let work = moment.load(part).work_time;
     let is_stalled =
         flow.timeouts > 0.0 || flow.ended == 0.0 || moment.status.parts[part].awaiting_replica > 0;
-    let trouble = if moment.is_out(part) {
-        unresponsive.map(Trouble::Unresponsive)
+    let problem = if moment.is_unavailable(part) {
+        unresponsive.map(RootProblem::Unresponsive)
     } else if let Some(hindrance) = traffic::hindrance(run, moment, hop) {
-        Some(Trouble::Hindered(caller, hindrance))
+        Some(RootProblem::Hindered(caller, hindrance))
     } else if trace::is_at_capacity(moment, part) {
-        Some(Trouble::Overloaded(load::strain(moment, part)))
+        Some(RootProblem::Overloaded(load::overload_cause(moment, part)))
     } else if unresponsive.is_some() && is_stalled {
-        unresponsive.map(Trouble::Unresponsive)
+        unresponsive.map(RootProblem::Unresponsive)
     } else if let Some(share) = moment.rejected(part) {
-        Some(Trouble::Rejecting(share))
+        Some(RootProblem::Rejecting(share))
     } else if let Some(rate) = trace::throttled_rate(moment, part) {
-        Some(Trouble::Throttling(rate))
+        Some(RootProblem::Throttling(rate))
     } else {
-        (work > Span::ZERO).then_some(Trouble::Takes(work))
+        (work > Span::ZERO).then_some(RootProblem::MeanWorkTime(work))
     };
-    Root { part, trouble }
+    Root { part, problem }
 }
 
 pub(super) fn starved(run: &Scene<Studio>, moment: &Moment) -> Option<Cascade> {
@@ -242,14 +242,14 @@ fn refusal(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Root> {
         }
         Some(Root {
             part: callee,
-            trouble: Some(Trouble::Shielded(part, guard(run, moment, call))),
+            problem: Some(RootProblem::Shielded(part, guard(run, moment, call))),
         })
     });
     downstream.or_else(|| {
         let share = moment.rejected(part)?;
         Some(Root {
             part,
-            trouble: Some(Trouble::Rejecting(share)),
+            problem: Some(RootProblem::Rejecting(share)),
         })
     })
 }
@@ -261,7 +261,9 @@ pub(super) fn degraded(run: &Scene<Studio>, moment: &Moment) -> Option<Degraded>
     let mut root = root(run, moment, connection);
     // Tracing the calls that got through can skip the part that refuses the others, and end at a
     // healthy part. In that case, look for the refusal.
-    if matches!(root.trouble, None | Some(Trouble::Takes(_))) && flow.timeouts < flow.errors / 2.0 {
+    if matches!(root.problem, None | Some(RootProblem::MeanWorkTime(_)))
+        && flow.timeouts < flow.errors / 2.0
+    {
         root = refusal(run, moment, to).unwrap_or(root);
     }
     Some(Degraded {

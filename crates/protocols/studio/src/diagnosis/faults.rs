@@ -3,7 +3,7 @@
 use faultline_runtime::Scene;
 use faultline_sim::{Latency, Link, NodeId, Span, Status as State};
 
-use super::{Cascade, Degraded, Finding, Hindrance, Strain, Trouble};
+use super::{Cascade, Degraded, Finding, Hindrance, OverloadCause, RootProblem};
 use crate::Studio;
 use crate::moment::Moment;
 use crate::status::{AnomalyKind, LossCause, MachineStatus, ZoneState};
@@ -127,12 +127,14 @@ impl Finding {
             Some(Hindrance::Slow(node)) => vec![ActiveFault::Slow(node)],
             _ => Vec::new(),
         };
-        let faults_of_overload = |part, strain: &Option<Strain>| match strain {
-            Some(Strain::Slow(node)) => vec![ActiveFault::Slow(*node)],
-            Some(Strain::AllSlow) => vec![ActiveFault::AllSlow(part)],
-            Some(Strain::FewerInstances(unresponsive) | Strain::CacheDown(unresponsive)) => {
-                unresponsive.faults()
-            }
+        let faults_of_overload = |part, overload_cause: &Option<OverloadCause>| match overload_cause
+        {
+            Some(OverloadCause::Slow(node)) => vec![ActiveFault::Slow(*node)],
+            Some(OverloadCause::AllSlow) => vec![ActiveFault::AllSlow(part)],
+            Some(
+                OverloadCause::FewerInstances(unresponsive)
+                | OverloadCause::CacheDown(unresponsive),
+            ) => unresponsive.faults(),
             _ => Vec::new(),
         };
         match self {
@@ -147,10 +149,10 @@ impl Finding {
                 .collect(),
             Self::Overload(found) => faults_of_overload(found.part, &found.cause),
             Self::Cascade(Cascade { root, .. }) | Self::Degraded(Degraded { root, .. }) => {
-                match &root.trouble {
-                    Some(Trouble::Unresponsive(unresponsive)) => unresponsive.faults(),
-                    Some(Trouble::Hindered(_, cause)) => faults_of_hindrance(Some(*cause)),
-                    Some(Trouble::Overloaded(cause)) => faults_of_overload(root.part, cause),
+                match &root.problem {
+                    Some(RootProblem::Unresponsive(unresponsive)) => unresponsive.faults(),
+                    Some(RootProblem::Hindered(_, cause)) => faults_of_hindrance(Some(*cause)),
+                    Some(RootProblem::Overloaded(cause)) => faults_of_overload(root.part, cause),
                     _ => Vec::new(),
                 }
             }

@@ -207,7 +207,7 @@ fn busiest(moment: &Moment) -> Option<Busiest> {
     }
     // Rank the parts by the figures on their cards, so that no other part looks busier than the two
     // that are named.
-    let mean_utilisation = &moment.usually_busy;
+    let mean_utilisation = &moment.mean_utilisation_by_part;
     parts.sort_by(|a, b| b.1.total_cmp(&a.1));
     if let [a, b, ..] = parts[..]
         && mean_utilisation[a.0].min(mean_utilisation[b.0])

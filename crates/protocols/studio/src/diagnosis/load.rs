@@ -33,12 +33,12 @@ pub struct Overload {
     /// The mean wait for a worker at its slowest machine.
     pub wait: Span,
     /// The cause, unless it simply has too much to do.
-    pub cause: Option<Strain>,
+    pub cause: Option<OverloadCause>,
 }
 
 /// Why a part is overloaded.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Strain {
+pub enum OverloadCause {
     /// Many of its requests are retries.
     Storm(Storm),
     /// This machine is running slowly.
@@ -99,7 +99,7 @@ pub(super) fn overloads(moment: &Moment) -> impl Iterator<Item = Overload> {
                     .is_some_and(|share| moment.failing() >= share + NOTABLE_TIMEOUT_SHARE)
                     && moment.upstream(part).into_iter().any(times_out),
                 wait: machines.iter().map(|machine| machine.load.wait).max()?,
-                cause: strain(moment, part),
+                cause: overload_cause(moment, part),
             })
         })
 }
@@ -116,9 +116,9 @@ pub(super) fn is_overloaded(moment: &Moment, part: usize) -> bool {
                 .any(|machine| moment.is_saturated(machine)))
 }
 
-pub(super) fn strain(moment: &Moment, part: usize) -> Option<Strain> {
+pub(super) fn overload_cause(moment: &Moment, part: usize) -> Option<OverloadCause> {
     storm(moment, part)
-        .map(Strain::Storm)
+        .map(OverloadCause::Storm)
         .or_else(|| cause(moment, part))
 }
 
@@ -135,22 +135,22 @@ fn storm(moment: &Moment, part: usize) -> Option<Storm> {
     })
 }
 
-fn cause(moment: &Moment, part: usize) -> Option<Strain> {
+fn cause(moment: &Moment, part: usize) -> Option<OverloadCause> {
     let machines = moment.machines(part);
     if moment.is_all_slow(part) {
-        return Some(Strain::AllSlow);
+        return Some(OverloadCause::AllSlow);
     }
     let mut strained = machines
         .iter()
         .filter(|machine| moment.is_saturated(machine) || machine.load.shed > 0.0);
     if let Some(slow) = strained.find(|machine| moment.slow.contains(&machine.node)) {
-        return Some(Strain::Slow(slow.node));
+        return Some(OverloadCause::Slow(slow.node));
     }
     if moment.lacks_balancer(part) {
-        return Some(Strain::Unbalanced(machines[0].node));
+        return Some(OverloadCause::Unbalanced(machines[0].node));
     }
     if moment.kind(part) == Kind::Service {
-        return Unresponsive::of(moment, part).map(Strain::FewerInstances);
+        return Unresponsive::of(moment, part).map(OverloadCause::FewerInstances);
     }
     // Until keys have moved, their old shard has their traffic, however evenly they are placed.
     let joining_shards = shards::joining(moment).filter(|joining_shards| {
@@ -158,12 +158,12 @@ fn cause(moment: &Moment, part: usize) -> Option<Strain> {
             && shards::siblings(moment, part).any(|other| joining_shards.contains(&other))
     });
     joining_shards
-        .map(Strain::Moving)
+        .map(OverloadCause::Moving)
         .or_else(|| cache_misses(moment, part))
         .or_else(|| hot_shard(moment, part))
 }
 
-fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
+fn cache_misses(moment: &Moment, part: usize) -> Option<OverloadCause> {
     let design = &moment.design;
     let keys = &moment.status.parts[part].keys;
     let connection = shards::caches_before(moment, part).next()?;
@@ -171,14 +171,14 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
     let cache = ends.to;
     let reads = keys.other_reads + keys.failed_reads;
     if let Some(unresponsive) = Unresponsive::of(moment, cache) {
-        return (reads > 0.0).then_some(Strain::CacheDown(unresponsive));
+        return (reads > 0.0).then_some(OverloadCause::CacheDown(unresponsive));
     }
-    let is_cold =
-        (moment.machines(cache).iter()).any(|machine| moment.is_back(machine, WARM_UP_SECONDS));
+    let is_cold = (moment.machines(cache).iter())
+        .any(|machine| moment.has_recently_returned(machine, WARM_UP_SECONDS));
     let flow = &moment.status.connections[connection];
     let has_only_outage = moment.is_recovering(cache) && flow.timeouts == flow.ended;
     let Some(hits) = moment.load(cache).hit_rate.filter(|_| !has_only_outage) else {
-        return (is_cold && reads > 0.0).then_some(Strain::CacheBack(cache));
+        return (is_cold && reads > 0.0).then_some(OverloadCause::CacheBack(cache));
     };
     let is_starved = design
         .next(ends.from)
@@ -186,11 +186,11 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
     if hits >= POOR_HIT_RATE || reads <= keys.writes + keys.failed_writes {
         None
     } else if is_starved {
-        Some(Strain::CacheStarved(cache, hits))
+        Some(OverloadCause::CacheStarved(cache, hits))
     } else if is_warming(moment, cache) {
-        Some(Strain::CacheWarming(cache, hits))
+        Some(OverloadCause::CacheWarming(cache, hits))
     } else {
-        Some(Strain::CacheMisses(cache, hits))
+        Some(OverloadCause::CacheMisses(cache, hits))
     }
 }
 
@@ -199,13 +199,13 @@ fn cache_misses(moment: &Moment, part: usize) -> Option<Strain> {
 fn is_warming(moment: &Moment, cache: usize) -> bool {
     let limits = settings::Cache::read(moment.settings(cache));
     moment.machines(cache).iter().any(|machine| {
-        moment.is_back(machine, WARM_UP_SECONDS)
+        moment.has_recently_returned(machine, WARM_UP_SECONDS)
             && machine.load.entries < limits.capacity
             && moment.status.now.since(machine.since) < limits.ttl
     })
 }
 
-fn hot_shard(moment: &Moment, part: usize) -> Option<Strain> {
+fn hot_shard(moment: &Moment, part: usize) -> Option<OverloadCause> {
     // Measure demand by clients' requests, because the rate that a shard receives includes retries
     // and redirects.
     let demand = |shard: usize| {
@@ -216,5 +216,5 @@ fn hot_shard(moment: &Moment, part: usize) -> Option<Strain> {
     let shard_demand = demand(part);
     let other_demand = others().sum::<f64>();
     (other_demand > 0.0 && others().all(|rate| shard_demand > HOT_SHARD_FACTOR * rate))
-        .then(|| Strain::HotShard(shard_demand / (shard_demand + other_demand)))
+        .then(|| OverloadCause::HotShard(shard_demand / (shard_demand + other_demand)))
 }

@@ -71,7 +71,7 @@ pub struct CacheDown {
     /// The nodes.
     pub machines: Unresponsive,
     /// Whether the cache has no others.
-    pub is_whole: bool,
+    pub is_whole_cache: bool,
 }
 
 /// A fault that the design has worked around.
@@ -109,7 +109,7 @@ pub(super) fn unavailable_parts(moment: &Moment) -> Vec<usize> {
     let mut parts = Vec::new();
     for is_queued in [false, true] {
         for &part in &moment.order {
-            if moment.is_out(part)
+            if moment.is_unavailable(part)
                 && !matches!(moment.kind(part), Kind::Cache | Kind::Clients)
                 && moment.queue_before(part).is_some() == is_queued
                 && !has_substitute(moment, part)
@@ -128,14 +128,14 @@ fn has_substitute(moment: &Moment, part: usize) -> bool {
             && moment
                 .design
                 .outgoing(caller)
-                .any(|index| !moment.is_out(moment.ends(index).1))
+                .any(|index| !moment.is_unavailable(moment.ends(index).1))
     })
 }
 
 /// Whether a part's work can still be done, by its own machines or by another service's.
 fn is_still_served(moment: &Moment, part: usize) -> bool {
     !matches!(moment.kind(part), Kind::Cache | Kind::Clients)
-        && (!moment.is_out(part) || has_substitute(moment, part))
+        && (!moment.is_unavailable(part) || has_substitute(moment, part))
 }
 
 pub(super) fn outages(run: &Scene<Studio>, moment: &Moment) -> Vec<Finding> {
@@ -230,7 +230,7 @@ pub(super) fn caches_down(moment: &Moment) -> impl Iterator<Item = CacheDown> {
     moment.design.parts_of(Kind::Cache).filter_map(|part| {
         Some(CacheDown {
             machines: Unresponsive::of(moment, part)?,
-            is_whole: moment.is_out(part),
+            is_whole_cache: moment.is_unavailable(part),
         })
     })
 }
@@ -276,7 +276,7 @@ fn survival(moment: &Moment, part: usize) -> Option<Survival> {
             }
         }
         Some(old) => Workaround::SamePrimary(old.node),
-        None if moment.is_out(part) => Workaround::OtherServices,
+        None if moment.is_unavailable(part) => Workaround::OtherServices,
         None => {
             let all = all.iter().filter(|machine| is_in_use(machine)).count();
             Workaround::OtherInstances {

@@ -45,7 +45,7 @@ impl Pool {
             .flat_map(|&part| moment.design.outgoing(part))
             .find(|&index| is_full(&flows[index]) && holds_up(index))?;
         let (from, to) = moment.ends(index);
-        let is_limit = !moment.is_out(from)
+        let is_limit = !moment.is_unavailable(from)
             && trace::is_healthy(run, moment, index)
             && trace::last_starved(moment, to).is_none();
         is_limit.then(|| Self {

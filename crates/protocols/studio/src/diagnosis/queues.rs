@@ -28,12 +28,12 @@ pub struct Backlog {
     /// If it is full, the share of new writes that it rejects.
     pub rejected: Option<f64>,
     /// The reason why its deliveries are slow, if it is known.
-    pub brake: Option<Brake>,
+    pub cause: Option<BacklogCause>,
 }
 
 /// The reason why a queue's deliveries are slow.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Brake {
+pub enum BacklogCause {
     /// This share of them fail.
     Failures(f64),
     /// None has succeeded or failed.
@@ -66,7 +66,7 @@ pub(super) fn backlogs(run: &Scene<Studio>, moment: &Moment) -> impl Iterator<It
             consumer: moment.design.connections[delivery].to,
             seconds: lag.as_secs_f64() as u64,
             rejected,
-            brake: brake(run, moment, queue, delivery),
+            cause: backlog_cause(run, moment, queue, delivery),
         })
     })
 }
@@ -84,16 +84,21 @@ fn queues_feeding(moment: &Moment, shard: usize) -> impl Iterator<Item = usize> 
         .filter(move |queue| moment.design.reached_from(*queue)[shard])
 }
 
-fn brake(run: &Scene<Studio>, moment: &Moment, queue: usize, delivery: usize) -> Option<Brake> {
+fn backlog_cause(
+    run: &Scene<Studio>,
+    moment: &Moment,
+    queue: usize,
+    delivery: usize,
+) -> Option<BacklogCause> {
     if let Some(pool) = Pool::behind(run, moment, delivery) {
-        return Some(Brake::Pool(pool));
+        return Some(BacklogCause::Pool(pool));
     }
     let flow = &moment.status.connections[delivery];
     if flow.ended == 0.0 {
-        return Some(Brake::Silence);
+        return Some(BacklogCause::Silence);
     }
     if flow.errors > 0.0 {
-        return Some(Brake::Failures(flow.failing()));
+        return Some(BacklogCause::Failures(flow.failing()));
     }
     let is_busy = |part: usize| moment.load(part).utilisation >= Some(NEAR_LIMIT);
     let mut behind = moment
@@ -111,9 +116,9 @@ fn brake(run: &Scene<Studio>, moment: &Moment, queue: usize, delivery: usize) ->
         .sum();
     is_limit.then(|| {
         if 2 * flow.in_flight < slots_in_use {
-            Brake::Redeliveries
+            BacklogCause::Redeliveries
         } else {
-            Brake::Prefetch(settings::Queue::read(moment.settings(queue)).prefetch)
+            BacklogCause::Prefetch(settings::Queue::read(moment.settings(queue)).prefetch)
         }
     })
 }
@@ -144,7 +149,7 @@ pub(super) fn blockage(run: &Scene<Studio>, moment: &Moment, shard: usize) -> Op
     let is_for_shard = |write: &Request| shard_of(run, shard, write.key) == Some(shard);
     let is_stuck = |write: &Request| {
         is_for_shard(write)
-            || shard_of(run, shard, write.key).is_some_and(|other| moment.is_out(other))
+            || shard_of(run, shard, write.key).is_some_and(|other| moment.is_unavailable(other))
     };
     queues_feeding(moment, shard).find_map(|queue| {
         let consumer = moment.design.connections[moment.design.outgoing(queue).next()?].to;

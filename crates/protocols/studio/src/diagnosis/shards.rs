@@ -30,7 +30,7 @@ pub struct Unavailable {
     /// The outcome of reads of its keys, if it is known.
     pub reads: Option<Reads>,
     /// The outcome of writes to its keys, if it is known.
-    pub writes: Option<Fate>,
+    pub writes: Option<RequestOutcome>,
     /// How many other shards there are.
     pub shards: usize,
     /// How they fare, if that is known.
@@ -61,7 +61,7 @@ pub enum Primary {
 
 /// The outcome of requests that a database does not serve.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fate {
+pub enum RequestOutcome {
     /// They fail.
     Fail,
     /// None has failed, so a long timeout or a retry may yet see them through.
@@ -79,12 +79,12 @@ pub enum Reads {
     Answered,
     /// Its machines answer some of them.
     PartlyAnswered,
-    /// A cache answers some reads. Holds their share, if it is known, and the fate of the rest.
-    Cached(Option<f64>, Fate),
-    /// This is the fate of those that miss the cache.
-    Uncached(Fate),
-    /// This is the fate of them all.
-    Unserved(Fate),
+    /// A cache answers some reads. Holds their share, if it is known, and the outcome of the rest.
+    Cached(Option<f64>, RequestOutcome),
+    /// Reads that miss the cache have this outcome.
+    Uncached(RequestOutcome),
+    /// All reads have this outcome.
+    Unserved(RequestOutcome),
 }
 
 /// How the other shards fare.
@@ -138,7 +138,9 @@ fn takeover(run: &Scene<Studio>, moment: &Moment, part: usize, delay: Span) -> O
     let voters: Vec<_> = running()
         .filter(|machine| moment.in_sync.contains(&machine.node))
         .collect();
-    let has_witness = moment.callers(part).any(|caller| !moment.is_out(caller));
+    let has_witness = moment
+        .callers(part)
+        .any(|caller| !moment.is_unavailable(caller));
     let successor = match voters[..] {
         [only] if machines.len() == 2 && has_witness => Some(only.node),
         _ if 2 * voters.len() > machines.len() => None,
@@ -180,7 +182,7 @@ pub(super) fn primary_lacking_replicas(moment: &Moment, part: usize) -> Option<N
     // The count includes the primary itself, which needs one replica, or two if there are four or
     // five.
     let has_enough = reachable.count() >= machines.len().div_ceil(2).max(2);
-    (!has_enough && moment.status.parts[part].awaiting_replica > 0 && !moment.is_out(part))
+    (!has_enough && moment.status.parts[part].awaiting_replica > 0 && !moment.is_unavailable(part))
         .then_some(primary)
 }
 
@@ -270,11 +272,11 @@ fn reads(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reads> {
         }
     }
     let outcome = if keys.failed_reads > 0.0 {
-        Fate::Fail
+        RequestOutcome::Fail
     } else {
-        Fate::Unanswered
+        RequestOutcome::Unanswered
     };
-    if caches_before(moment, part).all(|index| moment.is_out(moment.ends(index).1)) {
+    if caches_before(moment, part).all(|index| moment.is_unavailable(moment.ends(index).1)) {
         return Some(Reads::Unserved(outcome));
     }
     if keys.cached_reads == 0.0 {
@@ -296,7 +298,7 @@ fn reads(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reads> {
     ))
 }
 
-fn writes(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Fate> {
+fn writes(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<RequestOutcome> {
     let keys = &moment.status.parts[part].keys;
     [Operation::Write, Operation::Payment]
         .into_iter()
@@ -305,11 +307,13 @@ fn writes(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Fate> {
         queues::queue_with_writes_for(run, moment, part),
         keys.failed_writes > 0.0,
     ) {
-        (Some(queue), true) => Some(Fate::FailOrQueued(queue)),
-        (Some(queue), false) => Some(Fate::Queued(queue)),
+        (Some(queue), true) => Some(RequestOutcome::FailOrQueued(queue)),
+        (Some(queue), false) => Some(RequestOutcome::Queued(queue)),
         _ if has_acting_primary(moment, part) => None,
-        (None, true) => Some(Fate::Fail),
-        (None, false) => (run.config().count(Kind::Queue) == 0).then_some(Fate::Unanswered),
+        (None, true) => Some(RequestOutcome::Fail),
+        (None, false) => {
+            (run.config().count(Kind::Queue) == 0).then_some(RequestOutcome::Unanswered)
+        }
     }
 }
 
@@ -353,7 +357,7 @@ fn other_shards(
             .design
             .incoming(*other)
             .map(|index| moment.status.connections[index]);
-        !moment.is_out(*other) && flows.all(|flow| flow.ended > 0.0 && flow.errors == 0.0)
+        !moment.is_unavailable(*other) && flows.all(|flow| flow.ended > 0.0 && flow.errors == 0.0)
     };
     if !moment.is_settled || !others.iter().all(is_answering) {
         return None;

@@ -136,9 +136,9 @@ pub(super) fn slow_machine(moment: &Moment, part: usize) -> Option<NodeId> {
         .find(|node| moment.part_of(*node) == part)
 }
 
-/// Whether a part is in trouble of its own, rather than waiting for another.
+/// Whether a part has a problem of its own, rather than waiting for another.
 fn has_own_problem(moment: &Moment, part: usize) -> bool {
-    moment.is_out(part)
+    moment.is_unavailable(part)
         || is_at_capacity(moment, part)
         || slow_machine(moment, part).is_some()
         || throttled_rate(moment, part).is_some()
@@ -164,7 +164,7 @@ fn mean_open(moment: &Moment) -> Vec<f64> {
             let flow = &moment.status.connections[index];
             let mean = flow.rate * seconds;
             let now = f64::from(open(flow));
-            let is_stuck = now > 2.0 * mean + 0.1 * flow.rate || moment.is_out(part);
+            let is_stuck = now > 2.0 * mean + 0.1 * flow.rate || moment.is_unavailable(part);
             counts[index] = if is_stuck { now } else { mean };
         }
     }
@@ -176,7 +176,10 @@ fn mean_open(moment: &Moment) -> Vec<f64> {
 pub(super) fn last_hop(moment: &Moment, connection: usize) -> usize {
     let part = moment.ends(connection).1;
     let inflow = &moment.status.connections[connection];
-    if moment.is_out(part) || is_at_capacity(moment, part) || moment.kind(part) == Kind::Queue {
+    if moment.is_unavailable(part)
+        || is_at_capacity(moment, part)
+        || moment.kind(part) == Kind::Queue
+    {
         return connection;
     }
     let open = mean_open(moment);
@@ -207,7 +210,7 @@ pub(super) fn last_hop(moment: &Moment, connection: usize) -> usize {
         .unwrap_or(connection)
 }
 
-/// The part at which the trouble on a connection begins, which may be a slow caller itself.
+/// The part at which the problem on a connection begins, which may be a slow caller itself.
 pub(super) fn root(moment: &Moment, connection: usize) -> usize {
     let caller = moment.ends(connection).0;
     let last = moment.ends(last_hop(moment, connection)).1;

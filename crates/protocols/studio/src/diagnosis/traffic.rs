@@ -20,12 +20,12 @@ pub struct Rejection {
     /// Why it does.
     pub rule: Rule,
     /// Its leaky bucket, if the requests that it admits time out after waiting there.
-    pub hold: Option<Hold>,
+    pub hold: Option<BucketDelay>,
 }
 
 /// A leaky bucket that can hold requests for most of a timeout, on a route where calls time out.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Hold {
+pub struct BucketDelay {
     /// The rate limiter.
     pub limiter: usize,
     /// The wait in a full bucket.
@@ -36,8 +36,8 @@ pub struct Hold {
     pub timeout: Span,
 }
 
-impl Hold {
-    /// Returns a `Hold` if `part` is a leaky bucket that can delay the calls on `connection` for
+impl BucketDelay {
+    /// Returns a `BucketDelay` if `part` is a leaky bucket that can delay the calls on `connection` for
     /// most of their timeout.
     fn of(moment: &Moment, part: usize, connection: usize) -> Option<Self> {
         let limiter = (moment.kind(part) == Kind::Limiter)
@@ -106,7 +106,7 @@ pub struct Timeouts {
     /// A pool that holds them up, because it is too small.
     pub pool: Option<Pool>,
     /// A leaky bucket that holds them up.
-    pub hold: Option<Hold>,
+    pub hold: Option<BucketDelay>,
 }
 
 /// An obstacle to the calls on a connection.
@@ -197,7 +197,7 @@ pub(super) fn origin(run: &Scene<Studio>, moment: &Moment) -> Option<Origin> {
             .then_some(Origin::Rejection(part));
     };
     let machines = || moment.machines(part).iter();
-    let just_restarted = machines().find(|machine| moment.is_back(machine, 2));
+    let just_restarted = machines().find(|machine| moment.has_recently_returned(machine, 2));
     match hindrance(run, moment, connection)
         .or(just_restarted.map(|machine| Hindrance::Returned(machine.node)))
     {
@@ -230,7 +230,7 @@ fn cause(run: &Scene<Studio>, moment: &Moment) -> Option<Finding> {
                 pool: Pool::behind(run, moment, connection),
                 hold: awaited_parts(moment)
                     .filter(|part| behind[*part])
-                    .find_map(|part| Hold::of(moment, part, connection)),
+                    .find_map(|part| BucketDelay::of(moment, part, connection)),
             })
         }
     })
@@ -249,7 +249,7 @@ fn rejection(run: &Scene<Studio>, moment: &Moment, part: usize) -> Option<Reject
         share: load.shed / load.rate.max(1.0),
         rule,
         hold: (moment.upstream(part).into_iter())
-            .find_map(|connection| Hold::of(moment, part, connection)),
+            .find_map(|connection| BucketDelay::of(moment, part, connection)),
     })
 }
 
@@ -340,7 +340,7 @@ pub(super) fn are_many_late(moment: &Moment) -> bool {
     is_stuck || f64::from(second.overdue) > HIGH_FAILURE_SHARE * f64::from(second.requests)
 }
 
-/// The clients' connection, if their requests are waiting for a dependency that is in trouble.
+/// The clients' connection, if their requests are waiting for a dependency that has a problem.
 pub(super) fn late_dependency_connection(run: &Scene<Studio>, moment: &Moment) -> Option<usize> {
     trace::most_awaited_by_clients(moment)
         .filter(|index| trace::waits_on_deeper_dependency(run, moment, *index))

@@ -5,38 +5,40 @@ use faultline_runtime::text::{counted, grouped};
 use faultline_view::chart::number;
 
 use super::health::failures_so_far;
-use super::load::strain;
+use super::load::overload_cause;
 use super::traffic::hindrance;
 use super::words::{capitalised, duration, percent, share};
 use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{
-    Cascade, Degraded, Guard, Health, Pool, Root, Starvation, Stragglers, Symptom, Trouble,
+    Cascade, Degraded, Guard, Health, Pool, Root, RootProblem, Starvation, Stragglers, Symptom,
 };
 
 /// The problem at the root, as a clause.
 fn root_cause_clause(names: Names, root: &Root) -> Option<String> {
     let name = names.part(root.part);
-    Some(match root.trouble.as_ref()? {
-        Trouble::Unresponsive(out) => names.condition(out),
-        Trouble::Hindered(from, cause) => hindrance(
+    Some(match root.problem.as_ref()? {
+        RootProblem::Unresponsive(out) => names.condition(out),
+        RootProblem::Hindered(from, cause) => hindrance(
             names,
             *cause,
             &format!("between {} and {name}", names.part(*from)),
         ),
-        Trouble::Overloaded(_) => format!("{name} is overloaded"),
-        Trouble::Rejecting(rejected) => {
+        RootProblem::Overloaded(_) => format!("{name} is overloaded"),
+        RootProblem::Rejecting(rejected) => {
             format!("{name} rejects {} of its requests", share(*rejected))
         }
-        Trouble::Shielded(from, guard) => format!(
+        RootProblem::Shielded(from, guard) => format!(
             "the {} from {} to {name} is rejecting calls",
             guard.noun(),
             names.part(*from)
         ),
-        Trouble::Throttling(rate) => format!(
+        RootProblem::Throttling(rate) => format!(
             "{name} lets only {} a second through",
             counted((*rate).into(), "request", "requests")
         ),
-        Trouble::Takes(work) => format!("{name} takes {} a call on average", duration(*work)),
+        RootProblem::MeanWorkTime(work) => {
+            format!("{name} takes {} a call on average", duration(*work))
+        }
     })
 }
 
@@ -46,7 +48,7 @@ fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
         clause if root.part == to || !names.0.reached_from(to)[root.part] => {
             clause.map(capitalised)
         }
-        Some(clause) if matches!(root.trouble, Some(Trouble::Takes(_))) => {
+        Some(clause) if matches!(root.problem, Some(RootProblem::MeanWorkTime(_))) => {
             Some(format!("Further on, {clause}"))
         }
         Some(clause) => Some(format!("The cause is further on: {clause}")),
@@ -55,17 +57,17 @@ fn with_root(names: Names, draft: Draft, to: usize, root: &Root) -> Draft {
             names.part(root.part)
         )),
     };
-    let draft = match (cause, &root.trouble) {
+    let draft = match (cause, &root.problem) {
         // The root part has just been named, so the short form says "there" in case its name does
         // not fit.
-        (Some(full), Some(Trouble::Hindered(_, cause))) if root.part == to => {
+        (Some(full), Some(RootProblem::Hindered(_, cause))) if root.part == to => {
             let short = capitalised(hindrance(names, *cause, "there"));
             draft.with_clause(&format!(" {full}."), &format!(" {short}."))
         }
         (cause, _) => draft.then(cause),
     };
-    draft.detail(match &root.trouble {
-        Some(Trouble::Overloaded(Some(cause))) => Some(strain(names, cause)),
+    draft.detail(match &root.problem {
+        Some(RootProblem::Overloaded(Some(cause))) => Some(overload_cause(names, cause)),
         _ => None,
     })
 }
@@ -148,8 +150,8 @@ pub(super) fn cascade(names: Names, found: &Cascade, health: &Health) -> Draft {
     if let Some(pool) = found.pool {
         return with_pool(names, draft, pool);
     }
-    let is_root_healthy = |&limit: &usize| match found.root.trouble {
-        Some(Trouble::Takes(_)) => true,
+    let is_root_healthy = |&limit: &usize| match found.root.problem {
+        Some(RootProblem::MeanWorkTime(_)) => true,
         None => limit != found.from,
         Some(_) => false,
     };

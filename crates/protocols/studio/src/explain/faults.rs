@@ -60,7 +60,7 @@ pub(super) fn cache_down(names: Names, cache: &CacheDown, health: &Health) -> Dr
         "{}, so look-ups there time out and ",
         names.fault(&cache.machines)
     );
-    let effect = if cache.is_whole {
+    let effect = if cache.is_whole_cache {
         "every one is a miss"
     } else {
         "reads of those keys are misses"

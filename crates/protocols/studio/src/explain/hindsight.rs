@@ -5,8 +5,8 @@ use faultline_design::Design;
 
 use super::{Names, data};
 use crate::diagnosis::{
-    Cascade, Finding, Guard, Hindrance, Impact, OtherShards, Primary, Rule, Strain, Symptom,
-    Trouble, Unavailable,
+    Cascade, Finding, Guard, Hindrance, Impact, OtherShards, OverloadCause, Primary, RootProblem,
+    Rule, Symptom, Unavailable,
 };
 use crate::status::Anomaly;
 
@@ -43,8 +43,8 @@ pub fn in_hindsight(design: &Design, finding: &Finding) -> Option<String> {
             names.machines(&dead.machines)
         ),
         Finding::Overload(overload) => match overload.cause {
-            Some(Strain::Storm(_)) => format!("retries kept {name} overloaded"),
-            Some(Strain::Unbalanced(only)) => {
+            Some(OverloadCause::Storm(_)) => format!("retries kept {name} overloaded"),
+            Some(OverloadCause::Unbalanced(only)) => {
                 format!(
                     "{} was overloaded while the rest of {name} stood idle",
                     names.machine(only)
@@ -104,18 +104,18 @@ fn cascade(names: Names, found: &Cascade) -> String {
         Symptom::Timeouts(..) => "requests timed out".to_owned(),
         Symptom::Late => "requests ran late".to_owned(),
     };
-    let state = match found.root.trouble {
-        Some(Trouble::Hindered(_, Hindrance::AllSlow(_))) => "was running slowly",
-        Some(Trouble::Hindered(caller, cause)) => {
+    let state = match found.root.problem {
+        Some(RootProblem::Hindered(_, Hindrance::AllSlow(_))) => "was running slowly",
+        Some(RootProblem::Hindered(caller, cause)) => {
             return format!(
                 "{symptom} {}",
                 hindrance(names, (caller, found.root.part, cause))
             );
         }
-        Some(Trouble::Unresponsive(_)) => "was not responding",
-        Some(Trouble::Overloaded(_)) => "was overloaded",
-        Some(Trouble::Rejecting(_)) => "was rejecting requests",
-        Some(Trouble::Throttling(_)) => "was delaying requests",
+        Some(RootProblem::Unresponsive(_)) => "was not responding",
+        Some(RootProblem::Overloaded(_)) => "was overloaded",
+        Some(RootProblem::Rejecting(_)) => "was rejecting requests",
+        Some(RootProblem::Throttling(_)) => "was delaying requests",
         _ if matches!(found.symptom, Symptom::Starved(_) | Symptom::Guarded(..)) => return symptom,
         _ => "held the calls up",
     };

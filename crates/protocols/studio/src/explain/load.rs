@@ -7,7 +7,7 @@ use super::cascade::pool_limit;
 use super::health::busiest;
 use super::words::{duration, percent, rounded, share};
 use super::{Draft, Extent, Names, Topic};
-use crate::diagnosis::{Backlog, Brake, Health, Overload, Scaler, Strain};
+use crate::diagnosis::{AutoscalerState, Backlog, BacklogCause, Health, Overload, OverloadCause};
 
 /// A smaller share of failures is not worth a clause.
 const NOTABLE_FAILURE_SHARE: f64 = 0.01;
@@ -30,8 +30,11 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
         extent = Extent::Overall;
     }
     let name = names.subject(found.part);
-    let cause = found.cause.as_ref().map(|cause| strain(names, cause));
-    let Some(Strain::Storm(storm)) = found.cause else {
+    let cause = found
+        .cause
+        .as_ref()
+        .map(|cause| overload_cause(names, cause));
+    let Some(OverloadCause::Storm(storm)) = found.cause else {
         return Draft::new(
             Topic::Overload,
             ["", &format!("{name} is the bottleneck"), ""],
@@ -66,43 +69,47 @@ pub(super) fn overload(names: Names, found: &Overload, health: &Health) -> Draft
     draft.with_clause(&calls, ".").detail(Some(waste))
 }
 
-pub(super) fn strain(names: Names, cause: &Strain) -> String {
+pub(super) fn overload_cause(names: Names, cause: &OverloadCause) -> String {
     let answers = |hits: f64| format!("answers only {} of reads", share(hits));
     match *cause {
-        Strain::Storm(storm) => format!(
+        OverloadCause::Storm(storm) => format!(
             "Retries make up {} of the calls from {}",
             share(storm.retries),
             names.part(storm.caller)
         ),
-        Strain::AllSlow => "It is running slowly".to_owned(),
-        Strain::Slow(node) => format!("{} is running slowly", names.machine(node)),
-        Strain::Unbalanced(node) => format!(
+        OverloadCause::AllSlow => "It is running slowly".to_owned(),
+        OverloadCause::Slow(node) => format!("{} is running slowly", names.machine(node)),
+        OverloadCause::Unbalanced(node) => format!(
             "Without a load balancer, every request goes to {}",
             names.machine(node)
         ),
-        Strain::FewerInstances(ref out) => {
+        OverloadCause::FewerInstances(ref out) => {
             format!("{}, which leaves more for the rest to do", names.fault(out))
         }
-        Strain::Moving(ref shards) => {
+        OverloadCause::Moving(ref shards) => {
             format!("Keys have not finished moving to {}", names.shards(shards))
         }
-        Strain::CacheDown(ref out) => format!(
+        OverloadCause::CacheDown(ref out) => format!(
             "{}, so reads that were hits now reach the database",
             names.fault(out)
         ),
-        Strain::CacheBack(cache) => format!("{} has only just come back", names.subject(cache)),
-        Strain::CacheStarved(cache, hits) => format!(
+        OverloadCause::CacheBack(cache) => {
+            format!("{} has only just come back", names.subject(cache))
+        }
+        OverloadCause::CacheStarved(cache, hits) => format!(
             "{} {}, and failed reads cannot fill it",
             names.subject(cache),
             answers(hits)
         ),
-        Strain::CacheWarming(cache, hits) => format!(
+        OverloadCause::CacheWarming(cache, hits) => format!(
             "{} is still warming up, and {}",
             names.subject(cache),
             answers(hits)
         ),
-        Strain::CacheMisses(cache, hits) => format!("{} {}", names.subject(cache), answers(hits)),
-        Strain::HotShard(traffic) => {
+        OverloadCause::CacheMisses(cache, hits) => {
+            format!("{} {}", names.subject(cache), answers(hits))
+        }
+        OverloadCause::HotShard(traffic) => {
             format!("It is a hot shard, with {} of the traffic", share(traffic))
         }
     }
@@ -111,22 +118,22 @@ pub(super) fn strain(names: Names, cause: &Strain) -> String {
 pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
     let name = names.subject(found.queue);
     let consumer = names.part(found.consumer);
-    let brake = found.brake.map(|brake| match brake {
-        Brake::Failures(failing) => format!(
+    let cause = found.cause.map(|cause| match cause {
+        BacklogCause::Failures(failing) => format!(
             "In the last second, {} of its deliveries failed",
             share(failing)
         ),
-        Brake::Silence => format!(
+        BacklogCause::Silence => format!(
             "{} acknowledged nothing in the last second",
             names.subject(found.consumer)
         ),
-        Brake::Prefetch(limit) => {
+        BacklogCause::Prefetch(limit) => {
             format!("The limit is the queue's prefetch: each instance gets only {limit} at a time")
         }
-        Brake::Redeliveries => {
+        BacklogCause::Redeliveries => {
             "Failed deliveries take up most of its prefetch until they are repeated".to_owned()
         }
-        Brake::Pool(pool) => pool_limit(names, pool),
+        BacklogCause::Pool(pool) => pool_limit(names, pool),
     });
     if let Some(rejected) = found.rejected {
         let rest = format!(
@@ -135,7 +142,7 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
         );
         return Draft::new(Topic::Overload, ["", &format!("{name} is full"), &rest])
             .with_extent(Extent::OneCause(rejected))
-            .detail(brake);
+            .detail(cause);
     }
     let rest = format!(
         ": it accepts writes at once, but the oldest has waited over {} s for {consumer}.",
@@ -151,37 +158,37 @@ pub(super) fn backlog(names: Names, found: &Backlog, health: &Health) -> Draft {
         Topic::Backlog,
         ["", &format!("{name} has a backlog"), &rest],
     )
-    .detail(brake.or_else(|| busiest(names, health)))
+    .detail(cause.or_else(|| busiest(names, health)))
     .then(failing)
 }
 
-pub(super) fn scaler(names: Names, (part, scaler): (usize, Scaler)) -> String {
+pub(super) fn scaler(names: Names, (part, scaler): (usize, AutoscalerState)) -> String {
     let name = names.part(part);
     let time = |at: Time| duration(at.since(Time::ZERO));
     let instances = |count: u32| counted(count.into(), "instance", "instances");
     match scaler {
-        Scaler::Starting(count, ready) => format!(
+        AutoscalerState::Starting(count, ready) => format!(
             "The autoscaler is starting {}, but {name} gets no help until {}",
             instances(count),
             time(ready)
         ),
-        Scaler::AtMaximum(max) => format!(
+        AutoscalerState::AtMaximum(max) => format!(
             "The autoscaler has {name} at its maximum of {}",
             instances(max)
         ),
-        Scaler::ScaledIn(change) => format!(
+        AutoscalerState::ScaledIn(change) => format!(
             "{} looked idle, so the autoscaler cut it to {} at {}",
             names.subject(part),
             instances(change.to),
             time(change.at)
         ),
-        Scaler::Unaware(signal) => format!(
+        AutoscalerState::Unaware(signal) => format!(
             "The autoscaler sees only {} utilisation, so it adds nothing",
             percent(signal)
         ),
-        Scaler::TargetTooHigh => {
+        AutoscalerState::TargetTooHigh => {
             "The autoscaler's target is so near 100% that it never scales out".to_owned()
         }
-        Scaler::Pending => "The autoscaler is not starting any instances yet".to_owned(),
+        AutoscalerState::Pending => "The autoscaler is not starting any instances yet".to_owned(),
     }
 }

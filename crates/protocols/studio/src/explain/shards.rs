@@ -2,7 +2,7 @@
 
 use super::words::{duration, share};
 use super::{Draft, Names, Topic};
-use crate::diagnosis::{Fate, OtherShards, Primary, Reads, Unavailable};
+use crate::diagnosis::{OtherShards, Primary, Reads, RequestOutcome, Unavailable};
 
 pub(super) fn unavailable(names: Names, found: &Unavailable) -> Draft {
     let (cause, name) = match (&found.machines, found.primary) {
@@ -45,10 +45,10 @@ pub(super) fn unavailable(names: Names, found: &Unavailable) -> Draft {
 
 fn requests(names: Names, found: &Unavailable) -> Option<String> {
     let verb = |outcome| match outcome {
-        Fate::Fail => "fail".to_owned(),
-        Fate::Unanswered => "go unanswered".to_owned(),
-        Fate::Queued(queue) => format!("wait in {}", names.part(queue)),
-        Fate::FailOrQueued(queue) => format!("fail or wait in {}", names.part(queue)),
+        RequestOutcome::Fail => "fail".to_owned(),
+        RequestOutcome::Unanswered => "go unanswered".to_owned(),
+        RequestOutcome::Queued(queue) => format!("wait in {}", names.part(queue)),
+        RequestOutcome::FailOrQueued(queue) => format!("fail or wait in {}", names.part(queue)),
     };
     let (reads, outcome) = match found.reads {
         None => return Some(format!("Its writes {}", verb(found.writes?))),

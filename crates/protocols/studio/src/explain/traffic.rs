@@ -8,7 +8,8 @@ use super::health::{busiest, failures_so_far};
 use super::words::{capitalised, duration, rounded, share};
 use super::{Draft, Extent, Names, Topic};
 use crate::diagnosis::{
-    CacheTimeouts, Finding, Health, Hindrance, Hold, Late, Neighbours, Rejection, Rule, Timeouts,
+    BucketDelay, CacheTimeouts, Finding, Health, Hindrance, Late, Neighbours, Rejection, Rule,
+    Timeouts,
 };
 
 /// A cache's timeouts are mentioned alongside another finding once this share of its calls time
@@ -83,7 +84,7 @@ pub(super) fn rejection(names: Names, found: &Rejection) -> Draft {
     draft.with_clause(&full, &format!("{holds}, and calls time out."))
 }
 
-fn describe_bucket_delay(names: Names, hold: Hold) -> String {
+fn describe_bucket_delay(names: Names, hold: BucketDelay) -> String {
     format!(
         "{} is over its limit, and can hold a request for up to {}",
         names.subject(hold.limiter),

@@ -52,9 +52,9 @@ fn measured(tone: Tone, value: &str, noun: &str) -> Figure {
 /// The most important thing to know about a part, apart from what its cylinders show.
 pub(super) fn of(moment: &Moment, part: usize, detail: Detail) -> Figure {
     let fault = || fault(moment, part).filter(|_| detail < Detail::Captions);
-    let is_out = moment.is_out(part);
+    let is_unavailable = moment.is_unavailable(part);
     let outage = || fault().or(Some(figure(Tone::Bad, &["no primary", "down"])));
-    is_out
+    is_unavailable
         .then(outage)
         .flatten()
         .or_else(|| slowness(moment, part))

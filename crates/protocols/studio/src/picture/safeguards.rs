@@ -18,7 +18,7 @@ fn active_safeguards(moment: &Moment, part: usize) -> Vec<[String; 2]> {
     let status = &moment.status.parts[part];
     let is_on = |kind, name| moment.kind(part) == kind && moment.settings(part).bool(name);
     let mut notes = Vec::new();
-    if moment.is_out(part) {
+    if moment.is_unavailable(part) {
         return notes;
     }
     let mut note = |name: &str, effect: String| notes.push([name.to_owned(), effect]);

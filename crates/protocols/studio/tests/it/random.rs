@@ -19,18 +19,18 @@ pub(crate) fn pick<T: Clone>(random: &mut Stream, all: &[T]) -> T {
 
 /// Gives settings such as "retries=0 loss=0" to every part and connection that has them.
 pub(crate) fn everywhere(design: &Design, settings: &str) -> Design {
-    let mut given = Vec::new();
+    let mut assignments = Vec::new();
     for (name, value) in settings
         .split(' ')
         .filter_map(|setting| setting.split_once('='))
     {
-        let alike = design
+        let matching = design
             .parameters()
             .into_iter()
             .filter(|parameter| parameter.spec.name == name);
-        given.extend(alike.map(|parameter| (parameter.name, value)));
+        assignments.extend(matching.map(|parameter| (parameter.name, value)));
     }
-    design.with_parameters(&given).unwrap()
+    design.with_parameters(&assignments).unwrap()
 }
 
 /// The starter with more parts of these kinds, and with many of its choices and counts changed.
@@ -70,7 +70,8 @@ pub(crate) fn start(design: &Design, seed: u64) -> Lab {
     run::<Studio>(&[("design", &text)], &[], "0s", seed)
 }
 
-/// Faults on every machine, and as many again on the databases, until all are repaired at 15 s.
+/// A run with random faults on every machine, and as many again on the databases, all of which are
+/// repaired at 15 s.
 pub(crate) fn with_random_faults(design: &Design, seed: u64) -> Lab {
     let mut lab = start(design, seed);
     let databases = design
@@ -88,7 +89,7 @@ pub(crate) fn with_random_faults(design: &Design, seed: u64) -> Lab {
 }
 
 #[test]
-fn a_careful_design_keeps_its_data_and_a_careless_one_is_caught() {
+fn a_design_with_safe_settings_keeps_its_data_and_one_without_shows_anomalies() {
     let harm = ["lost_writes", "duplicate_writes", "ghost_reads"];
     for seed in seeds(10, 300) {
         let design = edited(seed, &Kind::ALL);
@@ -150,7 +151,7 @@ fn without_copies_or_queues_no_read_is_stale() {
 }
 
 #[test]
-fn a_design_with_room_to_spare_recovers_once_its_faults_are_repaired() {
+fn a_design_with_spare_capacity_recovers_once_its_faults_are_repaired() {
     for seed in seeds(6, 300) {
         let mut design = everywhere(
             &edited(seed, &Kind::ALL),

@@ -1,6 +1,6 @@
 //! Results that no setting produces directly, against what theory predicts.
 //!
-//! The formulas here use nothing of the engine's. Run with `--nocapture` to see the figures.
+//! The formulas here use none of the simulator's code. Run with `--nocapture` to see the figures.
 
 mod platform;
 
@@ -58,11 +58,16 @@ fn che_hit_percent(keys: u32, skew: f64, capacity: u32) -> f64 {
     let rates: Vec<f64> = (1..=keys)
         .map(|rank| libm::pow(rank.into(), -skew))
         .collect();
-    let held = |rate: f64, time: f64| 1.0 - libm::exp(-rate * time);
+    let chance_cached = |rate: f64, time: f64| 1.0 - libm::exp(-rate * time);
     let (mut short, mut long) = (0.0, 1e9);
     for _ in 0..50 {
         let time = (short + long) / 2.0;
-        if rates.iter().map(|rate| held(*rate, time)).sum::<f64>() < capacity.into() {
+        if rates
+            .iter()
+            .map(|rate| chance_cached(*rate, time))
+            .sum::<f64>()
+            < capacity.into()
+        {
             short = time;
         } else {
             long = time;
@@ -71,7 +76,7 @@ fn che_hit_percent(keys: u32, skew: f64, capacity: u32) -> f64 {
     100.0
         * rates
             .iter()
-            .map(|rate| rate * held(*rate, long))
+            .map(|rate| rate * chance_cached(*rate, long))
             .sum::<f64>()
         / rates.iter().sum::<f64>()
 }
@@ -158,24 +163,29 @@ fn a_crash_loses_the_unsent_writes_unless_replication_is_synchronous_and_slower(
             );
             play_seed("Users>Shop>A", &set, "5s crash A1", "0s", seed)
         };
-        let mut quick = start("async");
-        let mut safe = start("sync");
+        let mut async_run = start("async");
+        let mut sync_run = start("sync");
         let mut unsent = 0.0;
-        watch(&mut quick, Time::from_secs(5), |_, event| match event {
+        watch(&mut async_run, Time::from_secs(5), |_, event| match event {
             Event::Stored { .. } => unsent += 1.0,
             Event::Shipped { .. } => unsent = 0.0,
             _ => {}
         });
-        seek(&mut safe, "5s");
-        let extra = number(&safe, "latency_ms_mean") - number(&quick, "latency_ms_mean");
+        seek(&mut sync_run, "5s");
+        let extra = number(&sync_run, "latency_ms_mean") - number(&async_run, "latency_ms_mean");
         compare("ms for a round trip to the replica", extra, 20.0, 2.0);
-        for lab in [&mut quick, &mut safe] {
+        for lab in [&mut async_run, &mut sync_run] {
             seek(lab, "9s");
             assert_eq!(success_percent(lab, "10s"), 100.0);
         }
         assert!(unsent > 0.0);
-        compare("lost writes", number(&quick, "lost_writes"), unsent, 0.0);
-        expect(&safe, "lost_writes", ..=0);
+        compare(
+            "lost writes",
+            number(&async_run, "lost_writes"),
+            unsent,
+            0.0,
+        );
+        expect(&sync_run, "lost_writes", ..=0);
     }
 }
 

@@ -77,12 +77,12 @@ pub(super) const FORMULAS: &[Formula] = &[
 ];
 
 /// Timeouts and queue limits are negligible beyond this many times the mean.
-const OUT_OF_REACH: f64 = 5.0;
+const NEGLIGIBLE_BEYOND_MEANS: f64 = 5.0;
 /// The fewest servers for which the supermarket model is used. It is exact only for infinitely
 /// many, but this many come close.
-const MANY_SERVERS: f64 = 30.0;
+const SUPERMARKET_SERVERS_MIN: f64 = 30.0;
 /// The seconds over which `goodput_per_s` is measured.
-const GOODPUT_WINDOW: f64 = 10.0;
+const GOODPUT_WINDOW_SECONDS: f64 = 10.0;
 
 /// Equal servers that keep up with Poisson arrivals, each doing exponential work in order.
 struct Queues {
@@ -93,7 +93,7 @@ struct Queues {
 }
 
 impl Queues {
-    fn under(policy: &str, run: &Conditions) -> Option<Self> {
+    fn with_policy(policy: &str, run: &Conditions) -> Option<Self> {
         let values = run.values;
         let choices =
             ["policy", "arrivals", "demand", "discipline"].map(|name| values.choice(name));
@@ -130,22 +130,23 @@ fn is_undisturbed(run: &Conditions, mean_ms: f64) -> bool {
         mean_ms / service::service_time(values).as_millis_f64() * values.int("workers") as f64;
     run.commands.is_empty()
         && values.choice("requests") == "puts"
-        && ms("timeout") >= OUT_OF_REACH * mean_ms
-        && values.int("queue_limit") as f64 >= OUT_OF_REACH * in_progress
+        && ms("timeout") >= NEGLIGIBLE_BEYOND_MEANS * mean_ms
+        && values.int("queue_limit") as f64 >= NEGLIGIBLE_BEYOND_MEANS * in_progress
         && (ms("health_check") == 0.0 || ms("health_check") > 3.0 * ms("latency"))
 }
 
 /// The latency under random balancing. A random split of Poisson arrivals gives each server Poisson
 /// arrivals, so each is an M/M/1 queue.
 fn random(run: &Conditions, multiple: f64) -> Option<f64> {
-    let queues = Queues::under("random", run)?;
+    let queues = Queues::with_policy("random", run)?;
     queues.latency_ms(run, 1.0 / (1.0 - queues.utilisation), multiple)
 }
 
-/// Each server gets every nth arrival. The chance that a request has to wait is the root below 1
-/// of σ = (nρ / (nρ + 1 − σ))ⁿ (Kleinrock, "Queueing Systems", volume 1, chapter 6).
+/// The latency under round robin, where each server gets every nth arrival. The chance that a
+/// request has to wait is the root below 1 of σ = (nρ / (nρ + 1 − σ))ⁿ (Kleinrock, "Queueing
+/// Systems", volume 1, chapter 6).
 fn round_robin(run: &Conditions, multiple: f64) -> Option<f64> {
-    let queues = Queues::under("round-robin", run)?;
+    let queues = Queues::with_policy("round-robin", run)?;
     let offered = queues.servers * queues.utilisation;
     let mut low = 0.0_f64;
     let mut high = 1.0;
@@ -160,10 +161,11 @@ fn round_robin(run: &Conditions, multiple: f64) -> Option<f64> {
     queues.latency_ms(run, 1.0 / (1.0 - low), multiple)
 }
 
-/// The slowdown is the sum of ρ^(2ⁱ − 2) over all i ≥ 1 (Mitzenmacher, "The power of two choices
-/// in randomized load balancing", 2001).
+/// The mean latency under the power of two choices. The slowdown is the sum of ρ^(2ⁱ − 2) over all
+/// i ≥ 1 (Mitzenmacher, "The power of two choices in randomized load balancing", 2001).
 fn two_choices(run: &Conditions) -> Option<f64> {
-    let queues = Queues::under("power-of-two", run).filter(|all| all.servers >= MANY_SERVERS)?;
+    let queues = Queues::with_policy("power-of-two", run)
+        .filter(|model| model.servers >= SUPERMARKET_SERVERS_MIN)?;
     let terms = (1..24).map(|i| libm::pow(queues.utilisation, f64::from((1_u32 << i) - 2)));
     queues.latency_ms(run, terms.sum(), 1.0)
 }
@@ -196,7 +198,7 @@ fn goodput(run: &Conditions) -> Option<f64> {
     // Retries take this long to build up, and to die down.
     let lag = timeout * retries;
     let outage = Time(*recovers).since(Time(*fails)).as_secs_f64() - lag;
-    let settling = run.until.since(Time(*recovers)).as_secs_f64() - GOODPUT_WINDOW - lag;
+    let settling = run.until.since(Time(*recovers)).as_secs_f64() - GOODPUT_WINDOW_SECONDS - lag;
     let choices = ["arrivals", "failing", "backoff", "outage"].map(|name| values.choice(name));
     let holds = [fail, recover] == ["fail", "recover"]
         && choices == ["poisson", "hang", "none", "none"]

@@ -141,8 +141,9 @@ fn moved_percent(run: &Conditions) -> Option<f64> {
 fn availability(run: &Conditions, needed: i64) -> Option<f64> {
     // The timeout must exceed two round trips at their slowest, so that only crashes make requests
     // fail.
-    let is_patient = run.values.span("timeout") > Span::from_millis(60);
-    if run.values.choice("scenario") != "failures" || !run.commands.is_empty() || !is_patient {
+    let is_timeout_ample = run.values.span("timeout") > Span::from_millis(60);
+    if run.values.choice("scenario") != "failures" || !run.commands.is_empty() || !is_timeout_ample
+    {
         return None;
     }
     let n = run.values.int("n");
@@ -171,8 +172,9 @@ fn is_plain_push(run: &Conditions, rounds: f64) -> bool {
         && Time::ZERO + start + period.scaled(rounds) <= run.until
 }
 
-/// log₂ n + ln n + O(1) (Pittel, "On spreading a rumor", 1987). The constant tends to about 1.18
-/// (Daknama, Panagiotou and Reisser, "Asymptotics for push on the complete graph", 2021).
+/// The rounds that push gossip takes in lockstep: log₂ n + ln n + O(1) (Pittel, "On spreading a
+/// rumor", 1987). The constant tends to about 1.18 (Daknama, Panagiotou and Reisser, "Asymptotics
+/// for push on the complete graph", 2021).
 fn lockstep_rounds(run: &Conditions) -> Option<f64> {
     let values = run.values;
     let nodes = values.int("nodes") as f64;

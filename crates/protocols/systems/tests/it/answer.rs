@@ -12,7 +12,7 @@ fn answer(lab: &Lab, id: u64) -> Vec<String> {
 }
 
 #[test]
-fn a_command_answers_what_the_run_noted_because_of_it() {
+fn a_commands_answer_is_the_log_entries_that_it_caused() {
     let info = find("breaker").unwrap();
     let values = Values::parse(info.params, &[("outage".to_owned(), "none".to_owned())]).unwrap();
     let mut lab = (info.start)(&values, 1);

@@ -18,8 +18,8 @@ const CANVAS: Size = Size::new(800.0, 500.0);
 /// The most events that one seek may take: enough for every system's default run.
 const EVENTS_MAX: u64 = 5_000_000;
 
-fn lab(info: &'static SystemInfo, given: &[(String, String)]) -> Lab {
-    let values = Values::parse(info.params, given).unwrap_or_else(|error| panic!("{error}"));
+fn lab(info: &'static SystemInfo, params: &[(String, String)]) -> Lab {
+    let values = Values::parse(info.params, params).unwrap_or_else(|error| panic!("{error}"));
     (info.start)(&values, SEED)
 }
 
@@ -27,8 +27,8 @@ fn end(info: &SystemInfo) -> Time {
     Time::ZERO + info.duration
 }
 
-fn run(info: &'static SystemInfo, given: &[(String, String)]) -> Lab {
-    let mut lab = lab(info, given);
+fn run(info: &'static SystemInfo, params: &[(String, String)]) -> Lab {
+    let mut lab = lab(info, params);
     seek(&mut lab, end(info));
     lab
 }
@@ -103,7 +103,7 @@ fn picture(view: &View) -> DisplayList {
     })
 }
 
-/// Once something has happened, the picture has both drawings and labels.
+/// Asserts that the picture has both drawings and labels, as it must once something has happened.
 fn check_picture(lab: &Lab) {
     let picture = picture(&lab.view());
     let shapes = picture.shapes().iter();
@@ -118,7 +118,7 @@ fn check_picture(lab: &Lab) {
     );
 }
 
-/// Every text is on the canvas and free of NaN.
+/// Asserts that every text is on the canvas and free of NaN.
 fn check_stage(lab: &Lab, view: &View) {
     let list = paint(view);
     assert!(!list.shapes().is_empty(), "no stage: {}", replay(lab));
@@ -126,16 +126,16 @@ fn check_stage(lab: &Lab, view: &View) {
         let Geometry::Text(text) = &shape.geometry else {
             continue;
         };
-        let words = list.str(text.content);
+        let content = list.str(text.content);
         let bounds = list.text_bounds(text);
         let is_inside = bounds.x.min(bounds.y) >= -0.5
             && bounds.right() <= CANVAS.width + 0.5
             && bounds.bottom() <= CANVAS.height + 0.5;
-        assert!(is_inside, "{words:?} is at {bounds:?}: {}", replay(lab));
-        let mut parts = words.split(|letter: char| !letter.is_alphabetic());
+        assert!(is_inside, "{content:?} is at {bounds:?}: {}", replay(lab));
+        let mut parts = content.split(|letter: char| !letter.is_alphabetic());
         assert!(
             !parts.any(|part| ["NaN", "inf"].contains(&part)),
-            "{words:?}: {}",
+            "{content:?}: {}",
             replay(lab)
         );
     }
@@ -154,7 +154,7 @@ fn check_outputs(lab: &Lab) {
     assert!(!lab.node_names().is_empty(), "no nodes: {}", replay(lab));
 }
 
-/// Every charted metric is numeric.
+/// Asserts that every charted metric is numeric.
 fn check_charts(lab: &Lab) {
     let info = lab.info();
     assert!(!info.charts.is_empty(), "{} has no chart", info.name);
@@ -206,12 +206,12 @@ fn every_system_is_deterministic_and_keeps_its_properties() {
         check_picture(&first);
         check_charts(&first);
         for property in first.properties() {
-            let is_kept = match property.state {
+            let is_satisfied = match property.state {
                 PropertyState::Held { .. } => true,
                 PropertyState::Open => property.kind != "eventually",
                 PropertyState::Violated { .. } => false,
             };
-            assert!(is_kept, "{property:?}: {}", replay(&first));
+            assert!(is_satisfied, "{property:?}: {}", replay(&first));
         }
     }
 }
@@ -239,13 +239,13 @@ fn every_stage_shows_the_progress_of_a_run_and_an_outage() {
 fn another_seed_gives_another_run() {
     for info in registry() {
         let values = Values::defaults(info.params);
-        let mut prints = BTreeSet::new();
+        let mut fingerprints = BTreeSet::new();
         for seed in 1..=3 {
             let mut lab = (info.start)(&values, seed);
             seek(&mut lab, end(info));
-            prints.insert(lab.fingerprint());
+            fingerprints.insert(lab.fingerprint());
         }
-        assert_eq!(prints.len(), 3, "{}", info.name);
+        assert_eq!(fingerprints.len(), 3, "{}", info.name);
     }
 }
 
@@ -303,8 +303,8 @@ fn every_parameter_runs_at_its_extremes() {
         for spec in info.params {
             let others = spec.kind.extremes().into_iter();
             for value in others.filter(|value| *value != spec.kind.default_value()) {
-                let given = [(spec.name.to_string(), value.to_string())];
-                let mut lab = lab(info, &given);
+                let params = [(spec.name.to_string(), value.to_string())];
+                let mut lab = lab(info, &params);
                 // A long run need not finish.
                 lab.seek(end(info), 100_000);
                 check_outputs(&lab);
@@ -312,7 +312,7 @@ fn every_parameter_runs_at_its_extremes() {
         }
         // All parameters at their minimum together, then all at their maximum.
         for last in [false, true] {
-            let given: Vec<_> = info
+            let params: Vec<_> = info
                 .params
                 .iter()
                 .filter(|spec| !matches!(spec.kind, ParamKind::Choice { .. }))
@@ -326,7 +326,7 @@ fn every_parameter_runs_at_its_extremes() {
                     value.map(|value| (spec.name.to_string(), value.to_string()))
                 })
                 .collect();
-            let mut lab = lab(info, &given);
+            let mut lab = lab(info, &params);
             lab.seek(Time::from_millis(1_500), 200_000);
             check_outputs(&lab);
         }
@@ -407,13 +407,13 @@ fn every_command_reads_its_own_normal_form_and_can_be_taken_back() {
 #[test]
 fn every_system_is_deterministic_with_wrong_clocks() {
     for info in registry() {
-        let calm = run(info, &[]);
-        let names = calm.node_names();
-        let mut moved = false;
-        for (place, factor) in [(0, "3"), (0, "0.2"), (1, "3"), (names.len() - 1, "0.2")] {
+        let baseline = run(info, &[]);
+        let names = baseline.node_names();
+        let mut has_changed = false;
+        for (index, factor) in [(0, "3"), (0, "0.2"), (1, "3"), (names.len() - 1, "0.2")] {
             let mut lab = lab(info, &[]);
             let at = Time(info.duration.as_nanos() / 5);
-            let text = format!("clock {} {factor}", names[place]);
+            let text = format!("clock {} {factor}", names[index]);
             lab.insert(at, &text).unwrap();
             let mut replayed = lab.clone();
             seek(&mut lab, end(info));
@@ -422,9 +422,9 @@ fn every_system_is_deterministic_with_wrong_clocks() {
                 seek(&mut replayed, to);
             }
             assert_eq!(state(&replayed), state(&lab), "{text}: {}", replay(&lab));
-            moved |= lab.metrics() != calm.metrics();
+            has_changed |= lab.metrics() != baseline.metrics();
         }
-        assert!(moved, "{}: no clock matters", info.name);
+        assert!(has_changed, "{}: no clock matters", info.name);
     }
 }
 
@@ -438,8 +438,8 @@ fn a_fork_with_the_same_commands_equals_its_original() {
         let at = Time(info.duration.as_nanos() / 10);
         lab.insert(at, &crash).unwrap();
         seek(&mut lab, end(info));
-        let alone = state(&run(info, &[]));
-        assert_ne!(state(&lab).0, alone.0);
+        let without_crash = state(&run(info, &[]));
+        assert_ne!(state(&lab).0, without_crash.0);
         fork.insert(at, &crash).unwrap();
         seek(&mut fork, end(info));
         assert_eq!(state(&lab), state(&fork), "{}", replay(&lab));

@@ -12,7 +12,7 @@ use faultline_systems::{SystemInfo, Values, rate_limit, service, sharding};
 type Stateful = dyn FnMut(&[Datum]) -> Datum;
 
 /// A program that records its answers on a tape, standing in for the Python engine.
-struct InRust {
+struct RustProgram {
     functions: &'static [&'static str],
     pure: fn(&str) -> Datum,
     stateful: RefCell<Box<Stateful>>,
@@ -20,7 +20,7 @@ struct InRust {
     refused: RefCell<Option<String>>,
 }
 
-impl InRust {
+impl RustProgram {
     fn pure(functions: &'static [&'static str], pure: fn(&str) -> Datum) -> Rc<Self> {
         Rc::new(Self {
             functions,
@@ -48,7 +48,7 @@ impl InRust {
     }
 }
 
-impl Program for InRust {
+impl Program for RustProgram {
     fn defines(&self, function: &str) -> bool {
         self.functions.contains(&function)
     }
@@ -124,7 +124,7 @@ fn fnv_1a(text: &str) -> u32 {
 
 #[test]
 fn a_learners_hash_places_keys_and_points() {
-    let program = || InRust::pure(&["hash"], |text| Datum::Int(fnv_1a(text).into()));
+    let program = || RustProgram::pure(&["hash"], |text| Datum::Int(fnv_1a(text).into()));
     let lab = |strategy| {
         run(
             &sharding::INFO,
@@ -157,22 +157,33 @@ fn a_learners_hash_places_keys_and_points() {
 }
 
 #[test]
-fn a_bad_hash_is_judged_bad() {
-    let judged = |pure| {
+fn a_bad_hash_scores_badly() {
+    let quality_of = |pure| {
         let lab = run(
             &sharding::INFO,
             &[("strategy", "modulo")],
             &[],
             10,
-            InRust::pure(&["hash"], pure),
+            RustProgram::pure(&["hash"], pure),
         );
         ["chi_square", "avalanche", "load_max_over_mean"].map(|name| number(&lab, name))
     };
-    let [even, half, low] = judged(|text| Datum::Int(fnv_1a(text).into()));
-    let [uneven, little, high] = judged(|text| Datum::Int(text.len() as i64));
-    assert!(even < 7.8 && uneven > 1_000.0, "{even} {uneven}");
-    assert!(half > 0.1 && little == 0.0, "{half} {little}");
-    assert!(low < 1.4 && high > 2.0, "{low} {high}");
+    let [good_chi_square, good_avalanche, good_imbalance] =
+        quality_of(|text| Datum::Int(fnv_1a(text).into()));
+    let [bad_chi_square, bad_avalanche, bad_imbalance] =
+        quality_of(|text| Datum::Int(text.len() as i64));
+    assert!(
+        good_chi_square < 7.8 && bad_chi_square > 1_000.0,
+        "{good_chi_square} {bad_chi_square}"
+    );
+    assert!(
+        good_avalanche > 0.1 && bad_avalanche == 0.0,
+        "{good_avalanche} {bad_avalanche}"
+    );
+    assert!(
+        good_imbalance < 1.4 && bad_imbalance > 2.0,
+        "{good_imbalance} {bad_imbalance}"
+    );
 }
 
 #[test]
@@ -186,7 +197,7 @@ fn a_router_says_where_each_key_lives() {
         &[],
         &[],
         10,
-        InRust::pure(&["get_node"], router),
+        RustProgram::pure(&["get_node"], router),
     );
     // key_0 to key_9 have 5 letters, key_10 to key_99 six.
     assert_eq!(number(&lab, "node.C.keys"), 10.0);
@@ -197,7 +208,7 @@ fn a_router_says_where_each_key_lives() {
 #[test]
 fn invalid_answers_are_refused_with_what_is_allowed() {
     let refusal = |functions, pure| {
-        let program = InRust::pure(functions, pure);
+        let program = RustProgram::pure(functions, pure);
         run(&sharding::INFO, &[], &[], 1, program.clone());
         program.refused.take().unwrap()
     };
@@ -211,7 +222,7 @@ fn invalid_answers_are_refused_with_what_is_allowed() {
         "get_node must return one of the nodes, Node A, Node B or Node C, but \
          get_node(\"key_0\") is \"Node Z\""
     );
-    let picks = InRust::stateful(&["pick"], Box::new(|_| Datum::Int(9)));
+    let picks = RustProgram::stateful(&["pick"], Box::new(|_| Datum::Int(9)));
     run(
         &service::INFO,
         &[("policy", "custom")],
@@ -224,7 +235,7 @@ fn invalid_answers_are_refused_with_what_is_allowed() {
         "pick must return one of the workers, its id (1, 2, 3), or None to reject the request, \
          but it returned 9"
     );
-    let allows = InRust::stateful(&["allow"], Box::new(|_| Datum::Text("yes".into())));
+    let allows = RustProgram::stateful(&["allow"], Box::new(|_| Datum::Text("yes".into())));
     run(
         &rate_limit::INFO,
         &[("algorithm", "custom")],
@@ -240,7 +251,7 @@ fn invalid_answers_are_refused_with_what_is_allowed() {
 }
 
 /// Picks the workers in turn.
-fn in_turn() -> Rc<InRust> {
+fn round_robin_program() -> Rc<RustProgram> {
     let mut turn = 0;
     let pick = move |arguments: &[Datum]| {
         let [Datum::Record(_), Datum::List(workers)] = arguments else {
@@ -249,17 +260,23 @@ fn in_turn() -> Rc<InRust> {
         turn += 1;
         workers[(turn - 1) % workers.len()].clone()
     };
-    InRust::stateful(&["pick"], Box::new(pick))
+    RustProgram::stateful(&["pick"], Box::new(pick))
 }
 
 #[test]
 fn a_learners_round_robin_matches_the_built_in_policy() {
     let info = &service::INFO;
-    let own = run(info, &[("policy", "custom")], &[], 20, in_turn());
+    let custom = run(
+        info,
+        &[("policy", "custom")],
+        &[],
+        20,
+        round_robin_program(),
+    );
     let mut built_in = (info.start)(&values(info, &[("policy", "round-robin")]), 7);
     assert!(built_in.seek(Time::from_secs(20), 10_000_000).reached);
-    assert_eq!(own.fingerprint(), built_in.fingerprint());
-    assert_eq!(own.metrics(), built_in.metrics());
+    assert_eq!(custom.fingerprint(), built_in.fingerprint());
+    assert_eq!(custom.metrics(), built_in.metrics());
 }
 
 #[test]
@@ -283,7 +300,7 @@ fn a_learners_limiter_takes_the_place_of_a_bucket() {
         Datum::Bool(passes)
     };
     let info = &rate_limit::INFO;
-    let program = InRust::stateful(&["allow"], Box::new(allow));
+    let program = RustProgram::stateful(&["allow"], Box::new(allow));
     let lab = run(info, &[("algorithm", "custom")], &[], 10, program);
     assert_eq!(number(&lab, "client.good.rejected"), 0.0);
     let passed = number(&lab, "client.bad.allowed");
@@ -291,14 +308,14 @@ fn a_learners_limiter_takes_the_place_of_a_bucket() {
 }
 
 #[test]
-fn a_run_that_plays_the_tape_is_the_recorded_one() {
+fn replaying_a_tape_reproduces_the_recorded_run() {
     let set = [("policy", "custom")];
     let commands = [
         (3, "kill 2"),
         (5, "crash balancer"),
         (6, "restart balancer --empty"),
     ];
-    let program = in_turn();
+    let program = round_robin_program();
     let recorded = run(&service::INFO, &set, &commands, 12, program.clone());
     let player = Rc::new(TapePlayer::new(program.tape()));
     let mut played = run(&service::INFO, &set, &commands, 12, player.clone());

@@ -1,4 +1,5 @@
-//! A system's own link settings and scripted trouble never hide the user's faults.
+//! Tests that a system's own link settings and scripted faults never hide the faults that the user
+//! injects.
 
 use faultline_sim::{Latency, NodeId, Span};
 use faultline_systems::Lab;
@@ -33,8 +34,8 @@ fn total_loss_silences_a_slow_link() {
 
 #[test]
 fn a_link_gets_the_worse_of_its_own_setting_and_the_fault() {
-    let link = |trouble: &str, from, commands| {
-        let lab = play::<Bully>(&format!("trouble={trouble}"), commands, "3s", 1);
+    let link = |scripted_fault: &str, from, commands| {
+        let lab = play::<Bully>(&format!("trouble={scripted_fault}"), commands, "3s", 1);
         *lab.scene::<Bully>().network().link(NodeId(from), NodeId(0))
     };
     let slow = |commands| link("slow-link", 2, commands);

@@ -6,13 +6,13 @@ use faultline_systems::{MessageEnd, NetworkReport};
 use faultline_view::NodeStatus;
 
 /// A run of a system, 1 ms after its start.
-fn begun(info: &SystemInfo) -> Lab {
+fn just_started(info: &SystemInfo) -> Lab {
     let mut lab = (info.start)(&Values::defaults(info.params), 1);
     lab.seek(Time::from_millis(1), u64::MAX);
     lab
 }
 
-fn place(lab: &mut Lab, text: &str) {
+fn apply_now(lab: &mut Lab, text: &str) {
     let now = lab.now();
     lab.insert(now, text)
         .unwrap_or_else(|error| panic!("{text}: {error}"));
@@ -37,7 +37,7 @@ fn next_message(lab: &mut Lab) -> String {
 #[test]
 fn every_node_of_every_system_shows_what_it_holds() {
     for info in registry() {
-        let mut lab = begun(info);
+        let mut lab = just_started(info);
         lab.seek(Time::from_secs(2), u64::MAX);
         for name in lab.node_names() {
             let report = lab.inspect(&name).unwrap();
@@ -58,17 +58,17 @@ fn every_node_of_every_system_shows_what_it_holds() {
 #[test]
 fn a_node_that_is_down_shows_only_its_disk() {
     for info in registry() {
-        let mut lab = begun(info);
+        let mut lab = just_started(info);
         let name = lab.node_names().last().unwrap().to_string();
         let before = lab.inspect(&name).unwrap();
-        place(&mut lab, &format!("crash {name}"));
+        apply_now(&mut lab, &format!("crash {name}"));
         let down = lab.inspect(&name).unwrap();
         assert_eq!(down.status, NodeStatus::Down, "{}", info.name);
         assert!(down.state.is_empty() && down.timers.is_empty(), "{down:?}");
         assert_eq!(down.disk, before.disk, "{}", info.name);
-        place(&mut lab, &format!("restart {name}"));
-        place(&mut lab, &format!("slow {name} 3"));
-        place(&mut lab, &format!("pause {name}"));
+        apply_now(&mut lab, &format!("restart {name}"));
+        apply_now(&mut lab, &format!("slow {name} 3"));
+        apply_now(&mut lab, &format!("pause {name}"));
         let paused = lab.inspect(&name).unwrap();
         assert_eq!((paused.status, paused.slowness), (NodeStatus::Paused, 3.0));
     }
@@ -78,29 +78,32 @@ fn a_node_that_is_down_shows_only_its_disk() {
 fn a_message_is_followed_to_its_end() {
     for info in registry() {
         for fault in ["", "drop ", "duplicate ", "delay "] {
-            let mut lab = begun(info);
+            let mut lab = just_started(info);
             let id = next_message(&mut lab);
-            let flying = lab.message(&id).unwrap();
-            assert_eq!((&*flying.id, flying.end.as_ref()), (&*id, None));
-            assert!(!flying.kind.is_empty() && flying.from != flying.to);
-            let mut arrives = flying.arrives.unwrap();
+            let in_flight = lab.message(&id).unwrap();
+            assert_eq!((&*in_flight.id, in_flight.end.as_ref()), (&*id, None));
+            assert!(!in_flight.kind.is_empty() && in_flight.from != in_flight.to);
+            let mut arrives = in_flight.arrives.unwrap();
             match fault {
                 "" => {}
                 "delay " => {
-                    place(&mut lab, &format!("delay {id} 50ms"));
+                    apply_now(&mut lab, &format!("delay {id} 50ms"));
                     arrives += Span::from_millis(50);
                 }
-                _ => place(&mut lab, &format!("{fault}{id}")),
+                _ => apply_now(&mut lab, &format!("{fault}{id}")),
             }
             lab.seek(arrives, u64::MAX);
-            let over = lab.message(&id).unwrap();
+            let ended = lab.message(&id).unwrap();
             assert_eq!(
-                (over.kind, over.to),
-                (flying.kind, flying.to),
+                (ended.kind, ended.to),
+                (in_flight.kind, in_flight.to),
                 "{fault}{id}"
             );
-            assert_eq!((over.sent, over.fields), (flying.sent, flying.fields));
-            match over.end.unwrap() {
+            assert_eq!(
+                (ended.sent, ended.fields),
+                (in_flight.sent, in_flight.fields)
+            );
+            match ended.end.unwrap() {
                 MessageEnd::Lost { why, .. } => assert_eq!(fault, "drop ", "{why}"),
                 MessageEnd::Delivered { at } => assert_eq!(at, arrives, "{fault}{id}"),
             }
@@ -111,14 +114,14 @@ fn a_message_is_followed_to_its_end() {
 #[test]
 fn a_duplicate_has_the_same_contents_as_its_original() {
     for info in registry() {
-        let mut lab = begun(info);
+        let mut lab = just_started(info);
         let id = next_message(&mut lab);
         let original = lab.message(&id).unwrap();
-        place(&mut lab, &format!("duplicate {id}"));
+        apply_now(&mut lab, &format!("duplicate {id}"));
         let entries = lab.trace(1, usize::MAX);
         let copy = entries.iter().find(|entry| entry.kind == "duplicated");
         let copy = copy.unwrap().message.as_ref().unwrap().to_string();
-        place(&mut lab, &format!("drop {copy}"));
+        apply_now(&mut lab, &format!("drop {copy}"));
         let report = lab.message(&copy).unwrap();
         assert!(report.copy && matches!(report.end, Some(MessageEnd::Lost { .. })));
         assert_eq!(
@@ -131,13 +134,13 @@ fn a_duplicate_has_the_same_contents_as_its_original() {
 #[test]
 fn the_network_report_shows_the_faults_in_force() {
     for info in registry() {
-        let mut lab = begun(info);
+        let mut lab = just_started(info);
         let names = lab.node_names();
         assert!(lab.network().parts.is_empty(), "{}", info.name);
-        place(&mut lab, &format!("partition {}", names[0]));
-        place(&mut lab, "loss 12.5");
-        place(&mut lab, "duplication 30%");
-        place(&mut lab, "latency 5-15ms");
+        apply_now(&mut lab, &format!("partition {}", names[0]));
+        apply_now(&mut lab, "loss 12.5");
+        apply_now(&mut lab, "duplication 30%");
+        apply_now(&mut lab, "latency 5-15ms");
         let latency = (Span::from_millis(5), Some(Span::from_millis(15)));
         let expected = NetworkReport {
             parts: vec![names[..1].to_vec(), names[1..].to_vec()],
@@ -146,7 +149,7 @@ fn the_network_report_shows_the_faults_in_force() {
             latency,
         };
         assert_eq!(lab.network(), expected, "{}", info.name);
-        place(&mut lab, "heal");
+        apply_now(&mut lab, "heal");
         assert!(lab.network().parts.is_empty(), "{}", info.name);
     }
 }

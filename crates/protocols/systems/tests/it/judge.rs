@@ -13,17 +13,17 @@ fn run(system: &str, set: &[(&str, &str)]) -> Lab {
 }
 
 #[test]
-fn every_store_is_judged_by_its_own_kind_of_keys() {
-    let unlucky = [("scenario", "stale"), ("r", "1"), ("w", "1")];
-    for (system, set, fits) in [
+fn every_store_is_checked_with_its_own_kind_of_keys() {
+    let stale_settings = [("scenario", "stale"), ("r", "1"), ("w", "1")];
+    for (system, set, is_linearizable) in [
         ("raft", &[][..], true),
-        ("quorum", &unlucky[..1], true),
-        ("quorum", &unlucky, false),
+        ("quorum", &stale_settings[..1], true),
+        ("quorum", &stale_settings, false),
     ] {
         let lab = run(system, set);
         let verdict = lab.judge(&lab.operations()).unwrap();
         let found = verdict == Verdict::Linearizable;
-        assert_eq!(found, fits, "{verdict:?}: {}", replay(&lab));
+        assert_eq!(found, is_linearizable, "{verdict:?}: {}", replay(&lab));
     }
     assert_eq!(run("gossip", &[]).judge(&[]), None);
 }

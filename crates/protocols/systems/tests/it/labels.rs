@@ -1,4 +1,4 @@
-//! Captions and reference lines stay true when settings and commands leave the usual ones.
+//! Tests that captions and reference lines stay true under unusual settings and commands.
 
 use faultline_systems::Lab;
 use faultline_systems::breaker::Breaker;
@@ -16,22 +16,22 @@ use faultline_view::sentences;
 /// A phone, a laptop and a projector.
 const SIZES: [(f32, f32); 3] = [(358.0, 340.0), (740.0, 390.0), (1240.0, 520.0)];
 
-/// Expects the words in the text of the results or of the mechanism.
+/// Asserts that `expected` is in the text alternative of the results or of the mechanism.
 #[track_caller]
-fn expect_said(lab: &Lab, words: &str) {
+fn expect_described(lab: &Lab, expected: &str) {
     let view = lab.view();
     let description = [sentences::view(&view), sentences::mechanism(&view)]
         .concat()
         .join(" ");
     assert!(
-        description.contains(words),
-        "no {words:?} in {description}\n{}",
+        description.contains(expected),
+        "no {expected:?} in {description}\n{}",
         replay(lab)
     );
 }
 
 /// The mechanism's text labels, each with its centre.
-fn drawn(lab: &Lab, (width, height): (f32, f32)) -> Vec<(String, Point)> {
+fn drawn_labels(lab: &Lab, (width, height): (f32, f32)) -> Vec<(String, Point)> {
     let mut list = DisplayList::new();
     mechanism::paint(
         &lab.view(),
@@ -39,24 +39,24 @@ fn drawn(lab: &Lab, (width, height): (f32, f32)) -> Vec<(String, Point)> {
         &Focus::default(),
         &mut list,
     );
-    let mut words = Vec::new();
+    let mut labels = Vec::new();
     for shape in list.shapes() {
         if let Geometry::Text(text) = &shape.geometry {
-            words.push((
+            labels.push((
                 list.str(text.content).into(),
                 list.text_bounds(text).center(),
             ));
         }
     }
-    words
+    labels
 }
 
 #[test]
 fn a_double_server_is_drawn_with_its_size_and_its_odds() {
     let lab = play::<Service>("nodes=7 policy=weighted", "0s size 1 2", "1ms", 1);
     for size in SIZES {
-        let words = drawn(&lab, size);
-        let count = |wanted| words.iter().filter(|(text, _)| text == wanted).count();
+        let texts = drawn_labels(&lab, size);
+        let count = |label| texts.iter().filter(|(text, _)| text == label).count();
         assert_eq!(
             ["2× size", "25%", "12.5%"].map(count),
             [1, 1, 6],
@@ -67,7 +67,7 @@ fn a_double_server_is_drawn_with_its_size_and_its_odds() {
 
 #[test]
 fn the_service_says_what_its_weights_and_its_client_do() {
-    for (set, commands, words) in [
+    for (set, commands, expected) in [
         ("policy=weighted", "", "equal servers equally often"),
         (
             "policy=weighted",
@@ -91,7 +91,7 @@ fn the_service_says_what_its_weights_and_its_client_do() {
             "4 workers, 9 at a time",
         ),
     ] {
-        expect_said(&play::<Service>(set, commands, "2s", 1), words);
+        expect_described(&play::<Service>(set, commands, "2s", 1), expected);
     }
     let uneven = play::<Service>("", "1s size 1 2", "2s", 1);
     assert_eq!(number(&uneven, "latency_expected_ms"), 0.0);
@@ -99,7 +99,7 @@ fn the_service_says_what_its_weights_and_its_client_do() {
 
 #[test]
 fn reference_lines_and_headlines_describe_the_run() {
-    for (lab, words) in [
+    for (lab, expected) in [
         (
             play::<Gossip>("nodes=50", "0s loss 70; 1s update 1", "9s", 1),
             "Theory, with loss",
@@ -138,7 +138,7 @@ fn reference_lines_and_headlines_describe_the_run() {
             "Capacity now is at 25",
         ),
     ] {
-        expect_said(&lab, words);
+        expect_described(&lab, expected);
     }
 }
 
@@ -177,9 +177,11 @@ fn sizes_error_rates_and_slow_refills_are_legible() {
             labs.push(play::<RateLimit>(&set, "5s rate 0", "6s", 1));
         }
     }
-    let faults = labs.iter().map(|lab| (replay(lab), illegible(lab)));
-    let faults: Vec<_> = faults.filter(|(_, faults)| !faults.is_empty()).collect();
-    assert!(faults.is_empty(), "{faults:#?}");
+    let problems = labs.iter().map(|lab| (replay(lab), illegible(lab)));
+    let problems: Vec<_> = problems
+        .filter(|(_, problems)| !problems.is_empty())
+        .collect();
+    assert!(problems.is_empty(), "{problems:#?}");
 }
 
 #[test]
@@ -187,19 +189,19 @@ fn a_crashed_replica_is_labelled_in_its_own_row() {
     let lab = play::<Quorum>("n=5", "1s crash 4; 1s crash 5", "2s", 1);
     assert_eq!(illegible(&lab), [""; 0]);
     for size in SIZES {
-        let words = drawn(&lab, size);
+        let texts = drawn_labels(&lab, size);
         let replica = |(text, at): &(String, Point)| {
             Some((text.trim_start_matches("Node ").parse::<u32>().ok()?, at.y))
         };
         // A replica's name is level with its label, or heads it.
         let owner = |at: &Point| {
-            let above = words
+            let above = texts
                 .iter()
                 .filter_map(replica)
                 .filter(|(_, y)| *y <= at.y + 3.0);
             above.map(|(number, _)| number).max()
         };
-        let labels = words.iter().filter(|(text, _)| text == "Crashed");
+        let labels = texts.iter().filter(|(text, _)| text == "Crashed");
         let owners: Vec<_> = labels.filter_map(|(_, at)| owner(at)).collect();
         assert_eq!(owners, [4, 5], "{size:?}");
     }

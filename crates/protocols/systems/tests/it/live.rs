@@ -41,7 +41,7 @@ fn start(system: &str, set: &str) -> Lab {
     (info.start)(&info.values(&pairs).unwrap(), 1)
 }
 
-fn place(lab: &mut Lab, second: u64, command: &str) {
+fn schedule(lab: &mut Lab, second: u64, command: &str) {
     lab.insert(Time::from_secs(second), command).expect(command);
 }
 
@@ -71,7 +71,7 @@ fn a_new_rate_changes_the_future_and_leaves_the_past() {
         seek(&mut lab, "4999ms");
         let past = (lab.fingerprint(), lab.view());
         for (second, command) in [(5, "rate 10"), (50, "rate 0"), (60, "rate 5")] {
-            place(&mut lab, second, command);
+            schedule(&mut lab, second, command);
         }
         expect_rate(&mut lab, metric, (5, 50), 10.0);
         expect_rate(&mut lab, metric, (51, 60), 0.0);
@@ -88,9 +88,9 @@ fn a_client_that_was_down_or_paused_comes_back_at_the_new_rate() {
         for (stop, resume) in [("crash", "restart"), ("pause", "resume")] {
             for rate in [0.0, 10.0] {
                 let mut lab = start(system, set);
-                place(&mut lab, 1, &format!("{stop} {client}"));
-                place(&mut lab, 4, &format!("rate {rate}"));
-                place(&mut lab, 5, &format!("{resume} {client}"));
+                schedule(&mut lab, 1, &format!("{stop} {client}"));
+                schedule(&mut lab, 4, &format!("rate {rate}"));
+                schedule(&mut lab, 5, &format!("{resume} {client}"));
                 expect_rate(&mut lab, metric, (6, 50), rate);
             }
         }
@@ -116,7 +116,7 @@ fn each_verb_takes_the_whole_range_of_its_parameter() {
                     ""
                 };
                 let mut lab = start(info.name, set);
-                place(&mut lab, 1, &format!("{verb} {value}"));
+                schedule(&mut lab, 1, &format!("{verb} {value}"));
                 seek(&mut lab, "1100ms");
                 assert_eq!(
                     live::value(&lab, spec.name),
@@ -178,8 +178,8 @@ fn a_slow_workload_speeds_up_at_once_and_slows_down_again() {
         let mut lab = start(system, set);
         seek(&mut lab, "4999ms");
         let past = (lab.fingerprint(), lab.view());
-        place(&mut lab, 5, "rate 3");
-        place(&mut lab, 45, "rate 1");
+        schedule(&mut lab, 5, "rate 3");
+        schedule(&mut lab, 45, "rate 1");
         expect_rate(&mut lab, metric, (5, 45), 3.0 * clients);
         expect_rate(&mut lab, metric, (45, 145), clients);
         seek(&mut lab, "4999ms");
@@ -191,7 +191,7 @@ fn a_slow_workload_speeds_up_at_once_and_slows_down_again() {
 fn a_workload_that_is_over_refuses_a_new_rate() {
     for system in ["lab", "maelstrom", "datacenter"] {
         let mut lab = start(system, "");
-        place(&mut lab, 60, "rate 5");
+        schedule(&mut lab, 60, "rate 5");
         seek(&mut lab, "1s");
         assert!(live::can_change(&lab, "rate"), "{system}");
         seek(&mut lab, "61s");
@@ -203,7 +203,7 @@ fn a_workload_that_is_over_refuses_a_new_rate() {
 #[test]
 fn a_data_centre_gets_credit_for_its_lowest_rate() {
     let mut lab = start("datacenter", "rate=5 requests=60");
-    place(&mut lab, 8, "rate 20");
+    schedule(&mut lab, 8, "rate 20");
     seek(&mut lab, "30s");
     assert_eq!(number(&lab, "max_rate"), 5.0);
 }
@@ -212,7 +212,7 @@ fn a_data_centre_gets_credit_for_its_lowest_rate() {
 fn transactions_are_not_overdue_for_want_of_requests() {
     let mut lab = start("transactions", "");
     for (second, command) in [(5, "rate 0"), (100, "every 60s"), (125, "every 500ms")] {
-        place(&mut lab, second, command);
+        schedule(&mut lab, second, command);
     }
     seek(&mut lab, "130s");
     assert!(!is_violated(&lab, "a_transfer"));
@@ -222,7 +222,7 @@ fn transactions_are_not_overdue_for_want_of_requests() {
 fn errors_that_begin_in_mid_run_roll_a_canary_back() {
     for command in ["errors 30", "extra-errors 60"] {
         let mut lab = start("canary", "error_rate_percent=1");
-        place(&mut lab, 15, command);
+        schedule(&mut lab, 15, command);
         seek(&mut lab, "14s");
         assert_eq!(number(&lab, "rollbacks"), 0.0);
         seek(&mut lab, "25s");

@@ -1,4 +1,4 @@
-//! Late in a run, an event or a frame allocates about as much as it did earlier.
+//! Tests that, late in a run, an event or a frame allocates about as much as it did earlier.
 
 // Counting allocations needs a custom global allocator, which requires unsafe code.
 #![allow(unsafe_code)]
@@ -15,8 +15,8 @@ use faultline_systems::{Lab, Values, find, registry};
 
 thread_local! {
     /// The bytes that this thread has allocated.
-    static TAKEN: Cell<u64> = const { Cell::new(0) };
-    /// The bytes that it has freed.
+    static ALLOCATED: Cell<u64> = const { Cell::new(0) };
+    /// The bytes that this thread has freed.
     static FREED: Cell<u64> = const { Cell::new(0) };
 }
 
@@ -26,7 +26,7 @@ struct Counting;
 // allocates nor needs dropping.
 unsafe impl GlobalAlloc for Counting {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        TAKEN.set(TAKEN.get() + layout.size() as u64);
+        ALLOCATED.set(ALLOCATED.get() + layout.size() as u64);
         unsafe { System.alloc(layout) }
     }
 
@@ -40,9 +40,9 @@ unsafe impl GlobalAlloc for Counting {
 static COUNTING: Counting = Counting;
 
 fn allocated(work: impl FnOnce()) -> u64 {
-    let before = TAKEN.get();
+    let before = ALLOCATED.get();
     work();
-    TAKEN.get() - before
+    ALLOCATED.get() - before
 }
 
 /// The median bytes allocated per frame, starting at `from`. Taking the median ignores a frame in
@@ -107,16 +107,15 @@ fn raft_does_not_copy_its_chat_into_messages_and_checkpoints() {
     // Discount the history of operations, which does store a full copy of each reply.
     let mut bytes_beyond_history = |from: u64| {
         lab.seek(Time::from_secs(from), u64::MAX);
-        let known = lab.shared_operations().len();
+        let operations_before = lab.shared_operations().len();
         let bytes = allocated(|| _ = lab.seek(Time::from_secs(from + 20), u64::MAX));
-        let spelt_out =
-            lab.shared_operations()[known..]
-                .iter()
-                .map(|operation| match &operation.action {
-                    Action::Read { result: Some(text) } => text.len() as u64,
-                    _ => 0,
-                });
-        bytes - spelt_out.sum::<u64>()
+        let reply_bytes = lab.shared_operations()[operations_before..]
+            .iter()
+            .map(|operation| match &operation.action {
+                Action::Read { result: Some(text) } => text.len() as u64,
+                _ => 0,
+            });
+        bytes - reply_bytes.sum::<u64>()
     };
     let [early, late] = [20, 380].map(&mut bytes_beyond_history);
     assert!(late < 2 * early, "{early}, {late}");

@@ -6,7 +6,7 @@ use faultline_view::display::{DisplayList, Size, TargetKind};
 use faultline_view::mechanism::{self, Focus};
 use faultline_view::{NodeStatus, sentences};
 
-fn busy(info: &SystemInfo) -> Lab {
+fn start_busy(info: &SystemInfo) -> Lab {
     let params: Vec<_> = info
         .busy
         .iter()
@@ -27,7 +27,7 @@ fn paint(lab: &Lab) -> DisplayList {
 }
 
 /// Moves on to the middle of the next message that is drawn.
-fn catch_a_message(lab: &mut Lab) {
+fn seek_to_visible_message(lab: &mut Lab) {
     for _ in 0..10_000 {
         if let Some(pace) = lab.pace() {
             lab.seek(lab.now() + pace.flight.scaled(0.3), u64::MAX);
@@ -47,13 +47,13 @@ fn catch_a_message(lab: &mut Lab) {
 #[test]
 fn every_mechanism_shows_messages_and_scrubs_back_to_the_same_picture() {
     for info in registry() {
-        let mut lab = busy(info);
-        catch_a_message(&mut lab);
-        let then = lab.now();
+        let mut lab = start_busy(info);
+        seek_to_visible_message(&mut lab);
+        let first_time = lab.now();
         let picture = paint(&lab);
-        lab.seek(then + faultline_sim::Span::from_secs(3), u64::MAX);
+        lab.seek(first_time + faultline_sim::Span::from_secs(3), u64::MAX);
         assert!(paint(&lab) != picture, "{} stands still", info.name);
-        lab.seek(then, u64::MAX);
+        lab.seek(first_time, u64::MAX);
         assert!(
             paint(&lab) == picture,
             "{} looks different the second time",
@@ -65,7 +65,7 @@ fn every_mechanism_shows_messages_and_scrubs_back_to_the_same_picture() {
 #[test]
 fn a_node_on_the_stage_can_be_crashed_and_says_so() {
     for info in registry() {
-        let mut lab = busy(info);
+        let mut lab = start_busy(info);
         lab.seek(Time::from_millis(300), u64::MAX);
         let before = paint(&lab);
         let nodes = before

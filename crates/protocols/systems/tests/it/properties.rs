@@ -169,13 +169,13 @@ fn a_checklist_says_what_each_moment_means() {
     let mut lab = start("stampede", "protection=stale-lock", "", 1);
     assert_eq!(standing(&lab, "all_answered"), Standing::Pending);
     seek(&mut lab, "10s");
-    let words = |lab: &Lab, name| standing(lab, name).words();
-    assert_eq!(words(&lab, "nothing_stale"), "violated at");
-    assert_eq!(words(&lab, "all_answered"), "true since");
+    let label_of = |lab: &Lab, name| standing(lab, name).words();
+    assert_eq!(label_of(&lab, "nothing_stale"), "violated at");
+    assert_eq!(label_of(&lab, "all_answered"), "true since");
 
     let mut lab = start("stampede", "", "5s crash db; 5s flush; 6s ask", 1);
     seek(&mut lab, "15s");
-    assert_eq!(words(&lab, "nothing_stale"), "holds so far");
-    assert_eq!(words(&lab, "herd"), "first seen at");
-    assert_eq!(words(&lab, "all_answered"), "overdue since");
+    assert_eq!(label_of(&lab, "nothing_stale"), "holds so far");
+    assert_eq!(label_of(&lab, "herd"), "first seen at");
+    assert_eq!(label_of(&lab, "all_answered"), "overdue since");
 }

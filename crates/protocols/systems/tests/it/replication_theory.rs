@@ -41,12 +41,12 @@ impl Point {
     }
 
     #[track_caller]
-    fn agrees(&self, metric: &str, seeds: u32, within: f64) {
+    fn assert_agrees(&self, metric: &str, seeds: u32, tolerance: f64) {
         let mean = self.mean(metric, seeds);
         let theory = self.theory(metric).unwrap();
         let set = self.values.differences();
         assert!(
-            (mean - theory).abs() <= within,
+            (mean - theory).abs() <= tolerance,
             "{metric} is {mean}, not {theory}, with {set:?}"
         );
     }
@@ -85,7 +85,7 @@ fn formulas_give_the_textbook_values() {
 /// A ring does not depend on the seed, so this averages over cluster sizes instead.
 #[test]
 fn virtual_nodes_even_out_the_load_as_predicted() {
-    for (virtual_nodes, within) in [(1, 0.2), (10, 0.15), (100, 0.07), (500, 0.05)] {
+    for (virtual_nodes, tolerance) in [(1, 0.2), (10, 0.15), (100, 0.07), (500, 0.05)] {
         for metric in ["load_max_over_mean", "keys_max"] {
             let ratios = [3, 6, 10, 15, 20, 25].map(|nodes| {
                 let set = format!("change=none nodes={nodes} virtual_nodes={virtual_nodes}");
@@ -93,7 +93,10 @@ fn virtual_nodes_even_out_the_load_as_predicted() {
                 point.mean(metric, 1) / point.theory(metric).unwrap()
             });
             let mean = ratios.iter().sum::<f64>() / ratios.len() as f64;
-            assert!((mean - 1.0).abs() < within, "{virtual_nodes}: {ratios:?}");
+            assert!(
+                (mean - 1.0).abs() < tolerance,
+                "{virtual_nodes}: {ratios:?}"
+            );
         }
     }
 }
@@ -103,7 +106,7 @@ fn each_strategy_moves_the_predicted_share_of_keys() {
     for strategy in ["modulo", "ring", "rendezvous", "jump"] {
         for change in ["add", "remove"] {
             let set = format!("nodes=4 strategy={strategy} change={change}");
-            Point::new("sharding", &set, 4).agrees("moved_percent", 1, 4.0);
+            Point::new("sharding", &set, 4).assert_agrees("moved_percent", 1, 4.0);
         }
     }
 }
@@ -124,7 +127,7 @@ fn measured_availability_is_binomial() {
             for metric in ["read_availability_percent", "write_availability_percent"] {
                 let theory = point.theory(metric).unwrap();
                 let standard_error = (theory * (100.0 - theory) / 600.0).sqrt();
-                point.agrees(metric, 1, 3.5 * standard_error);
+                point.assert_agrees(metric, 1, 3.5 * standard_error);
             }
         }
     }
@@ -136,14 +139,14 @@ fn push_gossip_takes_the_predicted_number_of_rounds() {
     for nodes in [10, 40, 150] {
         for lockstep in ["on", "off"] {
             let point = Point::new("gossip", &format!("nodes={nodes} lockstep={lockstep}"), 44);
-            point.agrees("spread_rounds", 25, 0.8);
+            point.assert_agrees("spread_rounds", 25, 0.8);
         }
     }
-    Point::new("gossip", "nodes=40", 44).agrees("spread_ms", 25, 1_600.0);
+    Point::new("gossip", "nodes=40", 44).assert_agrees("spread_ms", 25, 1_600.0);
 }
 
 #[test]
-fn formulas_are_silent_where_their_assumptions_fail() {
+fn formulas_predict_nothing_where_their_assumptions_fail() {
     for (system, metric, base, departures) in [
         (
             "sharding",

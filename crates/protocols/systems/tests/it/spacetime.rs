@@ -41,8 +41,8 @@ fn run(commands: &[(&str, &str)], until: &str) -> Lab {
     lab
 }
 
-/// A window with room for everything.
-fn all(lab: &Lab) -> Window {
+/// A window that is large enough to show the whole run.
+fn full_window(lab: &Lab) -> Window {
     Window {
         from: Time::ZERO,
         to: lab.now(),
@@ -52,8 +52,8 @@ fn all(lab: &Lab) -> Window {
     }
 }
 
-fn whole(lab: &Lab) -> SpaceTime {
-    space_time(lab, &all(lab))
+fn full_diagram(lab: &Lab) -> SpaceTime {
+    space_time(lab, &full_window(lab))
 }
 
 fn trace(lab: &Lab) -> Vec<LogEntry> {
@@ -73,12 +73,12 @@ fn mark<'d>(diagram: &'d SpaceTime, label: &str) -> &'d SpaceTimeMark {
 }
 
 /// The discrepancies between a diagram of a whole run and its trace.
-fn faults(diagram: &SpaceTime, entries: &[LogEntry]) -> Vec<String> {
-    let mut faults = Vec::new();
+fn discrepancies(diagram: &SpaceTime, entries: &[LogEntry]) -> Vec<String> {
+    let mut discrepancies = Vec::new();
     let mut by_id: BTreeMap<&str, &SpaceTimeMessage> = BTreeMap::new();
     for arrow in &diagram.messages {
         if by_id.insert(&arrow.id, arrow).is_some() {
-            faults.push(format!("{} is drawn twice", arrow.id));
+            discrepancies.push(format!("{} is drawn twice", arrow.id));
         }
     }
     let mut expected: BTreeMap<&str, MessageFate> = BTreeMap::new();
@@ -87,28 +87,28 @@ fn faults(diagram: &SpaceTime, entries: &[LogEntry]) -> Vec<String> {
             continue;
         };
         let Some(arrow) = by_id.get(id) else {
-            faults.push(format!("{id} has no arrow"));
+            discrepancies.push(format!("{id} has no arrow"));
             continue;
         };
         let at_ns = entry.at.as_nanos();
         let ends = (diagram.lane_name(arrow.from), diagram.lane_name(arrow.to));
-        let given = (
+        let traced_ends = (
             entry.node.as_deref().unwrap_or_default(),
             entry.peer.as_deref().unwrap_or_default(),
         );
         match entry.kind {
             "sent" | "duplicated" => {
-                if ends != given || arrow.sent_ns != at_ns {
-                    faults.push(format!("{id} begins elsewhere"));
+                if ends != traced_ends || arrow.sent_ns != at_ns {
+                    discrepancies.push(format!("{id} begins elsewhere"));
                 }
                 if arrow.copy != (entry.kind == "duplicated") {
-                    faults.push(format!("{id} is a copy or is not"));
+                    discrepancies.push(format!("{id} is a copy or is not"));
                 }
                 expected.insert(id, MessageFate::InFlight);
             }
             "delivered" => {
-                if (ends.1, ends.0) != given {
-                    faults.push(format!("{id} goes elsewhere"));
+                if (ends.1, ends.0) != traced_ends {
+                    discrepancies.push(format!("{id} goes elsewhere"));
                 }
                 expected.insert(id, MessageFate::Delivered { at_ns });
             }
@@ -125,14 +125,14 @@ fn faults(diagram: &SpaceTime, entries: &[LogEntry]) -> Vec<String> {
     }
     for (id, fate) in expected {
         if by_id.get(id).is_some_and(|arrow| arrow.fate != fate) {
-            faults.push(format!("{id} meets another fate"));
+            discrepancies.push(format!("{id} meets another fate"));
         }
     }
-    faults
+    discrepancies
 }
 
-/// How many messages met each fate.
-fn census(diagram: &SpaceTime) -> [u64; 5] {
+/// How many messages are originals, copies, delivered, dropped and in flight, in that order.
+fn count_by_outcome(diagram: &SpaceTime) -> [u64; 5] {
     let count = |predicate: &dyn Fn(&SpaceTimeMessage) -> bool| {
         diagram
             .messages
@@ -150,7 +150,7 @@ fn census(diagram: &SpaceTime) -> [u64; 5] {
 }
 
 /// Runs with every kind of fault.
-fn eventful() -> Vec<Lab> {
+fn runs_with_faults() -> Vec<Lab> {
     vec![
         run(&[], "3s"),
         run(&[("1100ms", "crash B"), ("1400ms", "restart B")], "2s"),
@@ -166,9 +166,9 @@ fn eventful() -> Vec<Lab> {
 
 #[test]
 fn every_message_has_its_arrow() {
-    for lab in eventful() {
-        let diagram = whole(&lab);
-        let found = faults(&diagram, &trace(&lab));
+    for lab in runs_with_faults() {
+        let diagram = full_diagram(&lab);
+        let found = discrepancies(&diagram, &trace(&lab));
         assert!(found.is_empty(), "{:?}: {found:#?}", lab.commands());
         let counts = lab.scene::<Sharding>().world.counts();
         assert!(counts.sent > 150, "{counts:?}");
@@ -179,7 +179,7 @@ fn every_message_has_its_arrow() {
             counts.dropped,
             counts.in_flight,
         ];
-        assert_eq!(census(&diagram), expected, "{:?}", lab.commands());
+        assert_eq!(count_by_outcome(&diagram), expected, "{:?}", lab.commands());
         assert_eq!(diagram.hidden, 0);
     }
 }
@@ -191,7 +191,7 @@ type Damage = fn(&mut SpaceTime);
 fn the_check_of_arrows_detects_damage() {
     let lab = run(&[("1s", "loss 20")], "1500ms");
     let entries = trace(&lab);
-    let good = whole(&lab);
+    let good = full_diagram(&lab);
     let breaks: [(&str, Damage); 6] = [
         ("has no arrow", |data| drop(data.messages.remove(7))),
         ("is drawn twice", |data| {
@@ -211,7 +211,7 @@ fn the_check_of_arrows_detects_damage() {
     for (expected, damage) in breaks {
         let mut bad = good.clone();
         damage(&mut bad);
-        let found = faults(&bad, &entries);
+        let found = discrepancies(&bad, &entries);
         assert!(
             found.iter().any(|fault| fault.contains(expected)),
             "{found:?}"
@@ -220,9 +220,9 @@ fn the_check_of_arrows_detects_damage() {
 }
 
 #[test]
-fn lanes_are_the_nodes_with_their_looks() {
+fn lanes_are_the_nodes_with_their_names_and_colours() {
     let lab = run(&[], "3s");
-    let diagram = whole(&lab);
+    let diagram = full_diagram(&lab);
     let names: Vec<&str> = diagram.lanes.iter().map(|lane| &*lane.name).collect();
     assert_eq!(names, ["client", "A", "B", "C", "D"]);
     assert_eq!(diagram.lanes[1].tone, Tone::Series(0));
@@ -253,7 +253,7 @@ fn crashes_pauses_and_partitions_have_their_spans() {
         ],
         "2s",
     );
-    let diagram = whole(&lab);
+    let diagram = full_diagram(&lab);
     let spans = |lane: usize| -> Vec<(u64, Option<u64>, NodeStatus)> {
         let stops = diagram.lanes[lane].stops.iter();
         let ms = |ns: u64| ns / 1_000_000;
@@ -292,7 +292,7 @@ fn crashes_pauses_and_partitions_have_their_spans() {
 #[test]
 fn a_lost_message_ends_where_it_was_dropped() {
     let places = |commands: &[(&str, &str)], until: &str| {
-        let diagram = whole(&run(commands, until));
+        let diagram = full_diagram(&run(commands, until));
         let mut places: Vec<DropPlace> = Vec::new();
         for arrow in &diagram.messages {
             if let MessageFate::Dropped { place, .. } = arrow.fate
@@ -316,7 +316,7 @@ fn a_lost_message_ends_where_it_was_dropped() {
 
 #[test]
 fn a_message_for_a_paused_node_arrives_before_it_is_handled() {
-    let diagram = whole(&run(&[("1050ms", "pause D"), ("1300ms", "resume D")], "2s"));
+    let diagram = full_diagram(&run(&[("1050ms", "pause D"), ("1300ms", "resume D")], "2s"));
     let waited = diagram.messages.iter().filter(|arrow| {
         let at = match arrow.fate {
             MessageFate::Delivered { at_ns } => at_ns,
@@ -330,29 +330,29 @@ fn a_message_for_a_paused_node_arrives_before_it_is_handled() {
 #[test]
 fn dense_windows_are_thinned_steadily() {
     let lab = run(&[], "3s");
-    let full = whole(&lab);
+    let full = full_diagram(&lab);
     let total = full.messages.len();
     let mut model = SpaceTimeModel::new();
     model.update(&lab, usize::MAX);
     let selected = full.messages[total / 2].id.clone();
-    let thin = |model: &mut SpaceTimeModel, from: u64, most: usize| {
+    let thin = |model: &mut SpaceTimeModel, from: u64, limit: usize| {
         model.diagram(
             lab.now(),
             &Window {
                 from: Time::from_millis(from),
                 to: Time::from_secs(3),
-                messages: most,
+                messages: limit,
                 selected: Selection::Message(selected.clone()),
                 ..all(&lab)
             },
         )
     };
-    for most in [0, 10, 100, total / 2, total] {
-        let diagram = thin(&mut model, 0, most);
-        assert!(diagram.messages.len() <= most + 1, "{most}");
+    for limit in [0, 10, 100, total / 2, total] {
+        let diagram = thin(&mut model, 0, limit);
+        assert!(diagram.messages.len() <= limit + 1, "{limit}");
         assert_eq!(diagram.messages.len() as u64 + diagram.hidden, total as u64);
-        assert!(diagram.selected_message().is_some(), "{most}");
-        assert!(most < 100 || diagram.messages.len() * 4 > most, "{most}");
+        assert!(diagram.selected_message().is_some(), "{limit}");
+        assert!(limit < 100 || diagram.messages.len() * 4 > limit, "{limit}");
     }
     // Moving a window a little later does not change which messages the thinning keeps.
     let first = thin(&mut model, 0, 200);
@@ -365,7 +365,7 @@ fn dense_windows_are_thinned_steadily() {
 }
 
 #[test]
-fn of_many_nodes_the_selected_and_the_faulted_have_lanes() {
+fn with_too_many_nodes_the_selected_and_faulty_ones_get_the_lanes() {
     let mut lab = run(&[("1100ms", "crash C")], "1500ms");
     let mut model = SpaceTimeModel::new();
     model.update(&lab, usize::MAX);
@@ -409,7 +409,7 @@ fn of_many_nodes_the_selected_and_the_faulted_have_lanes() {
 #[test]
 fn timers_close_together_are_one_tick() {
     let lab = run(&[], "3s");
-    let diagram = whole(&lab);
+    let diagram = full_diagram(&lab);
     let fired = trace(&lab)
         .into_iter()
         .filter(|entry| matches!(entry.kind, "timer_fired" | "noted" | "disk_written"));
@@ -424,10 +424,10 @@ fn timers_close_together_are_one_tick() {
 }
 
 #[test]
-fn odd_windows_are_drawn_without_harm() {
+fn degenerate_windows_are_drawn_without_panicking() {
     let lab = run(&[("1100ms", "crash B")], "1500ms");
     let mut model = SpaceTimeModel::new();
-    let nothing = model.diagram(Time::ZERO, &all(&lab));
+    let nothing = model.diagram(Time::ZERO, &full_window(&lab));
     assert!(nothing.lanes.is_empty() && nothing.messages.is_empty());
     model.update(&lab, 0);
     model.update(&lab, usize::MAX);

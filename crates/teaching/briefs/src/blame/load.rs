@@ -11,7 +11,7 @@ use faultline_runtime::{Lab, Value};
 use faultline_sim::Time;
 use faultline_studio::Studio;
 use faultline_studio::diagnosis::{
-    Cascade, Diagnosis, Finding, Health, Hindrance, Scaler, Symptom, Tail, Trouble,
+    AutoscalerState, Cascade, Diagnosis, Finding, Health, Hindrance, RootProblem, Symptom, Tail,
 };
 use faultline_studio::explain::{called, in_hindsight};
 use faultline_studio::follow::{Subject, duration};
@@ -83,7 +83,7 @@ pub(super) fn blame(trial: &Trial, end: &Lab, condition: &Expr, concern: Concern
         .find_map(|finding| {
             let finding = without_slowdown(finding.clone());
             if let Finding::Cascade(Cascade { root, symptom, .. }) = &finding {
-                stands_alone = root.trouble.is_some() && matches!(symptom, Symptom::Starved(_));
+                stands_alone = root.problem.is_some() && matches!(symptom, Symptom::Starved(_));
             }
             Some((in_hindsight(design, &finding)?, finding.part()))
         })
@@ -117,8 +117,8 @@ fn without_slowdown(mut finding: Finding) -> Finding {
     let is_slow = |cause: &Hindrance| matches!(cause, Hindrance::AllSlow(_) | Hindrance::Slow(_));
     match &mut finding {
         Finding::Cascade(Cascade { root, .. }) => {
-            root.trouble
-                .take_if(|why| matches!(why, Trouble::Hindered(_, cause) if is_slow(cause)));
+            root.problem
+                .take_if(|why| matches!(why, RootProblem::Hindered(_, cause) if is_slow(cause)));
         }
         Finding::Timeouts(found) => {
             found.cause.take_if(|cause| is_slow(cause));
@@ -157,29 +157,29 @@ fn late_hedge(
 }
 
 /// Why an autoscaler had not helped.
-fn shortfall(scaler: Scaler) -> String {
+fn shortfall(scaler: AutoscalerState) -> String {
     let instances = |count: u32| counted(count.into(), "instance", "instances");
     let time = |at: Time| crate::announcement::seconds(at.0);
     match scaler {
-        Scaler::Starting(_, ready) => {
+        AutoscalerState::Starting(_, ready) => {
             format!("the next new instance was not ready until {}", time(ready))
         }
-        Scaler::AtMaximum(most) => {
+        AutoscalerState::AtMaximum(most) => {
             format!("the autoscaler was at its maximum of {}", instances(most))
         }
-        Scaler::ScaledIn(change) => format!(
+        AutoscalerState::ScaledIn(change) => format!(
             "the autoscaler removed {} at {}",
             instances(change.from - change.to),
             time(change.at)
         ),
-        Scaler::Unaware(signal) => format!(
+        AutoscalerState::Unaware(signal) => format!(
             "the autoscaler saw a utilisation of only {}%",
             (100.0 * signal).round()
         ),
-        Scaler::TargetTooHigh => {
+        AutoscalerState::TargetTooHigh => {
             "the autoscaler's target was too near 100% for it ever to scale out".to_owned()
         }
-        Scaler::Pending => "the autoscaler had not asked for more instances".to_owned(),
+        AutoscalerState::Pending => "the autoscaler had not asked for more instances".to_owned(),
     }
 }
 

@@ -4,7 +4,7 @@ use faultline_design::Kind;
 use faultline_sim::NodeId;
 use faultline_studio::Studio;
 use faultline_studio::diagnosis::{
-    ActiveFault, Busiest, Diagnosis, Finding, Guard, Strain, Symptom, Workaround,
+    ActiveFault, Busiest, Diagnosis, Finding, Guard, OverloadCause, Symptom, Workaround,
 };
 use faultline_studio::event::{Event, Notice};
 use faultline_studio::message::{Failure, Outcome, RequestId};
@@ -143,7 +143,7 @@ fn supports_finding(record: &Record, finding: &Finding) -> bool {
             let has_retried =
                 || record.any(|_, event| matches!(event, Event::Called { retry: 1.., .. }));
             (found.rejected.is_none() || record.has_rejected(found.part))
-                && (!matches!(found.cause, Some(Strain::Storm(_))) || has_retried())
+                && (!matches!(found.cause, Some(OverloadCause::Storm(_))) || has_retried())
         }
         Finding::Cascade(found) => match found.symptom {
             Symptom::Starved(workers) => {

@@ -7,7 +7,9 @@ use faultline_design::{Design, Item, Kind};
 use faultline_runtime::Lab;
 use faultline_runtime::testing::{numbers, seek};
 use faultline_sim::{Purpose, Stream};
-use faultline_studio::diagnosis::{Brake, Diagnosis, Finding, Guard, Root, Symptom, Trouble};
+use faultline_studio::diagnosis::{
+    BacklogCause, Diagnosis, Finding, Guard, Root, RootProblem, Symptom,
+};
 use faultline_studio::explain::explain;
 
 use super::generator::{self, Balancers, set};
@@ -96,8 +98,8 @@ pub(super) fn named_pool(finding: &Finding) -> Option<(usize, usize)> {
         Finding::Degraded(found) => found.pool,
         Finding::Timeouts(found) => found.pool,
         Finding::Late(found) => found.pool,
-        Finding::Backlog(found) => match found.brake {
-            Some(Brake::Pool(pool)) => Some(pool),
+        Finding::Backlog(found) => match found.cause {
+            Some(BacklogCause::Pool(pool)) => Some(pool),
             _ => None,
         },
         _ => None,
@@ -113,11 +115,11 @@ fn named_limit(design: &Design, finding: &Finding) -> Option<Limit> {
         Kind::Limiter => Some((Item::Part(part), "rate")),
         _ => None,
     };
-    let at_root = |root: &Root| match root.trouble {
-        Some(Trouble::Overloaded(_) | Trouble::Rejecting(_) | Trouble::Throttling(_)) => {
-            capacity(root.part)
-        }
-        Some(Trouble::Shielded(from, Guard::Pool(_) | Guard::Bulkhead(_))) => {
+    let at_root = |root: &Root| match root.problem {
+        Some(
+            RootProblem::Overloaded(_) | RootProblem::Rejecting(_) | RootProblem::Throttling(_),
+        ) => capacity(root.part),
+        Some(RootProblem::Shielded(from, Guard::Pool(_) | Guard::Bulkhead(_))) => {
             calls(from, root.part)
         }
         _ => None,
@@ -137,8 +139,8 @@ fn named_limit(design: &Design, finding: &Finding) -> Option<Limit> {
             Some(Guard::Pool(_) | Guard::Bulkhead(_)) => calls(found.from, found.to),
             _ => None,
         }),
-        Finding::Backlog(found) => match found.brake {
-            Some(Brake::Prefetch(_)) => Some((Item::Part(found.queue), "prefetch")),
+        Finding::Backlog(found) => match found.cause {
+            Some(BacklogCause::Prefetch(_)) => Some((Item::Part(found.queue), "prefetch")),
             _ => None,
         },
         _ => None,

@@ -1,4 +1,5 @@
-//! The studio's work is proportional to its traffic, and only writes take up memory for good.
+//! Tests that the studio's work is proportional to its traffic, and that only writes take up memory
+//! permanently.
 
 use faultline_sim::Time;
 use faultline_systems::{Lab, find};
@@ -65,13 +66,13 @@ fn memory_levels_off_apart_from_what_is_written() {
 #[test]
 fn skipping_allocates_less_and_leaves_the_same_trace_even_if_the_traffic_stops() {
     for fault in ["crash A1", "crash Users"] {
-        let mut sought = start(&[]);
-        sought.insert(Time::from_secs(10), fault).unwrap();
-        let mut skipped = sought.clone();
-        let seeking = allocated(|| _ = sought.seek(Time::from_secs(20), u64::MAX));
+        let mut seeked = start(&[]);
+        seeked.insert(Time::from_secs(10), fault).unwrap();
+        let mut skipped = seeked.clone();
+        let seeking = allocated(|| _ = seeked.seek(Time::from_secs(20), u64::MAX));
         assert!(cost(&mut skipped, 20).allocated < seeking, "{fault}");
         assert!(
-            skipped.trace(0, usize::MAX) == sought.trace(0, usize::MAX),
+            skipped.trace(0, usize::MAX) == seeked.trace(0, usize::MAX),
             "{fault}"
         );
     }

@@ -1,11 +1,11 @@
-//! Messages that commands changed, and the commands that drags make.
+//! Tests messages that commands have changed, and the commands that dragging an arrow produces.
 
 use faultline_sim::{Span, Time};
 use faultline_systems::LogEntry;
 use faultline_systems::{MessageEdit, message_command};
 use faultline_view::{DropPlace, MarkKind, MessageFate, SpaceTimeMessage};
 
-use super::{lab, mark, message, place, run, seek, trace, whole};
+use super::{full_diagram, lab, mark, message, place, run, seek, trace};
 
 /// A transfer of the run without commands, with the middle of its flight.
 fn transfer() -> (String, Time, Time) {
@@ -29,7 +29,7 @@ fn dropped_delayed_and_copied_messages_know_their_command() {
         let mut lab = lab(&[("keys", "200")], &[]);
         let command = place(&mut lab, middle, &format!("{text} "));
         seek(&mut lab, Time::from_secs(2));
-        (whole(&lab), command)
+        (full_diagram(&lab), command)
     };
 
     let (diagram, command) = with(&format!("drop {id}"));
@@ -87,7 +87,7 @@ fn a_held_message_is_in_flight_until_it_is_delivered_even_after_rewinding() {
     let hold = place(&mut lab, middle, &format!("hold {id}"));
     let deliver = place(&mut lab, late, &format!("deliver {id}"));
     seek(&mut lab, held);
-    let waiting = (whole(&lab), lab.fingerprint());
+    let waiting = (full_diagram(&lab), lab.fingerprint());
     assert_eq!(message(&waiting.0, &id).fate, MessageFate::InFlight);
     assert_eq!(
         mark(&waiting.0, &format!("hold {id}")).kind,
@@ -95,7 +95,7 @@ fn a_held_message_is_in_flight_until_it_is_delivered_even_after_rewinding() {
     );
 
     seek(&mut lab, late);
-    let arrow = message(&whole(&lab), &id).clone();
+    let arrow = message(&full_diagram(&lab), &id).clone();
     assert_eq!(
         arrow.fate,
         MessageFate::Delivered {
@@ -105,7 +105,7 @@ fn a_held_message_is_in_flight_until_it_is_delivered_even_after_rewinding() {
     assert_eq!(arrow.planned_ns, Some(arrives.as_nanos()));
 
     seek(&mut lab, held);
-    assert_eq!((whole(&lab), lab.fingerprint()), waiting);
+    assert_eq!((full_diagram(&lab), lab.fingerprint()), waiting);
     assert!(lab.remove(deliver) && lab.remove(hold));
     seek(&mut lab, Time::from_secs(2));
     assert_eq!(lab.fingerprint(), run(&[], "2s").fingerprint());
@@ -115,21 +115,24 @@ fn a_held_message_is_in_flight_until_it_is_delivered_even_after_rewinding() {
 #[test]
 fn edits_of_arrows_do_what_they_show() {
     let mut lab = run(&[], "2s");
-    let diagram = whole(&lab);
+    let diagram = full_diagram(&lab);
     let (id, middle, arrives) = transfer();
     let arrow = message(&diagram, &id).clone();
     let later = arrives + Span::from_nanos(123_456_789);
 
     let (at, text) = message_command(&arrow, MessageEdit::ArriveAt(later)).unwrap();
     let command = place(&mut lab, at, &text);
-    let delayed = message(&whole(&lab), &id).clone();
+    let delayed = message(&full_diagram(&lab), &id).clone();
     assert_eq!(delayed.end_ns(), later.as_nanos());
     assert_eq!(delayed.planned_ns, Some(arrives.as_nanos()));
     // A second drag edits the same command, whose delay counts from the original arrival.
     let sooner = arrives + Span::from_nanos(7);
     let (at, text) = message_command(&delayed, MessageEdit::ArriveAt(sooner)).unwrap();
     lab.edit(command, at, &text).unwrap();
-    assert_eq!(message(&whole(&lab), &id).end_ns(), sooner.as_nanos());
+    assert_eq!(
+        message(&full_diagram(&lab), &id).end_ns(),
+        sooner.as_nanos()
+    );
     let early = message_command(&delayed, MessageEdit::ArriveAt(arrives));
     assert!(
         early
@@ -138,7 +141,7 @@ fn edits_of_arrows_do_what_they_show() {
             .contains("cannot arrive before")
     );
     assert!(lab.remove(command));
-    assert_eq!(whole(&lab), diagram, "taken back, it is as it was");
+    assert_eq!(full_diagram(&lab), diagram, "taken back, it is as it was");
 
     for (at, expected) in [
         (middle, middle.as_nanos()),
@@ -147,18 +150,21 @@ fn edits_of_arrows_do_what_they_show() {
     ] {
         let (at, text) = message_command(&arrow, MessageEdit::DropAt(at)).unwrap();
         let command = place(&mut lab, at, &text);
-        let torn = message(&whole(&lab), &id).clone();
-        assert_eq!((torn.end_ns(), torn.command), (expected, Some(command)));
+        let dropped = message(&full_diagram(&lab), &id).clone();
+        assert_eq!(
+            (dropped.end_ns(), dropped.command),
+            (expected, Some(command))
+        );
         assert!(lab.remove(command));
     }
 
     let (at, text) = message_command(&arrow, MessageEdit::Duplicate).unwrap();
     place(&mut lab, at, &text);
-    let copied = whole(&lab);
+    let copied = full_diagram(&lab);
     let copies = copied.messages.iter().filter(|arrow| arrow.copy);
     assert_eq!(copies.count(), 1);
 
-    let lossy = whole(&run(&[("1s", "loss 50")], "1100ms"));
+    let lossy = full_diagram(&run(&[("1s", "loss 50")], "1100ms"));
     let mut lost = lossy
         .messages
         .iter()

@@ -6,7 +6,7 @@ use faultline_systems::sharding::INFO;
 use faultline_systems::{SpaceTimeModel, Window};
 use faultline_view::{Selection, SpaceTime};
 
-use super::{all, lab, place, run, seek, trace, whole};
+use super::{all, full_diagram, lab, place, run, seek, trace};
 
 /// The next number from a linear congruential generator.
 fn next(state: &mut u64, below: u64) -> u64 {
@@ -37,7 +37,7 @@ fn a_model_that_followed_equals_a_fresh_one() {
         let mut random = seed;
         let mut lab: Lab = lab(&[("keys", "60")], &[]);
         let mut model = SpaceTimeModel::new();
-        let mut story = Vec::new();
+        let mut actions = Vec::new();
         for _ in 0..40 {
             let at = Time::from_millis(next(&mut random, 1_800));
             let ids: Vec<u64> = lab.commands().iter().map(|command| command.id).collect();
@@ -57,7 +57,7 @@ fn a_model_that_followed_equals_a_fresh_one() {
                 "drop A.12",
             ];
             let text = texts[next(&mut random, texts.len() as u64) as usize];
-            let doing = match (next(&mut random, 6), ids.get(pick)) {
+            let action = match (next(&mut random, 6), ids.get(pick)) {
                 (0, _) => lab.insert(at, text).map(|_| format!("{at} {text}")).ok(),
                 (1, Some(id)) => lab
                     .edit(*id, at, text)
@@ -73,7 +73,7 @@ fn a_model_that_followed_equals_a_fresh_one() {
                     Some(format!("seek {at}"))
                 }
             };
-            story.extend(doing);
+            actions.extend(action);
             // Sometimes update in small batches.
             let batch = if next(&mut random, 2) == 0 {
                 37
@@ -96,9 +96,9 @@ fn a_model_that_followed_equals_a_fresh_one() {
             let followed = comparable(model.diagram(lab.now(), &window));
             let expected = comparable(fresh.diagram(lab.now(), &window));
             for (message, other) in followed.messages.iter().zip(&expected.messages) {
-                assert_eq!(message, other, "seed {seed}: {story:#?}");
+                assert_eq!(message, other, "seed {seed}: {actions:#?}");
             }
-            assert_eq!(followed, expected, "seed {seed}: {story:#?}");
+            assert_eq!(followed, expected, "seed {seed}: {actions:#?}");
         }
     }
 }
@@ -108,7 +108,7 @@ fn going_back_keeps_what_came_next_until_it_is_edited() {
     let mut lab = run(&[], "2s");
     let mut model = SpaceTimeModel::new();
     assert!(model.update(&lab, usize::MAX));
-    let window = all(&lab);
+    let window = full_window(&lab);
     let full = model.diagram(lab.now(), &window);
     seek(&mut lab, Time::from_millis(1_200));
     assert!(model.update(&lab, usize::MAX));
@@ -143,7 +143,7 @@ fn a_selected_message_or_mark_has_its_time() {
     let lab = run(&[("1s", "crash B")], "2s");
     let mut model = SpaceTimeModel::new();
     model.update(&lab, usize::MAX);
-    let diagram = model.diagram(lab.now(), &all(&lab));
+    let diagram = model.diagram(lab.now(), &full_window(&lab));
     for message in diagram.messages.iter().step_by(17) {
         let seen = model.when(&Selection::Message(message.id.clone()));
         let expected = (Time(message.sent_ns), Time(message.end_ns()));
@@ -169,7 +169,7 @@ fn traffic_counts_every_message_once() {
     let lab = run(&[], "3s");
     let mut model = SpaceTimeModel::new();
     model.update(&lab, usize::MAX);
-    let sent = whole(&lab).messages.len() as u64;
+    let sent = full_diagram(&lab).messages.len() as u64;
     let mut parts = [7; 30];
     model.traffic(lab.now(), &mut parts);
     assert_eq!(parts.iter().map(|part| u64::from(*part)).sum::<u64>(), sent);
